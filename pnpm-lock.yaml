@@ -572,6 +572,9 @@ importers:
 
   packages/coordination:
     dependencies:
+      '@opentelemetry/api':
+        specifier: ~1.9.0
+        version: 1.9.1
       cron-parser:
         specifier: ^5.10.7
         version: 5.10.7

@@ -121,6 +121,7 @@ export class Jobs {
       group: order.group ?? undefined,
       delayMs: rng.chance(0.2) ? rng.int(1, 2_000) : 0,
       priority: rng.int(0, 2),
+      runTimeoutMs: rng.pick([undefined, 3_000]),
       // A dead letter leaves the order of its group.
       attempts: order.group === null ? 2 : 1e6,
     });
@@ -158,6 +159,7 @@ export class Jobs {
   async #handleOrder(process, orders, job) {
     const { rng, world } = this;
     await this.#perform(process, job);
+    if (world.phase === 'safety' && rng.chance(0.05)) return void (await job.snooze(200));
     const next = world.phase === 'safety' && rng.chance(0.2) ? this.#pushSteps(orders, true) : [];
     const key = `jobs/open/${job.value.name}`;
     const isValid = await job.ack({

@@ -21,19 +21,26 @@ export {
   type ReadWriteLock,
   readWriteLock,
 } from './locks/read-write-lock.js';
+export { UnrecoverableError } from './queue/errors.js';
 export { listQueues, queue } from './queue/queue.js';
 export type {
+  CompletedJob,
   Job,
   JobInfo,
   JobOptions,
+  JobSchedule,
   JobState,
   Queue,
   QueueCounts,
+  QueueEvent,
   QueueLimits,
   QueueOptions,
+  QueueRetention,
   QueueStatus,
   QueueWorker,
   RunningJob,
+  ScheduleOptions,
+  WorkerInfo,
   WorkOptions,
 } from './queue/types.js';
 export { type RateLimitOptions, type RateLimitResult, rateLimit } from './rate-limit/rate-limit.js';

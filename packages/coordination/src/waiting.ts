@@ -5,6 +5,7 @@ import type { Kv } from './keys.js';
 import { checkInteger } from './options.js';
 
 const retryAfterMs = 100;
+const maxPauseMs = 10_000;
 /** A timer that is this late shows that the event loop was blocked. */
 const stallMs = 50;
 const maxExtensionMs = 1_000;
@@ -76,7 +77,11 @@ export async function persist<T>(
   using scope = new Scope(signal, holdings.stopping);
   let cause: unknown;
   const late = (): RaftError =>
-    new RaftError('RAFT_TIMEOUT', `${what} within ${timeoutMs} ms`, { cause, retryable: true });
+    new RaftError('RAFT_TIMEOUT', `${what} within ${timeoutMs} ms`, {
+      cause,
+      retryable: true,
+      details: { waitedMs: timeoutMs },
+    });
   if (timeoutMs !== undefined) scope.timeOut(clock, timeoutMs, late);
   const limit = scope.signal;
   for (;;) {
@@ -107,6 +112,16 @@ export async function sleep(clock: Clock, delayMs: number, signal: AbortSignal |
   using scope = new Scope(signal);
   scope.abortAfter(clock, delayMs, () => null);
   if (!scope.signal.aborted) await once(scope.signal, 'abort');
+}
+
+/** Repeats background work until the signal aborts, whatever it throws. Pauses grow while the work keeps ending soon. */
+export async function repeatUntil(signal: AbortSignal, clock: Clock, work: () => Promise<unknown>): Promise<void> {
+  for (let pauseMs = retryAfterMs; !signal.aborted; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
+    const startedAt = clock.now();
+    await work().catch(() => {});
+    if (clock.now() - startedAt > pauseMs) pauseMs = retryAfterMs;
+    await sleep(clock, pauseMs, signal);
+  }
 }
 
 /** Waits for an event that `matches`, and returns a revision that includes it. */

@@ -1,7 +1,7 @@
 import { KvClient } from '@raft/kv';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
-import { Schedule } from '../src/cron/schedule.ts';
+import { Schedule } from '../src/calendar/schedule.ts';
 import { cron } from '../src/index.ts';
 
 /** One member with few timers, so that a long virtual time costs little. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { Schedule } from '../src/cron/schedule.ts';
+import { Schedule } from '../src/calendar/schedule.ts';
 
 describe('a schedule', () => {
   function ticksOf(expression, zone, from, count) {

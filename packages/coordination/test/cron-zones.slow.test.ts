@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { CronExpressionParser } from 'cron-parser';
 import { expect, it } from 'vitest';
-import { Schedule } from '../src/cron/schedule.ts';
+import { Schedule } from '../src/calendar/schedule.ts';
 
 const [minuteMs, hourMs, dayMs] = [60_000, 3_600_000, 86_400_000];
 

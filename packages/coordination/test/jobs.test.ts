@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
 import { listQueues, queue } from '../src/index.ts';
-import { alone, drain, never, outcomeOf, quiet, times } from './queues.ts';
+import { alone, drain, never, outcomeOf, quiet, reasonOf, times } from './queues.ts';
 
 describe('push', () => {
   it('orders jobs by priority and then by age, and holds a delayed one back until it is due', async () => {
@@ -14,10 +14,14 @@ describe('push', () => {
     await jobs.pushMany(['low', 'plain', 'high', 'plain too', 'highest'], {
       each: (_, i) => ({ priority: [-3, 0, 2, 0, 10][i] }),
     });
-    expect([await jobs.counts(), await jobs.size()]).toEqual([{ waiting: 5, delayed: 1, active: 0, dead: 0 }, 6]);
+    expect([await jobs.counts(), await jobs.size()]).toEqual([
+      { waiting: 5, delayed: 1, active: 0, dead: 0, completed: 0 },
+      6,
+    ]);
     expect(await drain(jobs, 6)).toEqual(['highest', 'high', 'plain', 'plain too', 'low', 'late']);
     expect(Math.floor((clock.now() - start) / 100)).toBe(50);
     await after(300);
+    expect(await jobs.removeAll('completed')).toBe(6);
     expect(await one.kv.count()).toBe(0);
   });
 
@@ -58,7 +62,7 @@ describe('attempts', () => {
     expect([await jobs.list('dead'), await jobs.size()]).toMatchObject([{ jobs: [dead], next: null }, 0]);
     expect([await jobs.retry(id), await jobs.retry(id), (await jobs.take()).attempt]).toEqual([true, false, 6]);
     await after(300);
-    expect(await jobs.get(id)).toMatchObject({ state: 'waiting', failures: 1 });
+    expect(await jobs.get(id)).toMatchObject({ state: 'waiting', failures: 0, stalls: 1 });
     expect([await jobs.remove(id), await jobs.remove(id), await jobs.get(id)]).toEqual([true, false, null]);
   });
 
@@ -328,8 +332,6 @@ describe('control', () => {
 });
 
 describe('finished', () => {
-  const reasonOf = (call) => call.catch(({ details }) => details.reason);
-
   it('gives the result before and after the end, until it expires', async () => {
     await using one = await alone({ keepResultsMs: 8_000 });
     const { jobs, kv } = one;
@@ -340,7 +342,7 @@ describe('finished', () => {
     );
     const all = () => Promise.all(ids.map((id) => reasonOf(jobs.finished(id))));
     const early = all();
-    const worker = jobs.work(({ value }) => results[value]);
+    const worker = jobs.work(({ value }) => results[value], quiet);
     const expected = [...results.slice(0, 4), 'dropped', 'dropped'];
     expect(await early).toEqual(expected);
     await Promise.all([worker.stop(), after(7_900)]);
@@ -360,7 +362,7 @@ describe('finished', () => {
       'unknown',
     ]);
     await jobs.remove(ids[1]);
-    expect([await outcomes, await reasonOf(jobs.finished(ids[1]))]).toEqual([[undefined, 'removed'], 'unknown']);
+    expect([await outcomes, await reasonOf(jobs.finished(ids[1]))]).toEqual([[undefined, 'removed'], 'removed']);
   });
 });
 

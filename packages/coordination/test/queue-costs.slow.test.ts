@@ -22,31 +22,35 @@ const styles = {
 };
 
 describe.each(Object.keys(styles))('workers that use %s', (style) => {
-  it.each([1, 200])('need at most three log entries per job, and none while idle: %i of them', async (count) => {
-    await using cluster = await KvCluster.start();
-    const stop = new AbortController();
-    let done = 0;
-    // A client and a queue object each, as separate processes have.
-    for (let i = 0; i < count; i++) {
-      styles[style](queue(cluster.kv(cluster.ids[i % 3]), 'q'), () => ++done, stop.signal).catch(() => {});
-    }
-    const [kv, jobs] = [cluster.kv(), queue(cluster.kv(), 'q')];
-    const entriesOf = async (work) => {
-      const before = await kv.revision();
-      await work();
-      await after(20);
-      return (await kv.revision()) - before;
-    };
-    await after(100);
-    expect(await entriesOf(() => after(3_000))).toBe(0);
-    const oneByOne = async () => {
-      for (let i = 1; i <= 30; i++) await Promise.all([jobs.push(i), until(() => done === i), after(30)]);
-    };
-    expect(await entriesOf(oneByOne)).toBeLessThanOrEqual(3 * 30);
-    const burst = () => Promise.all([...times(300, (i) => jobs.push(i)), until(() => done === 330)]);
-    expect(await entriesOf(burst)).toBeLessThanOrEqual(3 * 300);
-    expect(await entriesOf(() => stop.abort())).toBeLessThanOrEqual(3);
-  });
+  it.each([1, 200])(
+    'need at most three log entries per job, and none of their own while idle: %i of them',
+    async (count) => {
+      await using cluster = await KvCluster.start();
+      const stop = new AbortController();
+      let done = 0;
+      // A client and a queue object each, as separate processes have.
+      for (let i = 0; i < count; i++) {
+        styles[style](queue(cluster.kv(cluster.ids[i % 3]), 'q'), () => ++done, stop.signal).catch(() => {});
+      }
+      const [kv, jobs] = [cluster.kv(), queue(cluster.kv(), 'q')];
+      const entriesOf = async (work) => {
+        const before = await kv.revision();
+        await work();
+        await after(20);
+        return (await kv.revision()) - before;
+      };
+      await after(100);
+      // A new leader records the time once a second while a lease runs.
+      expect(await entriesOf(() => after(3_000))).toBeLessThanOrEqual(3);
+      const oneByOne = async () => {
+        for (let i = 1; i <= 30; i++) await Promise.all([jobs.push(i), until(() => done === i), after(30)]);
+      };
+      expect(await entriesOf(oneByOne)).toBeLessThanOrEqual(3 * 30);
+      const burst = () => Promise.all([...times(300, (i) => jobs.push(i)), until(() => done === 330)]);
+      expect(await entriesOf(burst)).toBeLessThanOrEqual(3 * 300);
+      expect(await entriesOf(() => stop.abort())).toBeLessThanOrEqual(3);
+    },
+  );
 });
 
 it('a job gets past 200 dead workers within three seconds, with its first attempt', async () => {
@@ -114,9 +118,9 @@ function countTreeWork(work) {
 }
 
 it('the work per job is the same beside 1,000 and 1,000,000 jobs that wait, are delayed or are held up by their group', () => {
-  const machine = new KvStateMachine({ history: { maxChanges: 20_000 } });
+  const machine = new KvStateMachine({ quotaBytes: 2 ** 32, history: { maxChanges: 20_000 } });
   let index = 0;
-  const entry = () => ({ index: ++index, term: 1, clusterTime: index, wallTime: index, version: 3 });
+  const entry = () => ({ index: ++index, term: 1, clusterTime: index, wallTime: index, version: 4 });
   machine.onVersionChange({ ...entry(), previousVersion: 1 });
   const run = (...then) => machine.apply({ ...entry(), command: { type: 'txn', then } }).results;
   const push = (options) => ({ type: 'push', queue: 'q', value: 1, ...options });
@@ -134,6 +138,8 @@ it('the work per job is the same beside 1,000 and 1,000,000 jobs that wait, are 
     }
   };
   run(...thousand);
+  // The first records make the indexes of results.
+  hundredJobs();
   const few = countTreeWork(hundredJobs);
   for (let i = 1; i < 1_000; i++) run(...thousand);
   expect(machine.queueFigures(0)).toMatchObject([{ waiting: 820_000, delayed: 180_000, active: 1 }]);

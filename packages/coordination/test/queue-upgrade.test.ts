@@ -49,6 +49,8 @@ it('workers of the release and new ones share a queue, and nothing stays behind'
   }
   await worker.stop();
   expect(seen.map(([, value]) => value).sort((a, b) => a - b)).toEqual(times(20, (i) => i));
+  expect(await jobs.removeAll('completed')).toBe(seen.filter(([who]) => who === 'old').length);
+  await after(1_100);
   expect([new Set(seen.map(([who]) => who)).size, await kv.count()]).toEqual([2, 0]);
 });
 
@@ -61,7 +63,7 @@ it('a worker of the release sees a delayed job when it is due, and never a group
   expect(await takeAsRelease(kv)).toBeNull();
   await after(1_100);
   await (await takeAsRelease(kv)).delay(1_000);
-  expect(await jobs.counts()).toEqual({ waiting: 1, delayed: 1, active: 0, dead: 1 });
+  expect(await jobs.counts()).toEqual({ waiting: 1, delayed: 1, active: 0, dead: 1, completed: 0 });
   expect(await drain(jobs, 2)).toEqual(['grouped', 'delayed']);
 });
 
@@ -69,7 +71,7 @@ it('the timeouts of a worker of the release end only a job that has a number of 
   await using one = await alone();
   await one.jobs.pushMany([2, 0], { each: (attempts) => attempts > 0 && { attempts } });
   for (let i = 0; i < 9; i++) await takeAsRelease(one.kv, 10).then(() => after(50));
-  expect([(await one.jobs.counts()).dead, await one.jobs.take()]).toMatchObject([1, { value: 0, attempt: 8 }]);
+  expect([(await one.jobs.counts()).dead, await one.jobs.take()]).toMatchObject([1, { value: 0, attempt: 5 }]);
 });
 
 it('a cluster at version 2 works off jobs and rejects new options, and its workers go on when it rises', async () => {
@@ -124,4 +126,29 @@ it('after a restore, jobs keep their states and ages', async () => {
   const ages = await Promise.all([first, third].map(async (id) => clock.wallNow() - (await jobs.get(id)).pushedAt));
   expect([ages[0] >= 3_000 && ages[0] < 5_000, Math.round(ages[1] / 1_000)]).toEqual([true, 1]);
   expect((await Promise.all([drain(jobs, 3), after(100).then(() => jobs.resume())]))[0]).toEqual([1, 2, 3]);
+});
+
+it('finished sees the acknowledgement of a worker of the release', async () => {
+  await using one = await alone();
+  const finished = one.jobs.finished(await one.jobs.push(1, { id: 'own' }));
+  await (await takeAsRelease(one.kv)).ack();
+  await expect(finished).resolves.toBeUndefined();
+});
+
+it('a cluster at version 3 processes jobs and rejects newer calls, and its workers continue when it rises', async () => {
+  await using cluster = new KvCluster(['a', 'b', 'c']);
+  const older = Object.assign(new KvStateMachine(), { version: 3 });
+  await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', older)]);
+  await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 3);
+  const jobs = queue(cluster.kv('a'), 'q');
+  await using _ = jobs.work((job) => (job.attempt === 1 ? job.snooze(100) : job.progress(1)), quiet);
+  expect(await jobs.finished(await jobs.push(1))).toBe(false);
+  const calls = [jobs.push(1, { id: 'a' }), jobs.cancel('a'), jobs.schedule('a', '@daily', 1), jobs.events().next()];
+  for (const error of await Promise.all(calls.map(outcomeOf)))
+    expect(error).toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION', message: expect.stringContaining('version 4') });
+
+  await cluster.crash('c');
+  await cluster.start('c');
+  await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 4);
+  expect(await jobs.finished(await jobs.push(1))).toBe(true);
 });

@@ -22,6 +22,7 @@ describe('a queue', () => {
     abort.abort('done');
     expect(await Promise.allSettled(workers)).toEqual(Array(6).fill({ status: 'rejected', reason: 'done' }));
     expect([done.sort((a, b) => a - b), new Set(await Promise.all(pushed)).size]).toEqual([[...Array(30).keys()], 30]);
+    expect(await queues[0].removeAll('completed')).toBe(30);
     expect(await cluster.kv(cluster.leader).count()).toBe(0);
   });
 

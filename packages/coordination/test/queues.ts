@@ -24,3 +24,8 @@ export const quiet = { onError() {} };
 export const never = () => new Promise(() => {});
 export const outcomeOf = (call) => call.catch((error) => error);
 export const times = (length, make) => Array.from({ length }, (_, i) => make(i));
+export const reasonOf = (call) => call.catch(({ details }) => details.reason);
+
+/** A handler that gives up when its signal aborts. */
+export const untilAborted = ({ signal }) =>
+  new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)));

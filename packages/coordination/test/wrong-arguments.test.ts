@@ -29,7 +29,8 @@ async function expectRejected(kv, call, message) {
 it('every function rejects a wrong client, option or surplus argument, and writes nothing', async () => {
   await using cluster = await KvCluster.start(['a']);
   const kv = cluster.kv();
-  for (const [name, recipe] of Object.entries(recipes)) {
+  const { UnrecoverableError: _, ...functions } = recipes;
+  for (const [name, recipe] of Object.entries(functions)) {
     const first = leading[name] ?? ['x'];
     await expectRejected(kv, () => recipe(cluster.nodes.get('a'), ...first), 'must be a KvClient');
     for (const rest of [[() => {}], [{}, () => {}]])
@@ -62,7 +63,7 @@ it('every method does, and what it belongs to goes on', async () => {
     );
   }
   await expectRejected(kv, () => jobs.push(1, { delay: 1 }), "did you mean 'delayMs'?");
-  await expectRejected(kv, () => jobs.push(1, { jobId: 'a' }), "did you mean 'dedupeKey'?");
+  await expectRejected(kv, () => jobs.push(1, { jobId: 'a' }), 'give id');
   await expectRejected(kv, () => job.nack({ delay: 1 }), "did you mean 'delayMs'?");
   await expectRejected(kv, () => job.extend({ ttlMs: 1 }), 'give ackWithinMs to queue()');
   await expectRejected(kv, () => queue(kv, 'q', { visibilityTimeout: 1 }), "did you mean 'ackWithinMs'?");
@@ -119,7 +120,7 @@ it('a queue rejects a wrong value for each option, and writes nothing', async ()
     [() => jobs.work({ concurrency: 2 }, () => {}), 'takes the handler first'],
     [() => jobs.work(() => {}, { concurrency: 0 }), 'concurrency must be'],
     [() => jobs.work(() => {}, { attempts: 2 }), 'give it to push()'],
-    [() => jobs.get(5), 'the id of a job must be'],
+    [() => jobs.get({}), 'id must be'],
     [() => jobs.list('failed'), 'one of waiting, delayed, active, dead'],
     [() => jobs.list('dead', { limit: 1_001 }), 'limit must be'],
     [() => jobs.setLimits({ concurrency: 0 }), 'concurrency must be'],

@@ -12,8 +12,20 @@ export {
 } from './client/commands.js';
 export { lockGuard } from './client/lock-guard.js';
 export { inWaves, writeInParts } from './client/parts.js';
+export { closing } from './client/watch.js';
+export { CronTicks, dayMs } from './recipes/cron-ticks.js';
+export type { CronFields, ZoneOffsets } from './recipes/cron-types.js';
 export { kindPrefix, type RecipeKind, recipeName, recipePrefix } from './recipes/layout.js';
-export { isJobId, queueKeyOf, removalKeptMs, removalMarker } from './recipes/queue/layout.js';
-export type { QueueStep } from './recipes/queue/types.js';
+export {
+  isTraceparent,
+  jobOptionNames,
+  ownIdProblem,
+  progressProblem,
+  retentionProblem,
+} from './recipes/queue/checks.js';
+export { abortPrefix, queueKeyOf, removalKeptMs, removalMarker } from './recipes/queue/layout.js';
+export type { Meta as JobMeta } from './recipes/queue/records.js';
+export type { KvJobOptions, KvScheduleRule, QueueStep } from './recipes/queue/types.js';
+export { isJobId, queueVersionOf } from './recipes/queue/version.js';
 export { ByteQueue } from './snapshot/byte-queue.js';
 export { withMachinesMagic } from './snapshot/format.js';

@@ -1,8 +1,10 @@
 /** What `KvClient` and `KvStateMachine` exchange beyond `KvCommand` and `KvQuery`. All of it is JSON. */
+
 import type { AccessCommand, AccessResult, RequestAs } from './access/types.js';
 import type { EtcdRead, EtcdWrite } from './etcd/types.js';
 import type { JsonValue } from './json.js';
 import type { DeliveryCondition, InNamespace, KvQueueQuery, QueueStep } from './recipes/queue/types.js';
+import { queueVersionOf } from './recipes/queue/version.js';
 import type { KvRateResult, RateCommand } from './recipes/rate/command.js';
 import type { KvLimits } from './store/limits.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
@@ -131,12 +133,14 @@ const version3Types: ReadonlySet<unknown> = new Set<Version3Command['type'] | Re
 /** New behaviour needs a new type: version 1 ignores the fields of `set`, `cas` and `delete` that it does not know. */
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
+  if (type === 'as' && Object((command as RequestAs).request).type === 'txn')
+    return Math.max(3, versionOf((command as RequestAs).request));
   if (version3Types.has(type)) return 3;
   if (type === 'etcd' && (command as { readonly request?: { readonly op?: unknown } }).request?.op === 'disarm')
     return 3;
   if (type === 'txn') {
     const { if: conditions, then, else: otherwise } = command as TxnCommand;
-    if (needsVersion3(conditions) || needsVersion3(then) || needsVersion3(otherwise)) return 3;
+    return Math.max(versionOfList(conditions), versionOfList(then), versionOfList(otherwise));
   }
   return version2Types.has(type) ? 2 : 1;
 }
@@ -146,6 +150,11 @@ export function isOfQueue<T>(item: T): item is Extract<T, { readonly queue: stri
   return (item as { readonly queue?: unknown } | null | undefined)?.queue !== undefined;
 }
 
-function needsVersion3(list: unknown): boolean {
-  return Array.isArray(list) && list.some((item) => item?.encoding === 'json' || isOfQueue(item));
+function versionOfList(list: unknown): number {
+  let version = 2;
+  for (const item of Array.isArray(list) ? list : []) {
+    if (item?.queue !== undefined) version = Math.max(version, queueVersionOf(item));
+    else if (item?.encoding === 'json') version = Math.max(version, 3);
+  }
+  return version;
 }

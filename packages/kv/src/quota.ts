@@ -13,6 +13,11 @@ const byteIndexOverheadBytes = 40;
 
 /** What the locks may take above the quota. The other recipes get half as much. */
 const reserve = { share: 1 / 16, leastBytes: 1024 * 1024 };
+/**
+ * How far running jobs may take the map above its quota. A job that pushes three others needs more room than it frees,
+ * so without this a full pipeline could never drain. Progress may use only half of it.
+ */
+const jobReserve = { share: 1 / 32, leastBytes: 256 * 1024 };
 /** What the results of all queues may take together. */
 const resultBudget = { share: 1 / 8, leastBytes: 2 * 1024 * 1024 };
 /** Optional text is kept up to this share of the quota, so that it never makes the map full. */
@@ -60,6 +65,10 @@ export interface Quota {
   admit(): void;
   /** Runs a step on jobs that the map has accepted. A full map must still process them. */
   forAcceptedJobs<T>(step: () => T): T;
+  /** Lets the current command use this share of the reserve for running jobs. */
+  openJobReserve(share: number): void;
+  /** For what the map adds by itself, outside of any command. */
+  hasRoomForData(bytes: number): boolean;
   /** Whether the current command must evict a result. */
   readonly needsEviction: boolean;
   /** Whether the stored form of a result can be kept, which takes `bytes` in all. */
@@ -72,6 +81,7 @@ export interface Quota {
 export class MapQuota implements Quota {
   readonly #parts: QuotaParts;
   readonly #before = new Account();
+  #jobReserveBytes = 0;
 
   constructor(parts: QuotaParts) {
     this.#parts = parts;
@@ -83,6 +93,7 @@ export class MapQuota implements Quota {
 
   begin(): void {
     const { account } = this.#parts;
+    this.#jobReserveBytes = 0;
     this.#before.data = account.data;
     this.#before.locks = this.#lockBytes();
     this.#before.recipes = account.recipes;
@@ -93,7 +104,7 @@ export class MapQuota implements Quota {
     const { account, settings } = this.#parts;
     const { data, locks, recipes } = this.#before;
     const bytes = data + locks + recipes;
-    if (this.#keptBytes() <= Math.max(settings.quotaBytes, bytes)) return;
+    if (this.#keptBytes() <= Math.max(settings.quotaBytes + this.#jobReserveBytes, bytes)) return;
     const fits =
       account.data <= data &&
       (this.#lockBytes() <= locks || this.#fitsReserve(this.#lockBytes(), this.#reserveBytes())) &&
@@ -104,6 +115,15 @@ export class MapQuota implements Quota {
   /** Such a step needs no exception, because the push has paid for all that it writes: see `recipes/queue/cost.ts`. */
   forAcceptedJobs<T>(step: () => T): T {
     return step();
+  }
+
+  openJobReserve(share: number): void {
+    const bytes = Math.max(jobReserve.leastBytes, this.#parts.settings.quotaBytes * jobReserve.share);
+    this.#jobReserveBytes = Math.max(this.#jobReserveBytes, share * bytes);
+  }
+
+  hasRoomForData(bytes: number): boolean {
+    return this.#keptBytes() + bytes <= this.#parts.settings.quotaBytes;
   }
 
   /** A command that shrinks a full map evicts nothing, so the caller that waits for a job can still read its result. */

@@ -3,7 +3,9 @@ import { IndexedByteOrder } from './engine/byte-order.js';
 import { expireLeases, type Moment } from './engine/lease-times.js';
 import type { ByteOrder } from './engine/scan.js';
 import { MapQuota, type Quota, type QuotaParts } from './quota.js';
+import type { JobRules } from './recipes/queue/editor.js';
 import { isClaimKey } from './recipes/queue/layout.js';
+import { jobTransitions } from './recipes/queue/transitions.js';
 import type { Change } from './store/change.js';
 import type { KvRecord } from './store/record.js';
 import type { Store } from './store/store.js';
@@ -22,6 +24,7 @@ export interface Rules {
   /** Follows the store, for rules with an account of their own. */
   replaced?(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void;
   readonly fingerprint: Fingerprint;
+  readonly jobs: JobRules;
   /** The kind of lease for a key's `ttlMs`. */
   leaseKind(key: string): 'ttl' | 'claim';
   expireLeases(store: Store, moment: Moment): void;
@@ -29,7 +32,14 @@ export interface Rules {
 }
 
 export function currentRules(parts: QuotaParts): Rules {
-  return { quota: new MapQuota(parts), fingerprint: new ChangesHash(), leaseKind, expireLeases, byteOrder };
+  return {
+    quota: new MapQuota(parts),
+    fingerprint: new ChangesHash(),
+    jobs: jobTransitions,
+    leaseKind,
+    expireLeases,
+    byteOrder,
+  };
 }
 
 /** Changes are hashed together, once their text is this long or the hash is read. Where they are cut changes nothing. */

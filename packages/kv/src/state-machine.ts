@@ -101,7 +101,7 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
     const given = withoutPayload(as === undefined ? outer : as.request);
     const problem = (as && principalProblem(as.principal)) ?? commandProblem(given);
     if (problem !== undefined) throw invalid(problem);
-    const version = versionOf(as ?? given);
+    const version = Math.max(versionOf(given), as === undefined ? 1 : 3);
     if (version > this.#map.store.level) throw invalid(notUpgraded(version));
     const { index, clusterTime, wallTime } = entry;
     const moment = { index, clusterTime, wallTime, principal: as?.principal };

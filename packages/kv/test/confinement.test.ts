@@ -50,6 +50,10 @@ const action = (name, fields = () => ({})) => [
   name,
   (t) => txn({ type: 'queue', ...t.queue, action: name, ...fields(t) }),
 ];
+const yearly = {
+  ...{ expression: '@yearly', timeZone: 'UTC', zone: [0] },
+  fields: { seconds: [0], minutes: [0], hours: [0], months: [1], days: [1], weekdays: null, week: 0 },
+};
 const queueRead = (read, fields = () => ({})) => [read, (t) => [{ type: 'queue', ...t.queue, read, ...fields(t) }]];
 
 /** For requests that concern the whole map, and for those that name nothing and are answered with the user's part. */
@@ -126,10 +130,20 @@ const tables = {
     send: 'apply',
     cases: Object.fromEntries([
       action('claim', () => ({ count: 1, ttlMs: 1, worker: 'w' })),
-      action('wait', () => ({ count: 1, waiter: 'w' })),
-      ...['ack', 'fail', 'nack', 'release'].map((name) => action(name, (t) => t.job)),
+      [
+        'wait',
+        (t) =>
+          [t.p, 'a/'].map((namespace) => {
+            const step = { type: 'queue', queue: 'q', namespace, action: 'wait', count: 1, waiter: 'w', idleMs: 1 };
+            return { type: 'txn', then: [namespace === t.p ? step : { ...step, lease: t.lease }] };
+          }),
+      ],
+      action('progress', (t) => ({ ...t.job, value: 1 })),
+      action('retain', () => ({ dead: { maxCount: 1 } })),
+      action('schedule', () => ({ id: 's', rule: yearly, job: {}, value: 1 })),
+      ...['ack', 'fail', 'nack', 'release', 'excuse'].map((name) => action(name, (t) => t.job)),
       action('extend', (t) => ({ ...t.job, ttlMs: 1 })),
-      ...['retry', 'remove'].map((name) => action(name, (t) => ({ id: t.job.id }))),
+      ...['retry', 'remove', 'cancel', 'unschedule'].map((name) => action(name, (t) => ({ id: t.job.id }))),
       action('retryAll'),
       action('removeAll', () => ({ state: 'active' })),
       action('configure', () => ({ paused: true })),
@@ -167,7 +181,8 @@ const tables = {
       ...Object.fromEntries([
         queueRead('status', () => ({ now: 0 })),
         queueRead('jobs', () => ({ state: 'active', limit: 10 })),
-        ...['job', 'trace'].map((read) => queueRead(read, (t) => ({ id: t.job.id }))),
+        queueRead('schedules', () => ({ limit: 10 })),
+        ...['job', 'trace', 'completed', 'schedule'].map((read) => queueRead(read, (t) => ({ id: t.job.id }))),
       ]),
     },
   },

@@ -8,6 +8,7 @@ export class LoneMap {
   machine = new KvStateMachine();
   index = 0;
   time = 0;
+  date = 0;
   readonly kv = new KvClient(this, { clock });
 
   constructor({ isUpgraded = true, version = undefined } = {}) {
@@ -63,7 +64,7 @@ export class LoneMap {
   }
 
   private nextEntry() {
-    return { index: ++this.index, term: 1, clusterTime: this.time, wallTime: 0, version: this.machine.version };
+    return { index: ++this.index, term: 1, clusterTime: this.time, wallTime: this.date, version: this.machine.version };
   }
 }
 

@@ -3,7 +3,19 @@ import { hasAllRounds } from '../../../tooling/vitest/rounds.ts';
 import { LoneMap } from './lone-map.ts';
 
 const prefix = '_coordination/queue/q/';
-const paths = ['jobs/', 'grouped/', 'delayed/', 'dead/', 'meta/', 'attempts/', 'claims/', 'results/', 'waiters/'];
+const paths = [
+  'jobs/',
+  'grouped/',
+  'delayed/',
+  'dead/',
+  'meta/',
+  'attempts/',
+  'claims/',
+  'results/',
+  'waiters/',
+  'progress/',
+  'schedules/',
+];
 const junk = [
   null,
   false,
@@ -24,6 +36,9 @@ const settings = [
   { group: 'a', due: 1 },
   { group: 1 },
   { backoff: null },
+  { group: 'a', event: 'removed' },
+  { id: 'own', hasStalled: true },
+  { since: 0, dead: { maxCount: 0 }, completed: { maxAgeMs: 100 } },
 ];
 
 /** Commands of every kind, with edits by hand and transactions that are rolled back. */
@@ -40,16 +55,17 @@ function commandsOf(seed: number) {
   const step = (action, fields) => ({ type: 'queue', queue: 'q', action, ...fields });
   const push = () => ({
     ...{ type: 'push', queue: 'q', value: 1, delayMs: maybe(300), priority: maybe(1, -1), group: maybe('a', 'b') },
-    ...{ dedupeKey: maybe('k'), attempts: maybe(1, 2), backoff: maybe({ delayMs: 100, jitter: 1 }) },
+    ...{ id: maybe('own'), dedupeKey: maybe('k'), attempts: maybe(1, 2), backoff: maybe({ delayMs: 100, jitter: 1 }) },
   });
   const claim = () => step('claim', { count: 1 + below(3), ttlMs: 400, worker: 'w', waiter: pick(['u', 'v', 'w']) });
-  const key = () => prefix + pick([...paths.map((path) => path + recent(ids)), 'settings', 'window', 'failures']);
+  const key = () =>
+    prefix + pick([...paths.map((path) => path + recent(ids)), 'settings', 'window', 'failures', 'retention']);
   const kinds = [
     ...[push, push, push, claim, claim, claim],
     () => step('ack', { ...recent(deliveries), keepMs: maybe(500) }),
-    () => step(pick(['fail', 'nack', 'release']), recent(deliveries)),
+    () => step(pick(['fail', 'nack', 'release', 'excuse']), recent(deliveries)),
     () => step('extend', { ...recent(deliveries), ttlMs: 300 }),
-    () => step(pick(['retry', 'remove']), { id: recent(ids) }),
+    () => step(pick(['retry', 'remove', 'cancel']), { id: recent(ids) }),
     () => pick([step('retryAll'), step('removeAll', { state: pick(['waiting', 'delayed', 'active', 'dead']) })]),
     () =>
       step('configure', {

@@ -168,6 +168,19 @@ export const kinds = {
   'dead-jobs': jobs(() => ({ attempts: 1 }), longFailure),
   'delayed-jobs': jobs((id) => ({ delayMs: longMs + Number(id) })),
   'deduped-jobs': jobs((id) => ({ dedupeKey: id.padEnd(200, 'd') }), failure),
+  'own-ids': jobs(
+    (id) => ({ id: id.padEnd(200, 'i'), trace: `00-${id.repeat(4)}-${id.repeat(2)}-01`, attempts: 1 }),
+    failure,
+  ),
+  progress: {
+    batch: 250,
+    async add(clients, ids) {
+      const { add, change } = jobs(() => ({}), { action: 'progress', value: 'p'.repeat(4_000) });
+      await add(clients, ids);
+      await change(clients, ids);
+    },
+  },
+  schedules: calls(({ kv }, id) => queue(kv, 'jobs').schedule(id, '@yearly', id, { timeZone: 'Europe/Berlin' })),
   'one-group': jobs(() => ({ group: 'group' }), failure),
   groups: jobs((id) => ({ group: id }), failure),
   'long-groups': jobs((id) => ({ group: id.padEnd(1_000, 'g') }), failure),

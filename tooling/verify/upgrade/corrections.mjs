@@ -18,6 +18,19 @@ const corrected = {
     'names those that were added if one fails',
     'above the quota, pushes are refused',
   ],
+  'Every outcome of a job is recorded, so keys stay for a while, and the counts include completed jobs.': [
+    'has no trace of a job after its acknowledgement',
+    'across a change of leader, and ends empty',
+    'orders jobs by priority and then by age',
+    'tells an acknowledgement without a result from a removal',
+    'share a queue, and nothing stays behind',
+    'sees a delayed job when it is due',
+  ],
+  'An expired claim is a stall, and uses no attempt.': [
+    'end a job that kills its workers after five deliveries',
+    'the timeouts of a worker of the release end only',
+  ],
+  'Idle workers have a lease, so that dead ones are not counted.': ['and none while idle'],
   'A harmless argument gets a warning, and no error.': [
     'a wrong argument is rejected before anything is sent',
     'rejects a setting that it would ignore',

@@ -1,8 +1,8 @@
 /** What can be learnt about the claims of an earlier release, which records neither its expression nor gaps. */
 import { RaftError, type ReadOptions } from '@raft/core';
 import type { KvEntry } from '@raft/kv';
+import type { Schedule } from '../calendar/schedule.js';
 import type { Gap } from '../cron/gaps.js';
-import type { Schedule } from '../cron/schedule.js';
 import type { Stored } from '../cron/stored.js';
 import type { Kv } from '../keys.js';
 

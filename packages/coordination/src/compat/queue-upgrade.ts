@@ -1,7 +1,7 @@
 import type { ApplyOptions } from '@raft/core';
 import { mayBeTooOld } from '@raft/kv/internal';
-import { type QueueApi, tooOld } from '../queue/api.js';
-import type { Claim, Consumer, Ending, Finish, FinishResult } from '../queue/consumer.js';
+import { type QueueApi, tooOld, versionOf } from '../queue/api.js';
+import type { Claim, ClaimOptions, Consumer, Finish, FinishResult } from '../queue/consumer.js';
 import { Waiter } from '../queue/waiter.js';
 import { Version2Consumer } from './queue-version-2.js';
 
@@ -12,6 +12,7 @@ export class UpgradingConsumer implements Consumer {
   readonly #version2: Consumer;
   /** The one that made the latest claim. Only that one knows what to wait for. */
   #active: Consumer;
+  #isFirstClaim = true;
 
   constructor(api: QueueApi, ttlMs: number) {
     this.#api = api;
@@ -28,11 +29,14 @@ export class UpgradingConsumer implements Consumer {
     return this.#active.maxEndings;
   }
 
-  async claim(count: number, signal: AbortSignal, endings?: readonly Ending[]): Promise<Claim | null> {
+  async claim(count: number, signal: AbortSignal, options?: ClaimOptions): Promise<Claim | null> {
     const api = this.#api;
+    // A push may have shown version 3 only. The first claim should not treat a stalled job as that version does.
+    if (this.#isFirstClaim && api.version === 3) await versionOf(api.kv, { signal });
+    this.#isFirstClaim = false;
     this.#active = !api.isUpgraded && (await api.isVersion2(signal)) ? this.#version2 : this.#current;
     try {
-      return await this.#active.claim(count, signal, endings);
+      return await this.#active.claim(count, signal, options);
     } catch (error) {
       // A new cluster starts at version 1, and may have risen only to 2.
       if (this.#active === this.#current && mayBeTooOld(error) && (await api.isVersion2(signal))) return null;
@@ -43,7 +47,7 @@ export class UpgradingConsumer implements Consumer {
   async finish(finish: Finish, options?: ApplyOptions): Promise<FinishResult> {
     if (!this.#api.isUpgraded) {
       if (!('value' in finish.ending)) return this.#version2.finish(finish, options);
-      if (await this.#api.isVersion2(options?.signal)) throw tooOld('the result of a job');
+      if (await this.#api.isVersion2(options?.signal)) throw tooOld('the result of a job', 3);
     }
     return this.#current.finish(finish, options);
   }
@@ -53,6 +57,6 @@ export class UpgradingConsumer implements Consumer {
   }
 
   leave(): Promise<void> {
-    return this.#active.leave();
+    return this.#current.leave();
   }
 }

@@ -1,11 +1,12 @@
 // biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+
+import { Schedule } from '../calendar/schedule.js';
 import { type Kv, prefixOf } from '../keys.js';
 import { checkInteger, checkKv, checkTtl, defaultTtlMs, invalid } from '../options.js';
 import { checkCallback, rules } from '../rules.js';
 import { controlsOf } from './controls.js';
 import { Instance } from './instance.js';
 import { Reporter } from './reporter.js';
-import { Schedule } from './schedule.js';
 import { Stored } from './stored.js';
 import type { CronContext, CronJob, CronOptions, CronSteps } from './types.js';
 

@@ -1,6 +1,6 @@
+import type { Schedule } from '../calendar/schedule.js';
 import type { Kv } from '../keys.js';
 import type { Reporter } from './reporter.js';
-import type { Schedule } from './schedule.js';
 import type { CronOptions } from './types.js';
 
 /** The checked arguments of one call of `cron`. */

@@ -12,9 +12,9 @@
  */
 import type { ReadOptions } from '@raft/core';
 import type { KvCondition, KvEntry, KvOperation } from '@raft/kv';
+import { Schedule } from '../calendar/schedule.js';
 import type { Kv } from '../keys.js';
 import type { Gap } from './gaps.js';
-import { Schedule } from './schedule.js';
 import type { CronRun } from './types.js';
 
 type Part =

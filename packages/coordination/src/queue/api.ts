@@ -1,14 +1,24 @@
 import { type ApplyOptions, RaftError, type ReadOptions, type ReadResult } from '@raft/core';
 import type { KvQueueAction, KvQueueQuery, KvQueueResult } from '@raft/kv';
-import { mayBeTooOld, type QueueStep, type QueueTxn, type QueueTxnResult } from '@raft/kv/internal';
+import {
+  isJobId,
+  mayBeTooOld,
+  type QueueStep,
+  type QueueTxn,
+  type QueueTxnResult,
+  queueVersionOf,
+} from '@raft/kv/internal';
 import { type Kv, prefixOf } from '../keys.js';
 import { withSignal } from '../waiting.js';
 
-/** The application version of the map from which its state machine hands out jobs. */
-const queueVersion = 3;
+/** The application version of the map that each client's cluster is known to have at least. */
+const versions = new WeakMap<Kv, number>();
 
-/** The clients whose cluster is known to have that version. */
-const upgraded = new WeakSet<Kv>();
+const knownVersion = (kv: Kv): number => versions.get(kv) ?? 0;
+
+export function noteVersion(kv: Kv, version: number): void {
+  if (version > knownVersion(kv)) versions.set(kv, version);
+}
 
 /** The way to one queue in the map's state machine. */
 export class QueueApi {
@@ -21,8 +31,14 @@ export class QueueApi {
     this.prefix = prefixOf('queue', name);
   }
 
+  /** 0 until the cluster has answered. */
+  get version(): number {
+    return knownVersion(this.kv);
+  }
+
+  /** Whether the state machine is known to assign the jobs. */
   get isUpgraded(): boolean {
-    return upgraded.has(this.kv);
+    return this.version >= 3;
   }
 
   /** Whether workers have to claim jobs with plain transactions. A cluster at version 1 is new, and about to rise. */
@@ -38,10 +54,10 @@ export class QueueApi {
   async send(what: string, txn: QueueTxn, options?: ApplyOptions): Promise<QueueTxnResult> {
     try {
       const sent = await this.kv.commands.queueTxn(txn, options);
-      upgraded.add(this.kv);
+      if (this.version < 4) noteVersion(this.kv, neededBy(txn));
       return sent;
     } catch (error) {
-      throw await explained(this.kv, what, error);
+      throw await explained(this.kv, what, error, neededBy(txn));
     }
   }
 
@@ -59,28 +75,33 @@ export async function readQueue<A>(
   try {
     return await kv.commands.readQueue<A>(query, options);
   } catch (error) {
-    throw await explained(kv, what, error);
+    throw await explained(kv, what, error, neededToRead(query));
   }
 }
 
-async function versionOf(kv: Kv, options: ReadOptions): Promise<number> {
+export async function versionOf(kv: Kv, options: ReadOptions): Promise<number> {
   const version = await kv.commands.version(options);
-  if (version >= queueVersion) upgraded.add(kv);
+  noteVersion(kv, version);
   return version;
 }
 
-async function explained(kv: Kv, what: string, error: unknown): Promise<unknown> {
-  if (!mayBeTooOld(error) || upgraded.has(kv)) return error;
-  const cause = error as RaftError;
-  const isTooOld =
-    cause.code === 'RAFT_UNSUPPORTED_VERSION' || (await versionOf(kv, {}).catch(() => queueVersion)) < queueVersion;
-  return isTooOld ? tooOld(what, cause) : error;
+function neededBy({ then }: QueueTxn): number {
+  return Math.max(2, ...then.map((step) => ('queue' in Object(step) ? queueVersionOf(step) : 2)));
 }
 
-export function tooOld(what: string, cause?: RaftError): RaftError {
-  const message = `${what} needs application version ${queueVersion} of the map, which the cluster does not have yet; nothing was changed. Upgrade @raft/kv on every member, and start those that are down`;
-  return new RaftError('RAFT_UNSUPPORTED_VERSION', message, {
-    cause,
-    details: { ...cause?.details, version: queueVersion },
-  });
+function neededToRead(query: KvQueueQuery): number {
+  const isNew = /^(completed|schedules?)$/.test('state' in query ? query.state : query.read);
+  return isNew || ('id' in query && !isJobId(query.id)) ? 4 : 3;
+}
+
+async function explained(kv: Kv, what: string, error: unknown, needed: number): Promise<unknown> {
+  if (!mayBeTooOld(error) || knownVersion(kv) >= needed) return error;
+  const cause = error as RaftError;
+  const isTooOld = cause.code === 'RAFT_UNSUPPORTED_VERSION' || (await versionOf(kv, {}).catch(() => needed)) < needed;
+  return isTooOld ? tooOld(what, needed, cause) : error;
+}
+
+export function tooOld(what: string, version: number, cause?: RaftError): RaftError {
+  const message = `${what} needs application version ${version} of the map, which the cluster does not have yet; nothing was changed. Upgrade @raft/kv on every member, and start those that are down`;
+  return new RaftError('RAFT_UNSUPPORTED_VERSION', message, { cause, details: { ...cause?.details, version } });
 }

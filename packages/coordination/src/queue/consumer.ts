@@ -1,8 +1,8 @@
 import type { ApplyOptions } from '@raft/core';
-import type { KvClaimedJob, KvQueueAction } from '@raft/kv';
+import type { KvClaimedJob, KvQueueAction, KvQueueResult } from '@raft/kv';
 import type { QueueTxnStep } from '@raft/kv/internal';
 
-/** A claim is sent again for at least this long: giving up on one that was applied would cost its job an attempt. */
+/** A claim is sent again for at least this long: giving up on one that was applied would count as a stall of its job. */
 export const leastClaimTimeoutMs = 30_000;
 /** A consumer that cannot leave in this time stays in the line, where it delays one job a little. */
 export const leaveWithinMs = 1_000;
@@ -16,7 +16,19 @@ export interface Claim {
 }
 
 /** A step that ends or extends a delivery. */
-export type Ending = Extract<KvQueueAction, { readonly token: number }>;
+export type Ending = Exclude<
+  Extract<KvQueueAction, { readonly token: number }>,
+  { readonly action: 'excuse' | 'progress' }
+>;
+
+export interface ClaimOptions {
+  /** Applied before the claim, in the same command. */
+  readonly endings?: readonly Ending[];
+  /** What to do at a job that has stalled. Default: take it like any other. */
+  readonly stalled?: 'stop' | 'alone';
+  /** Gets the results of `endings`, and then that of the claim. */
+  onResults?(results: readonly KvQueueResult[]): void;
+}
 
 export interface Finish {
   readonly ending: Ending;
@@ -30,6 +42,8 @@ export interface Finish {
 
 export interface FinishResult {
   readonly isValid: boolean;
+  /** Why the map has not kept the job's result. */
+  readonly dropped?: string | undefined;
   /** The consumer has joined the line, and must claim or leave. */
   readonly isInLine: boolean;
 }
@@ -41,10 +55,10 @@ export interface Consumer {
   /** How many endings `claim` takes. */
   readonly maxEndings: number;
   /**
-   * Applies `endings`, and claims up to `count` jobs. Returns null if it got none. `signal` never aborts a claim that
+   * Claims up to `count` jobs. Returns null if it got none. `signal` never aborts a claim that
    * was sent, because its jobs would be hidden until it expires.
    */
-  claim(count: number, signal: AbortSignal, endings?: readonly Ending[]): Promise<Claim | null>;
+  claim(count: number, signal: AbortSignal, options?: ClaimOptions): Promise<Claim | null>;
   /** Ends or extends one delivery. */
   finish(finish: Finish, options?: ApplyOptions): Promise<FinishResult>;
   /** Resolves when it is time to claim. */

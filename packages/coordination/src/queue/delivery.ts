@@ -1,18 +1,26 @@
-import { inspect } from 'node:util';
-import type { ApplyOptions } from '@raft/core';
+import { type ApplyOptions, RaftError } from '@raft/core';
 import { type KvClaimedJob, plainValue } from '@raft/kv';
-import type { QueueTxnStep } from '@raft/kv/internal';
+import { progressProblem, type QueueTxnStep } from '@raft/kv/internal';
 import { checkInteger, invalid } from '../options.js';
+import { type QueueApi, tooOld } from './api.js';
 import type { Consumer, Ending } from './consumer.js';
+import { errorText, isUnrecoverable, resultDropped } from './errors.js';
+import { ProgressWriter } from './progress.js';
 import { perWrite, sizeOf } from './push.js';
 import { rules } from './rules.js';
+import { sendTogether } from './together.js';
 import type { AckOptions, Job, NackOptions } from './types.js';
 
 export interface DeliverySettings {
   readonly ackWithinMs: number;
   readonly keepResultsMs: number;
-  /** Whether an acknowledgement without a result leaves a record too. */
-  readonly recordsAll: boolean;
+}
+
+/** Where a delivery comes from. */
+export interface Source {
+  readonly api: QueueApi;
+  readonly consumer: Consumer;
+  readonly settings: DeliverySettings;
 }
 
 /** Whoever has taken the job. */
@@ -21,69 +29,93 @@ export interface Holder {
   wants(): number;
   /** The delivery is over. `isInLine` says whether the consumer now waits. */
   ended(isInLine: boolean): void;
-  extended(): void;
+  extended?(): void;
+  /** Gets a problem that does not fail the job. */
+  report(error: unknown): void;
 }
 
-export const maxResultBytes = 256 * 1024;
-const maxErrorLength = 2_000;
-
-/** Never throws, whatever was thrown. */
-export function errorText(error: unknown): string {
-  try {
-    return (typeof error === 'string' ? error : inspect(error, { depth: 2 })).slice(0, maxErrorLength);
-  } catch {
-    return 'an error that cannot be shown';
-  }
-}
+const maxResultBytes = 256 * 1024;
+const leastSnoozeMs = 50;
 
 /** One delivery of a job, for its worker. */
 export class Delivery<T> {
   readonly job: Job<T>;
-  readonly #ids: { readonly id: string; readonly token: number };
+  /** How steps name it. */
+  readonly ids: { readonly id: string; readonly token: number };
+  progress: ProgressWriter | undefined;
+  readonly #source: Source;
+  readonly #holder: Holder;
+  #excusing: Promise<unknown> | undefined;
 
-  constructor(
-    private readonly consumer: Consumer,
-    claimed: KvClaimedJob,
-    token: number,
-    private readonly settings: DeliverySettings,
-    private readonly holder: Holder,
-  ) {
-    this.#ids = { id: claimed.id, token };
+  constructor(source: Source, claimed: KvClaimedJob, token: number, holder: Holder) {
+    const { id, ownId = id, runTimeoutMs: _limit, stalls: _stalls, ...fields } = claimed as KvClaimedJob<T>;
+    this.#source = source;
+    this.#holder = holder;
+    this.ids = { id, token };
     this.job = {
-      ...(claimed as KvClaimedJob<T>),
+      id: ownId,
+      ...fields,
       ack: async (options, surplus?: unknown) => this.#ack(rules.ack.check(options, surplus) ?? {}),
       nack: async (options, surplus?: unknown) => this.#nack(rules.nack.check(options, surplus) ?? {}),
       extend: async (options, surplus?: unknown) => this.#extend(rules.extend.check(options, surplus)),
+      snooze: async (delayMs, options) => this.#snooze(delayMs, rules.snooze.check(options)),
+      progress: (value) => this.#setProgress(value),
     };
   }
 
   /** Throws for a result that cannot be kept. */
   ackStep(result: unknown): Ending & { readonly action: 'ack' } {
-    const { keepResultsMs: keepMs, recordsAll } = this.settings;
-    const step = { action: 'ack', ...this.#ids } as const;
-    if (keepMs === 0 || (result === undefined && !recordsAll)) return step;
-    if (result === undefined) return { ...step, keepMs };
-    const value = plainValue(result, 'result');
-    if (sizeOf(value) <= maxResultBytes) return { ...step, keepMs, value };
-    throw invalid(`a result may have at most ${maxResultBytes} bytes: store it elsewhere, and give its address`);
+    const { api, settings } = this.#source;
+    const step = { action: 'ack', ...this.ids, keepMs: Math.max(1, settings.keepResultsMs) } as const;
+    if (result === undefined || (settings.keepResultsMs === 0 && !api.isUpgraded)) return step;
+    try {
+      const value = plainValue(result, 'result');
+      if (sizeOf(value) <= maxResultBytes) return { ...step, value };
+      throw invalid(`a result may have at most ${maxResultBytes} bytes: store it elsewhere, and give its address`);
+    } catch (error) {
+      if (settings.keepResultsMs > 0) throw error;
+      return this.ackStepWithout(error);
+    }
+  }
+
+  /** The work is done, so a result that cannot be kept must not repeat it. `error` says why it cannot. */
+  ackStepWithout(error: unknown): Ending & { readonly action: 'ack' } {
+    const dropped = errorText(RaftError.from(error).message);
+    this.reportDropped(dropped);
+    return { ...this.ackStep(undefined), dropped };
+  }
+
+  reportDropped(why: string): void {
+    const { api, settings } = this.#source;
+    if (settings.keepResultsMs > 0 && api.isUpgraded) this.#holder.report(resultDropped(api.name, this.job.id, why));
   }
 
   requeueStep(action: 'fail' | 'nack' | 'release', error?: unknown, delayMs?: number): Ending {
-    const hasError = error !== undefined || action === 'fail';
     return {
       action,
-      ...this.#ids,
-      ...(hasError && { error: errorText(error) }),
+      ...this.ids,
+      ...((error !== undefined || action === 'fail') && { error: errorText(error) }),
       ...(delayMs !== undefined && { delayMs }),
+      ...(isUnrecoverable(error) && this.#source.api.version >= 4 && { isFinal: true }),
     };
+  }
+
+  /** Tells the map that the process is shutting down, so the job loses nothing if its claim expires. Never throws. */
+  async excuse(): Promise<void> {
+    const { api } = this.#source;
+    if (api.version < 4 || api.kv.holdings.hasEnded) return;
+    this.#excusing ??= sendTogether(api, api.step({ action: 'excuse', ...this.ids }));
+    await this.#excusing;
   }
 
   /** Sends one step by itself, with the steps that depend on it. Returns whether the delivery was valid. */
   async send(step: Ending, options?: ApplyOptions, steps: readonly QueueTxnStep[] = []): Promise<boolean> {
     const isEnd = step.action !== 'extend';
-    const finish = { ending: step, attempt: this.job.attempt, steps, wants: isEnd ? this.holder.wants() : 0 };
-    const { isValid, isInLine } = await this.consumer.finish(finish, options);
-    if (isEnd) this.holder.ended(isInLine);
+    if (isEnd && this.progress !== undefined) await this.progress.flush();
+    const finish = { ending: step, attempt: this.job.attempt, steps, wants: isEnd ? this.#holder.wants() : 0 };
+    const { isValid, isInLine, dropped } = await this.#source.consumer.finish(finish, options);
+    if (dropped !== undefined) this.reportDropped(dropped);
+    if (isEnd) this.#holder.ended(isInLine);
     return isValid;
   }
 
@@ -98,9 +130,38 @@ export class Delivery<T> {
     return this.send(this.requeueStep('nack', error ?? undefined, delayMs), options);
   }
 
+  #snooze(delayMs: number, options: ApplyOptions | undefined): Promise<boolean> {
+    checkInteger('the delay of snooze', typeof delayMs === 'number' ? Math.ceil(delayMs) : delayMs, 0, 1e12);
+    // Without a delay the job would keep its place, and could block the queue.
+    return this.send(this.requeueStep('release', undefined, Math.max(leastSnoozeMs, Math.ceil(delayMs))), options);
+  }
+
   async #extend(options: ApplyOptions | undefined): Promise<boolean> {
-    const isValid = await this.send({ action: 'extend', ...this.#ids, ttlMs: this.settings.ackWithinMs }, options);
-    if (isValid) this.holder.extended();
+    const isValid = await this.send(
+      { action: 'extend', ...this.ids, ttlMs: this.#source.settings.ackWithinMs },
+      options,
+    );
+    if (isValid) this.#holder.extended?.();
     return isValid;
+  }
+
+  /** It throws at once and never rejects, because handlers seldom await it. */
+  #setProgress(given: unknown): Promise<boolean> {
+    const value = plainValue(given, 'progress');
+    const problem = progressProblem(value);
+    if (problem !== undefined) throw invalid(problem);
+    this.progress ??= new ProgressWriter(this.#source.api.kv.clock, (latest) => this.#writeProgress(latest));
+    return this.progress.set(structuredClone(value));
+  }
+
+  async #writeProgress(value: unknown): Promise<boolean> {
+    const { api } = this.#source;
+    try {
+      if (api.version < 4) throw tooOld('progress', 4);
+      return (await api.run('progress', { action: 'progress', ...this.ids, value })).ok!;
+    } catch (error) {
+      if (!api.kv.holdings.hasEnded) this.#holder.report(error);
+      return false;
+    }
   }
 }

@@ -1,10 +1,26 @@
-import { RaftError } from '@raft/core';
+import { RaftError, type Timer } from '@raft/core';
 import type { KvClaimedJob } from '@raft/kv';
-import type { QueueApi } from './api.js';
-import type { Claim, Consumer, Ending } from './consumer.js';
-import { Delivery, type DeliverySettings, errorText, type Holder } from './delivery.js';
+import type { Claim, Ending } from './consumer.js';
+import { Delivery, type Source } from './delivery.js';
+import { isClusterTrouble } from './errors.js';
 import { rules } from './rules.js';
+import { traced } from './tracing.js';
 import type { RunningJob } from './types.js';
+
+/** The pause before a job is tried again after trouble of the cluster. It doubles with each delivery. */
+const troublePauseMs = { first: 250, most: 30_000 };
+
+/** Why a handler's signal aborts. Only `timeout` is the job's own failure. */
+type AbortCause = 'shutdown' | 'lost' | 'removed' | 'timeout';
+
+export interface ExecutionOwner<T> {
+  readonly handler: (job: RunningJob<T>) => unknown;
+  /** For how many jobs the worker is to wait if the handler ends its own delivery. */
+  wants(): number;
+  report(error: unknown, job: RunningJob<T>): void;
+  /** The cluster knows how the delivery has ended, or will never be told. */
+  ended(execution: JobExecution<T>): void;
+}
 
 /** One call of a worker's handler, until the cluster knows how it ended. */
 export class JobExecution<T> {
@@ -12,26 +28,27 @@ export class JobExecution<T> {
   readonly job: RunningJob<T>;
   /** The cluster has answered a step that ends the delivery. */
   isOver = false;
-  #isInterrupted = false;
+  readonly #source: Source;
+  readonly #owner: ExecutionOwner<T>;
+  readonly #timeoutMs: number | undefined;
   /** Made when the handler asks for the signal, since most do not and it is costly. */
   #controller: AbortController | undefined;
-  #reason: RaftError | undefined;
-  /** The calls of `ack` and `nack` that the handler has made. */
+  #abort: { readonly reason: RaftError; readonly cause: AbortCause } | undefined;
+  /** The calls of `ack`, `nack` and `snooze` that the handler has made. */
   readonly #calls: Promise<unknown>[] = [];
+  readonly #timers: Timer[] = [];
+  /** Set while the execution has a slot of its worker. */
+  #onFinish: ((step: Ending | undefined) => void) | undefined;
+  #hasStarted = false;
 
-  constructor(
-    api: QueueApi,
-    consumer: Consumer,
-    claimed: KvClaimedJob,
-    { token, lease }: Claim,
-    settings: DeliverySettings,
-    wants: Holder['wants'],
-    private readonly onOver: (run: JobExecution<T>) => void,
-  ) {
-    this.delivery = new Delivery(consumer, claimed, token, settings, {
-      wants,
+  constructor(source: Source, claimed: KvClaimedJob, { token, lease }: Claim, owner: ExecutionOwner<T>) {
+    this.#source = source;
+    this.#owner = owner;
+    this.#timeoutMs = claimed.runTimeoutMs;
+    this.delivery = new Delivery(source, claimed, token, {
+      wants: owner.wants,
       ended: () => this.end(),
-      extended() {},
+      report: (error) => owner.report(error, this.job),
     });
     const { job } = this.delivery;
     const noted = (call: Promise<boolean>): Promise<boolean> => {
@@ -43,15 +60,17 @@ export class JobExecution<T> {
       ...job,
       ack: (...args) => noted(job.ack(...args)),
       nack: (...args) => noted(job.nack(...args)),
+      snooze: (...args) => noted(job.snooze(...args)),
       // The claim must stay with the lease that the worker renews.
       extend: async (options, surplus?: unknown) => {
         const call = rules.extend.check(options, surplus);
-        if (this.isOver) return false;
+        if (this.isOver || this.#abort?.cause === 'removed') return false;
+        const { kv, prefix } = source.api;
         const isCurrent = [
-          { key: `${api.prefix}attempts/${job.id}`, version: token },
-          { key: `${api.prefix}claims/${job.id}`, exists: true },
+          { key: `${prefix}attempts/${claimed.id}`, version: token },
+          { key: `${prefix}claims/${claimed.id}`, exists: true },
         ];
-        const { ok, results } = await api.kv.txn({ if: isCurrent, then: [{ type: 'timeToLive', lease }] }, call);
+        const { ok, results } = await kv.txn({ if: isCurrent, then: [{ type: 'timeToLive', lease }] }, call);
         return ok && results[0] !== null;
       },
       get signal() {
@@ -63,48 +82,100 @@ export class JobExecution<T> {
   end(): void {
     if (this.isOver) return;
     this.isOver = true;
-    this.onOver(this);
+    this.#owner.ended(this);
   }
 
-  /** With `isInterrupted`, the worker is to blame if the handler throws, and the job keeps its attempt. */
-  abort(reason: RaftError, isInterrupted: boolean): void {
-    this.#isInterrupted ||= isInterrupted;
-    this.#reason ??= reason;
+  /** After a timeout or a removal, a handler that ignores its signal is left behind, so that it holds up nothing. */
+  abort(reason: RaftError, cause: AbortCause): void {
+    this.#abort ??= { reason, cause };
     this.#controller?.abort(reason);
+    const graceMs = Math.min(this.#source.settings.ackWithinMs, this.#timeoutMs ?? Number.POSITIVE_INFINITY);
+    if (!this.#hasStarted) this.#fail(reason);
+    else if (cause === 'timeout' || cause === 'removed') this.#after(graceMs, () => this.#fail(reason));
   }
 
-  /** Gives the step that ends the delivery, unless the handler has ended it. It never throws. */
-  async perform(
-    handler: (job: RunningJob<T>) => unknown,
-    report: (error: unknown, job: RunningJob<T>) => void,
-  ): Promise<Ending | undefined> {
+  cancelTimers(): void {
+    for (const timer of this.#timers.splice(0)) timer.cancel();
+  }
+
+  /**
+   * Calls the handler once `earlier`, a handler of the same job, has ended. `onFinish` gets the step that ends the
+   * delivery, unless the handler has ended it. It resolves when no handler of the job runs, and never rejects.
+   */
+  async run(earlier: Promise<void> | undefined, onFinish: (step: Ending | undefined) => void): Promise<void> {
+    this.#onFinish = onFinish;
+    if (this.#timeoutMs !== undefined) {
+      const message = `the job did not end within its runTimeoutMs of ${this.#timeoutMs}`;
+      this.#after(this.#timeoutMs, () => this.abort(new RaftError('RAFT_TIMEOUT', message), 'timeout'));
+    }
+    if (earlier !== undefined && this.#abort === undefined) await this.#waitFor(earlier);
+    if (this.#abort !== undefined) this.#fail(this.#abort.reason);
+    if (this.#onFinish === undefined) return earlier;
+    this.#hasStarted = true;
     try {
-      const result = await handler(this.job);
-      // An acknowledgement that has failed must not be replaced by one without its steps, even if the handler ignores the error.
-      const outcomes = this.#calls.length === 0 ? [] : await Promise.allSettled(this.#calls);
-      if (this.isOver) return undefined;
-      for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
-      return this.#ackStep(result);
+      const result = await traced(this.#source.api.name, this.job, this.#owner.handler);
+      this.cancelTimers();
+      if (this.#calls.length > 0 || this.delivery.progress !== undefined) await this.#settleCalls();
+      if (this.isOver) this.#finish(undefined);
+      else if (this.#abort?.cause === 'timeout') this.#fail(this.#abort.reason);
+      else this.#finish(this.#ackStep(result));
     } catch (error) {
-      await Promise.allSettled(this.#calls);
-      if (!this.#isInterrupted) report(error, this.job);
-      if (this.isOver) return undefined;
-      return this.#isInterrupted ? this.delivery.requeueStep('release') : this.delivery.requeueStep('fail', error);
+      this.cancelTimers();
+      await this.#settleCalls().catch(() => {});
+      this.#fail(error);
     }
   }
 
-  /** The work is done, so a result that cannot be kept must not repeat it. */
+  /** If the earlier handler hangs, the job is released so that another worker can take it. */
+  #waitFor(earlier: Promise<void>): Promise<void> {
+    this.#after(this.#source.settings.ackWithinMs, () => {
+      if (!this.#hasStarted) this.#finish(this.delivery.requeueStep('release', undefined, troublePauseMs.first));
+    });
+    return earlier;
+  }
+
+  /** An acknowledgement that has failed must not be replaced by one without its steps, even if the handler ignores it. */
+  async #settleCalls(): Promise<void> {
+    for (const outcome of await Promise.allSettled([...this.#calls, this.delivery.progress?.flush()])) {
+      if (outcome.status === 'rejected' && !this.isOver) throw outcome.reason;
+    }
+  }
+
+  #fail(thrown: unknown): void {
+    if (this.#onFinish === undefined) return;
+    const { delivery, job } = this;
+    const cause = this.#abort?.cause;
+    const error = cause === 'timeout' ? this.#abort!.reason : thrown;
+    if (cause !== 'shutdown' && cause !== 'removed') this.#owner.report(error, job);
+    if (cause !== undefined && cause !== 'timeout') this.#finish(delivery.requeueStep('release'));
+    else if (cause === undefined && isClusterTrouble(error)) {
+      const pauseMs = Math.min(troublePauseMs.most, troublePauseMs.first * 2 ** (job.attempt - 1));
+      this.#finish(delivery.requeueStep('release', error, pauseMs));
+    } else this.#finish(delivery.requeueStep('fail', error));
+  }
+
+  #finish(step: Ending | undefined): void {
+    const onFinish = this.#onFinish;
+    this.#onFinish = undefined;
+    this.cancelTimers();
+    onFinish?.(this.isOver ? undefined : step);
+  }
+
   #ackStep(result: unknown): Ending {
     try {
       return this.delivery.ackStep(result);
     } catch (error) {
-      return { ...this.delivery.ackStep(undefined), dropped: errorText(RaftError.from(error).message) };
+      return this.delivery.ackStepWithout(error);
     }
+  }
+
+  #after(delayMs: number, action: () => void): void {
+    if (this.#onFinish !== undefined) this.#timers.push(this.#source.api.kv.clock.setTimer(action, delayMs));
   }
 
   #signal(): AbortSignal {
     this.#controller ??= new AbortController();
-    if (this.#reason !== undefined) this.#controller.abort(this.#reason);
+    if (this.#abort !== undefined) this.#controller.abort(this.#abort.reason);
     return this.#controller.signal;
   }
 }

@@ -1,28 +1,32 @@
-import { isUint8Array } from 'node:util/types';
+import { isDate, isUint8Array } from 'node:util/types';
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { jobOptionsProblem, type KvPushStep, type KvTxn, plainValue } from '@raft/kv';
-import { writeInParts } from '@raft/kv/internal';
+import { jobOptionNames, type KvJobOptions, ownIdProblem, writeInParts } from '@raft/kv/internal';
 import { invalid } from '../options.js';
 import type { QueueApi } from './api.js';
 import { rules } from './rules.js';
+import { firstProbe, traceOf } from './tracing.js';
 import type { JobOptions, PushManyOptions } from './types.js';
 
-type StepOptions = Omit<KvPushStep, 'type' | 'queue' | 'namespace' | 'value'>;
 type Step = KvPushStep<unknown>;
 
 /** Of one write. The size is half the default limit of a command, which leaves room for the steps around the values. */
 export const perWrite = { steps: 1_000, bytes: 512 * 1024 };
 const bytesPerStep = 100;
+/** In 1973. A smaller number is meant as seconds, or as a delay. */
+const leastDate = 1e11;
 
 /** Later layers take precedence. Options that are null, or that ask for nothing, are left out. */
-export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): StepOptions {
+export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): KvJobOptions {
   const options: Record<string, unknown> = {};
   for (const layer of layers) {
-    for (const name of ['delayMs', 'priority', 'dedupeKey', 'group', 'attempts', 'backoff'] as const) {
+    for (const name of jobOptionNames) {
       if ((layer?.[name] ?? null) !== null) options[name] = layer![name];
     }
   }
   if (typeof options.backoff === 'number') options.backoff = { delayMs: options.backoff, factor: 1 };
+  if (options.id !== undefined) options.id = checkId(options.id);
+  if (options.runAt !== undefined) options.runAt = dateOf(options.runAt);
   const problem = jobOptionsProblem(options);
   if (problem !== undefined) throw invalid(problem);
   if (options.delayMs === 0) delete options.delayMs;
@@ -30,7 +34,21 @@ export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): St
   return options;
 }
 
-export function stepOf({ name }: QueueApi, value: unknown, options: StepOptions, path = 'value'): Step {
+/** An integer stands for its digits, since ids often come from a database. */
+export function checkId(given: unknown): string {
+  const id = Number.isSafeInteger(given) ? String(given) : given;
+  const problem = ownIdProblem(id);
+  if (problem !== undefined) throw invalid(problem);
+  return id as string;
+}
+
+function dateOf(given: unknown): number {
+  if (isDate(given) && !Number.isNaN(given.getTime())) return Math.max(0, given.getTime());
+  if (typeof given === 'number' && given >= leastDate) return Math.ceil(given);
+  throw invalid('runAt must be a valid Date, or milliseconds since 1970. For a time from now, give delayMs');
+}
+
+export function stepOf({ name }: QueueApi, value: unknown, options: KvJobOptions, path = 'value'): Step {
   if (value === undefined) throw new RaftError('RAFT_INVALID_COMMAND', `the job was not pushed: ${path} is missing`);
   return { type: 'push', queue: name, value: plainValue(value, path), ...options };
 }
@@ -41,7 +59,12 @@ export function sizeOf(value: unknown): number {
 }
 
 /** Jobs without options are appended as application version 2 does it, so that pushing them works during an upgrade. */
-export async function pushSteps(api: QueueApi, steps: readonly Step[], call?: ApplyOptions): Promise<string[]> {
+export async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOptions): Promise<string[]> {
+  const trace = traceOf(api, call);
+  // Pushes without a trace wait too, so that they keep their order.
+  const probing = firstProbe(api);
+  if (probing !== undefined) await probing;
+  const steps = trace === undefined || api.version < 4 ? given : given.map((step) => ({ ...step, trace }));
   if (steps.some((step) => Object.keys(step).length > 3)) {
     const { results } = await api.send('a job with options', { then: steps }, call);
     return (results as readonly { readonly id: string }[]).map(({ id }) => id);
@@ -59,8 +82,9 @@ export async function pushMany(
   options: (PushManyOptions<unknown> & JobOptions) | undefined,
 ): Promise<string[]> {
   if (!Array.isArray(values)) throw rules.pushMany.error('takes an array of values');
-  if ((options?.dedupeKey ?? null) !== null) {
-    throw rules.pushMany.error('would add only one job with one dedupeKey: give each: (value) => ({ dedupeKey })');
+  for (const name of ['dedupeKey', 'id'] as const) {
+    if ((options?.[name] ?? null) === null) continue;
+    throw rules.pushMany.error(`would add only one job with one ${name}: give each: (value) => ({ ${name} })`);
   }
   const shared = jobOptionsOf(defaults, options);
   const each = options?.each ?? undefined;
@@ -98,8 +122,8 @@ function split(steps: readonly Step[]): Step[][] {
   const writes: Step[][] = [];
   let [bytes, others] = [Number.POSITIVE_INFINITY, 0];
   for (const step of steps) {
-    const { value, queue, group = '', dedupeKey = '' } = step;
-    const [size, names] = [sizeOf(value), Buffer.byteLength(queue + group + dedupeKey) + bytesPerStep];
+    const { value, queue, group = '', dedupeKey = '', id = '' } = step;
+    const [size, names] = [sizeOf(value), Buffer.byteLength(queue + group + dedupeKey + id) + bytesPerStep];
     const isFull = bytes + size > perWrite.bytes || others + names > perWrite.bytes / 2;
     if (isFull || writes.at(-1)!.length === perWrite.steps) {
       writes.push([]);

@@ -9,7 +9,8 @@ import {
   type KvQueueQuery,
   queueSettingsProblem,
 } from '@raft/kv';
-import { isJobId, mayBeTooOld } from '@raft/kv/internal';
+import { mayBeTooOld, retentionProblem } from '@raft/kv/internal';
+import { Schedule } from '../calendar/schedule.js';
 import { UpgradingConsumer } from '../compat/queue-upgrade.js';
 import type { Kv } from '../keys.js';
 import { checkInteger, checkKv, invalid } from '../options.js';
@@ -17,24 +18,37 @@ import { persist, type WaitOptions } from '../waiting.js';
 import { QueueApi, readQueue } from './api.js';
 import type { Consumer } from './consumer.js';
 import type { DeliverySettings } from './delivery.js';
-import { jobOptionsOf, pushMany, pushSteps, stepOf } from './push.js';
-import { resultOf } from './results.js';
+import { eventsOf } from './events.js';
+import { checkId, jobOptionsOf, pushMany, pushSteps, stepOf } from './push.js';
+import { listWorkers, requestSettings } from './registry.js';
+import { completedJobOf, type ListedRecord, resultOf } from './results.js';
 import { rules } from './rules.js';
 import { Taker } from './taker.js';
+import { hasTracing, probeVersion, traceOf } from './tracing.js';
 import type {
+  CompletedJob,
   Job,
   JobInfo,
   JobOptions,
+  JobPage,
+  JobSchedule,
   JobState,
   ListOptions,
   PushManyOptions,
   Queue,
   QueueCounts,
+  QueueEvent,
+  QueueEventsOptions,
   QueueLimits,
   QueueOptions,
+  QueueRetention,
   QueueStatus,
   QueueWorker,
   RunningJob,
+  ScheduleOptions,
+  SchedulePage,
+  WorkerInfo,
+  WorkerSettings,
   WorkOptions,
 } from './types.js';
 import { Worker } from './worker.js';
@@ -44,7 +58,12 @@ interface QueuePage {
   readonly next: string | null;
 }
 
-const states: readonly JobState[] = ['waiting', 'delayed', 'active', 'dead'];
+type ListedState = JobState | 'completed';
+
+const states: readonly ListedState[] = ['waiting', 'delayed', 'active', 'dead', 'completed'];
+
+/** Members of earlier releases leave these out of a status. */
+const newerStatus = { completed: 0, schedules: 0, retention: { completed: null, dead: null } };
 
 /** A queue of jobs with at-least-once delivery: see docs/jobs.md. `T` is JSON or bytes, and is not checked at run time. */
 export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions = {}): Queue<T> {
@@ -52,7 +71,7 @@ export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions
   const { ackWithinMs = 30_000, keepResultsMs, ...defaults } = rules.queue.check(options, arguments[3]) ?? {};
   checkInteger('ackWithinMs', ackWithinMs, 1);
   checkInteger('keepResultsMs', keepResultsMs ?? 0, 0, 1e12);
-  const settings = { ackWithinMs, keepResultsMs: keepResultsMs ?? 3_600_000, recordsAll: keepResultsMs !== undefined };
+  const settings = { ackWithinMs, keepResultsMs: keepResultsMs ?? 3_600_000 };
   return new JobQueue(new QueueApi(kv, name), settings, jobOptionsOf(defaults));
 }
 
@@ -64,7 +83,7 @@ export async function listQueues(kv: Kv, options?: ReadOptions): Promise<QueueSt
   for (let after: string | null = ''; after !== null; ) {
     const query: KvQueueQuery = { read: 'queues', now: kv.clock.wallNow(), after };
     const { value }: ReadResult<QueuePage> = await readQueue(kv, 'listQueues', query, call);
-    all.push(...value.queues);
+    all.push(...value.queues.map((status) => ({ ...newerStatus, ...status })));
     after = value.next;
   }
   return all.sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -81,6 +100,8 @@ class JobQueue<T> implements Queue<T> {
     this.#settings = settings;
     this.#defaults = defaults;
     this.#taker = new Taker(api, settings, () => this.#newConsumer());
+    // `pushStep` cannot wait for the version.
+    if (hasTracing()) probeVersion(api);
   }
 
   async push(value: unknown, options?: JobOptions & ApplyOptions): Promise<string> {
@@ -96,23 +117,83 @@ class JobQueue<T> implements Queue<T> {
 
   pushStep(value: unknown, options?: JobOptions): KvPushStep<never> {
     const given = jobOptionsOf(this.#defaults, rules.pushStep.check(options, arguments[2]));
+    const trace = traceOf(this.#api);
+    const step = stepOf(this.#api, value, trace === undefined || this.#api.version < 4 ? given : { ...given, trace });
     // The value has the queue's type, so the step must fit a transaction of a client with any type of values.
-    return { ...stepOf(this.#api, value, given), namespace: this.#api.kv.prefix } as KvPushStep<never>;
+    return { ...step, namespace: this.#api.kv.prefix } as KvPushStep<never>;
   }
 
   work(handler: (job: RunningJob<T>) => unknown, options?: WorkOptions<T>): QueueWorker {
     if (typeof handler !== 'function') throw rules.work.error('takes the handler first: work(handler, options)');
     const { concurrency = 1, onError } = rules.work.check(options, arguments[2]) ?? {};
     checkInteger('concurrency', concurrency, 1);
-    const settings = { ...this.#settings, recordsAll: true };
-    const worker = new Worker(this.#api, this.#newConsumer(), settings, handler, concurrency, onError ?? undefined);
+    const source = { api: this.#api, consumer: this.#newConsumer(), settings: this.#settings };
+    const worker = new Worker(source, handler, concurrency, onError ?? undefined);
     // As a listener, it gets the arguments of the event.
     const stop = async (given?: { readonly timeoutMs?: number }): Promise<void> => {
       const { timeoutMs = 30_000 } = (given?.constructor === Object && rules.stop.check(given)) || {};
       checkInteger('timeoutMs', timeoutMs, 0);
       await worker.stop(timeoutMs);
     };
-    return { stop, [Symbol.asyncDispose]: () => stop() };
+    return {
+      stop,
+      pause: () => worker.configure({ paused: true }),
+      resume: () => worker.configure({ paused: false }),
+      setConcurrency(wanted) {
+        checkInteger('concurrency', wanted, 1);
+        worker.configure({ concurrency: wanted });
+      },
+      get paused() {
+        return worker.settings.paused;
+      },
+      get concurrency() {
+        return worker.settings.concurrency;
+      },
+      [Symbol.asyncDispose]: () => stop(),
+    };
+  }
+
+  async workers(options?: ReadOptions): Promise<WorkerInfo[]> {
+    return listWorkers(this.#api, rules.workers.check(options));
+  }
+
+  async configureWorker(id: string, settings: Partial<WorkerSettings>, options?: WaitOptions): Promise<boolean> {
+    const changes = rules.workerSettings.required(settings);
+    checkInteger('concurrency', changes.concurrency ?? 1, 1);
+    return requestSettings(this.#api, checkId(id), changes, rules.configureWorker.check(options));
+  }
+
+  events(options?: QueueEventsOptions): AsyncGenerator<QueueEvent, void> {
+    const given = rules.events.check(options) ?? {};
+    checkInteger('from', given.from ?? 1, 1);
+    return eventsOf(this.#api, given);
+  }
+
+  async schedule(given: string, expression: string, value: unknown, options?: ScheduleOptions): Promise<void> {
+    const api = this.#api;
+    const [id, call, now] = [checkId(given), rules.schedule.check(options), api.kv.clock.wallNow()];
+    const rule = new Schedule(expression, call?.timeZone ?? 'UTC', id, now).toRule(now);
+    const job = jobOptionsOf(this.#defaults, call);
+    const action = { action: 'schedule', id, rule, job, value: stepOf(api, value, {}).value } as const;
+    await api.run('schedule', action, rules.apply.pick<ApplyOptions>(call));
+  }
+
+  async unschedule(id: string, options?: ApplyOptions): Promise<boolean> {
+    const call = rules.unschedule.check(options, arguments[2]);
+    return (await this.#api.run('unschedule', { action: 'unschedule', id: checkId(id) }, call)).ok!;
+  }
+
+  async getSchedule(id: string, options?: ReadOptions): Promise<JobSchedule<T> | null> {
+    const query = { read: 'schedule', queue: this.#api.name, id: checkId(id) } as const;
+    return fromWire(await this.#read('getSchedule', query, rules.getSchedule.check(options, arguments[2])));
+  }
+
+  async schedules(options?: ListOptions): Promise<SchedulePage<T>> {
+    const { after, limit = 100, ...call } = rules.schedules.check(options) ?? {};
+    checkInteger('limit', limit, 1, 1_000);
+    const query = { read: 'schedules', queue: this.#api.name, limit, after: after ?? '' } as const;
+    const { schedules, next } = await this.#read<SchedulePage<T>>('schedules', query, call);
+    return { schedules: schedules.map(fromWire), next };
   }
 
   async take(options?: WaitOptions): Promise<Job<T>> {
@@ -123,10 +204,10 @@ class JobQueue<T> implements Queue<T> {
     yield* this.#taker.jobs(rules.jobs.check(options, arguments[1]) ?? {});
   }
 
-  async finished<R>(id: string, options?: WaitOptions): Promise<R> {
+  async finished<R>(given: string, options?: WaitOptions): Promise<R> {
     const call = rules.finished.check(options, arguments[2]) ?? {};
     const api = this.#api;
-    checkId(id);
+    const id = checkId(given);
     const attempt = (signal: AbortSignal) => resultOf(api, id, this.#settings.keepResultsMs, signal);
     return (await persist(api.kv, call, `job ${id} of the queue '${api.name}' did not finish`, attempt)) as R;
   }
@@ -144,29 +225,40 @@ class JobQueue<T> implements Queue<T> {
   }
 
   async counts(options?: ReadOptions): Promise<QueueCounts> {
-    const { waiting, delayed, active, dead } = await this.#status('counts', rules.counts.check(options, arguments[1]));
-    return { waiting, delayed, active, dead };
+    const { waiting, delayed, active, dead, completed } = await this.#status(
+      'counts',
+      rules.counts.check(options, arguments[1]),
+    );
+    return { waiting, delayed, active, dead, completed };
   }
 
   async status(options?: ReadOptions): Promise<QueueStatus> {
     return this.#status('status', rules.status.check(options, arguments[1]));
   }
 
-  async list(state: JobState, options?: ListOptions): Promise<{ jobs: JobInfo<T>[]; next: string | null }> {
+  list(state: 'completed', options?: ListOptions): Promise<JobPage<CompletedJob<T>>>;
+  list(state: ListedState, options?: ListOptions): Promise<JobPage<JobInfo<T>>>;
+  async list(state: ListedState, options?: ListOptions): Promise<JobPage<unknown>> {
     const { after, limit = 100, ...call } = rules.list.check(options, arguments[2]) ?? {};
-    const { kv, name } = this.#api;
     checkInteger('limit', limit, 1, 1_000);
-    const query = { read: 'jobs', queue: name, state: checkState(state), limit, after: after ?? '' } as const;
-    const { jobs, next } = (await readQueue<{ jobs: JobInfo<T>[]; next: string | null }>(kv, 'list', query, call))
-      .value;
-    return { jobs: jobs.map(fromWire), next };
+    const query = { read: 'jobs', queue: this.#api.name, state: checkState(state), limit, after: after ?? '' } as const;
+    const { jobs, next } = await this.#read<JobPage<ListedRecord>>('list', query, call);
+    return { jobs: state === 'completed' ? jobs.map(completedJobOf) : jobs.map(fromWire), next };
   }
 
-  async get(id: string, options?: ReadOptions): Promise<JobInfo<T> | null> {
-    const call = rules.get.check(options, arguments[2]);
-    const { kv, name } = this.#api;
-    const query = { read: 'job', queue: name, id: checkId(id) } as const;
-    return fromWire((await readQueue<JobInfo<T> | null>(kv, 'get', query, call)).value);
+  get(id: string, options?: ReadOptions): Promise<JobInfo<T> | null>;
+  async get(id: string, options?: ReadOptions & { readonly includeCompleted?: boolean }): Promise<unknown> {
+    const { includeCompleted, ...call } = rules.get.check(options, arguments[2]) ?? {};
+    const job = { queue: this.#api.name, id: checkId(id) };
+    const info = await this.#read('get', { read: 'job', ...job }, call);
+    if (info !== null || includeCompleted !== true) return fromWire(info);
+    const record = await this.#read<ListedRecord | null>('get', { read: 'completed', ...job }, call);
+    return record && completedJobOf(record);
+  }
+
+  async cancel(id: string, options?: ApplyOptions): Promise<boolean> {
+    const call = rules.cancel.check(options, arguments[2]);
+    return (await this.#api.run('cancel', { action: 'cancel', id: checkId(id) }, call)).ok!;
   }
 
   async retry(id: string, options?: ApplyOptions): Promise<boolean> {
@@ -183,7 +275,7 @@ class JobQueue<T> implements Queue<T> {
     return (await this.#api.run('remove', { action: 'remove', id: checkId(id) }, call)).ok!;
   }
 
-  async removeAll(state: JobState, options?: ApplyOptions): Promise<number> {
+  async removeAll(state: ListedState, options?: ApplyOptions): Promise<number> {
     const call = rules.removeAll.check(options, arguments[2]);
     return this.#repeat({ action: 'removeAll', state: checkState(state) }, call);
   }
@@ -204,6 +296,17 @@ class JobQueue<T> implements Queue<T> {
     await this.#api.run('setLimits', { action: 'configure', ...given }, call);
   }
 
+  async setRetention(retention: Partial<QueueRetention>, options?: ApplyOptions): Promise<void> {
+    const given = rules.retention.pick(rules.retention.required(retention));
+    const problem = retentionProblem(given);
+    if (problem !== undefined) throw invalid(problem);
+    await this.#api.run('setRetention', { action: 'retain', ...given }, rules.setRetention.check(options));
+  }
+
+  async #read<A>(what: string, query: KvQueueQuery, options: ReadOptions | undefined): Promise<A> {
+    return (await readQueue<A>(this.#api.kv, what, query, options)).value;
+  }
+
   #newConsumer(): Consumer {
     return new UpgradingConsumer(this.#api, this.#settings.ackWithinMs);
   }
@@ -211,7 +314,7 @@ class JobQueue<T> implements Queue<T> {
   async #status(what: string, options: ReadOptions | undefined): Promise<QueueStatus> {
     const { kv, name } = this.#api;
     const query = { read: 'status', queue: name, now: kv.clock.wallNow() } as const;
-    return (await readQueue<QueueStatus>(kv, what, query, options)).value;
+    return { ...newerStatus, ...(await readQueue<QueueStatus>(kv, what, query, options)).value };
   }
 
   /** It ends after as many jobs as there were at first, also if others keep coming. */
@@ -219,21 +322,17 @@ class JobQueue<T> implements Queue<T> {
     if (options?.session !== undefined && 'sequence' in options.session) {
       throw invalid(`${action.action} can need several writes, and so takes no sequence number`);
     }
-    for (let done = 0, most: number | undefined; ; ) {
-      const { count = 0, left = 0 } = await this.#api.run(action.action, action, options);
+    for (let done = 0, most = Number.POSITIVE_INFINITY, step = action; ; ) {
+      const { count = 0, left = 0, next } = await this.#api.run(action.action, step, options);
       done += count;
-      most ??= count + left;
-      if (left === 0 || done >= most) return done;
+      if (left > 0) most = Math.min(most, done + left);
+      if (done >= most || (left === 0 && next === undefined)) return done;
+      if (next !== undefined) step = { action: 'retryAll', after: next };
     }
   }
 }
 
-function checkId(id: string): string {
-  if (isJobId(id)) return id;
-  throw invalid('the id of a job must be the string of 16 digits that push has returned');
-}
-
-function checkState(state: JobState): JobState {
+function checkState(state: ListedState): ListedState {
   if (states.includes(state)) return state;
   throw invalid(`the state of a job must be one of ${states.join(', ')}`);
 }

@@ -1,55 +1,89 @@
-import { RaftError } from '@raft/core';
+import type { RaftError } from '@raft/core';
 import type { KvJobTrace } from '@raft/kv';
-import { removalKeptMs, removalMarker } from '@raft/kv/internal';
+import { isJobId, removalKeptMs, removalMarker } from '@raft/kv/internal';
 import { nextEvent } from '../waiting.js';
 import { type QueueApi, readQueue } from './api.js';
+import { jobFailed, resultDropped } from './errors.js';
+import type { CompletedJob } from './types.js';
 
-interface StoredResult {
+/** A value under `results/`. `job` is the job's own value, and `value` its result. */
+export interface StoredOutcome {
+  readonly id?: string;
+  readonly outcome?: 'removed' | 'cancelled';
   readonly value?: unknown;
   readonly bytes?: string;
   readonly dropped?: string;
+  readonly job?: unknown;
+  readonly jobBytes?: string;
+  readonly attempt?: number;
+  readonly finishedAt?: number;
 }
 
-/** One attempt of `finished`. It follows the job's value from key to key, and decides at the revision at which that is gone. */
+/** A record as the map lists it. */
+export interface ListedRecord {
+  readonly id: string;
+  readonly pushedAt: number;
+  readonly value: StoredOutcome | null;
+}
+
+const decoded = (json: unknown, base64: unknown): unknown =>
+  typeof base64 === 'string' ? Buffer.from(base64, 'base64') : json;
+
+export const resultIn = ({ value, bytes }: StoredOutcome): unknown => decoded(value, bytes);
+
+export function completedJobOf<T>({ id, pushedAt, value: record }: ListedRecord): CompletedJob<T> {
+  const { attempt, finishedAt, dropped, job, jobBytes } = record ?? {};
+  const optional = { value: decoded(job, jobBytes), result: resultIn(record ?? {}), dropped, attempt, finishedAt };
+  const present = Object.fromEntries(Object.entries(optional).filter(([, value]) => value !== undefined));
+  return { id: record?.id ?? id, state: 'completed', pushedAt, ...present };
+}
+
+/** One attempt of `finished`. It follows the job's value from key to key, and reads the outcome where that ends. */
 export async function resultOf(api: QueueApi, id: string, keepMs: number, signal: AbortSignal): Promise<unknown> {
   const { kv, prefix, name } = api;
-  const failed = (reason: string, text: string, error?: string): RaftError =>
-    new RaftError('RAFT_JOB_FAILED', `job ${id} of the queue '${name}' ${text}`, {
-      details: { id, reason, ...(error !== undefined && { error }) },
-    });
   const dead = (error = 'unknown'): RaftError =>
-    failed('dead', `has used up its attempts. Its last error: ${error}`, error);
+    jobFailed(name, id, 'dead', `is a dead letter. Its last error: ${error}`, error);
 
   const traced = await readQueue<KvJobTrace>(kv, 'finished', { read: 'trace', queue: name, id }, { signal });
   const { value: trace } = traced;
   if (trace.isDead === true) throw dead(trace.error);
+  const record = trace.record ?? (isJobId(id) ? id : undefined);
   let [key, revision] = [trace.key, traced.index];
   const at = () => ({ revision, consistency: 'local', signal }) as const;
-  for (;;) {
+  while (record !== undefined) {
     if (key !== undefined) {
       await nextEvent(kv, { key, from: revision + 1, signal }, ({ type, version }) => {
         revision = version;
         return type === 'delete';
       });
     }
-    const stored = await kv.get(`${prefix}results/${id}`, at());
-    if (stored !== null) {
-      const { value, bytes, dropped } = (stored.value ?? {}) as StoredResult;
-      if (dropped !== undefined) throw failed('dropped', `has succeeded, but its result was not kept: ${dropped}`);
-      return typeof bytes === 'string' ? Buffer.from(bytes, 'base64') : value;
-    }
+    const [stored] = (await kv.range({ prefix: `${prefix}results/${record}`, limit: 1 }, at())).entries;
+    if (stored !== undefined) return settled(name, id, Object(stored.value));
     if (key === undefined) break;
-    const keys = ['dead', 'jobs', 'grouped', 'delayed'].map((folder) => `${prefix}${folder}/${id}`);
+    const keys = ['dead', 'jobs', 'grouped', 'delayed'].map((folder) => `${prefix}${folder}/${record}`);
     const found = (await Promise.all(keys.map((one) => kv.count(one, at())))).findIndex((count) => count > 0);
-    if (found === 0) throw dead(((await kv.get(`${prefix}meta/${id}`, at()))?.value as KvJobTrace | undefined)?.error);
+    if (found === 0) throw dead(Object((await kv.get(`${prefix}meta/${record}`, at()))?.value).error);
     key = keys[found];
     if (key !== undefined) continue;
     if ((await kv.get(`${prefix}results/${removalMarker}`, at()))?.version === revision)
-      throw failed('removed', 'was removed');
-    return undefined;
+      return settled(name, id, { outcome: 'removed' });
+    // Application version 3 does not record every acknowledgement.
+    if (trace.record === undefined && (await kv.commands.version({ signal })) < 4) return undefined;
+    break;
   }
-  // A result, or the mark of a removal, would still be there. So a worker has acknowledged the job without one.
+  // Only version 3 gives this date. A result, or the mark of a removal, would still be there.
   if (trace.pushedAt !== undefined && kv.clock.wallNow() - trace.pushedAt < Math.min(keepMs, removalKeptMs))
     return undefined;
-  throw failed('unknown', 'is not known: it was removed, its result is no longer kept, or it never existed');
+  throw jobFailed(
+    name,
+    id,
+    'unknown',
+    'is not known: it was removed, its record is no longer kept, or it never existed',
+  );
+}
+
+function settled(queue: string, id: string, stored: StoredOutcome): unknown {
+  if (stored.outcome !== undefined) throw jobFailed(queue, id, stored.outcome, `was ${stored.outcome}`);
+  if (stored.dropped !== undefined) throw resultDropped(queue, id, stored.dropped);
+  return resultIn(stored);
 }

@@ -8,18 +8,20 @@ const ofWorkers = {
   concurrency: 'give concurrency to work(), or to setLimits() for all workers together',
   rate: 'give rate to setLimits()',
 };
-const ofPush = { 'attempts backoff delayMs priority dedupeKey group': 'give it to push()' };
+const ofPush = { 'attempts backoff delayMs priority dedupeKey group runTimeoutMs maxStalls': 'give it to push()' };
 
 /** The methods of a job are often callbacks, as in `send().then(job.ack)`. Only a number there looks like a time. */
 const isTime = (argument: unknown): boolean => typeof argument === 'number';
 
 const waiting = signal.with({ types: { timeoutMs: 'number' } });
 const taking = waiting.with({ lacks: { ...ofQueue, ...ofWorkers, 'group count batchSize autoAck ifAvailable': '' } });
-const retries = { attempts: 'unknown', backoff: 'unknown' } as const;
+const retries = { attempts: 'unknown', backoff: 'unknown', maxStalls: 'unknown', runTimeoutMs: 'unknown' } as const;
+const ofAnyJob = { ...retries, priority: 'unknown', dedupeKey: 'unknown', group: 'unknown' } as const;
 const ofJob = {
-  types: { ...retries, delayMs: 'unknown', priority: 'unknown', dedupeKey: 'unknown', group: 'unknown' },
+  types: { ...ofAnyJob, delayMs: 'unknown', runAt: 'unknown', id: 'label' },
+  requests: [{ names: /^jobid$/, advice: 'give id' }],
   isRequest: (argument: unknown) => !(argument instanceof AbortSignal),
-  lacks: { repeat: 'let cron() push the job', at: 'give delayMs', 'expect ttlMs lifo parent': '' },
+  lacks: { repeat: 'use schedule()', at: 'give runAt', 'expect ttlMs lifo parent': '' },
 } as const;
 const counting = read.with({ lacks: { 'state status': 'counts() gives every state' } });
 
@@ -63,7 +65,27 @@ export const rules = {
     types: { after: 'string', limit: 'unknown' },
     lacks: { 'start reverse order group': '' },
   }),
-  get: read.with({ call: 'get' }),
+  get: read.with({ call: 'get', types: { includeCompleted: 'boolean' } }),
+  events: signal.with({ call: 'events', types: { from: 'unknown' }, isStrict: true }),
+  cancel: apply.with({ call: 'cancel' }),
+  snooze: apply.with({ call: 'snooze' }),
+  schedule: apply.with({ call: 'schedule', types: { ...ofAnyJob, timeZone: 'string' }, isStrict: true }),
+  unschedule: apply.with({ call: 'unschedule' }),
+  getSchedule: read.with({ call: 'getSchedule' }),
+  schedules: read.with({ call: 'schedules', types: { after: 'string', limit: 'unknown' } }),
+  workers: read.with({ call: 'workers' }),
+  configureWorker: waiting.with({ call: 'configureWorker' }),
+  workerSettings: none.with({
+    call: 'the second argument of configureWorker',
+    isStrict: true,
+    types: { paused: 'boolean', concurrency: 'unknown' },
+  }),
+  setRetention: apply.with({ call: 'setRetention', lacks: { 'completed dead': 'it belongs in the first argument' } }),
+  retention: none.with({
+    call: 'the first argument of setRetention',
+    isStrict: true,
+    types: { completed: 'unknown', dead: 'unknown' },
+  }),
   retry: apply.with({ call: 'retry', lacks: ofPush }),
   retryAll: apply.with({ call: 'retryAll', lacks: { ...ofPush, 'limit count': '' } }),
   remove: apply.with({ call: 'remove' }),

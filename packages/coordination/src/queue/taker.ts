@@ -3,6 +3,7 @@ import { persist, Scope, unlessStopped, type WaitOptions } from '../waiting.js';
 import type { QueueApi } from './api.js';
 import { type Claim, type Consumer, leastClaimTimeoutMs, leaveWithinMs } from './consumer.js';
 import { Delivery, type DeliverySettings, type Holder } from './delivery.js';
+import { reporterOf } from './reporter.js';
 import type { Job } from './types.js';
 
 /** For how long a place in the line is kept for the next `take`. It is less than the time that a woken consumer has to answer. */
@@ -22,27 +23,31 @@ export class Taker<T> {
   readonly #parked = new Map<Consumer, () => void>();
   /** The deliveries that a stop waits for: the function that forgets each, and when its claim ends. Earliest first. */
   readonly #held = new Map<() => void, number>();
+  readonly #report: (error: unknown, job: Job<T>) => void;
   #hasWaited = false;
 
   constructor(
     private readonly api: QueueApi,
     private readonly settings: DeliverySettings,
     private readonly newConsumer: () => Consumer,
-  ) {}
+  ) {
+    this.#report = reporterOf(api.name);
+  }
 
   async take(options: WaitOptions): Promise<Job<T>> {
     using _taking = this.api.kv.holdings.task();
     const [consumer = this.newConsumer()] = this.#parked.keys();
     this.#parked.get(consumer)?.();
     try {
-      return (
-        await this.#next(
-          consumer,
-          options,
-          () => true,
-          (placed) => this.#park(placed),
-        )
-      ).job;
+      const { job } = await this.#next(
+        consumer,
+        options,
+        () => true,
+        (placed) => this.#park(placed),
+      );
+      // It has no place in the line now, but may still hold the lease of a long wait.
+      void consumer.leave();
+      return job;
     } catch (error) {
       await consumer.leave();
       throw error;
@@ -125,11 +130,15 @@ export class Taker<T> {
     const held = this.#held;
     this.#forgetExpired();
     const holding: Holding = {
-      interrupt: () => this.#forgetExpired(),
+      interrupt: () => {
+        this.#forgetExpired();
+        // A stop waits for this holding even when it has no time for the job.
+        const excused = delivery.excuse();
+        void excused.then(holdings.add({ interrupt() {}, isUnused: () => true, release: () => excused, abandon() {} }));
+      },
       release: (timeoutMs) => delivery.send(delivery.requeueStep('release'), { timeoutMs }),
       abandon() {},
     };
-    const remove = holdings.add(holding);
     const forget = (): void => {
       held.delete(forget);
       remove();
@@ -142,12 +151,11 @@ export class Taker<T> {
       forget();
       if (isInLine) placed?.(consumer);
     };
+    const source = { api: this.api, consumer, settings: this.settings };
+    const report = (error: unknown): void => this.#report(error, delivery.job);
+    const delivery: Delivery<T> = new Delivery(source, claim.jobs[0]!, claim.token, { wants, ended, extended, report });
+    const remove = holdings.add(holding);
     extended();
-    const delivery = new Delivery<T>(consumer, claim.jobs[0]!, claim.token, this.settings, {
-      wants,
-      ended,
-      extended,
-    });
     return { job: delivery.job, holding };
   }
 

@@ -3,6 +3,14 @@ import type { JsonValue, KvBackoff, KvInput, KvOperation, KvPushStep } from '@ra
 import type { WaitOptions } from '../waiting.js';
 
 export interface JobOptions {
+  /** Your own id for the job, of up to 256 characters. While the job or its record is kept, pushing it again adds nothing. */
+  readonly id?: string | undefined;
+  /** The job is due at this date. A number is milliseconds since 1970. */
+  readonly runAt?: Date | number | undefined;
+  /** A run in `work` fails after this time, and its signal aborts. (`timeoutMs` limits the call of `push`.) */
+  readonly runTimeoutMs?: number | undefined;
+  /** How many expired claims the job survives. Default: 4, or `attempts` - 1 if that is more; 0 if `attempts` is 1. */
+  readonly maxStalls?: number | undefined;
   /** The job is due after this many milliseconds. Default 0. */
   readonly delayMs?: number | undefined;
   /** Jobs with a higher priority are delivered first. An integer within ±1,000,000,000. Default 0. */
@@ -11,20 +19,17 @@ export interface JobOptions {
   readonly dedupeKey?: string | undefined;
   /** The jobs of one group run one at a time, in the order in which they were pushed. */
   readonly group?: string | undefined;
-  /**
-   * The job becomes a dead letter after this many deliveries that end by a throw, a timeout or `nack`. Default: after 5 that end by a
-   * throw or a timeout, and `nack` does not count.
-   */
+  /** The job becomes a dead letter after this many throws or `nack`s. Default: after 5 throws, and `nack` does not count. */
   readonly attempts?: number | undefined;
-  /** The delay after a throw or `nack`; a number is a constant one. Default: 1 s, doubling, after a throw, and none after `nack`. */
+  /** The delay after a throw or `nack`; a number is a constant one. Default after a throw: 1 s, doubling. */
   readonly backoff?: number | KvBackoff | undefined;
 }
 
-/** `attempts` and `backoff` are the defaults for the jobs that this object pushes. */
-export interface QueueOptions extends Pick<JobOptions, 'attempts' | 'backoff'> {
+/** The options of jobs are the defaults for the jobs that this object pushes. */
+export interface QueueOptions extends Pick<JobOptions, 'attempts' | 'backoff' | 'maxStalls' | 'runTimeoutMs'> {
   /** A job that is not acknowledged within this many milliseconds is delivered again. Default 30 000. */
   readonly ackWithinMs?: number;
-  /** For how long the results of this object's workers are kept for `finished`; 0 keeps none. Default: an hour. */
+  /** For how long the jobs that this object completes are kept, unless the queue has a retention. Default: an hour. */
   readonly keepResultsMs?: number;
 }
 
@@ -36,7 +41,7 @@ export interface AckOptions extends ApplyOptions {
 }
 
 export interface NackOptions extends ApplyOptions {
-  /** Default: the job's `backoff`, or 0. */
+  /** Default: the job's `backoff`. Without either, the job is due at once, and backs off if that is repeated. */
   readonly delayMs?: number;
   /** Is kept, as text, as the job's last error. */
   readonly error?: unknown;
@@ -50,6 +55,18 @@ export interface Job<T> {
   /** Counts the job's deliveries from 1, so it is also a fencing token for this job. */
   readonly attempt: number;
   readonly group?: string;
+  /** What an earlier delivery has last given to `progress`. */
+  readonly lastProgress?: JsonValue;
+  readonly schedule?: ScheduleTick;
+  /** The W3C `traceparent` of the span that has pushed the job. */
+  readonly trace?: string;
+  /**
+   * Reports JSON of up to 16 KiB. Calls within 250 ms of a write are coalesced, and the last value is written before the
+   * delivery ends. Resolves to whether the value is stored by then, and never rejects.
+   */
+  progress(value: JsonValue | object): Promise<boolean>;
+  /** Ends this delivery without using an attempt. The job is due again after the delay. */
+  snooze(delayMs: number, options?: ApplyOptions): Promise<boolean>;
   /** Removes the job from the queue. After the delivery has timed out, it still counts unless another worker has the job. */
   ack(options?: AckOptions): Promise<boolean>;
   /** Gives the job back, to be delivered again. */
@@ -60,7 +77,7 @@ export interface Job<T> {
 
 /** A job as a handler of `work` gets it. */
 export interface RunningJob<T> extends Job<T> {
-  /** Aborts when the claim may be lost, when the node begins to stop, and when the time of the worker's `stop` is over. */
+  /** Aborts when the job is cancelled, removed or out of time, when its claim may be lost, and at a shutdown. */
   readonly signal: AbortSignal;
 }
 
@@ -71,7 +88,23 @@ export interface WorkOptions<T = JsonValue> {
   readonly onError?: (error: unknown, job?: RunningJob<T>) => void;
 }
 
-export interface QueueWorker extends AsyncDisposable {
+export interface WorkerSettings {
+  readonly paused: boolean;
+  readonly concurrency: number;
+}
+
+export interface WorkerInfo extends WorkerSettings {
+  readonly id: string;
+  /** Its host and process id. */
+  readonly process: string;
+}
+
+export interface QueueWorker extends WorkerSettings, AsyncDisposable {
+  /** This worker starts no job until `resume`. Its running jobs continue. */
+  pause(): void;
+  resume(): void;
+  /** Running jobs above a lower number continue. */
+  setConcurrency(concurrency: number): void;
   /**
    * Takes no more jobs, and waits until the running ones are acknowledged. After `timeoutMs` (default 30 000) it aborts their signals,
    * stops extending their claims, and resolves.
@@ -81,7 +114,7 @@ export interface QueueWorker extends AsyncDisposable {
 
 export type JobState = 'waiting' | 'delayed' | 'active' | 'dead';
 
-export type QueueCounts = Readonly<Record<JobState, number>>;
+export type QueueCounts = Readonly<Record<JobState | 'completed', number>>;
 
 /** Limits for all workers together. Null is no limit. */
 export interface QueueLimits {
@@ -91,13 +124,24 @@ export interface QueueLimits {
   readonly rate: { readonly limit: number; readonly windowMs: number } | null;
 }
 
+/** Which finished jobs are kept. A limit that is left out does not apply, and the oldest jobs are deleted first. */
+export interface QueueRetention {
+  /** Null: the last 10,000, for the `keepResultsMs` of their workers. */
+  readonly completed: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
+  /** Null: all of them. */
+  readonly dead: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
+}
+
 export interface QueueStatus extends QueueCounts {
   readonly name: string;
   readonly paused: boolean;
   readonly limits: QueueLimits;
-  /** The workers that wait for a job. One that has died counts until it is offered one. */
+  readonly retention: QueueRetention;
+  /** The number of its schedules. */
+  readonly schedules: number;
+  /** The workers that wait for a job. One that has died counts for up to its `ackWithinMs`. */
   readonly idleWorkers: number;
-  /** The attempts that have failed so far, of all jobs. */
+  /** The deliveries that have failed or stalled so far, of all jobs. */
   readonly failures: number;
   /** For how long the oldest waiting job has been due; 0 if none waits. */
   readonly oldestAgeMs: number;
@@ -112,6 +156,12 @@ export interface JobInfo<T = JsonValue> {
   readonly attempt: number;
   /** The attempts that are used up. */
   readonly failures: number;
+  /** The claims that have expired. */
+  readonly stalls?: number;
+  readonly maxStalls?: number;
+  readonly runTimeoutMs?: number;
+  readonly progress?: JsonValue;
+  readonly schedule?: ScheduleTick;
   readonly priority: number;
   readonly pushedAt: number;
   readonly attempts?: number;
@@ -126,6 +176,65 @@ export interface JobInfo<T = JsonValue> {
   readonly dueAt?: number;
 }
 
+/** The record of a completed job. Those of earlier releases have no `value`, `attempt` and `finishedAt`. */
+export interface CompletedJob<T = JsonValue> {
+  readonly id: string;
+  readonly state: 'completed';
+  /** Absent if it has more than 1 KiB. */
+  readonly value?: T;
+  readonly result?: unknown;
+  /** Why the result was not kept. */
+  readonly dropped?: string;
+  readonly attempt?: number;
+  readonly pushedAt: number;
+  readonly finishedAt?: number;
+}
+
+export interface JobPage<J> {
+  readonly jobs: readonly J[];
+  readonly next: string | null;
+}
+
+/** `failed` and `stalled` are followed by the job's new state. `revision` is the log index of the change. */
+export type QueueEvent = { readonly id: string; readonly revision: number } & (
+  | { readonly type: 'waiting' | 'cancelled' | 'removed' }
+  | { readonly type: 'delayed'; readonly dueAt: number }
+  | { readonly type: 'active'; readonly attempt: number }
+  | { readonly type: 'progress'; readonly progress: JsonValue }
+  | { readonly type: 'failed' | 'stalled' | 'dead'; readonly error: string }
+  | { readonly type: 'completed'; readonly result: unknown }
+);
+
+export interface QueueEventsOptions extends Pick<WaitOptions, 'signal'> {
+  /** The first revision, inclusive. Default: the first change after the call. */
+  readonly from?: number | undefined;
+}
+
+/** The schedule that has pushed a job, and the date for which it did. */
+export interface ScheduleTick {
+  readonly id: string;
+  readonly tick: number;
+}
+
+export interface ScheduleOptions extends Omit<JobOptions, 'id' | 'runAt' | 'delayMs'>, ApplyOptions {
+  /** An IANA name. Default UTC. */
+  readonly timeZone?: string | undefined;
+}
+
+export interface JobSchedule<T = JsonValue> extends Omit<JobOptions, 'id' | 'runAt' | 'delayMs'> {
+  readonly id: string;
+  readonly expression: string;
+  readonly timeZone: string;
+  readonly value: T;
+  /** In milliseconds since 1970. It is in the past while the map has no room for the job. */
+  readonly nextTick: number;
+}
+
+export interface SchedulePage<T> {
+  readonly schedules: readonly JobSchedule<T>[];
+  readonly next: string | null;
+}
+
 export interface ListOptions extends ReadOptions {
   /** The `next` of the previous page. */
   readonly after?: string | undefined;
@@ -133,7 +242,7 @@ export interface ListOptions extends ReadOptions {
   readonly limit?: number;
 }
 
-export interface PushManyOptions<V> extends Omit<JobOptions, 'dedupeKey'>, ApplyOptions {
+export interface PushManyOptions<V> extends Omit<JobOptions, 'dedupeKey' | 'id'>, ApplyOptions {
   /** Gives further options for each job. */
   readonly each?: (value: V, index: number) => JobOptions;
 }
@@ -163,24 +272,50 @@ export interface Queue<T> {
   size(options?: ReadOptions): Promise<number>;
   counts(options?: ReadOptions): Promise<QueueCounts>;
   status(options?: ReadOptions): Promise<QueueStatus>;
-  /** One page of the jobs in a state: waiting and delayed ones by the time that they are due, the others by id. */
-  list(
-    state: JobState,
-    options?: ListOptions,
-  ): Promise<{ readonly jobs: readonly JobInfo<T>[]; readonly next: string | null }>;
+  /** One page of the records of completed jobs, the oldest first. */
+  list(state: 'completed', options?: ListOptions): Promise<JobPage<CompletedJob<T>>>;
+  /** One page of the jobs in a state: waiting and delayed ones by their due time, the others in the order of pushing. */
+  list(state: JobState, options?: ListOptions): Promise<JobPage<JobInfo<T>>>;
+  /** The job, or its record once it has completed. */
+  get(
+    id: string,
+    options: ReadOptions & { readonly includeCompleted: true },
+  ): Promise<JobInfo<T> | CompletedJob<T> | null>;
   /** Null if the job is finished, or never existed. */
   get(id: string, options?: ReadOptions): Promise<JobInfo<T> | null>;
-  /** Gives a dead job all its attempts again, or makes a delayed one due. False for any other. */
+  /** Gives a dead job all its attempts again, or makes a delayed one due. False for any other, and if its `dedupeKey` is in use. */
   retry(id: string, options?: ApplyOptions): Promise<boolean>;
   /** Retries the dead jobs, in several writes if they are many, and returns their number. */
   retryAll(options?: ApplyOptions): Promise<number>;
-  /** Removes a job in any state. A handler that has it runs on, and its acknowledgement fails. */
+  /** Ends a job that is waiting, delayed or active, and aborts the signal of its handler. False for any other. */
+  cancel(id: string, options?: ApplyOptions): Promise<boolean>;
+  /** Like `cancel`, and also for a dead letter, and for the record of a completed job with an id of your own. */
   remove(id: string, options?: ApplyOptions): Promise<boolean>;
   /** Removes the jobs in a state, in several writes if they are many, and returns their number. */
-  removeAll(state: JobState, options?: ApplyOptions): Promise<number>;
+  removeAll(state: JobState | 'completed', options?: ApplyOptions): Promise<number>;
   /** No job is delivered until `resume`. Active jobs finish, and jobs can be pushed. */
   pause(options?: ApplyOptions): Promise<void>;
   resume(options?: ApplyOptions): Promise<void>;
+  /** What happens to the jobs, in order, whichever process causes it. It ends when the node is stopped gracefully. */
+  events(options?: QueueEventsOptions): AsyncGenerator<QueueEvent, void>;
+  /** Stores or replaces a schedule. The cluster pushes `value` at each tick of the cron expression. */
+  schedule<Given = T>(
+    id: string,
+    expression: string,
+    value: KvInput<T, Given>,
+    options?: ScheduleOptions,
+  ): Promise<void>;
+  /** Returns whether the schedule existed. The jobs that it has pushed stay. */
+  unschedule(id: string, options?: ApplyOptions): Promise<boolean>;
+  getSchedule(id: string, options?: ReadOptions): Promise<JobSchedule<T> | null>;
+  /** One page of the schedules, by id. */
+  schedules(options?: ListOptions): Promise<SchedulePage<T>>;
+  /** The workers of `work` in all processes. */
+  workers(options?: ReadOptions): Promise<WorkerInfo[]>;
+  /** Asks one of `workers()` to change its settings. Returns false if it has stopped. */
+  configureWorker(id: string, settings: Partial<WorkerSettings>, options?: WaitOptions): Promise<boolean>;
+  /** Changes the given rules, also for the jobs that have finished already. */
+  setRetention(retention: Partial<QueueRetention>, options?: ApplyOptions): Promise<void>;
   /** Changes the given limits, and leaves the other as it is. */
   setLimits(limits: Partial<QueueLimits>, options?: ApplyOptions): Promise<void>;
 }

@@ -1,26 +1,24 @@
 import type { ApplyOptions } from '@raft/core';
-import type { Holdings } from '@raft/core/internal';
 import { fromWire, type KvQueueResult } from '@raft/kv';
-import { type QueueStep, writeInParts } from '@raft/kv/internal';
+import type { QueueStep } from '@raft/kv/internal';
 import { thisProcess } from '../keys.js';
 import { nextEvent } from '../waiting.js';
-import type { QueueApi } from './api.js';
+import { noteVersion, type QueueApi } from './api.js';
 import {
   type Claim,
+  type ClaimOptions,
   type Consumer,
-  type Ending,
   type Finish,
   type FinishResult,
   leastClaimTimeoutMs,
-  leaveWithinMs,
 } from './consumer.js';
+import { Presence } from './presence.js';
 import { perWrite } from './push.js';
-
-const leavesPerCommand = 200;
+import { sendTogether } from './together.js';
 
 /**
  * The consumer from application version 3 on, where the state machine assigns the jobs. A claim that gets too few takes a
- * place in the line of idle workers, and the state machine wakes the waiter by changing its key. It writes nothing meanwhile.
+ * place in the line of idle workers, and the state machine wakes the waiter by changing its key.
  */
 export class Waiter implements Consumer {
   readonly maxEndings: number = perWrite.steps - 1;
@@ -32,26 +30,40 @@ export class Waiter implements Consumer {
   #index = 0;
   #wokenAt = 0;
   #isInLine = false;
+  /** Its place has expired once, so it waits long enough to need the lease of its process. */
+  #waitsLong = false;
+  readonly #presence: Presence;
 
   constructor(api: QueueApi, ttlMs: number) {
     this.#api = api;
     this.#ttlMs = ttlMs;
+    this.#presence = Presence.of(api.kv, ttlMs);
   }
 
   get isAsleep(): boolean {
     return this.#isInLine && this.#wokenAt < this.#index;
   }
 
-  async claim(count: number, _signal: AbortSignal, endings: readonly Ending[] = []): Promise<Claim | null> {
+  async claim(count: number, _signal: AbortSignal, options: ClaimOptions = {}): Promise<Claim | null> {
     const api = this.#api;
-    const claim = { action: 'claim', count, ttlMs: this.#ttlMs, worker: thisProcess(), waiter: this.#name } as const;
+    const { endings = [], stalled } = options;
+    const isCurrent = api.version >= 4;
+    const claim = {
+      ...({ action: 'claim', count, ttlMs: this.#ttlMs, worker: thisProcess(), waiter: this.#name } as const),
+      ...(isCurrent && { ...this.#presence.liveness, stalled }),
+    };
     const then = (count > 0 ? [...endings, claim] : endings).map((action) => api.step(action));
     const sentAt = api.kv.clock.now();
     const { results, index } = await api.send('taking a job', { then }, { timeoutMs: leastClaimTimeoutMs });
+    options.onResults?.(results);
     if (count === 0) return null;
     const result = results.at(-1)!;
-    const { jobs = [], lease = '' } = result;
-    this.#answered(result, index, jobs.length < count);
+    const { jobs = [], lease = '', version = 3, isStalledNext = false } = result;
+    const isAlone = stalled === 'alone' && jobs[0]?.stalls !== undefined;
+    noteVersion(api.kv, version);
+    this.#answered(result, index, jobs.length < count && !isStalledNext && !isAlone);
+    // The cluster has a newer version than this claim assumed. The next claim gives its place a lease.
+    if (!isCurrent && version >= 4) this.#wokenAt = index;
     return jobs.length === 0 ? null : { jobs: jobs.map(fromWire), token: index, lease, sentAt };
   }
 
@@ -59,15 +71,19 @@ export class Waiter implements Consumer {
     const api = this.#api;
     const isInLine = wants > 0 && this.#name !== undefined;
     const last = isInLine ? [this.#waitStep(wants)] : [];
-    const guard = steps.length > 0 && { if: [{ queue: api.name, id: ending.id, token: ending.token }], else: last };
+    const { id, token } = ending;
+    // An invalid acknowledgement still tells the map that the handler of a removed job has ended.
+    const otherwise = [api.step({ action: 'release', id, token }), ...last];
+    const guard = steps.length > 0 && { if: [{ queue: api.name, id, token }], else: otherwise };
     const txn = { ...guard, then: [api.step(ending), ...steps, ...last] };
     const { ok, results, index } = await api.send('the result of a job', txn, options);
     if (isInLine) this.#answered(results.at(-1)!, index, true);
-    return { isValid: ok && results[0]!.ok !== false, isInLine };
+    return { isValid: ok && results[0]!.ok !== false, dropped: results[0]!.dropped, isInLine };
   }
 
   #waitStep(count: number): QueueStep {
-    return this.#api.step({ action: 'wait', waiter: this.#name!, count });
+    const liveness = count > 0 && this.#api.version >= 4 && this.#presence.liveness;
+    return this.#api.step({ action: 'wait', waiter: this.#name!, count, ...liveness });
   }
 
   /** Records the result of a claim or a wait. */
@@ -85,10 +101,13 @@ export class Waiter implements Consumer {
       while (this.isAsleep) {
         await nextEvent(kv, { key: `${prefix}waiters/${this.#name}`, from: this.#index, signal }, (event) => {
           const isWake = event.type === 'delete' || (event.value as { woken?: number } | null)?.woken !== undefined;
+          this.#waitsLong ||= event.type === 'delete';
           if (isWake) this.#wokenAt = Math.max(this.#wokenAt, event.version);
           return isWake;
         });
       }
+      // Without the lease, the place expires again, and the next claim takes another.
+      if (this.#waitsLong && !signal.aborted && this.#api.version >= 4) void this.#presence.join(this).catch(() => {});
     } catch (error) {
       // It may have missed its wake-up, as after a restore.
       this.#wokenAt = this.#index;
@@ -97,32 +116,9 @@ export class Waiter implements Consumer {
   }
 
   async leave(): Promise<void> {
-    if (!this.#isInLine || this.#api.kv.holdings.hasEnded) return;
+    const mustLeave = this.#isInLine && !this.#api.kv.holdings.hasEnded;
     this.#isInLine = false;
-    await leaveTogether(this.#api, this.#waitStep(0));
+    this.#waitsLong = false;
+    await Promise.all([mustLeave && sendTogether(this.#api, this.#waitStep(0)), this.#presence.leave(this)]);
   }
-}
-
-/** The command that is being collected, for each node or connection and each of its namespaces. */
-const leaving = new WeakMap<Holdings, Map<string, { readonly then: QueueStep[]; readonly sent: Promise<unknown> }>>();
-
-/** Waiters that leave at the same time, as when they share a signal, share one log entry. */
-function leaveTogether(api: QueueApi, step: QueueStep): Promise<unknown> {
-  const { holdings, clock, prefix } = api.kv;
-  if (!leaving.has(holdings)) leaving.set(holdings, new Map());
-  const batches = leaving.get(holdings)!;
-  let batch = batches.get(prefix);
-  if (batch === undefined || batch.then.length === leavesPerCommand) {
-    const then: QueueStep[] = [];
-    const sent = new Promise<void>((resolve) => clock.defer(resolve)).then(() => {
-      if (batches.get(prefix)?.then === then) batches.delete(prefix);
-      return writeInParts(then, (part) => api.send('take', { then: part }, { timeoutMs: leaveWithinMs })).catch(
-        () => {},
-      );
-    });
-    batch = { then, sent };
-    batches.set(prefix, batch);
-  }
-  batch.then.push(step);
-  return batch.sent;
 }

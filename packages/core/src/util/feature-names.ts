@@ -29,7 +29,7 @@ const otherNames: Readonly<Record<string, string>> = {
   delayMs: 'runat notbefore startafter runafter visibleafter',
   ackWithinMs: 'visibilitytimeout ackwait acktimeout lockduration',
   keepResultsMs: 'removeoncomplete retention',
-  dedupeKey: 'jobid dedupe deduplication deduplicationid unique singletonkey',
+  dedupeKey: 'dedupe deduplication deduplicationid unique singletonkey',
   group: 'groupid groupkey partitionkey orderingkey',
   attempts: 'retry retries maxretries maxattempts maxdeliveries retrylimit',
   backoff: 'retrydelay retrybackoff',

@@ -91,14 +91,14 @@ it('the parts of the map import only from lower layers', () => {
   const partOf = (file) => {
     if (/(^|\/)(index|internal)\.ts$/.test(file)) return 'entry points';
     // The types of a feature's commands stand beside that feature, and need nothing of it.
-    if (/(types|protocol|rate\/command)\.ts$/.test(file)) return 'messages';
+    if (/(types|protocol|rate\/command|queue\/version)\.ts$/.test(file)) return 'messages';
     return file.includes('/') ? posix.dirname(file).replace('client/mirror', 'client') : file;
   };
   expectLayers('kv', rows, partOf);
 });
 
 it('the recipes of coordination import only from lower layers', () => {
-  const rows = [['.'], ['locks', 'queue', 'rate-limit'], ['cron'], ['index.ts']];
+  const rows = [['.'], ['calendar'], ['locks', 'queue', 'rate-limit'], ['cron'], ['index.ts']];
   // A file of compat/ is named for its recipe, and is in that recipe's layer.
   const partOf = (file) =>
     file === 'index.ts' ? file : (/^compat\/(queue|rate-limit|cron)-/.exec(file)?.[1] ?? posix.dirname(file));

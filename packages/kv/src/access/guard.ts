@@ -81,7 +81,7 @@ export class Guard {
       case 'delete':
         return this.#write(step.keys, step.returnsPrevious === true, null);
       case 'recipe':
-        return this.#write(withPrefix(step.prefix), true, null);
+        return this.#write(withPrefix(step.prefix), true, step.lease ?? null);
       case 'grant':
         if (this.grants.write.isEmpty) throw this.denial('grant a lease, since it may write no key');
         return;

@@ -1,7 +1,8 @@
 /** What each call of the client takes. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
+
 import { type ApplyOptions, callRules, OptionRules } from '@raft/core';
 import { limitRanges } from '../store/limits.js';
-import type { KvExpiry, KvTxn } from '../txn-types.js';
+import type { KvExpiry, KvOperation, KvTxn } from '../txn-types.js';
 import type { KvExpectation } from '../types.js';
 import type { KvNode } from './node.js';
 import { plainValue } from './plain-value.js';
@@ -225,4 +226,12 @@ export function expectationOf<V>(key: string, given: KvExpectation<V>): KvExpect
   }
   const { key: _, value, ...rest } = expectation.pick(checked);
   return (value === undefined ? rest : { ...rest, value: plainValue(value, 'expect.value') }) as KvExpectation<V>;
+}
+
+/** A caller's own session recognizes a retry by its bytes, and the retry may be part of another trace. */
+export function withoutTraces<V>(txn: KvTxn<V>): KvTxn<V> {
+  const untraced = (step: KvOperation<V>): KvOperation<V> =>
+    step?.type === 'push' ? { ...step, trace: undefined } : step;
+  const lists = Object.entries(txn).map(([name, list]) => [name, Array.isArray(list) ? list.map(untraced) : list]);
+  return Object.fromEntries(lists);
 }

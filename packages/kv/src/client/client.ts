@@ -27,7 +27,7 @@ import type {
   KvResult,
 } from '../types.js';
 import { nativeAttachments } from '../values.js';
-import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf } from './arguments.js';
+import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf, withoutTraces } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { MapCommands } from './commands.js';
 import { deleteAll, type KvDeleteAllOptions, type KvDeleted } from './delete-all.js';
@@ -250,7 +250,11 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async txn(given: object, options?: ApplyOptions): Promise<unknown> {
     const txn = plainTxn<V>(rules.transaction.required(given));
     const call = txnOptionsOf(txn, options, arguments[2]);
-    const { value, index } = await applyOnce(this.#node, txnToWire(withCompleteGuards(txn)), call);
+    const { value, index } = await applyOnce(
+      this.#node,
+      txnToWire(withCompleteGuards(call?.session ? withoutTraces(txn) : txn)),
+      call,
+    );
     return { ok: value.ok, results: resultsFromWire(value.results, value.ok ? txn.then : txn.else), index };
   }
 

@@ -60,6 +60,12 @@ export class Version3Quota implements Quota {
     return this.bytes + value.length <= this.#parts.settings.quotaBytes;
   }
 
+  openJobReserve(): void {}
+
+  hasRoomForData(): boolean {
+    return false;
+  }
+
   hasRoomForWaiter(): boolean {
     return true;
   }

@@ -6,6 +6,7 @@ import type { KvRecord } from '../store/record.js';
 import type { Store } from '../store/store.js';
 import { portableOf } from '../store/value.js';
 import { sortingByteOrder } from './byte-order.js';
+import { version3Jobs } from './jobs.js';
 import { Version3Quota } from './quota.js';
 
 const leasesPerWake = 1_000;
@@ -24,6 +25,7 @@ export function earlierRules(parts: QuotaParts): Rules {
       },
     },
     leaseKind: () => 'claim',
+    jobs: version3Jobs,
     expireLeases,
     byteOrder: () => sortingByteOrder,
   };

@@ -67,7 +67,13 @@ export type Write =
   | { readonly op: 'increment'; readonly key: string; readonly by: number; readonly expiry: Expiry }
   | { readonly op: 'delete'; readonly keys: Keys; readonly returnsPrevious?: boolean }
   /** A recipe's own step, which reads and writes only keys with the prefix. `place` is its position in the command. */
-  | { readonly op: 'recipe'; readonly prefix: string; run(moment: Moment, meter: Meter, place: number): object }
+  | {
+      readonly op: 'recipe';
+      readonly prefix: string;
+      /** A lease to which it may attach keys. */
+      readonly lease?: string | undefined;
+      run(moment: Moment, meter: Meter, place: number): object;
+    }
   /** With the id '', the engine chooses one. */
   | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
   | { readonly op: 'renew'; readonly lease: string }

@@ -1,5 +1,6 @@
 /** Compiles the commands and queries of `KvClient`, which have been checked, to the engine's operations. */
 
+import { recordOfVersion2Ack } from '../compat/version-2-ack.js';
 import type { Condition, Expiry, Keys, Read, Step, Write } from '../engine/operations.js';
 import type { MapState } from '../map-state.js';
 import { isOfQueue, type TxnCommand, type WireCondition, type WireOperation } from '../protocol.js';
@@ -41,7 +42,7 @@ export function compileTxn(txn: TxnCommand, map: MapState): Step {
   return {
     op: 'branch',
     conditions: (txn.if ?? []).map((condition) => conditionOf(condition, map)),
-    ifHeld: (txn.then ?? []).map((operation) => stepOf(operation, map)),
+    ifHeld: [...(txn.then ?? []).map((operation) => stepOf(operation, map)), ...recordOfVersion2Ack(txn, map)],
     otherwise: (txn.else ?? []).map((operation) => stepOf(operation, map)),
   };
 }

@@ -18,12 +18,12 @@ const spanMs = 20_000;
 const lease = { ttlMs: spanMs };
 
 /** For something that has just begun, and should end after `spanMs` of wall-clock time. */
-function timed(isOver: (other: KvClient) => Promise<boolean>) {
+function timed(isOver: (other: KvClient) => Promise<boolean>, slackMs = 0) {
   const dueAt = Date.now() + spanMs;
   return async (other: KvClient) => {
     await sleep(dueAt - 200 - Date.now());
     if (Date.now() < dueAt && (await isOver(other))) return 'early';
-    await sleep(2_000);
+    await sleep(2_000 + slackMs);
     return (await isOver(other)) ? 'on time' : 'late';
   };
 }
@@ -70,6 +70,9 @@ const plainLock = (kv, options) => lock(kv, 'name', options);
 const readLock = (kv, options) => readWriteLock(kv, 'name').read(options);
 const writeLock = (kv, options) => readWriteLock(kv, 'name').write(options);
 const jobsOf = (kv) => queue(kv, 'jobs', { ackWithinMs: spanMs, backoff: 0 });
+
+const runningJob = (kv) =>
+  new Promise((resolve) => jobsOf(kv).work((job) => new Promise(() => resolve(job)), { onError() {} }));
 
 function lockUntilAborted(kv, options) {
   return new Promise((resolve, reject) => {
@@ -173,15 +176,107 @@ export const features: Record<string, Feature> = {
     outcomes: leased,
     async use(kv) {
       const id = await jobsOf(kv).push('job');
-      const running = await new Promise((resolve) => {
-        jobsOf(kv).work((job) => new Promise(() => resolve(job)), { onError() {} });
-      });
+      const running = await runningJob(kv);
       return async (other) => {
         const { outcome, next: job = running } = await succession((wait) => jobsOf(other).take(wait));
         expect(running.signal.aborted).toBe(outcome !== 'kept');
         expect(job.id).toBe(id);
         expect(await job.ack()).toBe(true);
         return outcome;
+      };
+    },
+  },
+  'job with a date': {
+    outcomes: { usually: 'on time' },
+    async use(kv) {
+      await jobsOf(kv).push('job', { runAt: Date.now() + spanMs });
+      return timed(async (other) => (await jobsOf(other).counts()).waiting > 0);
+    },
+  },
+  'own id of a job': {
+    outcomes: { usually: 'kept' },
+    async use(kv) {
+      await jobsOf(kv).push('first', { id: 'own' });
+      return async (other) => {
+        await jobsOf(other).push('second', { id: 'own' });
+        expect(await jobsOf(other).size()).toBe(1);
+        return (await jobsOf(other).get('own')).value === 'first' ? 'kept' : 'replaced';
+      };
+    },
+  },
+  'progress and snooze': {
+    outcomes: { usually: 'kept' },
+    async use(kv) {
+      await jobsOf(kv).push('job', { attempts: 1 });
+      const job = await jobsOf(kv).take();
+      await job.progress(50);
+      await job.snooze(1_000);
+      return async (other) => {
+        const next = await jobsOf(other).take();
+        expect(await next.progress('x'.repeat(1_000))).toBe(true);
+        return next.lastProgress === 50 ? 'kept' : 'lost';
+      };
+    },
+  },
+  'cancel and events': {
+    outcomes: { usually: 'aborts' },
+    async use(kv) {
+      const id = await jobsOf(kv).push('job');
+      const { signal } = await runningJob(kv);
+      return async (other) => {
+        const events = jobsOf(other).events();
+        expect(await jobsOf(other).cancel(id)).toBe(true);
+        for await (const { type } of events) if (type === 'cancelled') break;
+        await sleep(2_000);
+        return signal.aborted ? 'aborts' : 'runs';
+      };
+    },
+  },
+  'run timeout and retention': {
+    outcomes: { usually: 'on time' },
+    async use(kv) {
+      await jobsOf(kv).setRetention({ dead: { maxAgeMs: spanMs } });
+      const id = await jobsOf(kv).push('job', { attempts: 1, runTimeoutMs: 100 });
+      await runningJob(kv);
+      await expect(jobsOf(kv).finished(id)).rejects.toThrow('runTimeoutMs');
+      return timed(async (other) => (await jobsOf(other).get(id)) === null, spanMs / 8);
+    },
+  },
+  'paused worker': {
+    outcomes: {
+      usually: 'continues',
+      'graceful stop': 'closed',
+      kill: 'closed',
+      'long outage': 'closed',
+      restore: 'closed',
+    },
+    async use(kv) {
+      jobsOf(kv)
+        .work(() => 'done', { onError() {} })
+        .pause();
+      const id = await jobsOf(kv).push('job');
+      await sleep(500);
+      return async (other) => {
+        await sleep(spanMs + 2_000);
+        expect(await jobsOf(other).size()).toBe(1);
+        const [worker] = await jobsOf(other).workers();
+        if (worker === undefined) return 'closed';
+        await jobsOf(other).configureWorker(worker.id, { paused: false });
+        return (await jobsOf(other).finished(id)) === 'done' ? 'continues' : 'fails';
+      };
+    },
+  },
+  'schedule of a queue': {
+    outcomes: { usually: 'continues', 'full map': 'waits' },
+    async use(kv) {
+      await jobsOf(kv).schedule('customer', '*/10 * * * * *', 'job');
+      return async (other) => {
+        const before = await jobsOf(other).size();
+        await sleep(spanMs);
+        const ticks = (await jobsOf(other).list('waiting')).jobs.map(({ schedule }) => schedule.tick);
+        expect(new Set(ticks).size).toBe(ticks.length);
+        expect(ticks.length).toBeLessThan(6);
+        return ticks.length > before ? 'continues' : 'waits';
       };
     },
   },

@@ -3,30 +3,41 @@ import {
   integerProblem,
   isObject,
   keyProblem,
+  leaseProblem,
   optionalIntegerProblem,
   optionalTextProblem,
   type Problem,
   ttlProblem,
   unknownFieldProblem,
+  valueProblem,
   wireValueProblem,
 } from '../../checks/fields.js';
 import { namespaceProblem } from '../layout.js';
-import { isJobId } from './layout.js';
+import { scheduleRuleProblem } from './schedule-rule.js';
+import { isJobId, queueVersionOf } from './version.js';
 
 export const maxPriority = 1_000_000_000;
 export const maxErrorLength = 2_000;
 /** The most jobs of one claim, page or bulk step. */
 export const maxJobsPerStep = 1_000;
+const maxProgressLength = 16 * 1024;
+const maxDate = 1e13;
 const maxNameLength = 1_000;
 /** About 30 years, which keeps due times among the safe integers. */
 const maxDelayMs = 1e12;
 const states: readonly unknown[] = ['waiting', 'delayed', 'active', 'dead'];
 
-export const jobOptionNames = ['delayMs', 'priority', 'dedupeKey', 'group', 'attempts', 'backoff'] as const;
+const version3Options = ['delayMs', 'priority', 'dedupeKey', 'group', 'attempts', 'backoff'] as const;
+export const jobOptionNames = [...version3Options, 'id', 'runAt', 'runTimeoutMs', 'maxStalls'] as const;
+const scheduledJobOptions = ['priority', 'dedupeKey', 'group', 'attempts', 'backoff', 'runTimeoutMs', 'maxStalls'];
+
+/* A rejection lists the known fields, and is a result. So a step of version 3 is told only those of that version. */
+const pushFields = ['type', 'queue', 'namespace', 'value', 'encoding'];
+const fieldsOfPush = { 3: [...pushFields, ...version3Options], 4: [...pushFields, ...jobOptionNames, 'trace'] };
 
 export function pushProblem(step: Fields): Problem {
   return (
-    unknownFieldProblem('push', step, ['type', 'queue', 'namespace', 'value', 'encoding', ...jobOptionNames]) ??
+    unknownFieldProblem('push', step, fieldsOfPush[queueVersionOf(step)]) ??
     queueProblem(step) ??
     wireValueProblem(step) ??
     jobOptionsProblem(step)
@@ -34,15 +45,54 @@ export function pushProblem(step: Fields): Problem {
 }
 
 /** @internal */
-export function jobOptionsProblem({ delayMs, priority, dedupeKey, group, attempts, backoff }: Fields): Problem {
+export function jobOptionsProblem(options: Fields): Problem {
+  const { delayMs, priority, dedupeKey, group, attempts, backoff, id, runAt, runTimeoutMs, maxStalls, trace } = options;
   return (
     optionalIntegerProblem('delayMs', delayMs, 0, maxDelayMs) ??
     optionalIntegerProblem('priority', priority, -maxPriority, maxPriority) ??
     (dedupeKey === undefined ? undefined : nameProblem('dedupeKey', dedupeKey)) ??
     (group === undefined ? undefined : nameProblem('group', group)) ??
     optionalIntegerProblem('attempts', attempts, 1) ??
-    (backoff === undefined ? undefined : backoffProblem(backoff))
+    (backoff === undefined ? undefined : backoffProblem(backoff)) ??
+    (id === undefined ? undefined : ownIdProblem(id)) ??
+    (runAt === undefined || delayMs === undefined ? undefined : 'give either delayMs or runAt') ??
+    optionalIntegerProblem('runAt', runAt, 0, maxDate) ??
+    optionalIntegerProblem('runTimeoutMs', runTimeoutMs, 1, maxDelayMs) ??
+    optionalIntegerProblem('maxStalls', maxStalls, 0) ??
+    (trace === undefined || isTraceparent(trace) ? undefined : 'trace must be a W3C traceparent')
   );
+}
+
+export const isTraceparent = (text: unknown): text is string =>
+  typeof text === 'string' && /^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/.test(text);
+
+/** Of a job or a schedule. */
+export function ownIdProblem(id: unknown): Problem {
+  const isValid = typeof id === 'string' && /^[^\p{Surrogate}]{1,256}$/u.test(id);
+  return isValid ? undefined : 'id must be well-formed text of 1 to 256 characters';
+}
+
+export function scheduleProblem({ rule, job }: Fields): Problem {
+  if (!isObject(job)) return 'job must be an object';
+  return scheduleRuleProblem(rule) ?? unknownFieldProblem('job', job, scheduledJobOptions) ?? jobOptionsProblem(job);
+}
+
+export function retentionProblem(retention: Fields): Problem {
+  const problemOf = (state: string): Problem => {
+    const rule = retention[state] ?? {};
+    if (!isObject(rule)) return `${state} must be { maxAgeMs, maxCount }, or null for the default`;
+    return (
+      unknownFieldProblem(state, rule, ['maxAgeMs', 'maxCount']) ??
+      optionalIntegerProblem(`${state}.maxAgeMs`, rule.maxAgeMs, 0, maxDelayMs) ??
+      optionalIntegerProblem(`${state}.maxCount`, rule.maxCount, 0)
+    );
+  };
+  return problemOf('completed') ?? problemOf('dead');
+}
+
+export function progressProblem(value: unknown): Problem {
+  const tooLong = `progress must have at most ${maxProgressLength} characters of JSON`;
+  return valueProblem(value) ?? (JSON.stringify(value).length > maxProgressLength ? tooLong : undefined);
 }
 
 function backoffProblem(backoff: unknown): Problem {
@@ -64,23 +114,26 @@ function backoffProblem(backoff: unknown): Problem {
 export function queueStepProblem(step: Fields): Problem {
   const only = (...known: readonly string[]): Problem =>
     unknownFieldProblem('this step', step, ['type', 'queue', 'namespace', 'action', ...known]) ?? queueProblem(step);
+  const newer = (...names: string[]): string[] => (queueVersionOf(step) === 4 ? names : []);
   switch (step.action) {
     case 'claim':
       return (
-        only('count', 'ttlMs', 'worker', 'waiter') ??
+        only('count', 'ttlMs', 'worker', 'waiter', ...newer('idleMs', 'lease', 'stalled')) ??
+        choiceProblem('stalled', step.stalled, ['stop', 'alone']) ??
         waitProblem({ ...step, waiter: step.waiter ?? 'new' }, 1) ??
         ttlProblem(step.ttlMs) ??
         nameProblem('worker', step.worker)
       );
     case 'wait':
-      return only('count', 'waiter') ?? waitProblem(step, 0);
+      return only('count', 'waiter', ...newer('idleMs', 'lease')) ?? waitProblem(step, 0);
     case 'ack':
       return only('id', 'token', 'keepMs', 'value', 'encoding', 'dropped') ?? deliveryProblem(step) ?? ackProblem(step);
     case 'fail':
     case 'nack':
     case 'release':
       return (
-        only('id', 'token', 'delayMs', 'error') ??
+        only('id', 'token', 'delayMs', 'error', ...newer('isFinal')) ??
+        choiceProblem('isFinal', step.isFinal, [true, false]) ??
         deliveryProblem(step) ??
         optionalIntegerProblem('delayMs', step.delayMs, 0, 10 * maxDelayMs) ??
         noteProblem('error', step.error)
@@ -89,9 +142,24 @@ export function queueStepProblem(step: Fields): Problem {
       return only('id', 'token', 'ttlMs') ?? deliveryProblem(step) ?? ttlProblem(step.ttlMs);
     case 'retry':
     case 'remove':
-      return only('id') ?? idProblem(step.id);
+    case 'cancel':
+    case 'unschedule':
+      return only('id') ?? ownIdProblem(step.id);
+    case 'excuse':
+      return only('id', 'token') ?? deliveryProblem(step);
+    case 'progress':
+      return only('id', 'token', 'value') ?? deliveryProblem(step) ?? progressProblem(step.value);
+    case 'schedule':
+      return (
+        only('id', 'rule', 'job', 'value', 'encoding') ??
+        ownIdProblem(step.id) ??
+        scheduleProblem(step) ??
+        wireValueProblem(step)
+      );
+    case 'retain':
+      return only('completed', 'dead') ?? retentionProblem(step);
     case 'retryAll':
-      return only();
+      return only(...newer('after')) ?? optionalTextProblem('after', step.after);
     case 'removeAll':
       return only('state') ?? stateProblem(step.state);
     case 'configure':
@@ -135,11 +203,14 @@ export function queueQueryProblem(query: Fields): Problem {
       return date ?? queueProblem(query);
     case 'job':
     case 'trace':
-      return queueProblem(query) ?? idProblem(id);
+    case 'completed':
+    case 'schedule':
+      return queueProblem(query) ?? ownIdProblem(id);
+    case 'schedules':
     case 'jobs':
       return (
         queueProblem(query) ??
-        stateProblem(state) ??
+        (read === 'jobs' ? stateProblem(state) : undefined) ??
         integerProblem('limit', limit, 1, maxJobsPerStep) ??
         optionalTextProblem('after', after)
       );
@@ -156,9 +227,18 @@ function ackProblem(step: Fields): Problem {
   );
 }
 
-function waitProblem({ waiter, count }: Fields, least: number): Problem {
+function waitProblem({ waiter, count, idleMs, lease }: Fields, least: number): Problem {
   const isValid = typeof waiter === 'string' && /^[\w-]{1,64}$/.test(waiter);
-  return isValid ? integerProblem('count', count, least, maxJobsPerStep) : 'waiter must be a short word';
+  if (!isValid) return 'waiter must be a short word';
+  return (
+    integerProblem('count', count, least, maxJobsPerStep) ??
+    (idleMs === undefined ? undefined : ttlProblem(idleMs)) ??
+    (lease === undefined ? undefined : leaseProblem(lease))
+  );
+}
+
+function choiceProblem(name: string, value: unknown, choices: readonly unknown[]): Problem {
+  return value === undefined || choices.includes(value) ? undefined : `${name} must be ${choices.join(' or ')}`;
 }
 
 function deliveryProblem({ id, token }: Fields): Problem {
@@ -170,7 +250,7 @@ function idProblem(id: unknown): Problem {
 }
 
 function stateProblem(state: unknown): Problem {
-  return states.includes(state) ? undefined : `the state must be one of ${states.join(', ')}`;
+  return states.includes(state) || state === 'completed' ? undefined : `the state must be one of ${states.join(', ')}`;
 }
 
 function noteProblem(name: string, note: unknown): Problem {

@@ -4,7 +4,8 @@ import type { WireValue } from '../../protocol.js';
 import { storedValue } from '../../values.js';
 import { QueueEditor, type QueueHost } from './editor.js';
 import { queuePrefix } from './layout.js';
-import { acknowledgeable, push, runQueueStep } from './steps.js';
+import { push } from './push.js';
+import { acknowledgeable, runQueueStep } from './steps.js';
 import type { DeliveryCondition, KvPushStep, QueueStep } from './types.js';
 
 export function compileDelivery(delivery: DeliveryCondition, { queues }: QueueHost): Condition {
@@ -21,11 +22,12 @@ export function compileQueueStep(step: KvPushStep | QueueStep, host: QueueHost):
   return {
     op: 'recipe',
     prefix,
+    lease: 'lease' in step ? step.lease : undefined,
     run(moment, meter, place) {
       const editor = new QueueEditor(host, host.queues.open(prefix), moment, meter);
       meter.visit();
       if (step.type === 'push') return push(editor, step, storedValue(step));
-      const value = step.action === 'ack' && step.value !== undefined ? storedValue(step as WireValue) : undefined;
+      const value = 'value' in step && step.value !== undefined ? storedValue(step as WireValue) : undefined;
       return host.quota.forAcceptedJobs(() => runQueueStep(editor, step, value, place));
     },
   };

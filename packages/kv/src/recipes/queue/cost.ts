@@ -13,9 +13,9 @@ import type { Meta } from './records.js';
 export const paidBytes = { error: 100, worker: 64 };
 
 /** What the indexes need for each of these. */
-const indexBytes = { queue: 4_000, job: 250, name: 100, waiter: 200, result: 200 };
+const indexBytes = { queue: 5_000, job: 250, name: 100, waiter: 200, result: 250, schedule: 300 };
 /** The longest JSON that the map writes for each of these, without the texts in it. */
-const jsonBytes = { attempts: 16, claim: 13, meta: 250, backoff: 130, queueKey: 120, window: 2_400 };
+const jsonBytes = { attempts: 16, claim: 13, meta: 350, backoff: 130, queueKey: 120, window: 2_400 };
 
 /** What any key of a job costs without its value. It is the same in every directory, so moving a job costs nothing. */
 export function keyCostOf(prefix: string): number {
@@ -37,16 +37,18 @@ export function valueCostOf(keyCost: number, record: KvRecord | undefined): numb
 /** What a job costs besides its value. `sideBytes` exceeds what was paid only with a long worker name or edited keys. */
 export function jobCostOf(keyCost: number, job: { folders: number; sideBytes: number; meta: Meta }): number {
   if (job.folders === 0) return indexBytes.job + job.sideBytes;
-  const { group, dedupeKey, error, backoff } = job.meta;
+  const { group, dedupeKey, error, backoff, id, schedule, trace } = job.meta;
   const claim = leaseOverheadBytes + jsonBytes.claim + paidBytes.worker;
-  const options = nameCostOf(group) + nameCostOf(dedupeKey) + (backoff === undefined ? 0 : jsonBytes.backoff);
+  let options = backoff === undefined ? 0 : jsonBytes.backoff;
+  // An own id counts twice, because the claim repeats it.
+  for (const name of [group, dedupeKey, id, id, schedule, trace]) if (name !== undefined) options += nameCostOf(name);
   const paid = 3 * keyCost + jsonBytes.attempts + claim + jsonBytes.meta + errorCostOf(error) + options;
   return indexBytes.job + Math.max(paid, job.sideBytes);
 }
 
 /** A name is in the stored JSON, in its parsed form, and in the key of an index. */
-function nameCostOf(name: string | undefined): number {
-  return name === undefined ? 0 : indexBytes.name + 3 * sizeOfText(JSON.stringify(name));
+function nameCostOf(name: string): number {
+  return indexBytes.name + 3 * sizeOfText(JSON.stringify(name));
 }
 
 /** An error is in the stored JSON and in its parsed form. */
@@ -59,10 +61,12 @@ function errorCostOf(error: string | undefined): number {
 export const waiterCostOf = (keyCost: number, name: string): number =>
   keyCost + leaseOverheadBytes + indexBytes.waiter + 2 * sizeOfText(name);
 
+export const scheduleIndexCostOf = (id: string): number => indexBytes.schedule + 2 * sizeOfText(id);
+
 export const resultIndexBytes = indexBytes.result;
 
-/** The indexes of a queue, and what it has paid for the keys `settings`, `failures` and `window`. */
+/** The indexes of a queue, and what it has paid for the keys `settings`, `retention`, `failures` and `window`. */
 export function queueCostOf(keyCost: number, ownKeyBytes: number): number {
-  const paid = 3 * keyCost + 2 * jsonBytes.queueKey + jsonBytes.window;
+  const paid = 4 * keyCost + 4 * jsonBytes.queueKey + jsonBytes.window;
   return indexBytes.queue - jsonBytes.window + 2 * keyCost + Math.max(paid, ownKeyBytes);
 }

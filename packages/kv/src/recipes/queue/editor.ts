@@ -12,17 +12,35 @@ import { sortable, type ValueFolder, valueFolders } from './layout.js';
 import type { QueueIndex } from './queue-index.js';
 import type { Queues } from './queues.js';
 import { type Meta, noMeta } from './records.js';
-import type { KvBackoff } from './types.js';
+import type { Action, KvBackoff, KvQueueResult } from './types.js';
 
 /* These decide the results of commands, so they must be equal in every release that has application version 3. */
-const defaultAttempts = 5;
+export const defaultAttempts = 5;
+export const defaultBackoff: KvBackoff = { delayMs: 1_000 };
 const defaultMaxBackoffMs = 3_600_000;
+
+/** What differs between application versions in the life of a job. */
+export interface JobRules {
+  /** `value` is the stored form of the result. */
+  complete(editor: QueueEditor, job: Job, step: Action<'ack'>, value: string | undefined): KvQueueResult;
+  requeue(editor: QueueEditor, job: Job, step: Action<'fail' | 'nack' | 'release'>): void;
+  /** The job's claim has expired. */
+  stall(editor: QueueEditor, job: Job, error: string): void;
+  remove(editor: QueueEditor, job: Job, outcome: 'removed' | 'cancelled'): void;
+  /** Whether a dead letter may be retried. */
+  mayRetry(queue: QueueIndex, job: Job): boolean;
+  /** Deletes one thing that has expired, or returns false. */
+  expire(editor: QueueEditor): boolean;
+  /** The most of these jobs that one of these workers gets. */
+  shareOf(jobs: number, workers: number): number;
+}
 
 /** The parts of the map that queues use. */
 export interface QueueHost {
   readonly store: Store;
   readonly queues: Queues;
   readonly quota: Quota;
+  readonly rules: { readonly jobs: JobRules };
   readonly settings: Pick<Settings, 'quotaBytes' | 'workLimits'>;
 }
 
@@ -39,6 +57,16 @@ export class QueueEditor {
     this.store = host.store;
   }
 
+  /** The elapsed time of the entry. */
+  get now(): number {
+    return this.store.clock.at(this.moment.clusterTime);
+  }
+
+  /** The date of the entry, by the leader's clock. */
+  get date(): number {
+    return Math.max(0, Math.floor(this.moment.wallTime ?? 0));
+  }
+
   get(path: string): KvRecord | undefined {
     return this.store.tree.get(flatKey(this.queue.prefix, path));
   }
@@ -51,6 +79,16 @@ export class QueueEditor {
   delete(path: string): void {
     this.meter.visit();
     this.store.delete(flatKey(this.queue.prefix, path), this.moment.index);
+  }
+
+  /** Not metered, since an acknowledgement must not fail for it. Each result is deleted once. */
+  evict(result: { readonly name: string }): void {
+    this.store.delete(flatKey(this.queue.prefix, `results/${result.name}`), this.moment.index);
+  }
+
+  /** When something that is kept for this long expires. It is rounded up, so that one wake-up deletes many. */
+  keptUntil(keepMs: number, stepMs = Math.ceil(keepMs / 8)): number {
+    return Math.ceil((this.store.clock.startDelay(this.moment.clusterTime) + keepMs) / stepMs) * stepMs;
   }
 
   /** A lease that ends with its last key. `step` tells the leases of one entry apart. */
@@ -69,11 +107,11 @@ export class QueueEditor {
   }
 
   setMeta(id: string, changes: Meta): void {
-    const text = JSON.stringify({ ...this.queue.jobs.get(id)?.meta, ...changes });
+    const text = JSON.stringify({ ...this.queue.jobs.get(id)?.meta, event: undefined, ...changes });
     if (text !== '{}') this.put(`meta/${id}`, text);
   }
 
-  dueAfter(delayMs: number): Meta {
+  dueAfter(delayMs: number): { readonly due: number; readonly dueAt: number } {
     const { clusterTime, wallTime = 0 } = this.moment;
     return {
       due: Math.ceil(this.store.clock.startDelay(clusterTime) + delayMs),
@@ -86,58 +124,47 @@ export class QueueEditor {
     const since = this.store.nextSequence(this.moment.clusterTime);
     this.setMeta(job.id, { ...changes, due: undefined, dueAt: undefined, since });
     this.unclaim(job);
-    return this.#move(job, job.meta.group === undefined ? 'jobs' : 'grouped');
-  }
-
-  delay(job: Job, delayMs: number): void {
-    if (delayMs === 0) return;
-    this.setMeta(job.id, this.dueAfter(delayMs));
-    this.#move(job, 'delayed');
+    return this.move(job, job.meta.group === undefined ? 'jobs' : 'grouped');
   }
 
   unclaim(job: Job): void {
     if (job.claim !== 'none') this.delete(`claims/${job.id}`);
   }
 
-  /** Uses up an attempt, and returns whether the job has another. If not, it is now a dead letter. */
-  countFailure(job: Job, error: string, changes?: Meta): boolean {
-    const failures = Math.min((job.meta.failures ?? 0) + 1, Number.MAX_SAFE_INTEGER);
-    const failedAt = Math.max(0, Math.floor(this.moment.wallTime ?? 0));
-    const kept = this.host.quota.keptOf('error', error, paidBytes.error, 2);
-    this.setMeta(job.id, { ...changes, failures, failedAt, error: kept });
-    this.put('failures', String(this.queue.failures + 1));
-    if (failures < (job.meta.attempts ?? defaultAttempts)) return true;
-    this.#move(job, 'dead');
-    return false;
+  /** The part of an error that the job has room for, with its date. */
+  failure(error: string): Meta {
+    return { failedAt: this.date, error: this.host.quota.keptOf('error', error, paidBytes.error, 2) };
   }
 
   /** Deletes every key of the job but its result. */
   erase(job: Job): void {
     const { id } = job;
-    this.#deleteValues(job);
+    this.deleteValues(job);
     this.unclaim(job);
     if (job.token > 0) this.delete(`attempts/${id}`);
     if (job.meta !== noMeta) this.delete(`meta/${id}`);
+    if (job.hasProgress) this.delete(`progress/${id}`);
   }
 
-  #move(job: Job, to: ValueFolder): number {
+  /** Returns the bytes that it has moved. */
+  move(job: Job, to: ValueFolder): number {
     if (job.folder === to) return 0;
     const { text, bytes } = this.get(`${job.folder}/${job.id}`)!;
     this.meter.touch(bytes);
     this.put(`${to}/${job.id}`, text);
-    this.#deleteValues(job, to);
+    this.deleteValues(job, to);
     return bytes;
   }
 
-  #deleteValues(job: Job, kept?: ValueFolder): void {
+  deleteValues(job: Job, kept?: ValueFolder): void {
     for (const [bit, folder] of valueFolders.entries()) {
       if (folder !== kept && (job.folders & (1 << bit)) !== 0) this.delete(`${folder}/${job.id}`);
     }
   }
 }
 
-/** The delay after the job's latest failure. It multiplies in a loop, because `**` may round differently in another V8. */
-export function backoffOf({ id, meta: { failures = 1 } }: Job, backoff: KvBackoff): number {
+/** The delay after so many failures. It multiplies in a loop, because `**` may round differently in another V8. */
+export function backoffOf({ id }: Job, backoff: KvBackoff, failures = 1): number {
   const { delayMs, factor = 2, maxDelayMs = Math.max(delayMs, defaultMaxBackoffMs), jitter = 0 } = backoff;
   let delay = delayMs;
   for (let i = 1; i < Math.min(failures, 1_000) && delay < maxDelayMs; i++) delay *= factor;

@@ -15,6 +15,9 @@ export class Job {
   /** The version of `attempts/ID`; 0 before the first delivery. */
   token = 0;
   meta: Meta = noMeta;
+  hasProgress = false;
+  /** Undefined if only the job's other keys are left. */
+  state: KvJobState | undefined;
   /** The size of its keys other than its value, and what the quota counts for them. */
   sideBytes = 0;
   cost = 0;
@@ -25,21 +28,29 @@ export class Job {
     return valueFolders[31 - Math.clz32(this.folders & -this.folders)];
   }
 
-  /** Undefined if only the job's other keys are left. */
-  get state(): KvJobState | undefined {
-    const { folder, claim } = this;
-    if (folder === undefined || folder === 'dead' || folder === 'delayed') return folder;
-    if (claim === 'none') return 'waiting';
-    return claim === 'held' ? 'active' : 'delayed';
+  /** It was removed while its handler ran, and holds up its group until that delivery ends. */
+  get isAborting(): boolean {
+    return this.folders === 0 && this.claim === 'held' && this.meta.event === 'removed';
   }
+}
+
+function stateOf({ folder, claim }: Job): KvJobState | undefined {
+  if (folder === undefined || folder === 'dead' || folder === 'delayed') return folder;
+  if (claim === 'none') return 'waiting';
+  return claim === 'held' ? 'active' : 'delayed';
 }
 
 /** Sorts after every due time. A worker of application version 2 has delayed such a job, with a lease. */
 const noDueTime = '~';
 
 /**
- * The jobs of one queue, in the orders in which they are needed. Invariant: the content follows from the keys alone, whatever the
- * order of their changes. So it is equal on a member that applied the log and one that restored a snapshot, and a rollback needs nothing.
+ * The jobs of one queue, in the orders in which they are needed. Invariant: the content follows from the keys alone,
+ * whatever the order of their changes. So it is equal on a member that applied the log and on one that restored a
+ * snapshot, and a rollback needs no code of its own.
+ *
+ * Example: `grouped/1` and `grouped/2` have the same group. Both jobs are in `byState.waiting`, but only job 1 is in
+ * `ready`. Writing `claims/1` moves job 1 to `byState.active`, and leaves `ready` empty. When the keys of job 1 are
+ * deleted, job 2 becomes the head of the group, and enters `ready`.
  */
 export class JobIndex {
   readonly #byId = new Map<string, Job>();
@@ -56,7 +67,11 @@ export class JobIndex {
   readonly orphans = new Sorted<Job>();
   /** Unfinished jobs by group, an active one first, and then by id. */
   readonly #byGroup = new Sorted<Job>();
+  /** These begin their keys with the JSON of a name, which is the prefix of no other name's JSON. */
   readonly #byDedupeKey = new Sorted<Job>();
+  readonly #byOwnId = new Sorted<Job>();
+  /** Dead letters, the oldest first. */
+  readonly byDeath = new Sorted<Job>();
 
   /** What the quota counts for all jobs. */
   bytes = 0;
@@ -74,19 +89,25 @@ export class JobIndex {
   }
 
   withDedupeKey(dedupeKey: string): Job | undefined {
-    return firstOf(this.#byDedupeKey, dedupeKey);
+    return this.#byDedupeKey.firstWith(JSON.stringify(dedupeKey));
+  }
+
+  /** Finds a job by the id that `push` has returned. */
+  find(id: string): Job | undefined {
+    const job = this.#byOwnId.firstWith(JSON.stringify(id)) ?? this.#byId.get(id);
+    return job?.state === undefined ? undefined : job;
   }
 
   /** The job of the group that runs, or runs next. */
   headOf(group: string): Job | undefined {
-    return firstOf(this.#byGroup, group);
+    return this.#byGroup.firstWith(JSON.stringify(group));
   }
 
   /** `folder` is one of `jobFolders`. */
   changed(folder: string, id: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     let job = this.#byId.get(id);
-    // The count of attempts decides no order, unless the job has no value.
-    const moves = folder !== 'attempts' || job === undefined || job.folders === 0;
+    // Attempts and progress decide no order, unless the job has no value.
+    const moves = (folder !== 'attempts' && folder !== 'progress') || job === undefined || job.folders === 0;
     if (job === undefined) {
       job = new Job(flatCopy(id));
       this.#byId.set(job.id, job);
@@ -96,12 +117,14 @@ export class JobIndex {
     else if (folder === 'meta') job.meta = metaOf(record);
     else if (folder === 'attempts') job.token = record?.version ?? 0;
     else if (folder === 'claims') job.claim = claimOf(record);
+    else job.hasProgress = record !== undefined;
+    if (moves) job.state = stateOf(job);
     const isGone = job.folders === 0 && job.claim === 'none' && !hasLeftovers(job);
     if (isGone) this.#byId.delete(job.id);
     else if (moves) this.#place(job, true);
 
     const { keyCost } = this;
-    if (bit >= 0) this.bytes += valueCostOf(keyCost, record) - valueCostOf(keyCost, previous);
+    if (bit >= 0 || folder === 'progress') this.bytes += valueCostOf(keyCost, record) - valueCostOf(keyCost, previous);
     else job.sideBytes += sideCostOf(keyCost, record) - sideCostOf(keyCost, previous);
     this.bytes -= job.cost;
     job.cost = isGone ? 0 : jobCostOf(keyCost, job);
@@ -111,20 +134,27 @@ export class JobIndex {
   #place(job: Job, isPresent: boolean): void {
     const { id, state, meta } = job;
     if (state === undefined) {
-      if (hasLeftovers(job)) this.orphans.toggle(id, job, isPresent);
+      if (meta.group !== undefined && job.isAborting) this.#placeInGroup(job, meta.group, isPresent);
+      else if (hasLeftovers(job)) this.orphans.toggle(id, job, isPresent);
       return;
     }
     this.byState[state].toggle(stateKey(job, state), job, isPresent);
-    if (state === 'dead') return;
-    if (meta.dedupeKey !== undefined)
-      this.#byDedupeKey.toggle(flatKey(JSON.stringify(meta.dedupeKey), id), job, isPresent);
-    if (meta.group === undefined) {
-      this.#setReady(job, isPresent);
+    if (meta.id !== undefined) this.#byOwnId.toggle(flatKey(JSON.stringify(meta.id), id), job, isPresent);
+    if (state === 'dead') {
+      this.byDeath.toggle(flatKey(sortable(meta.diedAt ?? 0), id), job, isPresent);
       return;
     }
-    const head = this.headOf(meta.group);
-    this.#byGroup.toggle(flatKey(JSON.stringify(meta.group) + (state === 'active' ? 0 : 1), id), job, isPresent);
-    const nextHead = this.headOf(meta.group);
+    if (meta.dedupeKey !== undefined)
+      this.#byDedupeKey.toggle(flatKey(JSON.stringify(meta.dedupeKey), id), job, isPresent);
+    if (meta.group === undefined) this.#setReady(job, isPresent);
+    else this.#placeInGroup(job, meta.group, isPresent);
+  }
+
+  #placeInGroup(job: Job, group: string, isPresent: boolean): void {
+    const head = this.headOf(group);
+    const isRunning = job.state === 'active' || job.isAborting;
+    this.#byGroup.toggle(flatKey(JSON.stringify(group) + (isRunning ? 0 : 1), job.id), job, isPresent);
+    const nextHead = this.headOf(group);
     if (nextHead === head) return;
     this.#setReady(head, false);
     this.#setReady(nextHead, true);
@@ -140,17 +170,11 @@ function claimOf(record: KvRecord | undefined): Job['claim'] {
   return record.text === 'false' ? 'delay' : 'held';
 }
 
-const hasLeftovers = ({ token, meta }: Job): boolean => token > 0 || meta !== noMeta;
+const hasLeftovers = ({ token, meta, hasProgress }: Job): boolean => token > 0 || meta !== noMeta || hasProgress;
 
-/** The JSON of a string is the prefix of no other. */
-function firstOf(jobs: Sorted<Job>, name: string): Job | undefined {
-  const prefix = JSON.stringify(name);
-  const [key, job] = jobs.first(prefix) ?? [];
-  return key?.startsWith(prefix) === true ? job : undefined;
-}
-
-function stateKey({ id, meta, folder }: Job, state: KvJobState): string {
-  if (state === 'delayed') return flatKey(folder === 'delayed' ? sortable(meta.due ?? 0) : noDueTime, id);
+function stateKey(job: Job, state: KvJobState): string {
+  const { id, meta } = job;
+  if (state === 'delayed') return flatKey(job.folder === 'delayed' ? sortable(meta.due ?? 0) : noDueTime, id);
   return state === 'waiting' && meta.since !== undefined ? flatKey(sortable(meta.since), id) : id;
 }
 

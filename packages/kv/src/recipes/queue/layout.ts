@@ -9,11 +9,20 @@
  *     meta/ID      its options and failures; absent if it has none
  *     attempts/ID  the number of its deliveries
  *     claims/ID    who has it, with a lease. Workers of version 2 write a string, and `false` to delay the next delivery.
- *     results/ID   what it gave, for a while. `results/removed` is written whenever jobs are removed.
+ *     progress/ID  what its handler has last reported
+ *     results/ID   the record of a completed job. The other keys there are short-lived notices:
+ *                    ID-ended  the outcome of a job that leaves no record
+ *                    abort-ID  tells the worker that an active job is gone
+ *                    removed   tells clients of version 3 that some job was removed
+ *     workers/W    a worker of `work`, with its settings. Only clients read it.
+ *     schedules/S, schedule-values/S   a schedule, and the value of its jobs
+ *     retention    for how long completed and dead jobs are kept
  *     waiters/W    an idle worker. It is woken by a change of that key.
  *     settings     pause and limits
  *     window       the recent claims, while there is a rate limit
  *     failures     the number of failed attempts
+ *
+ * ID is a sequence number. An id that `push` was given is a field of these values.
  */
 import { kindPrefix, namespaceLength, recipePrefix } from '../layout.js';
 import type { InNamespace } from './types.js';
@@ -24,8 +33,9 @@ export const queuesPrefix = kindPrefix('queue');
 export const valueFolders = ['jobs', 'grouped', 'delayed', 'dead'] as const;
 export type ValueFolder = (typeof valueFolders)[number];
 
-export const jobFolders: readonly string[] = [...valueFolders, 'meta', 'attempts', 'claims'];
+export const jobFolders: readonly string[] = [...valueFolders, 'meta', 'attempts', 'claims', 'progress'];
 
+export const abortPrefix = 'abort-';
 export const removalMarker = 'removed';
 /** For how long the marker is kept. It decides the results of commands, so it must never change. */
 export const removalKeptMs = 60_000;
@@ -49,8 +59,6 @@ export function isClaimKey(key: string): boolean {
   const folder = queueKeyOf(key)?.folder;
   return folder === 'claims' || folder === 'waiters';
 }
-
-export const isJobId = (id: unknown): id is string => typeof id === 'string' && /^\d{16}$/.test(id);
 
 /** Text that sorts as the safe, non-negative integer does. */
 export const sortable = (number: number): string => String(number).padStart(16, '0');

@@ -4,7 +4,8 @@ import type { Moment } from '../../engine/lease-times.js';
 import { QueueEditor, type QueueHost } from './editor.js';
 import type { QueueIndex } from './queue-index.js';
 import type { Lapse } from './queues.js';
-import { waiterOf, workerOf } from './records.js';
+import { noRetention, waiterOf, workerOf } from './records.js';
+import { runSchedule } from './schedules.js';
 
 /** A woken worker has this long to claim. After that it is taken for dead, and others are woken. */
 const answerWithinMs = 500;
@@ -12,6 +13,7 @@ const answerWithinMs = 500;
 const wokenPerLapse = 4;
 /** An entry does about this much, and leaves the rest to a wake-up, so that it does not block the node. */
 const perEntry = { steps: 5_000, bytes: 16 * 1024 * 1024 };
+const stepsPerTick = 8;
 const maxEvictions = 20_000;
 const maxWindowParts = 32;
 
@@ -34,14 +36,18 @@ class Maintenance {
     const editor = new QueueEditor(this.host, queue, this.moment);
     const { orphans } = queue.jobs;
     for (; orphans.size > 0 && this.hasTime; this.#steps++) editor.erase(orphans.first()![1]);
+    // A busy queue thus keeps to its retention without wake-ups.
+    if (queue.retention !== noRetention) this.#expire(editor);
+    const { awake } = queue;
     for (let left = extra; queue.asleep.size > 0 && queue.available > 0 && this.hasTime; left--, this.#steps++) {
       const needed = queue.available - queue.promised;
       if (needed <= 0 && left <= 0) return;
       const { name, wants } = queue.asleep.first()![1];
+      const share = this.host.rules.jobs.shareOf(needed, queue.asleep.size + awake);
       this.#lease ??= editor.grant(answerWithinMs, maxOperations - 1);
       editor.put(
         `waiters/${name}`,
-        JSON.stringify({ wants, woken: Math.max(1, Math.min(wants, needed)) }),
+        JSON.stringify({ wants, woken: Math.max(1, Math.min(wants, needed, share)) }),
         this.#lease,
       );
     }
@@ -49,27 +55,39 @@ class Maintenance {
 
   runDue(queue: QueueIndex): void {
     const editor = new QueueEditor(this.host, queue, this.moment);
-    const { jobs, results } = queue;
+    const { jobs } = queue;
     const now = this.host.store.clock.at(this.moment.clusterTime);
     this.#steps++;
     if (queue.windowOpens <= now) countInWindow(editor, 0);
     for (; jobs.nextDue <= now && this.hasTime; this.#steps++) {
       this.#bytes += editor.makeDue(jobs.byState.delayed.first()![1]);
     }
-    for (; results.size > 0 && results.first()![1].until <= now && this.hasTime; this.#steps++) {
-      editor.delete(`results/${results.first()![1].name}`);
+    while (queue.nextTick <= now && this.hasTime) {
+      const { steps, bytes } = runSchedule(editor, queue.schedules.first()![1].id);
+      this.#steps += stepsPerTick + steps;
+      this.#bytes += bytes;
     }
+    this.#expire(editor);
     this.settle(queue);
+  }
+
+  #expire(editor: QueueEditor): void {
+    while (this.hasTime && this.host.rules.jobs.expire(editor)) this.#steps++;
+  }
+}
+
+function evictResults({ store, queues, quota }: QueueHost, moment: Moment): void {
+  for (let evicted = 0; evicted < maxEvictions && quota.needsEviction; evicted++) {
+    const key = queues.resultToEvict(moment.index);
+    if (key === undefined) return;
+    store.delete(key, moment.index);
   }
 }
 
 /** Ends a command, before it commits. It is never refused. `sequence` is the store's from before the command. */
 export function settleQueues(host: QueueHost, moment: Moment, sequence: number): void {
-  const { store, queues, quota } = host;
-  for (let evicted = 0; evicted < maxEvictions && quota.needsEviction; evicted++) {
-    const { prefix, results } = queues.withMostResults!;
-    store.delete(`${prefix}results/${results.first()![1].name}`, moment.index);
-  }
+  const { store, queues } = host;
+  evictResults(host, moment);
   if (queues.touched.size === 0 || store.level < 3) return;
   const maintenance = new Maintenance(host, moment);
   for (const queue of queues.touched) maintenance.settle(queue);
@@ -81,6 +99,7 @@ export function wakeQueues(host: QueueHost, moment: Moment, lapses: readonly Lap
   const { store, queues } = host;
   const { sequence } = store;
   const maintenance = new Maintenance(host, moment);
+  host.quota.begin();
   const unanswered = new Map<QueueIndex, number>();
   for (const lapse of lapses) {
     const { queue, path, record } = lapse;
@@ -94,6 +113,7 @@ export function wakeQueues(host: QueueHost, moment: Moment, lapses: readonly Lap
   for (queues.flush(); maintenance.hasTime && (queues.earliest?.time ?? Infinity) <= now; queues.flush()) {
     maintenance.runDue(queues.open(queues.earliest!.queue.prefix));
   }
+  evictResults(host, moment);
   if (store.sequence > sequence) queues.dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
 }
 
@@ -102,7 +122,11 @@ function countTimeout(editor: QueueEditor, { path, record }: Lapse): void {
   if (job?.state !== 'waiting' || record.text === 'false') return;
   // A program of application version 2 knows no dead letters, so its jobs are repeated until it acknowledges them.
   if (!record.text.startsWith('{') && job.meta.attempts === undefined) return;
-  editor.countFailure(job, `the worker ${workerOf(record) ?? 'that had it'} did not acknowledge the job in time`);
+  editor.host.rules.jobs.stall(
+    editor,
+    job,
+    `the worker ${workerOf(record) ?? 'that had it'} did not acknowledge the job in time`,
+  );
 }
 
 /**

@@ -5,11 +5,13 @@ import type { ReadableStore } from '../../store/store.js';
 import { recipeName } from '../layout.js';
 import type { Job } from './job-index.js';
 import { queuePrefix, queuesPrefix } from './layout.js';
+import { completedName } from './outcomes.js';
 import { QueueIndex } from './queue-index.js';
 import type { Queues } from './queues.js';
-import { countOf, workerOf } from './records.js';
+import { countOf, progressOf, scheduleOf, workerOf } from './records.js';
 import type { InNamespace, KvJobInfo, KvJobTrace, KvQueueQuery, KvQueueStatus } from './types.js';
-import { withValue } from './values.js';
+import { withoutUndefined, withValue } from './values.js';
+import { isJobId } from './version.js';
 
 interface QueriedMap {
   readonly store: ReadableStore;
@@ -45,15 +47,25 @@ export function answerQueue(map: QueriedMap, query: KvQueueQuery & InNamespace, 
       return traceOf(map, named(query), query.id);
     case 'job': {
       const queue = named(query);
-      const job = queue.jobs.get(query.id);
-      return job?.state === undefined ? null : infoOf(map, queue, job);
+      const job = queue.jobs.find(query.id);
+      return job === undefined ? null : infoOf(map, queue, job);
     }
+    case 'completed': {
+      const queue = named(query);
+      const name = completedName(queue, query.id, (path) => map.store.tree.peek().get(queue.prefix + path));
+      return name === undefined ? null : completedOf(map, queue, name);
+    }
+    case 'schedule':
+      return scheduleInfoOf(map, named(query), query.id);
+    case 'schedules':
+      return schedulePage(map, named(query), query);
   }
 }
 
 export function statusOf({ queues }: QueriedMap, queue: QueueIndex, now: number): KvQueueStatus {
   const { waiting, delayed, active, dead } = queue.jobs.byState;
   const { paused, concurrency, rate } = queue.settings;
+  const { completed, dead: deadRule } = queue.retention;
   const oldest = waiting.first()?.[1];
   const since = oldest && queues.dates.dateOf(oldest.meta.since ?? Number(oldest.id));
   return {
@@ -62,6 +74,9 @@ export function statusOf({ queues }: QueriedMap, queue: QueueIndex, now: number)
     delayed: delayed.size,
     active: active.size,
     dead: dead.size,
+    completed: queue.results.completed.size,
+    schedules: queue.schedules.size,
+    retention: { completed: completed && { ...completed }, dead: deadRule && { ...deadRule } },
     paused,
     limits: { concurrency, rate: rate && { ...rate } },
     idleWorkers: queue.asleep.size,
@@ -84,23 +99,82 @@ function statusPage(
   return { queues, next: null };
 }
 
+/** Takes the pairs' items until the page is full. `itemOf` gives an item and its size. */
+function pageOf<V>(
+  pairs: Iterable<readonly [string, V]>,
+  limit: number,
+  itemOf: (value: V) => readonly [item: object | null, bytes: number],
+): { items: object[]; next: string | null } {
+  const items: object[] = [];
+  let [seen, bytes, last] = [0, 0, ''];
+  for (const [key, value] of pairs) {
+    if (seen++ === limit || bytes > bytesPerPage) return { items, next: last };
+    const [item, size] = itemOf(value);
+    if (item !== null) items.push(item);
+    bytes += size;
+    last = key;
+  }
+  return { items, next: null };
+}
+
 function jobPage(
   map: QueriedMap,
   queue: QueueIndex,
   { state, limit, after = '' }: KvQueueQuery & { readonly read: 'jobs' },
-): { jobs: KvJobInfo[]; next: string | null } {
-  const jobs: KvJobInfo[] = [];
-  let [bytes, last] = [0, ''];
-  for (const [key, job] of queue.jobs.byState[state].entries(keyAfter(after))) {
-    if (jobs.length === limit || bytes > bytesPerPage) return { jobs, next: last };
-    jobs.push(infoOf(map, queue, job));
-    bytes += recordOf(map, queue, job.folder!, job)!.bytes + (job.meta.error?.length ?? 0);
-    last = key;
-  }
-  return { jobs, next: null };
+): object {
+  const sizeOf = (folder: string, id: string): number => recordOf(map, queue, folder, { id })?.bytes ?? 0;
+  const { items, next } =
+    state === 'completed'
+      ? pageOf(queue.results.completed.entries(keyAfter(after)), limit, ({ name }) => [
+          completedOf(map, queue, name),
+          sizeOf('results', name),
+        ])
+      : pageOf(queue.jobs.byState[state].entries(keyAfter(after)), limit, (job) => [
+          infoOf(map, queue, job),
+          sizeOf(job.folder!, job.id) + sizeOf('progress', job.id) + (job.meta.error?.length ?? 0),
+        ]);
+  return { jobs: items, next };
 }
 
-function recordOf({ store }: QueriedMap, { prefix }: QueueIndex, folder: string, { id }: Job): KvRecord | undefined {
+/** Its `value` is the whole record, which the client takes apart. */
+function completedOf(map: QueriedMap, queue: QueueIndex, id: string): object {
+  return withValue(
+    { id, pushedAt: map.queues.dates.dateOf(Number(id)) ?? 0 },
+    recordOf(map, queue, 'results', { id })!,
+  );
+}
+
+function schedulePage(
+  map: QueriedMap,
+  queue: QueueIndex,
+  { limit, after = '' }: KvQueueQuery & { readonly read: 'schedules' },
+): object {
+  const prefix = `${queue.prefix}schedule-values/`;
+  function* values(): Generator<readonly [string, { readonly id: string; readonly bytes: number }]> {
+    for (const [key, { bytes }] of map.store.tree.peek().entries(keyAfter(prefix + after))) {
+      if (!key.startsWith(prefix)) return;
+      const id = key.slice(prefix.length);
+      yield [id, { id, bytes }];
+    }
+  }
+  const { items, next } = pageOf(values(), limit, ({ id, bytes }) => [scheduleInfoOf(map, queue, id), bytes]);
+  return { schedules: items, next };
+}
+
+function scheduleInfoOf(map: QueriedMap, queue: QueueIndex, id: string): object | null {
+  const stored = scheduleOf(recordOf(map, queue, 'schedules', { id }));
+  const value = recordOf(map, queue, 'schedule-values', { id });
+  if (stored === undefined || value === undefined) return null;
+  const { expression, timeZone } = stored.rule;
+  return withValue({ id, expression, timeZone, nextTick: stored.tick, ...stored.job }, value);
+}
+
+function recordOf(
+  { store }: QueriedMap,
+  { prefix }: QueueIndex,
+  folder: string,
+  { id }: Pick<Job, 'id'>,
+): KvRecord | undefined {
   return store.tree.peek().get(`${prefix}${folder}/${id}`);
 }
 
@@ -108,24 +182,32 @@ function infoOf(map: QueriedMap, queue: QueueIndex, job: Job): KvJobInfo {
   const { id, meta } = job;
   const { failures = 0, priority = 0, attempts, group, dedupeKey, error, dueAt, failedAt } = meta;
   const worker = workerOf(recordOf(map, queue, 'claims', job));
-  const optional = Object.entries({ attempts, group, dedupeKey, error, worker, dueAt, failedAt });
+  const { stalls = 0, maxStalls, runTimeoutMs, tick = 0 } = meta;
+  const progress = progressOf(recordOf(map, queue, 'progress', job));
+  const schedule = meta.schedule && { id: meta.schedule, tick };
   const fields = {
-    id,
+    id: meta.id ?? id,
     state: job.state!,
     attempt: countOf(recordOf(map, queue, 'attempts', job)),
     failures,
+    stalls,
     priority,
     pushedAt: map.queues.dates.dateOf(Number(id)) ?? 0,
-    ...Object.fromEntries(optional.filter(([, value]) => value !== undefined)),
+    ...withoutUndefined({ attempts, group, dedupeKey, error, worker, dueAt, failedAt }),
+    ...withoutUndefined({ maxStalls, runTimeoutMs, progress, schedule }),
   };
   return withValue(fields, recordOf(map, queue, job.folder!, job)!);
 }
 
 function traceOf(map: QueriedMap, queue: QueueIndex, id: string): KvJobTrace {
-  const job = queue.jobs.get(id);
-  if (job?.folder !== undefined) {
-    return { key: `${queue.prefix}${job.folder}/${id}`, isDead: job.state === 'dead', error: job.meta.error };
+  const job = queue.jobs.find(id);
+  const name = job?.id ?? queue.results.withOwnId(id)?.name ?? (isJobId(id) ? id : undefined);
+  const recorded = map.store.level >= 4 && name !== undefined && { record: name };
+  if (job !== undefined) {
+    const key = `${queue.prefix}${job.folder}/${job.id}`;
+    return { key, isDead: job.state === 'dead', error: job.meta.error, ...recorded };
   }
+  if (map.store.level >= 4) return { ...recorded };
   const pushedAt = map.queues.dates.dateOf(Number(id));
   return pushedAt !== undefined && queue.results.size === 0 && Number(id) <= map.store.sequence ? { pushedAt } : {};
 }

@@ -1,11 +1,24 @@
 import { type Account, growthOf } from '../../quota.js';
-import { type KvRecord, recordOverheadBytes } from '../../store/record.js';
+import type { KvRecord } from '../../store/record.js';
 import { flatKey } from '../../tree/flat-key.js';
-import { keyCostOf, queueCostOf, resultIndexBytes, sideCostOf, waiterCostOf } from './cost.js';
+import { keyCostOf, queueCostOf, resultIndexBytes, scheduleIndexCostOf, sideCostOf, waiterCostOf } from './cost.js';
 import { JobIndex } from './job-index.js';
-import { isJobId, jobFolders, sortable } from './layout.js';
-import { countOf, expiryOf, noSettings, settingsOf, type Window, waiterOf, windowOf } from './records.js';
+import { jobFolders, sortable } from './layout.js';
+import {
+  countOf,
+  noRetention,
+  noSettings,
+  retentionOf,
+  scheduleOf,
+  settingsOf,
+  type Window,
+  waiterOf,
+  windowOf,
+} from './records.js';
+import { ResultIndex } from './result-index.js';
 import { Sorted } from './sorted.js';
+import type { KvRetentionRule } from './types.js';
+import { isJobId } from './version.js';
 
 export interface Waiter {
   readonly name: string;
@@ -19,20 +32,26 @@ export class QueueIndex {
   readonly asleep = new Sorted<Waiter>();
   /** The number of jobs for which waiters were woken that have not answered yet. */
   promised = 0;
-  /** The names of results, by the time until which they are kept. */
-  readonly results = new Sorted<{ readonly name: string; readonly until: number }>();
-  resultBytes = 0;
+  /** The number of those waiters. */
+  awake = 0;
+  readonly results = new ResultIndex();
+  /** By the elapsed time at which they are due. */
+  readonly schedules = new Sorted<{ readonly id: string; readonly due: number }>();
+  retention = noRetention;
   settings = noSettings;
   window: Window = [];
   failures = 0;
   keys = 0;
   /** The key under which `Queues` has this queue's wake time. */
   timerKey: string | undefined;
-  /** What the quota counts for its waiters, its results, the keys of the queue as a whole, and keys of no known kind. */
-  readonly #bytes = { waiters: 0, results: 0, own: 0, unknown: 0 };
+  /** What the quota counts for each kind of key. `own` are the keys of the queue as a whole. */
+  readonly #bytes = { waiters: 0, results: 0, schedules: 0, own: 0, unknown: 0 };
+  /** What the quota counts for the queue as a whole. */
+  #cost: number;
 
   constructor(readonly prefix: string) {
     this.jobs = new JobIndex(keyCostOf(prefix));
+    this.#cost = queueCostOf(this.jobs.keyCost, 0);
   }
 
   changed(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
@@ -46,23 +65,29 @@ export class QueueIndex {
       if (previous !== undefined) this.#placeWaiter(name, previous, false);
       if (record !== undefined) this.#placeWaiter(name, record, true);
     } else if (folder === 'results') {
-      if (previous !== undefined) this.#placeResult(name, previous, false);
-      if (record !== undefined) this.#placeResult(name, record, true);
+      if (previous !== undefined) this.results.place(name, previous, false);
+      if (record !== undefined) this.results.place(name, record, true);
       this.#bytes.results += growthOf(key, previous, record) + added * resultIndexBytes;
-    } else if (this.#readOwnKey(path, record)) {
+    } else if (folder === 'schedules') {
+      this.#placeSchedule(name, previous, false);
+      this.#placeSchedule(name, record, true);
+      this.#bytes.schedules += growthOf(key, previous, record) + added * scheduleIndexCostOf(name);
+    } else if (folder === 'schedule-values') this.#bytes.schedules += growthOf(key, previous, record);
+    else if (this.#readOwnKey(path, record)) {
       this.#bytes.own += sideCostOf(this.jobs.keyCost, record) - sideCostOf(this.jobs.keyCost, previous);
+      this.#cost = queueCostOf(this.jobs.keyCost, this.#bytes.own);
     } else this.#bytes.unknown += growthOf(key, previous, record);
   }
 
   /** Adds the queue's size to the account, or subtracts it. Its indexes count with what keeps the queue in existence. */
   charge(account: Account, sign: 1 | -1): void {
     if (this.keys === 0) return;
-    const { waiters, results, own, unknown } = this.#bytes;
-    account.data += sign * this.jobs.bytes;
+    const { waiters, results, schedules, unknown } = this.#bytes;
+    account.data += sign * (this.jobs.bytes + schedules);
     account.recipes += sign * (waiters + unknown);
-    account.results += sign * results;
-    const cost = sign * queueCostOf(this.jobs.keyCost, own);
-    if (this.jobs.bytes > 0) account.data += cost;
+    account.results += sign * (results + 2 * this.results.ownIdLength);
+    const cost = sign * this.#cost;
+    if (this.jobs.bytes + schedules > 0) account.data += cost;
     else if (this.keys > this.results.size) account.recipes += cost;
     else account.results += cost;
   }
@@ -83,7 +108,31 @@ export class QueueIndex {
   /** The elapsed time at which the queue has something to do; 0 if an entry has left work, because its own is bounded. */
   get wakeTime(): number {
     if (this.jobs.orphans.size > 0 || (this.asleep.size > 0 && this.available > this.promised)) return 0;
-    return Math.min(this.jobs.nextDue, this.windowOpens, this.results.first()?.[1].until ?? Number.POSITIVE_INFINITY);
+    const { nextTick, windowOpens, completedExpiry, deadExpiry, noticeExpiry } = this;
+    return Math.min(this.jobs.nextDue, nextTick, windowOpens, completedExpiry, deadExpiry, noticeExpiry);
+  }
+
+  get nextTick(): number {
+    return this.schedules.first()?.[1].due ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** These are the elapsed times at which the first of each kind is deleted. */
+  get noticeExpiry(): number {
+    return this.results.notices.first()?.[1].until ?? Number.POSITIVE_INFINITY;
+  }
+
+  get completedExpiry(): number {
+    const { completed: rule, since } = this.retention;
+    const first = this.results.completed.first()?.[1];
+    if (first === undefined) return Number.POSITIVE_INFINITY;
+    return rule === null ? first.until : expiryOf(rule, first.at ?? since, this.results.completed.size);
+  }
+
+  get deadExpiry(): number {
+    const { dead: rule, since } = this.retention;
+    const { byDeath } = this.jobs;
+    if (rule === null || byDeath.size === 0) return Number.POSITIVE_INFINITY;
+    return expiryOf(rule, byDeath.first()![1].meta.diedAt ?? since, byDeath.size);
   }
 
   #availableAtAnyRate(): number {
@@ -100,6 +149,7 @@ export class QueueIndex {
   /** Returns false for any other key. */
   #readOwnKey(path: string, record: KvRecord | undefined): boolean {
     if (path === 'settings') this.settings = settingsOf(record);
+    else if (path === 'retention') this.retention = retentionOf(record);
     else if (path === 'window') this.window = windowOf(record);
     else if (path === 'failures') this.failures = countOf(record);
     else return false;
@@ -111,12 +161,27 @@ export class QueueIndex {
     const { wants, woken } = waiterOf(record);
     if (woken === 0) this.asleep.toggle(sortable(record.version) + name, { name, wants }, isPresent);
     // Reserve jobs for a woken worker only if its key expires. Otherwise a dead worker would reserve them forever.
-    else if (record.lease !== '') this.promised += isPresent ? woken : -woken;
+    else if (record.lease !== '') {
+      this.promised += isPresent ? woken : -woken;
+      this.awake += isPresent ? 1 : -1;
+    }
   }
 
-  #placeResult(name: string, record: KvRecord, isPresent: boolean): void {
-    const until = expiryOf(record);
-    this.results.toggle(flatKey(sortable(until) + sortable(record.version), name), { name, until }, isPresent);
-    this.resultBytes += (isPresent ? 1 : -1) * (record.bytes + recordOverheadBytes);
+  #placeSchedule(id: string, record: KvRecord | undefined, isPresent: boolean): void {
+    const due = record && scheduleOf(record)?.due;
+    if (due !== undefined) this.schedules.toggle(flatKey(sortable(due), id), { id, due }, isPresent);
   }
+}
+
+/** It is always after `endedAt`, because watchers would not see a key that one entry writes and deletes. */
+function expiryOf(
+  { maxAgeMs, maxCount = Number.POSITIVE_INFINITY }: KvRetentionRule,
+  endedAt: number,
+  count: number,
+): number {
+  if (count > maxCount || maxAgeMs === 0) return endedAt + 1;
+  if (maxAgeMs === undefined) return Number.POSITIVE_INFINITY;
+  // Jobs expire together, so that a few wake-ups delete them all.
+  const stepMs = Math.min(Math.ceil(maxAgeMs / 8), 60_000);
+  return Math.ceil((endedAt + maxAgeMs) / stepMs) * stepMs;
 }

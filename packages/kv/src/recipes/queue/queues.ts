@@ -31,9 +31,16 @@ export class Queues {
     this.#account = account;
   }
 
-  /** The queue whose results are evicted first, so that a busy queue does not push out the results of a quiet one. */
-  get withMostResults(): QueueIndex | undefined {
-    return this.#byResults.first()?.[1];
+  /**
+   * The key of the result to evict, from the queue with the most, so that a busy queue does not push out the results of
+   * a quiet one. It is never one of the current entry, since callers that wait must see their jobs' outcomes.
+   */
+  resultToEvict(index: number): string | undefined {
+    for (const [, { prefix, results }] of this.#byResults.entries()) {
+      const { name, version } = results.oldest!;
+      if (version < index) return flatKey(prefix, `results/${name}`);
+    }
+    return undefined;
   }
 
   /** Returns the keys of queues that `expire` has deleted. */
@@ -68,13 +75,13 @@ export class Queues {
     const end = key.indexOf('/', at + queuesPrefix.length) + 1;
     if (end <= at + queuesPrefix.length + 1) return false;
     const queue = this.open(key.slice(0, end));
-    const { resultBytes } = queue;
+    const resultBytes = queue.results.bytes;
     queue.charge(this.#account, -1);
     queue.changed(key, previous, record);
     queue.charge(this.#account, 1);
-    if (Math.clz32(resultBytes) !== Math.clz32(queue.resultBytes)) {
+    if (Math.clz32(resultBytes) !== Math.clz32(queue.results.bytes)) {
       this.#rank(queue, resultBytes, false);
-      this.#rank(queue, queue.resultBytes, queue.resultBytes > 0);
+      this.#rank(queue, queue.results.bytes, queue.results.bytes > 0);
     }
     if (previous !== undefined) this.#lapses?.push({ queue, path: key.slice(end), record: previous });
     return true;

@@ -1,10 +1,12 @@
 /** Reads the values of a queue's keys. Anyone can write those, so a value that is not valid counts as absent, and nothing throws. */
-import { type Fields, isObject } from '../../checks/fields.js';
-import type { KvRecord } from '../../store/record.js';
-import { jobOptionsProblem, queueSettingsProblem } from './checks.js';
-import type { KvPushStep, KvQueueLimits } from './types.js';
 
-export interface Meta extends Pick<KvPushStep, 'priority' | 'dedupeKey' | 'group' | 'attempts' | 'backoff'> {
+import { type Fields, isObject, valueProblem } from '../../checks/fields.js';
+import type { JsonValue } from '../../json.js';
+import type { KvRecord } from '../../store/record.js';
+import { jobOptionsProblem, queueSettingsProblem, retentionProblem, scheduleProblem } from './checks.js';
+import type { KvJobOptions, KvQueueLimits, KvRetention, KvScheduleRule } from './types.js';
+
+export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   /** The elapsed time at which a delayed job is due, and the date that this was expected to be. */
   readonly due?: number | undefined;
   readonly dueAt?: number | undefined;
@@ -16,6 +18,33 @@ export interface Meta extends Pick<KvPushStep, 'priority' | 'dedupeKey' | 'group
   readonly failedAt?: number | undefined;
   /** Deliveries up to this token were given back, and can no longer be acknowledged. */
   readonly ended?: number | undefined;
+  /** The claims that have expired, and whether the last delivery that ended was one of those. */
+  readonly stalls?: number | undefined;
+  readonly hasStalled?: true | undefined;
+  /** The number of deliveries in a row that have ended by `nack`. */
+  readonly nacks?: number | undefined;
+  /** The token of a delivery whose worker is shutting down. */
+  readonly excused?: number | undefined;
+  /** The elapsed time at which it became a dead letter. */
+  readonly diedAt?: number | undefined;
+  /** The transition that wrote this value, for watchers. */
+  readonly event?: 'failed' | 'stalled' | 'released' | 'removed' | undefined;
+  /** The schedule that has pushed the job, and for which date. */
+  readonly schedule?: string | undefined;
+  readonly tick?: number | undefined;
+}
+
+export interface Retention extends KvRetention {
+  /** The elapsed time at which it was set. Dead letters of application version 3 count their age from then. */
+  readonly since: number;
+}
+
+export interface StoredSchedule {
+  /** The elapsed time at which the map next checks it, and the date of its next tick. */
+  readonly due: number;
+  readonly tick: number;
+  readonly rule: KvScheduleRule;
+  readonly job: KvJobOptions;
 }
 
 export interface Settings extends KvQueueLimits {
@@ -25,12 +54,13 @@ export interface Settings extends KvQueueLimits {
 /** Claims that count towards the rate limit: the elapsed time of the latest, and their number. Oldest first. */
 export type Window = readonly (readonly [time: number, count: number])[];
 
+export const noRetention: Retention = Object.freeze({ completed: null, dead: null, since: 0 });
 export const noMeta: Meta = Object.freeze({});
 export const noSettings: Settings = Object.freeze({ paused: false, concurrency: null, rate: null });
 
 /** Above all that the queue writes. It bounds the work, which no meter counts. */
 const maxParsedLength = 32 * 1024;
-const counts = ['due', 'dueAt', 'since', 'failures', 'failedAt', 'ended'] as const;
+const counts = ['due', 'dueAt', 'since', 'failures', 'failedAt', 'ended', 'stalls', 'nacks', 'diedAt', 'tick'] as const;
 
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 
@@ -66,6 +96,24 @@ export function settingsOf(record: KvRecord | undefined): Settings {
   return queueSettingsProblem(settings) === undefined ? (settings as Settings) : noSettings;
 }
 
+export function retentionOf(record: KvRecord | undefined): Retention {
+  const { completed = null, dead = null, since } = fieldsOf(record);
+  const retention = { completed, dead, since };
+  return isCount(since) && retentionProblem(retention) === undefined ? (retention as Retention) : noRetention;
+}
+
+export function scheduleOf(record: KvRecord | undefined): StoredSchedule | undefined {
+  const { due, tick, rule, job } = fieldsOf(record);
+  const schedule = { due, tick, rule, job };
+  const isValid = isCount(due) && isCount(tick) && scheduleProblem(schedule) === undefined;
+  return isValid ? (schedule as StoredSchedule) : undefined;
+}
+
+export function progressOf(record: KvRecord | undefined): JsonValue | undefined {
+  const { value } = fieldsOf(record);
+  return valueProblem(value) === undefined ? (value as JsonValue) : undefined;
+}
+
 export function windowOf(record: KvRecord | undefined): Window {
   const value = parsed(record);
   const isPair = (pair: unknown): boolean => Array.isArray(pair) && pair.length === 2 && pair.every(isCount);
@@ -89,9 +137,4 @@ export function workerOf(claim: KvRecord | undefined): string | undefined {
   const value = parsed(claim);
   const worker = isObject(value) ? value.worker : value;
   return typeof worker === 'string' ? worker.slice(0, 200) : undefined;
-}
-
-/** The elapsed time until which a result is kept. It comes first, so that a large result is not parsed. */
-export function expiryOf({ text }: KvRecord): number {
-  return Number(/^\{"until":(\d{1,15})[,}]/.exec(text)?.[1] ?? 0);
 }

@@ -3,10 +3,7 @@ import { Tree } from '../../tree/tree.js';
 /** An ordered map that takes no memory while it is empty: a queue has many, and most stay empty. */
 export class Sorted<V> {
   #tree: Tree<V> | undefined;
-
-  get size(): number {
-    return this.#tree?.size ?? 0;
-  }
+  size = 0;
 
   get(key: string): V | undefined {
     return this.#tree?.get(key);
@@ -14,13 +11,16 @@ export class Sorted<V> {
 
   /** Adds the pair, or with `isPresent` false removes it. */
   toggle(key: string, value: V, isPresent: boolean): void {
-    if (!isPresent) {
-      this.#tree?.delete(key);
-      if (this.size === 0) this.#tree = undefined;
-    } else {
+    if (isPresent) {
       this.#tree ??= new Tree();
-      this.#tree.set(key, value);
-    }
+      if (this.#tree.set(key, value) === undefined) this.size++;
+    } else if (this.#tree?.delete(key) !== undefined && --this.size === 0) this.#tree = undefined;
+  }
+
+  /** The first value whose key has this prefix. */
+  firstWith(prefix: string): V | undefined {
+    const [key, value] = this.first(prefix) ?? [];
+    return key?.startsWith(prefix) === true ? value : undefined;
   }
 
   /** The first pair whose key is `from` or comes after it. */

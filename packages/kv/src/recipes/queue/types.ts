@@ -1,5 +1,6 @@
-/** What `@raft/coordination` and the map exchange about queues. All of it is JSON, and needs application version 3. */
+/** What `@raft/coordination` and the map exchange about queues, as JSON. `version.ts` says what needs which version. */
 import type { JsonValue } from '../../json.js';
+import type { CronFields } from '../cron-types.js';
 
 /** The delay before the next attempt: `delayMs` after the first failure, and `factor` times the previous delay after each other. */
 export interface KvBackoff {
@@ -28,6 +29,42 @@ export interface KvPushStep<V = JsonValue> extends InNamespace {
   readonly group?: string | undefined;
   readonly attempts?: number | undefined;
   readonly backoff?: KvBackoff | undefined;
+  readonly id?: string | undefined;
+  readonly runAt?: number | undefined;
+  readonly runTimeoutMs?: number | undefined;
+  readonly maxStalls?: number | undefined;
+  /** A W3C `traceparent`. */
+  readonly trace?: string | undefined;
+}
+
+export type KvJobOptions = Omit<KvPushStep, 'type' | 'queue' | 'namespace' | 'value'>;
+
+/** A cron expression, parsed by the client: the members' parsers and time zone data may differ, and must decide nothing. */
+export interface KvScheduleRule {
+  readonly expression: string;
+  readonly timeZone: string;
+  readonly fields: CronFields;
+  /**
+   * The zone's offset from UTC, and then two numbers for each change of the clocks: the time since the previous change
+   * (or since 1970), and the new offset. All are minutes.
+   */
+  readonly zone: readonly number[];
+}
+
+export interface KvRetentionRule {
+  readonly maxAgeMs?: number | undefined;
+  readonly maxCount?: number | undefined;
+}
+
+export interface KvRetention {
+  readonly completed: KvRetentionRule | null;
+  readonly dead: KvRetentionRule | null;
+}
+
+/** How the map notices that a waiting worker has died: by the `lease` of its process, or else after `idleMs`. */
+export interface Liveness {
+  readonly idleMs?: number | undefined;
+  readonly lease?: string | undefined;
 }
 
 /** @internal */
@@ -51,16 +88,18 @@ export interface Delivery {
  */
 export type KvQueueAction =
   /** Claims up to `count` jobs under one lease. `waiter` then waits for the rest; without one, the result names a new one. */
-  | {
+  | (Liveness & {
       readonly action: 'claim';
       readonly count: number;
       readonly ttlMs: number;
       readonly worker: string;
       readonly waiter?: string | undefined;
-    }
+      /** What to do at a job that has stalled: `stop` before it, or take it `alone`. Default: take it like any other. */
+      readonly stalled?: 'stop' | 'alone' | undefined;
+    })
   /** Makes `waiter` wait for `count` jobs, or with 0 ends its wait. */
-  | { readonly action: 'wait'; readonly waiter: string; readonly count: number }
-  /** With `keepMs`, the result is kept: `value`, or why there is none. */
+  | (Liveness & { readonly action: 'wait'; readonly waiter: string; readonly count: number })
+  /** The result is `value`, or why there is none. With a `keepMs` of 1, only callers that already wait get it. */
   | (Delivery & {
       readonly action: 'ack';
       readonly keepMs?: number | undefined;
@@ -72,13 +111,28 @@ export type KvQueueAction =
       readonly action: 'fail' | 'nack' | 'release';
       readonly delayMs?: number | undefined;
       readonly error?: string | undefined;
+      /** Uses up all attempts. */
+      readonly isFinal?: boolean | undefined;
     })
+  /** The worker is shutting down, so it is no stall if this claim expires. */
+  | (Delivery & { readonly action: 'excuse' })
+  | (Delivery & { readonly action: 'progress'; readonly value: unknown })
+  | {
+      readonly action: 'schedule';
+      readonly id: string;
+      readonly rule: KvScheduleRule;
+      readonly job: KvJobOptions;
+      readonly value: unknown;
+    }
+  | ({ readonly action: 'retain' } & Partial<KvRetention>)
   | (Delivery & { readonly action: 'extend'; readonly ttlMs: number })
-  | { readonly action: 'retry' | 'remove'; readonly id: string }
+  | { readonly action: 'retry' | 'remove' | 'cancel' | 'unschedule'; readonly id: string }
   /** Each takes a bounded number of jobs. */
-  | { readonly action: 'retryAll' }
-  | { readonly action: 'removeAll'; readonly state: KvJobState }
+  | { readonly action: 'retryAll'; readonly after?: string | undefined }
+  | { readonly action: 'removeAll'; readonly state: KvJobState | 'completed' }
   | ({ readonly action: 'configure'; readonly paused?: boolean } & Partial<KvQueueLimits>);
+
+export type Action<Name> = KvQueueAction & { readonly action: Name };
 
 export type QueueStep = { readonly type: 'queue'; readonly queue: string } & InNamespace & KvQueueAction;
 
@@ -93,6 +147,14 @@ export interface KvClaimedJob<V = unknown> {
   readonly value: V;
   readonly attempt: number;
   readonly group?: string;
+  /** The id that `push` was given. Steps name the job by `id`. */
+  readonly ownId?: string;
+  readonly runTimeoutMs?: number;
+  readonly trace?: string;
+  /** Set if the previous delivery has stalled: the number of stalls so far. */
+  readonly stalls?: number;
+  readonly lastProgress?: JsonValue;
+  readonly schedule?: { readonly id: string; readonly tick: number };
 }
 
 /**
@@ -110,6 +172,14 @@ export interface KvQueueResult {
   readonly count?: number;
   /** The jobs that are left in the state. */
   readonly left?: number;
+  /** Where `retryAll` continues. */
+  readonly next?: string;
+  /** The claim has stopped before a job that has stalled, and its waiter is not in the line. */
+  readonly isStalledNext?: boolean;
+  /** Why the map has not kept the result of an acknowledgement. */
+  readonly dropped?: string;
+  /** Of a claim, from application version 4: that version. */
+  readonly version?: number;
 }
 
 /** @internal */
@@ -117,6 +187,9 @@ export interface KvQueueStatus extends Readonly<Record<KvJobState, number>> {
   readonly name: string;
   readonly paused: boolean;
   readonly limits: KvQueueLimits;
+  readonly completed: number;
+  readonly schedules: number;
+  readonly retention: KvRetention;
   readonly idleWorkers: number;
   readonly failures: number;
   readonly oldestAgeMs: number;
@@ -147,9 +220,11 @@ export interface KvJobInfo<V = unknown> {
 export interface KvJobTrace {
   /** The key of its value; absent if the queue does not have the job. */
   readonly key?: string;
+  /** From application version 4: how the name of its record or notice under `results/` begins. */
+  readonly record?: string;
   readonly isDead?: boolean;
   readonly error?: string | undefined;
-  /** For a job that has left no trace, in a queue that has no results: when its id was given out. */
+  /** Before version 4, for a job that has left no trace, in a queue that has no results: when its id was given out. */
   readonly pushedAt?: number;
 }
 
@@ -163,11 +238,12 @@ export type KvQueueQuery =
   | { readonly read: 'time' }
   | { readonly read: 'queues'; readonly now: number; readonly after?: string | undefined }
   | { readonly read: 'status'; readonly queue: string; readonly now: number }
-  | { readonly read: 'job' | 'trace'; readonly queue: string; readonly id: string }
+  | { readonly read: 'job' | 'trace' | 'completed' | 'schedule'; readonly queue: string; readonly id: string }
+  | { readonly read: 'schedules'; readonly queue: string; readonly limit: number; readonly after?: string | undefined }
   | {
       readonly read: 'jobs';
       readonly queue: string;
-      readonly state: KvJobState;
+      readonly state: KvJobState | 'completed';
       readonly limit: number;
       readonly after?: string | undefined;
     };

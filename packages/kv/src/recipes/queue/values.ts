@@ -11,3 +11,7 @@ export function withValue<T extends object>(fields: T, { text }: KvRecord): T & 
   defineJsonText(job, 'value', text);
   return job;
 }
+
+export function withoutUndefined(fields: object): object {
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
+}

@@ -1,19 +1,6 @@
+import type { CronFields } from '@raft/kv/internal';
 import type { CronFieldCollection } from 'cron-parser';
 import { loadCronParser } from './load-parser.cjs';
-
-/** What an expression selects, without a time zone. The numbers are in ascending order. */
-export interface Fields {
-  readonly seconds: readonly number[];
-  readonly minutes: readonly number[];
-  readonly hours: readonly number[];
-  readonly months: readonly number[];
-  /** Null stands for `*`, and `L` for the last day. */
-  readonly days: readonly (number | string)[] | null;
-  /** Null stands for `*`, 0 for Sunday, and `5L` for the last Friday. */
-  readonly weekdays: readonly (number | string)[] | null;
-  /** The number after `#`, or 0. */
-  readonly week: number;
-}
 
 const fieldNames = ['second', 'minute', 'hour', 'dayOfMonth', 'month', 'dayOfWeek'] as const;
 const [monthField, weekdayField] = [4, 5];
@@ -21,10 +8,10 @@ const weekdayNames = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
 const maxLength = 1_024;
 const maxCached = 2_000;
 /** Parsing takes far longer than finding a tick, and a list of schedules needs every expression each time. */
-const cache = new Map<string, Fields>();
+const cache = new Map<string, CronFields>();
 
 /** `seed` fixes the value of `H`. Throws an `Error` that says what is wrong. */
-export function parseExpression(expression: string, seed: string): Fields {
+export function parseExpression(expression: string, seed: string): CronFields {
   if (expression.length > maxLength) throw new Error(`it has more than ${maxLength} characters`);
   const key = JSON.stringify([expression, expression.includes('H') && seed]);
   const fields = cache.get(key) ?? fieldsOf(parseLeniently(expression.trim(), seed));
@@ -33,7 +20,7 @@ export function parseExpression(expression: string, seed: string): Fields {
   return fields;
 }
 
-function fieldsOf({ second, minute, hour, dayOfMonth, month, dayOfWeek }: CronFieldCollection): Fields {
+function fieldsOf({ second, minute, hour, dayOfMonth, month, dayOfWeek }: CronFieldCollection): CronFields {
   return {
     seconds: second.values,
     minutes: minute.values,

@@ -1,48 +1,29 @@
-import { invalid } from '../options.js';
-import { type Fields, parseExpression } from './expression.js';
-import { dayMs, Zone } from './zone.js';
+import type { CronFields, ZoneOffsets } from './cron-types.js';
 
+export const dayMs = 86_400_000;
 const hourMs = 3_600_000;
 /** The rarest day, such as a fifth Monday in February, comes every 40 years at most. */
-const searchMs = 41 * 366 * dayMs;
-const help = "give five fields from minute to weekday, such as '30 3 * * *', or six with the second first";
+export const searchMs = 41 * 366 * dayMs;
+
+export interface TimeZone {
+  /** `day` is a local midnight, written as if it were UTC. */
+  around(day: number): ZoneOffsets;
+}
 
 /**
- * The ticks of a cron expression, in milliseconds since 1970. A *local* time is what the zone's clocks show, written as if it were
- * UTC. When the clocks change, an expression that selects every hour follows them. For any other, a repeated time counts the
- * first time, and a skipped time moves into the hour after the change.
+ * The ticks of a cron expression, in milliseconds since 1970. A *local* time is what the zone's clocks show, written as
+ * if it were UTC. When the clocks change, an expression that selects every hour follows them. For any other, a repeated
+ * time counts the first time, and a skipped time moves into the hour after the change.
+ *
+ * The state machine uses it, so its results must be equal in every release that has application version 4.
  */
-export class Schedule {
-  readonly #fields: Fields;
-  readonly #zone: Zone;
+export class CronTicks {
+  readonly #fields: CronFields;
+  readonly #zone: TimeZone;
 
-  /** `seed` fixes the value of `H`, which must be the same on every instance. */
-  constructor(
-    readonly expression: string,
-    readonly timeZone: string,
-    seed: string,
-    now: number,
-  ) {
-    try {
-      this.#zone = Zone.named(timeZone);
-    } catch (cause) {
-      throw invalid(`'${timeZone}' is not a time zone: use a name such as 'Europe/Berlin' or 'UTC'`, cause);
-    }
-    // The parser would fill in missing fields.
-    if (typeof expression !== 'string' || !/^\s*(@\w+|(\S+\s+){4,5}\S+)\s*$/.test(expression)) {
-      throw invalid(`'${expression}' is not a cron expression: ${help}`);
-    }
-    try {
-      this.#fields = parseExpression(expression, seed);
-      if (this.after(now) === Infinity) throw new Error('no date matches it');
-    } catch (cause) {
-      throw invalid(`'${expression}' is not a cron expression (${(cause as Error).message}): ${help}`, cause);
-    }
-  }
-
-  /** Also true for other spellings, such as `@daily` and `0 0 * * *`. */
-  equals(other: Schedule): boolean {
-    return this.#zone.id === other.#zone.id && JSON.stringify(this.#fields) === JSON.stringify(other.#fields);
+  constructor(fields: CronFields, zone: TimeZone) {
+    this.#fields = fields;
+    this.#zone = zone;
   }
 
   /** The first tick after `time`; infinity if there is none. */
@@ -52,29 +33,6 @@ export class Schedule {
     for (let day = (Math.floor(time / dayMs) - 2) * dayMs; day - dayMs < Math.min(first, time + searchMs); day += dayMs)
       if (this.#selects(day)) first = Math.min(first, this.#firstOn(day, Math.floor(time) + 1));
     return first;
-  }
-
-  has(time: number): boolean {
-    return this.after(time - 1) === time;
-  }
-
-  /** The last tick from `tick` up to `time`. */
-  latest(tick: number, time: number): number {
-    let found = tick;
-    for (let bound = time; this.after(found) <= bound; ) {
-      const middle = Math.floor((found + bound) / 2);
-      const next = this.after(middle);
-      if (next <= bound) found = next;
-      else bound = middle;
-    }
-    return found;
-  }
-
-  /** The first `limit` ticks after `time` and before `end`. */
-  list(time: number, limit: number, end = Infinity): number[] {
-    const ticks: number[] = [];
-    for (let tick = this.after(time); tick < end && ticks.length < limit; tick = this.after(tick)) ticks.push(tick);
-    return ticks;
   }
 
   /** As in a crontab, a day needs to match only one of the two fields for days if both are given. */

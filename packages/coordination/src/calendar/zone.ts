@@ -1,14 +1,7 @@
-export const dayMs = 86_400_000;
-
-/** A zone's offsets from UTC around one day, in milliseconds. They are equal unless the clocks change. */
-export interface Offsets {
-  readonly before: number;
-  readonly after: number;
-  /** The first instant that has the offset `after`. */
-  readonly changeAt: number;
-}
+import { dayMs, type ZoneOffsets } from '@raft/kv/internal';
 
 const maxCachedDays = 64;
+const tableDays = 30 * 366;
 const zones = new Map<string, Zone>();
 
 /** A time zone, from the data of `Intl`. All schedules in a zone share one, because asking `Intl` is slow. */
@@ -16,7 +9,9 @@ export class Zone {
   /** The same for all spellings and aliases. */
   readonly id: string;
   readonly #format: Intl.DateTimeFormat;
-  readonly #days = new Map<number, Offsets>();
+  readonly #days = new Map<number, ZoneOffsets>();
+
+  #table: { readonly day: number; readonly minutes: readonly number[] } | undefined;
 
   private constructor(timeZone: string) {
     this.#format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
@@ -31,14 +26,29 @@ export class Zone {
   }
 
   /** `day` is a local midnight, written as if it were UTC. No zone changes its clocks twice within three days. */
-  around(day: number): Offsets {
+  around(day: number): ZoneOffsets {
     const offsets = this.#days.get(day) ?? this.#between(day - dayMs, day + 2 * dayMs);
     if (this.#days.size >= maxCachedDays) this.#days.clear();
     this.#days.set(day, offsets);
     return offsets;
   }
 
-  #between(start: number, end: number): Offsets {
+  /** The offsets of the next 30 years, in the form of `KvScheduleRule.zone`. */
+  tableFrom(now: number): readonly number[] {
+    const day = Math.floor(now / dayMs) - 4;
+    if (this.#table?.day === day) return this.#table.minutes;
+    const table = [this.#offsetAt(day * dayMs)];
+    for (let week = day, previous = 0; week < day + tableDays; week += 7) {
+      if (this.#offsetAt((week + 7) * dayMs) === table.at(-1)) continue;
+      const { after, changeAt } = this.#between(week * dayMs, (week + 7) * dayMs);
+      table.push(changeAt - previous, after);
+      previous = changeAt;
+    }
+    this.#table = { day, minutes: table.map((ms) => Math.round(ms / 60_000) || 0) };
+    return this.#table.minutes;
+  }
+
+  #between(start: number, end: number): ZoneOffsets {
     const [before, after] = [this.#offsetAt(start), this.#offsetAt(end)];
     let changeAt = end;
     for (let earlier = start; before !== after && changeAt - earlier > 1_000; ) {

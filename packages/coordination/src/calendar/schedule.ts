@@ -1,0 +1,77 @@
+import { type CronFields, CronTicks, type KvScheduleRule } from '@raft/kv/internal';
+import { invalid } from '../options.js';
+import { parseExpression } from './expression.js';
+import { Zone } from './zone.js';
+
+const help = "give five fields from minute to weekday, such as '30 3 * * *', or six with the second first";
+
+/** A cron expression in a time zone. Its ticks are milliseconds since 1970. */
+export class Schedule {
+  readonly #fields: CronFields;
+  readonly #ticks: CronTicks;
+  readonly #zone: Zone;
+
+  /** `seed` fixes the value of `H`, which must be the same on every instance. */
+  constructor(
+    readonly expression: string,
+    readonly timeZone: string,
+    seed: string,
+    now: number,
+  ) {
+    try {
+      this.#zone = Zone.named(timeZone);
+    } catch (cause) {
+      throw invalid(`'${timeZone}' is not a time zone: use a name such as 'Europe/Berlin' or 'UTC'`, cause);
+    }
+    // The parser would fill in missing fields.
+    if (typeof expression !== 'string' || !/^\s*(@\w+|(\S+\s+){4,5}\S+)\s*$/.test(expression)) {
+      throw invalid(`'${expression}' is not a cron expression: ${help}`);
+    }
+    try {
+      this.#fields = parseExpression(expression, seed);
+      this.#ticks = new CronTicks(this.#fields, this.#zone);
+      if (this.after(now) === Infinity) throw new Error('no date matches it');
+    } catch (cause) {
+      throw invalid(`'${expression}' is not a cron expression (${(cause as Error).message}): ${help}`, cause);
+    }
+  }
+
+  /** Also true for other spellings, such as `@daily` and `0 0 * * *`. */
+  equals(other: Schedule): boolean {
+    return this.#zone.id === other.#zone.id && JSON.stringify(this.#fields) === JSON.stringify(other.#fields);
+  }
+
+  /** The first tick after `time`; infinity if there is none. */
+  after(time: number): number {
+    return this.#ticks.after(time);
+  }
+
+  /** The form from which the state machine computes the ticks. */
+  toRule(now: number): KvScheduleRule {
+    const { expression, timeZone } = this;
+    return { expression, timeZone, fields: this.#fields, zone: this.#zone.tableFrom(now) };
+  }
+
+  has(time: number): boolean {
+    return this.after(time - 1) === time;
+  }
+
+  /** The last tick from `tick` up to `time`. */
+  latest(tick: number, time: number): number {
+    let found = tick;
+    for (let bound = time; this.after(found) <= bound; ) {
+      const middle = Math.floor((found + bound) / 2);
+      const next = this.after(middle);
+      if (next <= bound) found = next;
+      else bound = middle;
+    }
+    return found;
+  }
+
+  /** The first `limit` ticks after `time` and before `end`. */
+  list(time: number, limit: number, end = Infinity): number[] {
+    const ticks: number[] = [];
+    for (let tick = this.after(time); tick < end && ticks.length < limit; tick = this.after(tick)) ticks.push(tick);
+    return ticks;
+  }
+}

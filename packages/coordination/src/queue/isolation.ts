@@ -1,0 +1,74 @@
+import type { Holdings } from '@raft/core/internal';
+import type { Kv } from '../keys.js';
+
+/**
+ * For how long a worker waits for its other jobs to end, and for how long a job then has it alone after one stall. Each
+ * further stall multiplies the second by ten. Without limits, one long job would idle a worker for hours.
+ */
+const limitMs = 60_000;
+/** How often a worker that cannot take a stalled job checks whether another worker has. */
+const recheckMs = 1_000;
+
+/** The worker of each process that runs a stalled job, or is claiming one, and until when that excludes others. */
+const turns = new WeakMap<Holdings, { readonly owner: Isolation; readonly until: number }>();
+
+/**
+ * A job that has stalled may have crashed its process. It next runs with no other job in its worker and no other stalled
+ * job in its process, so that a second crash counts against the culprit only.
+ */
+export class Isolation {
+  readonly #kv: Kv;
+  /** When this worker first and last found a stalled job at the head of the queue. */
+  #found: { readonly since: number; readonly at: number } | undefined;
+  #running: object | undefined;
+
+  constructor(kv: Kv) {
+    this.#kv = kv;
+  }
+
+  get isPending(): boolean {
+    return this.#found !== undefined;
+  }
+
+  /** For how long a worker with so many running jobs must claim nothing. */
+  pauseMs(running: number): number {
+    if (this.#running === undefined && this.#found === undefined) return 0;
+    const now = this.#kv.clock.now();
+    const turn = turns.get(this.#kv.holdings);
+    if (this.#running !== undefined && turn?.owner === this && turn.until > now) return turn.until - now;
+    return this.#found === undefined || this.#mayTake(running) ? 0 : Math.max(0, this.#found.at + recheckMs - now);
+  }
+
+  /** What the next claim does at a stalled job. After `alone`, call `begin` or `end`. */
+  nextClaim(running: number): 'stop' | 'alone' {
+    if (!this.#mayTake(running)) return 'stop';
+    this.#running = undefined;
+    turns.set(this.#kv.holdings, { owner: this, until: Number.POSITIVE_INFINITY });
+    return 'alone';
+  }
+
+  claimed(isStalledNext: boolean): void {
+    if (!isStalledNext) this.#found = undefined;
+    else this.#found = { since: this.#found?.since ?? this.#kv.clock.now(), at: this.#kv.clock.now() };
+  }
+
+  begin(execution: object, stalls: number): void {
+    this.#running = execution;
+    const until = this.#kv.clock.now() + limitMs * 10 ** Math.min(stalls - 1, 4);
+    turns.set(this.#kv.holdings, { owner: this, until });
+  }
+
+  /** Call when any execution ends, and without one when a claim has started none alone. */
+  end(execution?: object): void {
+    if (execution !== this.#running) return;
+    this.#running = undefined;
+    if (turns.get(this.#kv.holdings)?.owner === this) turns.delete(this.#kv.holdings);
+  }
+
+  #mayTake(running: number): boolean {
+    if (this.#found === undefined) return false;
+    const now = this.#kv.clock.now();
+    const turn = turns.get(this.#kv.holdings);
+    return (running === 0 || now - this.#found.since >= limitMs) && (turn === undefined || turn.until <= now);
+  }
+}

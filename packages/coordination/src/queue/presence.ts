@@ -1,0 +1,79 @@
+import type { Holdings } from '@raft/core/internal';
+import type { Renewal } from '@raft/kv';
+import type { Kv } from '../keys.js';
+import { leaveWithinMs } from './consumer.js';
+
+/** A shorter lease would be renewed too often for what it tells. */
+const leastTtlMs = 2_000;
+
+const presences = new WeakMap<Holdings, Map<number, Presence>>();
+
+/** The lease that shows that a process is alive. Its workers share it, so idle ones cost one renewal, however many. */
+export class Presence {
+  readonly #kv: Kv;
+  readonly #ttlMs: number;
+  readonly #users = new Set<object>();
+  #lastNumber = 0;
+  #granting: Promise<string> | undefined;
+  #held: { readonly id: string; readonly renewal: Renewal } | undefined;
+
+  private constructor(kv: Kv, ttlMs: number) {
+    this.#kv = kv;
+    this.#ttlMs = ttlMs;
+  }
+
+  static of(kv: Kv, ackWithinMs: number): Presence {
+    const ttlMs = Math.max(leastTtlMs, ackWithinMs);
+    const byTtl = presences.get(kv.holdings) ?? new Map<number, Presence>();
+    const presence = byTtl.get(ttlMs) ?? new Presence(kv, ttlMs);
+    presences.set(kv.holdings, byTtl.set(ttlMs, presence));
+    return presence;
+  }
+
+  /** The fields of a step that makes a worker wait. */
+  get liveness(): { readonly idleMs: number; readonly lease: string | undefined } {
+    return { idleMs: this.#ttlMs, lease: this.#held?.id };
+  }
+
+  /** Tells the keys of its users apart. */
+  nextNumber(): number {
+    return ++this.#lastNumber;
+  }
+
+  /** Returns the id of the lease, which is renewed until all users have left. */
+  async join(user: object): Promise<string> {
+    this.#users.add(user);
+    if (this.#held !== undefined) return this.#held.id;
+    this.#granting ??= this.#grant().finally(() => {
+      this.#granting = undefined;
+    });
+    return this.#granting;
+  }
+
+  /** Never throws: a lease that cannot be revoked expires. */
+  async leave(user: object): Promise<void> {
+    if (!this.#users.delete(user) || this.#users.size > 0 || this.#held === undefined) return;
+    const { id } = this.#held;
+    this.#drop();
+    await this.#kv.revoke(id, { timeoutMs: leaveWithinMs }).catch(() => {});
+  }
+
+  async #grant(): Promise<string> {
+    const [kv, ttlMs] = [this.#kv, this.#ttlMs];
+    const renew = await kv.commands.renewals(ttlMs);
+    const sentAt = kv.clock.now();
+    const { id } = await kv.grant({ ttlMs });
+    if (this.#users.size === 0 || kv.holdings.stopping.aborted) return id;
+    this.#held = { id, renewal: renew({ id, ttlMs, ageMs: kv.clock.now() - sentAt, lost: this.#drop }) };
+    kv.holdings.stopping.addEventListener('abort', this.#stopRenewing);
+    return id;
+  }
+
+  readonly #stopRenewing = (): void => this.#held?.renewal.stop();
+
+  readonly #drop = (): void => {
+    this.#stopRenewing();
+    this.#held = undefined;
+    this.#kv.holdings.stopping.removeEventListener('abort', this.#stopRenewing);
+  };
+}

@@ -1,0 +1,127 @@
+import { RaftError } from '@raft/core';
+import type { Renewal, RenewalOrder } from '@raft/kv';
+import type { Claim, Ending } from './consumer.js';
+import type { Source } from './delivery.js';
+import { jobFailed } from './errors.js';
+import { type ExecutionOwner, JobExecution } from './execution.js';
+import { Isolation } from './isolation.js';
+import { Removals } from './removals.js';
+
+export interface RunnerOwner<T> extends Omit<ExecutionOwner<T>, 'ended'> {
+  /** Aborts when no more handlers are to be started. */
+  readonly draining: AbortSignal;
+  isPaused(): boolean;
+  /** An execution has freed its slot. `step` ends its delivery, unless the handler has done that. */
+  finished(execution: JobExecution<T>, step: Ending | undefined): void;
+}
+
+/** Runs the handlers of one worker. The jobs of a claim share a lease, which is renewed until all of them have ended. */
+export class Runner<T> {
+  /** The executions that have a slot. */
+  readonly running = new Set<JobExecution<T>>();
+  readonly isolation: Isolation;
+  readonly #source: Source;
+  readonly #owner: RunnerOwner<T>;
+  /** The handlers that have not returned, by the id of their job. Some have lost their claim or their slot. */
+  readonly #handlers = new Map<string, Promise<void>>();
+  readonly #renewals = new Set<Renewal>();
+  readonly #closed = new AbortController();
+  #renew: ((order: RenewalOrder) => Renewal) | undefined;
+  #removals: Removals | undefined;
+
+  constructor(source: Source, owner: RunnerOwner<T>) {
+    this.#source = source;
+    this.#owner = owner;
+    this.isolation = new Isolation(source.api.kv);
+  }
+
+  /** Call before each claim. */
+  async prepare(): Promise<void> {
+    const { api, settings } = this.#source;
+    this.#renew ??= await api.kv.commands.renewals(settings.ackWithinMs);
+  }
+
+  async start(claim: Claim, isAlone: boolean): Promise<void> {
+    const sentAt = await this.#trustedSince(claim);
+    const open = new Set<JobExecution<T>>();
+    let renewal: Renewal | undefined;
+    const ended = (execution: JobExecution<T>): void => {
+      if (!open.delete(execution) || open.size > 0 || renewal === undefined) return;
+      renewal.stop();
+      this.#renewals.delete(renewal);
+    };
+    const owner = { ...this.#owner, ended };
+    const executions = claim.jobs.map((job) => new JobExecution(this.#source, job, claim, owner));
+    for (const execution of executions) open.add(execution);
+    if (!owner.draining.aborted) renewal = this.#keep(claim.lease, sentAt, open);
+    const { stalls } = claim.jobs[0]!;
+    for (const execution of executions) {
+      if (owner.draining.aborted || owner.isPaused()) {
+        owner.finished(execution, execution.delivery.requeueStep('release'));
+        continue;
+      }
+      if (isAlone && stalls !== undefined) this.isolation.begin(execution, stalls);
+      this.#run(execution);
+    }
+  }
+
+  /** Resolves when the map knows that the running jobs are interrupted by a shutdown, or cannot be told. */
+  async excuse(): Promise<void> {
+    await Promise.all([...this.running].map(({ delivery, isOver }) => isOver || delivery.excuse()));
+  }
+
+  /** Stops all renewals, timers and watches. Handlers that still run lose their claims. */
+  close(): void {
+    this.#closed.abort(null);
+    for (const renewal of this.#renewals) renewal.stop();
+    for (const execution of this.running) {
+      execution.cancelTimers();
+      this.isolation.end(execution);
+    }
+  }
+
+  /** After a slow claim, as during an election, little of its time could be trusted. So its lease is renewed first. */
+  async #trustedSince({ lease, sentAt }: Claim): Promise<number> {
+    const { api, settings } = this.#source;
+    const now = api.kv.clock.now();
+    if (now - sentAt < settings.ackWithinMs / 2) return sentAt;
+    const renewed = api.kv.keepAlive(lease, { timeoutMs: settings.ackWithinMs }).then(() => now);
+    return renewed.catch(() => sentAt);
+  }
+
+  #keep(id: string, sentAt: number, open: ReadonlySet<JobExecution<T>>): Renewal {
+    const { api, settings } = this.#source;
+    const lost = (why: string, cause: unknown): void => {
+      const message = `the claim of the job may be lost: its lease ${why}`;
+      for (const execution of open) execution.abort(new RaftError('RAFT_LEASE_EXPIRED', message, { cause }), 'lost');
+    };
+    const renewal = this.#renew!({ id, ttlMs: settings.ackWithinMs, ageMs: api.kv.clock.now() - sentAt, lost });
+    this.#renewals.add(renewal);
+    this.#removals ??= new Removals(api, this.#closed.signal, () => {
+      for (const execution of this.running) this.#abortIfRemoved(execution);
+    });
+    return renewal;
+  }
+
+  #abortIfRemoved(execution: JobExecution<T>): void {
+    const { outcomes } = this.#removals!;
+    const { id } = execution.delivery.ids;
+    const outcome = outcomes.get(id);
+    if (outcome === undefined) return;
+    outcomes.delete(id);
+    execution.abort(jobFailed(this.#source.api.name, execution.job.id, outcome, `was ${outcome}`), 'removed');
+  }
+
+  #run(execution: JobExecution<T>): void {
+    const { id } = execution.job;
+    this.running.add(execution);
+    this.#abortIfRemoved(execution);
+    const handled = execution.run(this.#handlers.get(id), (step) => {
+      this.running.delete(execution);
+      this.isolation.end(execution);
+      this.#owner.finished(execution, step);
+    });
+    this.#handlers.set(id, handled);
+    void handled.then(() => this.#handlers.get(id) === handled && this.#handlers.delete(id));
+  }
+}

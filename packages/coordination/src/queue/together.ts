@@ -1,0 +1,33 @@
+import type { Holdings } from '@raft/core/internal';
+import { type QueueTxnStep, writeInParts } from '@raft/kv/internal';
+import type { QueueApi } from './api.js';
+import { leaveWithinMs } from './consumer.js';
+
+const stepsPerCommand = 200;
+
+/** The command that is being collected, for each node or connection and each of its namespaces. */
+const collecting = new WeakMap<
+  Holdings,
+  Map<string, { readonly then: QueueTxnStep[]; readonly sent: Promise<unknown> }>
+>();
+
+/** For the last steps of workers that stop: those of one moment share a log entry. It waits briefly, and never throws. */
+export function sendTogether(api: QueueApi, step: QueueTxnStep): Promise<unknown> {
+  const { holdings, clock, prefix } = api.kv;
+  if (!collecting.has(holdings)) collecting.set(holdings, new Map());
+  const batches = collecting.get(holdings)!;
+  let batch = batches.get(prefix);
+  if (batch === undefined || batch.then.length === stepsPerCommand) {
+    const then: QueueTxnStep[] = [];
+    const sent = new Promise<void>((resolve) => clock.defer(resolve)).then(() => {
+      if (batches.get(prefix)?.then === then) batches.delete(prefix);
+      return writeInParts(then, (part) => api.send('take', { then: part }, { timeoutMs: leaveWithinMs })).catch(
+        () => {},
+      );
+    });
+    batch = { then, sent };
+    batches.set(prefix, batch);
+  }
+  batch.then.push(step);
+  return batch.sent;
+}

@@ -1,0 +1,215 @@
+import { RaftError } from '@raft/core';
+import { KvClient } from '@raft/kv';
+import { describe, expect, it } from 'vitest';
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
+import { queue, UnrecoverableError } from '../src/index.ts';
+import { alone, never, outcomeOf, quiet, reasonOf, times, untilAborted } from './queues.ts';
+
+/** A client of the lone member that can vanish, as a killed process does. */
+function mortalKv({ cluster }) {
+  const node = cluster.nodes.get('a');
+  let isAlive = true;
+  const call =
+    (name) =>
+    (...args) =>
+      isAlive ? node[name](...args) : never();
+  const kv = new KvClient({ apply: call('apply'), read: call('read'), watch: node.watch.bind(node) }, { clock });
+  const kill = () => {
+    isAlive = false;
+    kv.holdings.end(new RaftError('RAFT_STOPPED', 'killed'));
+  };
+  return { kv, kill };
+}
+
+describe('a job that crashes its process', () => {
+  it('is the only one to die, also among the jobs of other queues', async () => {
+    await using one = await alone();
+    const other = queue(one.kv, 'other');
+    await one.jobs.pushMany(times(12, (i) => i === 3));
+    await other.pushMany(times(3, () => false));
+    let current;
+    const start = () => {
+      current = mortalKv(one);
+      const handler = async ({ value: crashes }) => {
+        await after(crashes ? 50 : 300);
+        if (!crashes) return;
+        current.kill();
+        start();
+      };
+      for (const name of ['q', 'other'])
+        queue(current.kv, name, { ackWithinMs: 1_000 }).work(handler, { concurrency: 10, ...quiet });
+    };
+    start();
+    await after(20_000);
+    current.kill();
+    expect((await one.jobs.list('dead')).jobs).toMatchObject([{ value: true, stalls: 5, failures: 0 }]);
+    expect(await one.jobs.counts()).toMatchObject({ completed: 11 });
+    expect((await other.list('completed')).jobs.map(({ attempt }) => attempt)).toEqual([2, 2, 2]);
+  });
+
+  it.each([
+    [{ attempts: 1 }, 1],
+    [{ attempts: 2 }, 5],
+    [{ attempts: 1, maxStalls: 1 }, 2],
+  ])('with %j starts %i times', async (options, starts) => {
+    await using one = await alone({ ackWithinMs: 100 });
+    const id = await one.jobs.push(1, options);
+    for (let i = 0; i < starts; i++) await one.jobs.take();
+    expect(await reasonOf(one.jobs.finished(id))).toBe('dead');
+  });
+
+  it('has its worker alone for a limited time', async () => {
+    await using one = await alone();
+    await one.jobs.pushMany(['long', 'next']);
+    await queue(one.kv, 'q', { ackWithinMs: 100 }).take();
+    await after(200);
+    const started = [];
+    one.jobs.work((job) => started.push(job.value) && untilAborted(job), { concurrency: 2, ...quiet });
+    await after(59_000);
+    expect(started).toEqual(['long']);
+    await after(2_000);
+    expect(started).toEqual(['long', 'next']);
+  });
+});
+
+describe('a job loses nothing', () => {
+  const untouched = { state: 'waiting', failures: 0, stalls: 0 };
+
+  it.each([1, 500])('if its node stops within %i ms', async (timeoutMs) => {
+    await using cluster = await KvCluster.start();
+    const [old, next] = cluster.followers.map((id) => queue(cluster.kv(id), 'q', { attempts: 1, ackWithinMs: 1_000 }));
+    await old.pushMany(['taken', 'running']);
+    await old.take();
+    old.work(never);
+    await after(100);
+    await cluster.nodes.get(cluster.followers[0]).stop({ timeoutMs });
+    await after(2_000);
+    expect((await next.list('waiting')).jobs).toMatchObject([untouched, untouched]);
+  });
+
+  it('if the process exits right after the stop of its worker', async () => {
+    await using one = await alone();
+    const id = await one.jobs.push(1, { attempts: 1 });
+    const { kv, kill } = mortalKv(one);
+    const worker = queue(kv, 'q', { ackWithinMs: 1_000 }).work(never);
+    await after(100);
+    await worker.stop({ timeoutMs: 0 }).then(kill);
+    await after(2_000);
+    expect(await one.jobs.get(id)).toMatchObject(untouched);
+  });
+
+  it.each([
+    new RaftError('RAFT_NO_LEADER', 'no leader'),
+    new RaftError('RAFT_TIMEOUT', 'no response'),
+    new Error('wrapped', { cause: new RaftError('RAFT_QUOTA_EXCEEDED', 'full') }),
+  ])('if its handler throws %s', async (error) => {
+    await using one = await alone({ attempts: 1 });
+    await using _ = one.jobs.work(({ attempt }) => (attempt < 4 ? Promise.reject(error) : attempt), quiet);
+    expect(await one.jobs.finished(await one.jobs.push(1))).toBe(4);
+  });
+
+  it('by a snooze', async () => {
+    await using one = await alone({ attempts: 1 });
+    const start = clock.now();
+    await using _ = one.jobs.work((job) => (job.attempt < 3 ? job.snooze(1_000) : clock.now() - start));
+    expect(await one.jobs.finished(await one.jobs.push(1))).toBeGreaterThanOrEqual(2_000);
+  });
+
+  it('in a full map, where a pipeline still drains', async () => {
+    await using one = await alone({ attempts: 1 });
+    const receipts = queue(one.kv, 'receipts');
+    await one.jobs.pushMany(times(100, (i) => i));
+    const { bytes } = await one.kv.usage();
+    await one.kv.setLimits({ quotaBytes: bytes });
+    const then = times(3, (i) => receipts.pushStep(i));
+    await using _orders = one.jobs.work((job) => job.ack({ then }), { concurrency: 20, ...quiet });
+    await after(500);
+    expect((await one.kv.usage()).bytes).toBeLessThan(bytes + 300_000);
+    let sent = 0;
+    await using _receipts = receipts.work(() => void sent++, { concurrency: 20 });
+    await until(() => sent === 300);
+    expect(await one.jobs.status()).toMatchObject({ dead: 0, failures: 0 });
+  });
+});
+
+describe('a job fails', () => {
+  it('at once by an UnrecoverableError', async () => {
+    await using one = await alone();
+    await using _ = one.jobs.work(() => Promise.reject(new UnrecoverableError('no such user')), quiet);
+    const id = await one.jobs.push(1);
+    await expect(one.jobs.finished(id)).rejects.toThrow('UnrecoverableError: no such user');
+    expect(await one.jobs.get(id)).toMatchObject({ attempt: 1 });
+  });
+
+  it('by a wait of its own that times out', async () => {
+    await using one = await alone({ attempts: 1 });
+    await using _ = one.jobs.work(() => queue(one.kv, 'empty').take({ timeoutMs: 100 }), quiet);
+    expect(await reasonOf(one.jobs.finished(await one.jobs.push(1)))).toBe('dead');
+  });
+
+  it.each([untilAborted, never, () => after(150)])(
+    'at its runTimeoutMs, without the job beside it (%#)',
+    async (slow) => {
+      await using one = await alone({ attempts: 1 });
+      const ids = [await one.jobs.push(true, { runTimeoutMs: 100 }), await one.jobs.push(false, { timeoutMs: 100 })];
+      const handler = (job) => (job.value ? slow(job) : after(500).then(() => job.signal.aborted));
+      await using _ = one.jobs.work(handler, { concurrency: 2, ...quiet });
+      await expect(one.jobs.finished(ids[0])).rejects.toThrow('runTimeoutMs of 100');
+      expect(await one.jobs.finished(ids[1])).toBe(false);
+    },
+  );
+
+  it.each([
+    [Object.assign(new Error('500'), { code: 'E_HTTP', config: 'secret' }), /^Error: 500 \(E_HTTP\)\n +at /],
+    [new Error('outer', { cause: { token: 'secret' } }), /^Error: outer\n/],
+    [{ message: 'plain', headers: 'secret', toString: () => 'secret' }, /^plain$/],
+    [['secret'], /without a name/],
+  ])('with only the name, message, code and stack of its error (%#)', async (thrown, stored) => {
+    await using one = await alone({ attempts: 1 });
+    await using _ = one.jobs.work(() => Promise.reject(thrown), quiet);
+    const { details } = await outcomeOf(one.jobs.finished(await one.jobs.push(1)));
+    expect(details.error).toMatch(stored);
+    expect(details.error).not.toContain('secret');
+  });
+});
+
+it('a worker does not start a job that it is still running', async () => {
+  await using one = await alone();
+  const log = [];
+  const handler = async (job) => {
+    log.push(`start ${job.attempt}`);
+    if (job.attempt === 1) await job.nack();
+    await after(500);
+    log.push(`end ${job.attempt}`);
+  };
+  await using _ = one.jobs.work(handler, { concurrency: 2 });
+  await one.jobs.finished(await one.jobs.push(1));
+  expect(log).toEqual(['start 1', 'end 1', 'start 2', 'end 2']);
+});
+
+it.each([{}, { attempts: 1_000 }, { backoff: 0 }])('repeated nacks back off, and others pass: %j', async (options) => {
+  await using one = await alone(options);
+  const [bad] = await one.jobs.pushMany([0, 1, 2]);
+  await using _ = one.jobs.work((job) => job.value > 0 || job.nack());
+  await after(5_000);
+  expect(await one.jobs.counts()).toMatchObject({ completed: 2 });
+  expect(await one.jobs.get(bad)).toMatchObject({ attempt: 7 });
+});
+
+it('dead workers are not counted after ackWithinMs, and live ones stay', async () => {
+  await using one = await alone({ ackWithinMs: 2_000 });
+  const processes = times(2, () => mortalKv(one));
+  for (const { kv } of [...processes, one]) {
+    queue(kv, 'q', { ackWithinMs: 2_000 }).work(() => {}, quiet);
+    outcomeOf(queue(kv, 'q', { ackWithinMs: 2_000 }).take());
+  }
+  await after(100);
+  processes[0].kill();
+  await after(9_000);
+  expect(await one.jobs.status()).toMatchObject({ idleWorkers: 4 });
+  processes[1].kill();
+  await after(2_100);
+  expect(await one.jobs.status()).toMatchObject({ idleWorkers: 2 });
+  expect(await one.jobs.workers()).toHaveLength(1);
+});

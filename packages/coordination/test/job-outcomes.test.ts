@@ -1,0 +1,159 @@
+import { once } from 'node:events';
+import { describe, expect, it } from 'vitest';
+import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
+import { queue } from '../src/index.ts';
+import { alone, drain, never, quiet, reasonOf, times, untilAborted } from './queues.ts';
+
+describe('finished', () => {
+  it('invents no success', async () => {
+    await using one = await alone();
+    const id = await one.jobs.push(1);
+    expect(await reasonOf(queue(one.kv, 'other').finished(id))).toBe('unknown');
+    const waiting = reasonOf(one.jobs.finished(id));
+    await one.jobs.take();
+    await one.kv.deleteRange({ prefix: '' });
+    expect(await waiting).toBe('unknown');
+  });
+
+  it.each([null, { maxCount: 0 }, { maxCount: 1 }])(
+    'gives waiting callers results that %j does not keep',
+    async (completed) => {
+      await using one = await alone({ keepResultsMs: 0 });
+      await one.jobs.setRetention({ completed });
+      const ids = await one.jobs.pushMany([1, 2, 3], { delayMs: 100 });
+      await using _ = one.jobs.work(({ value }) => value, { concurrency: 3 });
+      expect(await Promise.all(ids.map((id) => one.jobs.finished(id)))).toEqual([1, 2, 3]);
+      await after(1_100);
+      expect(await reasonOf(one.jobs.finished(ids[0]))).toBe('unknown');
+    },
+  );
+});
+
+it.each([
+  [{ at: new Date() }, 'Date'],
+  ['x'.repeat(100_000), 'quota'],
+])('a result that cannot be stored is reported to the worker (%#)', async (result, why) => {
+  await using one = await alone();
+  await one.kv.setLimits({ quotaBytes: 50_000 });
+  const errors = [];
+  await using _ = one.jobs.work(() => result, { onError: (error) => errors.push(error.message) });
+  await one.jobs.push(1);
+  await after(100);
+  expect(errors).toEqual([expect.stringContaining(why)]);
+});
+
+it('an own id names the job everywhere, and is taken until its record is gone', async () => {
+  await using one = await alone();
+  const { jobs } = one;
+  const id = 'order/"7" ü';
+  expect(await jobs.push(Buffer.of(1), { id })).toBe(id);
+  const job = await jobs.take();
+  expect(job.id).toBe(id);
+  await job.ack({ result: 'sent' });
+  await jobs.push(2, { id });
+  expect(await jobs.get(id)).toBeNull();
+  expect(await jobs.get(id, { includeCompleted: true })).toMatchObject({ id, value: Buffer.of(1), result: 'sent' });
+  expect(await jobs.finished(id)).toBe('sent');
+  await jobs.remove(id);
+  await jobs.push(3, { id });
+  expect(await jobs.get(id)).toMatchObject({ id, value: 3 });
+});
+
+it('runAt is a date', async () => {
+  await using one = await alone();
+  const runAt = new Date(clock.wallNow() + 5_000);
+  await one.jobs.push(1, { runAt });
+  await one.jobs.take();
+  expect(Math.floor((clock.wallNow() - runAt.getTime()) / 100)).toBe(0);
+  for (const wrong of [5_000, 'tomorrow', new Date(Number.NaN)])
+    await expect(one.jobs.push(1, { runAt: wrong })).rejects.toThrow('runAt must be a valid Date');
+  await expect(one.jobs.push(1, { runAt, delayMs: 1 })).rejects.toThrow('either');
+});
+
+describe.each([
+  ['cancel', 'cancelled'],
+  ['remove', 'removed'],
+])('%s', (method, reason) => {
+  it.each([
+    ['has ended', () => after(500), 600],
+    ['has hung for ackWithinMs', never, 2_100],
+  ])('aborts one signal at once, and the group waits until the handler %s', async (_, windDown, afterMs) => {
+    await using one = await alone({ ackWithinMs: 2_000 });
+    const [id] = await one.jobs.pushMany(['first', 'second'], { group: 'g' });
+    await one.jobs.push('other');
+    const signals = {};
+    const handler = (job) => {
+      signals[job.value] = job.signal;
+      return job.value === 'first' ? once(job.signal, 'abort').then(windDown) : untilAborted(job);
+    };
+    one.jobs.work(handler, { concurrency: 5, ...quiet });
+    await until(() => signals.first);
+    await one.jobs[method](id);
+    await after(50);
+    expect(signals.first.reason.details.reason).toBe(reason);
+    await after(afterMs - 300);
+    expect(signals.second).toBeUndefined();
+    await after(300);
+    expect(signals.second.aborted).toBe(false);
+    expect(signals.other.aborted).toBe(false);
+    expect(await reasonOf(one.jobs.finished(id))).toBe(reason);
+  });
+});
+
+it('retryAll gets past any number of dead letters whose dedupeKey is in use', async () => {
+  await using one = await alone({ attempts: 1 });
+  for (const dedupeKey of [...times(20, () => 'same'), 'other']) {
+    await one.jobs.push(1, { dedupeKey });
+    await (await one.jobs.take()).nack();
+  }
+  await one.kv.setLimits({ maxKeysVisited: 100 });
+  expect(await one.jobs.retryAll()).toBe(2);
+});
+
+it('a retention by age also applies to jobs that have finished before it', async () => {
+  await using one = await alone({ attempts: 1, keepResultsMs: 1_000 });
+  await one.jobs.pushMany([1, 2]);
+  await drain(one.jobs, 1);
+  await (await one.jobs.take()).nack();
+  await one.jobs.setRetention({ completed: { maxAgeMs: 8_000 }, dead: { maxAgeMs: 16_000 } });
+  await after(7_900);
+  expect(await one.jobs.counts()).toMatchObject({ completed: 1, dead: 1 });
+  await after(1_200);
+  expect(await one.jobs.counts()).toMatchObject({ completed: 0, dead: 1 });
+  await after(9_000);
+  expect(await one.jobs.counts()).toMatchObject({ dead: 0 });
+  await expect(one.jobs.setRetention({ dead: { age: 1 } })).rejects.toThrow("no field 'age'");
+});
+
+it('progress is coalesced, and the next attempt gets the last value', async () => {
+  await using one = await alone({ backoff: 0 });
+  const before = await one.kv.revision();
+  await using _ = one.jobs.work(async (job) => {
+    if (job.attempt > 1) return job.lastProgress;
+    for (let row = 1; row <= 1_000; row++) await job.progress({ row });
+    throw new Error('once');
+  }, quiet);
+  expect(await one.jobs.finished(await one.jobs.push(1))).toEqual({ row: 1_000 });
+  expect((await one.kv.revision()) - before).toBeLessThan(15);
+});
+
+it('events tell what happens from the call on, and can be resumed', async () => {
+  await using one = await alone();
+  const jobs = queue(one.kv.namespace('team/'), 'q', { ackWithinMs: 500 });
+  const stream = jobs.events();
+  await jobs.push(1, { id: 'a', attempts: 1, maxStalls: 1, delayMs: 100 });
+  await (await jobs.take()).progress(50);
+  await (await jobs.take()).nack({ error: 'no' });
+  await jobs.retry('a');
+  await (await jobs.take()).ack({ result: 7 });
+  await jobs.cancel(await jobs.push(2, { id: 'b' }));
+  const events = [];
+  for await (const event of stream) if (events.push(event) && event.type === 'cancelled') break;
+  const ofJob = events.filter(({ id }) => id === 'a');
+  expect(ofJob.map(({ type }) => type).join(' ')).toBe(
+    'delayed waiting active progress stalled waiting active failed dead waiting active completed',
+  );
+  const resumed = jobs.events({ from: ofJob.at(-1).revision });
+  expect((await resumed.next()).value).toMatchObject({ type: 'completed', result: 7 });
+  await resumed.return();
+});

@@ -1,0 +1,90 @@
+import { expect, it } from 'vitest';
+import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
+import { LoneMap } from '../../kv/test/lone-map.ts';
+import { Schedule } from '../src/calendar/schedule.ts';
+import { queue } from '../src/index.ts';
+import { alone } from './queues.ts';
+
+const hourMs = 3_600_000;
+
+function calendar() {
+  const map = new LoneMap();
+  map.date = Math.ceil(clock.wallNow() / (24 * hourMs)) * 24 * hourMs;
+  const pass = (ms) => {
+    map.date += ms;
+    map.time += ms;
+    while (map.machine.nextWakeTime() <= map.time) map.wakeAt(map.time);
+  };
+  return { map, pass, jobs: queue(map.kv, 'q') };
+}
+
+it('a schedule pushes at each tick until it is removed', async () => {
+  await using one = await alone();
+  await one.jobs.schedule('customer/7', '*/2 * * * * *', Buffer.of(7), { priority: 3 });
+  const [first, second] = [await one.jobs.take(), await one.jobs.take()];
+  expect(second).toMatchObject({
+    value: Buffer.of(7),
+    schedule: { id: 'customer/7', tick: first.schedule.tick + 2_000 },
+  });
+  expect(await one.jobs.get(first.id)).toMatchObject({ priority: 3 });
+  expect(await one.jobs.unschedule('customer/7')).toBe(true);
+  await after(5_000);
+  expect(await one.jobs.status()).toMatchObject({ waiting: 0, schedules: 0 });
+});
+
+it.each([
+  ['30 2 * * SUN', 'Europe/Berlin'],
+  ['30 1 * * SUN', 'America/New_York'],
+  ['H 2 L * 5L', 'Australia/Lord_Howe'],
+  ['0 9 * * MON#2', 'Asia/Kolkata'],
+])('%s in %s has the ticks of cron', async (expression, timeZone) => {
+  const { map, pass, jobs } = calendar();
+  const expected = new Schedule(expression, timeZone, 'id', map.date).list(map.date, 110);
+  await jobs.schedule('id', expression, 1, { timeZone });
+  for (let i = 0; i < 110; i++) pass(map.machine.nextWakeTime() - map.time);
+  expect((await jobs.list('waiting', { limit: 200 })).jobs.map(({ schedule }) => schedule.tick)).toEqual(expected);
+});
+
+it('10,000 schedules need no entry until their tick, which takes several bounded ones', async () => {
+  const { map, pass, jobs } = calendar();
+  for (let i = 0; i < 10_000; i++) await jobs.schedule(`customer-${i}`, '@daily', i);
+  expect(map.machine.nextWakeTime()).toBe(24 * hourMs);
+  const { index } = map;
+  pass(24 * hourMs);
+  expect(await jobs.size()).toBe(10_000);
+  expect(map.index - index).toBeGreaterThan(10);
+  const { next } = await jobs.schedules({ limit: 2 });
+  expect((await jobs.schedules({ after: next, limit: 1 })).schedules).toMatchObject([{ id: 'customer-10', value: 10 }]);
+}, 60_000);
+
+it('ticks that a full map has held up become one job, even if the schedule is set again', async () => {
+  const { map, pass, jobs } = calendar();
+  await jobs.schedule('id', '@hourly', 1);
+  await map.kv.setLimits({ quotaBytes: 1 });
+  pass(3 * hourMs);
+  expect(await jobs.size()).toBe(0);
+  await map.kv.setLimits({ quotaBytes: null });
+  await jobs.schedule('id', '0 * * * *', 2);
+  pass(60_000);
+  expect((await jobs.list('waiting')).jobs).toMatchObject([{ value: 2 }]);
+});
+
+it('a schedule continues after a clock that was ahead is corrected', async () => {
+  const { map, pass, jobs } = calendar();
+  map.date += 1_000 * hourMs;
+  await jobs.schedule('id', '@hourly', 1);
+  map.date -= 1_000 * hourMs;
+  pass(hourMs);
+  pass(hourMs);
+  expect(await jobs.size()).toBe(1);
+});
+
+it.each([
+  [['id', '* *', 1], 'not a cron expression'],
+  [['id', '@daily', 1, { timeZone: 'Mars' }], 'not a time zone'],
+  [['id', '@daily', 1, { delayMs: 1 }], 'delayMs'],
+  [['id', '@daily'], 'missing'],
+  [['', '@daily', 1], 'id must be'],
+])('schedule rejects %j', async (args, message) => {
+  await expect(calendar().jobs.schedule(...args)).rejects.toThrow(message);
+});

@@ -1,0 +1,36 @@
+import { createRequire } from 'node:module';
+import { expect, it } from 'vitest';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { alone } from './queues.ts';
+
+const sdk = createRequire(new URL('../../observability/package.json', import.meta.url))(
+  '@opentelemetry/sdk-trace-node',
+);
+const exporter = new sdk.InMemorySpanExporter();
+const provider = new sdk.NodeTracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor(exporter)] });
+provider.register();
+const tracer = provider.getTracer('test');
+
+it('a handler runs in a child of the span that has pushed its job', async () => {
+  await using one = await alone();
+  const request = await tracer.startActiveSpan('request', async (span) => {
+    await one.jobs.push(1);
+    await one.kv.txn({ then: [one.jobs.pushStep(2)] });
+    return span.spanContext();
+  });
+  await using _ = one.jobs.work(() => tracer.startSpan('inner').end());
+  await after(100);
+  const spans = exporter.getFinishedSpans();
+  expect(spans.map(({ name }) => name)).toEqual(['inner', 'process q', 'inner', 'process q']);
+  expect(spans[0].parentSpanContext.spanId).toBe(spans[1].spanContext().spanId);
+  expect(spans[1].parentSpanContext.spanId).toBe(request.spanId);
+  expect(spans[3].spanContext().traceId).toBe(request.traceId);
+});
+
+it("a retry in the caller's session is recognized in another trace", async () => {
+  await using one = await alone();
+  await one.jobs.push(0);
+  const session = { id: 'request-7', sequence: 1 };
+  const push = () => tracer.startActiveSpan('request', () => one.kv.txn({ then: [one.jobs.pushStep(1)] }, { session }));
+  expect(await push()).toEqual(await push());
+});

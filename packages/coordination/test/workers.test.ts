@@ -1,0 +1,56 @@
+import { expect, it } from 'vitest';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { queue } from '../src/index.ts';
+import { alone, quiet, times, untilAborted } from './queues.ts';
+
+it.each([
+  ['one write', (jobs) => jobs.pushMany(times(8, (i) => i)), 2],
+  ['many writes', (jobs) => Promise.all(times(8, (i) => jobs.push(i))), 3],
+])('a burst in %s is spread over the idle workers', async (_, push, most) => {
+  await using one = await alone();
+  const counts = [0, 0, 0, 0];
+  times(4, (i) => one.jobs.work((job) => ++counts[i] && untilAborted(job), { concurrency: 10, ...quiet }));
+  await after(100);
+  await push(one.jobs);
+  await after(100);
+  expect(await one.jobs.counts()).toMatchObject({ active: 8 });
+  expect(Math.max(...counts)).toBeLessThanOrEqual(most);
+});
+
+it('a backlog takes at most 2.1 log entries per job, push included', async () => {
+  await using one = await alone();
+  const before = await one.kv.revision();
+  const ids = await Promise.all(times(100, (i) => one.jobs.push(i)));
+  await using _ = one.jobs.work(() => 'done');
+  await one.jobs.finished(ids[99]);
+  expect((await one.kv.revision()) - before).toBeLessThanOrEqual(210);
+});
+
+it('the idle workers of a process share four renewals per ackWithinMs', async () => {
+  await using one = await alone();
+  times(20, (i) => queue(one.kv, `q${i}`).work(() => {}, quiet));
+  await after(31_000);
+  const before = await one.kv.revision();
+  await after(30_000);
+  expect((await one.kv.revision()) - before).toBeLessThanOrEqual(5);
+});
+
+it('one worker is paused and gets another concurrency, also from another process', async () => {
+  await using one = await alone();
+  const { jobs } = one;
+  const active = () => after(100).then(async () => (await jobs.counts()).active);
+  const worker = jobs.work(untilAborted, quiet);
+  await after(100);
+  worker.pause();
+  await jobs.pushMany(times(9, (i) => i));
+  expect(await active()).toBe(0);
+  const [{ id, paused }] = await jobs.workers();
+  expect(paused).toBe(true);
+  worker.setConcurrency(2);
+  worker.resume();
+  expect(await active()).toBe(2);
+  await jobs.configureWorker(id, { concurrency: 5 });
+  expect(await active()).toBe(5);
+  await worker.stop({ timeoutMs: 100 });
+  expect(await jobs.configureWorker(id, { paused: true })).toBe(false);
+});

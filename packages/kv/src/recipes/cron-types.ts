@@ -1,0 +1,21 @@
+/** What an expression selects, without a time zone. The numbers are in ascending order. */
+export interface CronFields {
+  readonly seconds: readonly number[];
+  readonly minutes: readonly number[];
+  readonly hours: readonly number[];
+  readonly months: readonly number[];
+  /** Null stands for `*`, and `L` for the last day. */
+  readonly days: readonly (number | string)[] | null;
+  /** Null stands for `*`, 0 for Sunday, and `5L` for the last Friday. */
+  readonly weekdays: readonly (number | string)[] | null;
+  /** The number after `#`, or 0. */
+  readonly week: number;
+}
+
+/** A zone's offsets from UTC around one day, in milliseconds. They are equal unless the clocks change. */
+export interface ZoneOffsets {
+  readonly before: number;
+  readonly after: number;
+  /** The first instant that has the offset `after`. */
+  readonly changeAt: number;
+}

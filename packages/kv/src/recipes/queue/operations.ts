@@ -1,0 +1,84 @@
+/** What operators and producers do to the jobs and settings of a queue. */
+import { keyAfter } from '../../store/key-range.js';
+import { roomOf } from './claims.js';
+import type { QueueEditor } from './editor.js';
+import type { Job } from './job-index.js';
+import { completedName } from './outcomes.js';
+import { type Meta, noSettings } from './records.js';
+import type { Action, KvQueueResult } from './types.js';
+
+const freshStart: Meta = { failures: undefined, stalls: undefined, nacks: undefined, diedAt: undefined };
+
+/** Returns the bytes that it has moved; undefined if the job cannot be retried. */
+export function retry(editor: QueueEditor, job: Job | undefined): number | undefined {
+  if (job?.state === 'delayed') return editor.makeDue(job);
+  const mayRetry = job?.state === 'dead' && editor.host.rules.jobs.mayRetry(editor.queue, job);
+  return mayRetry ? editor.makeDue(job, freshStart) : undefined;
+}
+
+export function retryAll(editor: QueueEditor, { after = '' }: Action<'retryAll'>): KvQueueResult {
+  const { dead } = editor.queue.jobs.byState;
+  const room = roomOf(editor);
+  let [count, last] = [0, after];
+  const next = (): Job | undefined => dead.first(keyAfter(last))?.[1];
+  for (let seen = 0, bytes = 0; next() !== undefined && seen < room.jobs && bytes < room.bytes; seen++) {
+    const job = next()!;
+    const moved = retry(editor, job);
+    if (moved === undefined) editor.meter.visit();
+    else count++;
+    bytes += moved ?? 0;
+    last = job.id;
+  }
+  if (editor.store.level < 4) return { count, left: dead.size };
+  // A client of version 3 ignores `next`, and repeats the step until nothing is left.
+  return next() === undefined ? { count, left: 0 } : { count, left: count === 0 ? 0 : dead.size, next: last };
+}
+
+export function cancel(editor: QueueEditor, id: string): boolean {
+  const job = editor.queue.jobs.find(id);
+  if (job === undefined || job.state === 'dead') return false;
+  editor.host.rules.jobs.remove(editor, job, 'cancelled');
+  return true;
+}
+
+export function remove(editor: QueueEditor, id: string): boolean {
+  const job = editor.queue.jobs.find(id);
+  if (job !== undefined) {
+    editor.host.rules.jobs.remove(editor, job, 'removed');
+    return true;
+  }
+  // Released programs take `true` to mean that the job has not completed. They have no own ids, which a record blocks.
+  const name = completedName(editor.queue, id, (path) => editor.get(path));
+  if (name === undefined || name === id) return false;
+  editor.evict({ name });
+  return true;
+}
+
+export function removeAll(editor: QueueEditor, { state }: Action<'removeAll'>): KvQueueResult {
+  const { jobs, results } = editor.queue;
+  const all = state === 'completed' ? results.completed : jobs.byState[state];
+  const count = Math.min(all.size, roomOf(editor).jobs);
+  for (let i = 0; i < count; i++) {
+    if (state === 'completed') editor.delete(`results/${results.completed.first()![1].name}`);
+    else editor.host.rules.jobs.remove(editor, jobs.byState[state].first()![1], 'removed');
+  }
+  return { count, left: all.size };
+}
+
+export function retain(editor: QueueEditor, step: Action<'retain'>): KvQueueResult {
+  const { retention } = editor.queue;
+  const { completed = retention.completed, dead = retention.dead } = step;
+  if (completed === null && dead === null) editor.delete('retention');
+  else editor.put('retention', JSON.stringify({ completed, dead, since: retention.since || Math.floor(editor.now) }));
+  return { ok: true };
+}
+
+export function configure(editor: QueueEditor, step: Action<'configure'>): KvQueueResult {
+  const { settings } = editor.queue;
+  const { paused = settings.paused, concurrency = settings.concurrency, rate = settings.rate } = step;
+  const text = JSON.stringify({ paused, concurrency, rate });
+  if (text === JSON.stringify(noSettings)) editor.delete('settings');
+  else editor.put('settings', text);
+  if (rate === null) editor.delete('window');
+  return { ok: true };
+}

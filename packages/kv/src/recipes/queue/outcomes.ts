@@ -1,0 +1,105 @@
+/** How jobs end, from application version 4: each end writes a record or a notice, so no client has to infer it. */
+import type { KvRecord } from '../../store/record.js';
+import { base64Of, isBytes, sizeOfText } from '../../store/value.js';
+import { resultIndexBytes } from './cost.js';
+import type { QueueEditor } from './editor.js';
+import type { Job } from './job-index.js';
+import { abortPrefix, removalKeptMs, removalMarker } from './layout.js';
+import type { QueueIndex } from './queue-index.js';
+import { countOf } from './records.js';
+import type { Action, KvQueueResult } from './types.js';
+import { isJobId } from './version.js';
+
+/* These decide the results of commands, so they must never change. */
+export const maxResults = 10_000;
+export const noRoomForResult = 'the map was at its quota';
+const maxNotices = 3_000;
+/** For the acknowledgements of earlier releases, which may name no time. */
+const defaultKeepMs = 3_600_000;
+/** A record includes the job's own value up to this length. */
+const maxKeptValueLength = 1_024;
+/** A result that is not to be kept stays for up to this long, for the callers that already wait. */
+const briefMs = 1_000;
+
+/** The default limit on the size of one queue's results. */
+export const maxResultBytesOf = ({ host }: QueueEditor): number =>
+  Math.min(16 * 1024 * 1024, host.settings.quotaBytes / 16);
+
+/** What a record needs of a job, read before its keys are deleted. */
+interface JobFacts {
+  readonly id: string;
+  readonly ownId: string | undefined;
+  readonly attempt: number;
+  readonly value: string;
+}
+
+type Get = (path: string) => KvRecord | undefined;
+
+export function factsOf({ id, meta, folder }: Job, get: Get): JobFacts {
+  return { id, ownId: meta.id, attempt: countOf(get(`attempts/${id}`)), value: get(`${folder}/${id}`)!.text };
+}
+
+/** A stored value as a further field of a JSON object. */
+export function valueField(value: string | undefined, names = ['value', 'bytes']): string {
+  if (value === undefined) return '';
+  return isBytes(value) ? `,"${names[1]}":"${base64Of(value)}"` : `,"${names[0]}":${value}`;
+}
+
+/** The name under `results/` of a completed job's record, by the id that `push` has returned. */
+export function completedName(queue: QueueIndex, id: string, get: Get): string | undefined {
+  const name = queue.results.withOwnId(id)?.name ?? id;
+  return isJobId(name) && get(`results/${name}`) !== undefined ? name : undefined;
+}
+
+export function recordCompletion(
+  editor: QueueEditor,
+  job: JobFacts,
+  step: Pick<Action<'ack'>, 'keepMs' | 'dropped'>,
+  result: string | undefined,
+): KvQueueResult {
+  const { results, retention, jobs } = editor.queue;
+  const { keepMs = defaultKeepMs } = step;
+  const rule = retention.completed;
+  const isKept = rule === null ? keepMs > 1 : rule.maxAgeMs !== 0 && rule.maxCount !== 0;
+  const value = isKept && job.value.length <= maxKeptValueLength ? valueField(job.value, ['job', 'jobBytes']) : '';
+  const until = isKept ? editor.keptUntil(keepMs) : editor.keptUntil(1, briefMs);
+  const head = `${headOf(editor, until, job.ownId)},"attempt":${job.attempt},"finishedAt":${editor.date}${value}`;
+  const field = valueField(result);
+  const hasRoom =
+    result === undefined ||
+    editor.host.quota.hasRoomForResult(result, jobs.keyCost + resultIndexBytes + sizeOfText(head + field));
+  const dropped = hasRoom ? step.dropped : noRoomForResult;
+  // Joined, so that the record is one flat string and does not keep its parts alive.
+  const text = [head, dropped === undefined ? field : `,"dropped":${JSON.stringify(dropped)}`, '}'].join('');
+  if (isKept && rule === null) {
+    const maxBytes = maxResultBytesOf(editor) - text.length;
+    while (results.completed.size >= maxResults || (results.size > 0 && results.bytes > maxBytes))
+      editor.evict(results.oldest!);
+  }
+  if (isKept) editor.put(`results/${job.id}`, text);
+  else putNotice(editor, `${job.id}-ended`, text);
+  return hasRoom ? { ok: true } : { ok: true, dropped: noRoomForResult };
+}
+
+/** Call before the job's keys are deleted. */
+export function recordRemoval(editor: QueueEditor, job: Job, outcome: 'removed' | 'cancelled'): void {
+  const until = editor.keptUntil(removalKeptMs);
+  const textOf = (ownId?: string): string => `${headOf(editor, until, ownId)},"outcome":"${outcome}"}`;
+  putNotice(editor, `${job.id}-ended`, textOf(job.meta.id));
+  if (job.state === 'active') putNotice(editor, abortPrefix + job.id, textOf());
+  const isMarked = editor.get(`results/${removalMarker}`)?.version === editor.moment.index;
+  if (!isMarked) putNotice(editor, removalMarker, textOf());
+}
+
+/** The fields that `ResultIndex` reads, in its order. */
+function headOf({ now }: QueueEditor, until: number, ownId: string | undefined): string {
+  return `{"until":${until},"at":${Math.floor(now)}${ownId === undefined ? '' : `,"id":${JSON.stringify(ownId)}`}`;
+}
+
+/** Notices are limited in number, so that removing a backlog does not push out the records of completed jobs. */
+function putNotice(editor: QueueEditor, name: string, text: string): void {
+  const { notices } = editor.queue.results;
+  while (notices.size >= maxNotices && notices.first()![1].version < editor.moment.index)
+    editor.evict(notices.first()![1]);
+  editor.put(`results/${name}`, text);
+}

@@ -1,0 +1,59 @@
+import { type KvRecord, recordOverheadBytes } from '../../store/record.js';
+import { flatKey } from '../../tree/flat-key.js';
+import { sortable } from './layout.js';
+import { Sorted } from './sorted.js';
+import { isJobId } from './version.js';
+
+/** A key under `results/`. */
+export interface ResultEntry {
+  readonly name: string;
+  readonly version: number;
+  /** The elapsed times until which it is kept, and at which it was written. Application version 3 has only the first. */
+  readonly until: number;
+  readonly at: number | undefined;
+}
+
+/** These fields come first, so that a large result is not parsed. */
+const head = /^\{"until":(\d{1,15})(?:,"at":(\d{1,15}))?(?:,"id":("(?:[^"\\]|\\.){1,1600}"))?[,}]/;
+
+/** The records of one queue's completed jobs, and its notices. Each is ordered by `until`. */
+export class ResultIndex {
+  readonly completed = new Sorted<ResultEntry>();
+  readonly notices = new Sorted<ResultEntry>();
+  /** By the JSON of an own id, and then the latest first. */
+  readonly #byOwnId = new Sorted<ResultEntry>();
+  size = 0;
+  bytes = 0;
+  /** The length of the keys of `#byOwnId`. */
+  ownIdLength = 0;
+
+  /** The first to expire. */
+  get first(): ResultEntry | undefined {
+    const [record, notice] = [this.completed.first(), this.notices.first()];
+    return (record === undefined || (notice !== undefined && notice[0] < record[0]) ? notice : record)?.[1];
+  }
+
+  /** The first to be evicted. A new notice expires before the records, but its watchers have yet to see it. */
+  get oldest(): ResultEntry | undefined {
+    const [record, notice] = [this.completed.first()?.[1], this.notices.first()?.[1]];
+    return record === undefined || (notice !== undefined && notice.version < record.version) ? notice : record;
+  }
+
+  withOwnId(id: string): ResultEntry | undefined {
+    return this.#byOwnId.firstWith(JSON.stringify(id));
+  }
+
+  place(name: string, { text, version, bytes }: KvRecord, isPresent: boolean): void {
+    const [, until = 0, at, ownId] = head.exec(text) ?? [];
+    const entry = { name, version, until: Number(until), at: at === undefined ? undefined : Number(at) };
+    const key = flatKey(sortable(entry.until) + sortable(version), name);
+    (isJobId(name) ? this.completed : this.notices).toggle(key, entry, isPresent);
+    const sign = isPresent ? 1 : -1;
+    this.size += sign;
+    this.bytes += sign * (bytes + recordOverheadBytes);
+    if (ownId === undefined) return;
+    const ownKey = flatKey(ownId + sortable(Number.MAX_SAFE_INTEGER - version), name);
+    this.#byOwnId.toggle(ownKey, entry, isPresent);
+    this.ownIdLength += sign * ownKey.length;
+  }
+}

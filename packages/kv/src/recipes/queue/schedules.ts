@@ -1,0 +1,64 @@
+/** Schedules as data. The state machine pushes their jobs itself, so they need no process and cost nothing between ticks. */
+import { isDeepStrictEqual } from 'node:util';
+import { dayMs, searchMs } from '../cron-ticks.js';
+import { jobCostOf, valueCostOf } from './cost.js';
+import type { QueueEditor } from './editor.js';
+import { push } from './push.js';
+import { type StoredSchedule, scheduleOf } from './records.js';
+import { tickAfter } from './schedule-rule.js';
+import type { Action, KvQueueResult } from './types.js';
+
+/* These decide the results of commands, so they must be equal in every release that has application version 4. */
+const retryWhenFullMs = 30_000;
+/** Searching this many days for a tick counts as much work as visiting a key. */
+const daysPerVisit = 8;
+
+export function schedule(editor: QueueEditor, { id, rule, job }: Action<'schedule'>, value: string): KvQueueResult {
+  const old = scheduleOf(editor.get(`schedules/${id}`));
+  // Programs set their schedules at every start, which must not drop a tick that is due.
+  const isDue =
+    old !== undefined &&
+    old.tick <= editor.date &&
+    old.rule.timeZone === rule.timeZone &&
+    isDeepStrictEqual(old.rule.fields, rule.fields);
+  editor.put(`schedule-values/${id}`, value);
+  if (isDue) editor.put(`schedules/${id}`, JSON.stringify({ ...old, rule, job }));
+  else editor.meter.visit(plan(editor, id, { rule, job }));
+  return { ok: true };
+}
+
+export function unschedule(editor: QueueEditor, id: string): KvQueueResult {
+  const ok = editor.get(`schedules/${id}`) !== undefined;
+  editor.delete(`schedules/${id}`);
+  editor.delete(`schedule-values/${id}`);
+  return { ok };
+}
+
+/**
+ * Pushes the job of a schedule that is due, and plans the first tick after now. So ticks that were missed become one
+ * job. Returns the work that it has done.
+ */
+export function runSchedule(editor: QueueEditor, id: string): { readonly steps: number; readonly bytes: number } {
+  const stored = scheduleOf(editor.get(`schedules/${id}`))!;
+  const value = editor.get(`schedule-values/${id}`);
+  // The date can be behind the elapsed time, after the leader's clock was set or the schedule was imported.
+  if (value === undefined || editor.date < stored.tick) return { steps: plan(editor, id, stored), bytes: 0 };
+  const meta = { ...stored.job, schedule: id, tick: stored.tick };
+  const { keyCost } = editor.queue.jobs;
+  const cost = valueCostOf(keyCost, value) + jobCostOf(keyCost, { folders: 1, sideBytes: 0, meta });
+  if (!editor.host.quota.hasRoomForData(cost)) {
+    editor.put(`schedules/${id}`, JSON.stringify({ ...stored, due: editor.keptUntil(retryWhenFullMs) }));
+    return { steps: 1, bytes: 0 };
+  }
+  push(editor, meta, value.text);
+  return { steps: plan(editor, id, stored), bytes: value.bytes };
+}
+
+/** Stores the schedule with its next tick, and returns the work of the search. */
+function plan(editor: QueueEditor, id: string, { rule, job }: Pick<StoredSchedule, 'rule' | 'job'>): number {
+  const tick = tickAfter(rule, editor.date);
+  const delayMs = Math.min(tick - editor.date, searchMs);
+  if (tick === Number.POSITIVE_INFINITY) unschedule(editor, id);
+  else editor.put(`schedules/${id}`, JSON.stringify({ due: editor.dueAfter(delayMs).due, tick, rule, job }));
+  return Math.ceil(delayMs / dayMs / daysPerVisit);
+}

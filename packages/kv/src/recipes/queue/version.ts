@@ -1,0 +1,18 @@
+import type { Fields } from '../../checks/fields.js';
+
+export const isJobId = (id: unknown): id is string => typeof id === 'string' && /^\d{16}$/.test(id);
+
+const version4Actions: readonly unknown[] = ['cancel', 'excuse', 'progress', 'retain', 'schedule', 'unschedule'];
+
+/** The application version that a step or condition of a queue needs. It has not been checked. */
+export function queueVersionOf(item: object): 3 | 4 {
+  const step = item as Fields;
+  return isNew(step) || version4Actions.includes(step.action) ? 4 : 3;
+}
+
+function isNew(step: Fields): boolean {
+  if (step.type === 'push')
+    return (step.id ?? step.runAt ?? step.runTimeoutMs ?? step.maxStalls ?? step.trace) !== undefined;
+  if (step.action === 'retry' || step.action === 'remove') return !isJobId(step.id);
+  return step.state === 'completed' || (step.idleMs ?? step.stalled ?? step.isFinal ?? step.after) !== undefined;
+}
