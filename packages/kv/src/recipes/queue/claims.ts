@@ -79,7 +79,7 @@ function detailsOf(editor: QueueEditor, { id, meta, hasProgress }: Job): object 
  * Puts the waiter at the end of the line. Returns `woken: true` if a job is already available, so the worker can claim
  * without opening a watch.
  */
-export function wait(editor: QueueEditor, step: Omit<Action<'wait'>, 'action'>, place: number): KvQueueResult {
+function wait(editor: QueueEditor, step: Omit<Action<'wait'>, 'action'>, place: number): KvQueueResult {
   const { queue } = editor;
   const { waiter, count } = step;
   if (count === 0) {
@@ -92,6 +92,12 @@ export function wait(editor: QueueEditor, step: Omit<Action<'wait'>, 'action'>, 
     return { woken: true };
   editor.put(`waiters/${waiter}`, `{"wants":${count}}`, leaseOf(editor, step, place));
   return { woken: queue.asleep.size === 1 && queue.available > queue.promised };
+}
+
+/** A worker that was woken meanwhile is about to claim. It keeps its jobs, or a second worker would be woken for them. */
+export function waitAgain(editor: QueueEditor, step: Action<'wait'>, place: number): KvQueueResult {
+  const own = step.count > 0 && editor.store.level >= 4 ? editor.get(`waiters/${step.waiter}`) : undefined;
+  return own !== undefined && waiterOf(own).woken > 0 ? { woken: true } : wait(editor, step, place);
 }
 
 /** A lease that has ended must not fail the command, which may also acknowledge jobs. */

@@ -1,5 +1,5 @@
 /** The steps of a transaction that concern a queue. */
-import { claim, wait } from './claims.js';
+import { claim, waitAgain } from './claims.js';
 import type { QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
 import { cancel, configure, remove, removeAll, retain, retry, retryAll } from './operations.js';
@@ -18,7 +18,7 @@ export function runQueueStep(
     case 'claim':
       return claim(editor, step, place);
     case 'wait':
-      return wait(editor, step, place);
+      return waitAgain(editor, step, place);
     case 'retry':
       return { ok: retry(editor, editor.queue.jobs.find(step.id)) !== undefined };
     case 'remove':
