@@ -27,18 +27,12 @@ importers:
       classic-level:
         specifier: ^3.0.0
         version: 3.0.0
-      cockatiel:
-        specifier: ^3.2.1
-        version: 3.2.1
       commander:
         specifier: ^14.0.3
         version: 14.0.3
       consul:
         specifier: ^2.0.1
         version: 2.0.1
-      cron-parser:
-        specifier: ^5.10.7
-        version: 5.10.7
       devalue:
         specifier: ^6.0.4
         version: 6.0.4
@@ -51,12 +45,6 @@ importers:
       fs-native-extensions:
         specifier: 1.5.1
         version: 1.5.1(bare-url@2.7.0)
-      hono:
-        specifier: ^4.13.27
-        version: 4.13.27
-      leven:
-        specifier: ^4.1.0
-        version: 4.1.0
       lmdb:
         specifier: ^3.5.9
         version: 3.5.9
@@ -72,9 +60,6 @@ importers:
       pino:
         specifier: ^10.0.0
         version: 10.4.0
-      pino-pretty:
-        specifier: ^13.0.0
-        version: 13.2.0
       prom-client:
         specifier: ^15.1.3
         version: 15.1.3
@@ -93,9 +78,6 @@ importers:
       yaml:
         specifier: ^2.9.0
         version: 2.9.1
-      zod:
-        specifier: ^4.6.0
-        version: 4.6.7
     devDependencies:
       '@arethetypeswrong/cli':
         specifier: ^0.18.5
@@ -109,9 +91,24 @@ importers:
       '@types/node':
         specifier: ~20.19.43
         version: 20.19.43
+      cockatiel:
+        specifier: ^3.2.1
+        version: 3.2.1
+      cron-parser:
+        specifier: ^5.10.7
+        version: 5.10.7
+      hono:
+        specifier: ^4.13.27
+        version: 4.13.27
       knip:
         specifier: ^6.44.2
         version: 6.44.2
+      leven:
+        specifier: ^4.1.0
+        version: 4.1.0
+      pino-pretty:
+        specifier: ^13.0.0
+        version: 13.2.0
       publint:
         specifier: ^0.3.25
         version: 0.3.25
@@ -133,6 +130,9 @@ importers:
       vitest:
         specifier: ^4.1.12
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
+      zod:
+        specifier: ^4.6.0
+        version: 4.6.7
 
   apps/cluster:
     dependencies:
@@ -345,15 +345,9 @@ importers:
       '@raft/wire':
         specifier: workspace:^
         version: link:../wire
-      hono:
-        specifier: ^4.13.27
-        version: 4.13.27
       ws:
         specifier: ^8.23.2
         version: 8.23.2
-      zod:
-        specifier: ^4.6.0
-        version: 4.6.7
     devDependencies:
       '@raft/core':
         specifier: workspace:*
@@ -370,6 +364,12 @@ importers:
       fast-check:
         specifier: ^4.10.2
         version: 4.10.2
+      hono:
+        specifier: ^4.13.27
+        version: 4.13.27
+      zod:
+        specifier: ^4.6.0
+        version: 4.6.7
 
   packages/cli:
     dependencies:
@@ -407,16 +407,16 @@ importers:
         specifier: workspace:^
         version: link:../security
       '@raft/storage-level':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../storage-level
       '@raft/storage-sqlite':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../storage-sqlite
       '@raft/transport-grpc':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../transport-grpc
       '@raft/transport-tcp':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../transport-tcp
       commander:
         specifier: ^14.0.3
@@ -478,21 +478,12 @@ importers:
 
   packages/config:
     dependencies:
-      leven:
-        specifier: ^4.1.0
-        version: 4.1.0
       pino:
         specifier: ^10.0.0
         version: 10.4.0
-      pino-pretty:
-        specifier: ^13.0.0
-        version: 13.2.0
       yaml:
         specifier: ^2.9.0
         version: 2.9.1
-      zod:
-        specifier: ^4.6.0
-        version: 4.6.7
     devDependencies:
       '@opentelemetry/api':
         specifier: ~1.9.0
@@ -569,15 +560,21 @@ importers:
       fast-check:
         specifier: ^4.10.2
         version: 4.10.2
+      leven:
+        specifier: ^4.1.0
+        version: 4.1.0
+      pino-pretty:
+        specifier: ^13.0.0
+        version: 13.2.0
+      zod:
+        specifier: ^4.6.0
+        version: 4.6.7
 
   packages/coordination:
     dependencies:
       '@opentelemetry/api':
         specifier: ~1.9.0
         version: 1.9.1
-      cron-parser:
-        specifier: ^5.10.7
-        version: 5.10.7
     devDependencies:
       '@raft/core':
         specifier: workspace:*
@@ -585,6 +582,9 @@ importers:
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
+      cron-parser:
+        specifier: ^5.10.7
+        version: 5.10.7
       node-cron:
         specifier: ^4.6.0
         version: 4.6.0
@@ -807,10 +807,10 @@ importers:
         specifier: workspace:^
         version: link:../security
       '@raft/storage-sqlite':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../storage-sqlite
       '@raft/transport-grpc':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../transport-grpc
       '@raft/wire':
         specifier: workspace:^
@@ -861,10 +861,6 @@ importers:
         version: 10.4.0
 
   packages/resilience:
-    dependencies:
-      cockatiel:
-        specifier: ^3.2.1
-        version: 3.2.1
     devDependencies:
       '@raft/core':
         specifier: workspace:*
@@ -872,6 +868,9 @@ importers:
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
+      cockatiel:
+        specifier: ^3.2.1
+        version: 3.2.1
 
   packages/security:
     dependencies:
@@ -1039,7 +1038,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1067,7 +1066,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../wire
     devDependencies:
       '@raft/core':
@@ -1089,7 +1088,7 @@ importers:
   packages/wire:
     dependencies:
       '@raft/resilience':
-        specifier: workspace:^
+        specifier: workspace:>=0.2.0
         version: link:../resilience
       protobufjs:
         specifier: ^8.8.1

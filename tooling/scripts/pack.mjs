@@ -1,20 +1,53 @@
-/** `npm run pack -- DIR`: writes a tarball of each package, as docs/install.md describes. */
+/** `npm run pack`: installs packages into a project, or writes a tarball of each package. */
 import { readdirSync } from 'node:fs';
-import { resolve } from 'node:path';
-import { writeTarballs } from './lib/tarballs.mjs';
+import { join, resolve, sep } from 'node:path';
+import { runInherited } from '../processes/command.mjs';
+import { inspectProject, installArguments, withPeers } from './lib/project-install.mjs';
+import { tarballName, writeTarballs } from './lib/tarballs.mjs';
+import { root } from './lib/workspace.mjs';
 
-const [folder, ...rest] = process.argv.slice(2);
+const usage = `usage: npm run pack -- PROJECT PACKAGE...   installs packages, such as "node coordination", into a project
+       npm run pack -- DIR                  writes a tarball of each package`;
+
+const [directory, ...names] = process.argv.slice(2);
 try {
-  if (!folder || folder.startsWith('-') || rest.length > 0) throw new Error('usage: npm run pack -- DIR');
+  if (!directory || [directory, ...names].some((word) => word.startsWith('-'))) throw new Error(usage);
   // npm runs scripts in the root of the workspace; a relative path is meant from where it was typed.
-  const destination = resolve(process.env.INIT_CWD ?? '.', folder);
-  const files = await writeTarballs(destination);
-  process.stdout.write(`${files.join('\n')}\n${files.length} tarballs written to ${destination}\n`);
-  const others = readdirSync(destination).filter((name) => /^raft-.*\.tgz$/.test(name) && !files.includes(name));
-  if (others.length > 0) {
-    process.stderr.write(`The install lines also match these tarballs. Move them away first: ${others.join(' ')}\n`);
-  }
+  const path = resolve(process.env.INIT_CWD ?? '.', directory);
+  await (names.length > 0 ? install(path) : writeAll(path));
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 1;
+}
+
+/** The packages that the project already has are updated too, since the new ones may need that. @param {string} project */
+async function install(project) {
+  if (project === resolve(root)) throw new Error(`Name your own project, not this checkout.\n${usage}`);
+  const { manager, installed } = inspectProject(project);
+  const sources = withPeers([...names, ...installed]);
+  const files = await writeTarballs(join(project, 'vendor'), sources);
+  const args = [...installArguments(manager, sources), ...files.map((file) => `./vendor/${file}`)];
+  process.stdout.write(`In ${project}:\n${manager} ${args.join(' ')}\n`);
+  // `npm run` exports the settings of this checkout, which must not apply to the project.
+  const env = { npm_config_local_prefix: undefined, npm_config_loglevel: undefined };
+  if ((await runInherited({ file: manager, args, env, cwd: project })) !== 0)
+    throw new Error('The tarballs are written, but not installed. Fix the cause, and run that line in the project.');
+  const usesSqlite = sources.some(({ folder }) => folder === 'node' || folder === 'storage-sqlite');
+  if (usesSqlite && process.getBuiltinModule('node:sqlite') === undefined) {
+    const add = manager === 'pnpm' ? 'add --allow-build=better-sqlite3' : args[0];
+    process.stdout.write(`This Node.js has no SQLite. In the project, also run: ${manager} ${add} better-sqlite3@12\n`);
+  }
+}
+
+/** @param {string} destination */
+async function writeAll(destination) {
+  const files = await writeTarballs(destination);
+  process.stdout.write(`${files.join('\n')}\n${files.length} tarballs written to ${destination}\n`);
+  const paths = withPeers(['node', 'coordination']).map((source) => join(destination, tarballName(source)));
+  const line = paths.map((path) => `"${path.replaceAll(sep, '/')}"`).join(' ');
+  process.stdout.write(`For the quick start, run this in your project:\nnpm install ${line}\n`);
+  const others = readdirSync(destination).filter((name) => /^raft-.*\.tgz$/.test(name) && !files.includes(name));
+  if (others.length > 0) {
+    process.stderr.write(`Patterns with * also match these tarballs. Move them away first: ${others.join(' ')}\n`);
+  }
 }

@@ -25,10 +25,6 @@ try {
 
 async function release() {
   const plan = await planVersions();
-  for (const { name, newVersion } of plan.releases) {
-    const source = packages.get(name);
-    if (source !== undefined) source.manifest.version = newVersion;
-  }
   process.stdout.write(`registry: ${await registryOf(scope)}\n`);
   const missing = [];
   for (const source of inPublishingOrder()) {
@@ -55,7 +51,7 @@ async function release() {
 
 /** The files that a release writes may differ, so that an interrupted one can be repeated. */
 function requireCommittedSources() {
-  const written = [':!.changeset', ':!*CHANGELOG.md', ':!*package.json'];
+  const written = [':!.changeset', ':!*CHANGELOG.md', ':!*package.json', ':!pnpm-lock.yaml'];
   const changes = execFileSync('git', ['status', '--porcelain', '--', ...written], { cwd: root, encoding: 'utf8' });
   if (changes !== '') throw new Error(`${changes}Nothing was released. Commit or stash these changes first.`);
 }

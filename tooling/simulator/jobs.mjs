@@ -49,16 +49,44 @@ export class Jobs {
     const [orders, mails] = /** @type {[Queue, Queue]} */ (
       ['orders', 'mails'].map((name) => queue(process.kv, name, options))
     );
+    void this.#workWhileNeeded(process, orders, mails);
+    void this.#produce(process, orders, mails);
+  }
+
+  /**
+   * Idle workers renew a lease, and the final checks need a log that stands still. So once the faults have ended, workers
+   * run only while there are jobs.
+   * @param {Process} process @param {Queue} orders @param {Queue} mails
+   */
+  async #workWhileNeeded(process, orders, mails) {
+    for (let stop; process.isRunning; await process.sleep(1_000)) {
+      if (this.world.phase === 'safety' || this.problem(true) !== null) stop ??= this.#work(process, orders, mails);
+      else {
+        stop?.();
+        stop = undefined;
+      }
+    }
+  }
+
+  /** Returns the function that stops the workers. @param {Process} process @param {Queue} orders @param {Queue} mails */
+  #work(process, orders, mails) {
+    const { rng } = this;
+    const stopped = new AbortController();
     const onError = (/** @type {unknown} */ error) => this.#expect(error);
     const handle = (/** @type {import('@raft/coordination').Job<Order>} */ job) =>
       this.#handleOrder(process, orders, job);
-    if (rng.chance(0.6)) orders.work(handle, { concurrency: rng.int(1, 3), onError });
-    else void this.#takeEach(orders, handle).catch(onError);
-    mails.work((job) => this.#perform(process, job).then(() => this.#sent.add(job.value.name).size), {
-      concurrency: 2,
-      onError,
-    });
-    void this.#produce(process, orders, mails);
+    const workers = [
+      mails.work((job) => this.#perform(process, job).then(() => this.#sent.add(job.value.name).size), {
+        concurrency: 2,
+        onError,
+      }),
+    ];
+    if (rng.chance(0.6)) workers.push(orders.work(handle, { concurrency: rng.int(1, 3), onError }));
+    else void this.#takeEach(orders, handle, stopped.signal).catch(onError);
+    return () => {
+      stopped.abort(failure);
+      for (const worker of workers) void worker.stop();
+    };
   }
 
   /** @param {boolean} isHealthy The cluster has had a leader for longer than any claim, delay and handler. */
@@ -133,9 +161,9 @@ export class Jobs {
     ];
   }
 
-  /** It never extends a claim, so its slow jobs are acknowledged late. @param {Queue} orders @param {(job: import('@raft/coordination').Job<Order>) => Promise<unknown>} handle */
-  async #takeEach(orders, handle) {
-    for await (const job of orders.jobs()) {
+  /** It never extends a claim, so its slow jobs are acknowledged late. @param {Queue} orders @param {(job: import('@raft/coordination').Job<Order>) => Promise<unknown>} handle @param {AbortSignal} signal */
+  async #takeEach(orders, handle, signal) {
+    for await (const job of orders.jobs({ signal })) {
       await handle(job)
         .catch((error) => (error === failure ? job.nack() : Promise.reject(error)))
         .catch((error) => this.#expect(error));

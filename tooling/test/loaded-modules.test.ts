@@ -33,5 +33,5 @@ test('a member without a configuration file, a log line or an admin API loads on
   const ofStore =
     /^(better-sqlite3|bindings|file-uri-to-path|fs-native-extensions|which-runtime|require-addon|bare-.*)$/;
   const others = namesIn(loaded.member, libraryOf).filter((name) => !ofTransport.test(name) && !ofStore.test(name));
-  expect(others).toEqual(['leven']);
+  expect(others).toEqual([]);
 });

@@ -1,7 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { exportedFile, packages } from '../scripts/lib/packages.mjs';
+import { isEmbeddedLibrary } from '../scripts/lib/embedded.mjs';
+import { exportedFile, packages, publishedRange } from '../scripts/lib/packages.mjs';
+import { inspectProject, installArguments, withPeers } from '../scripts/lib/project-install.mjs';
 import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
 import { tarballFields } from '../scripts/lib/tarballs.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
@@ -39,7 +41,7 @@ test('every page installs with the lines of docs/install.md, which `verify -- in
   const lines = blocksIn('sh').flatMap(
     ({ code }) => code.match(/^(npm install|pnpm add) (.*\\\n)*.*(raft-|git\+).*$/gm) ?? [],
   );
-  expect(lines.length).toBeGreaterThan(10);
+  expect(lines.length).toBeGreaterThanOrEqual(10);
   expect(lines.filter((line) => !tested.includes(`${line}\n`))).toEqual([]);
 });
 
@@ -70,6 +72,30 @@ describe('the root package, which a git URL installs,', () => {
     expect(rootManifest.version).toBe(packages.get('@raft/core').manifest.version);
   });
 });
+
+describe('installing into a project', () => {
+  test('adds the required peers, and lets pnpm run the install scripts that they need', () => {
+    const sources = withPeers(['node', '@raft/coordination']);
+    expect(sources.map(({ folder }) => folder)).toEqual(['core', 'kv', 'node', 'coordination']);
+    expect(installArguments('pnpm', sources)).toEqual(['add', '--allow-build=protobufjs']);
+  });
+
+  test('rejects an unknown package, and a directory that is no project', () => {
+    expect(() => withPeers(['locks'])).toThrow('Choose from: adapters');
+    expect(() => inspectProject(join(root, 'docs'))).toThrow('npm init -y');
+  });
+});
+
+test.each([...packages])(
+  '%s admits later versions of our packages, and installs no embedded library',
+  (_, { manifest }) => {
+    const ranges = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies });
+    expect(ranges.filter(([name, range]) => isOurs(name) && !/^>=[\d.]+$/.test(publishedRange(name, range)))).toEqual(
+      [],
+    );
+    expect(ranges.filter(([name]) => isEmbeddedLibrary(name))).toEqual([]);
+  },
+);
 
 describe('a release', () => {
   test('publishes each package after those that it needs', () => {

@@ -3,7 +3,7 @@ import { Pacer } from '@raft/core/internal';
 import { leaderUrlOf, problemResponse, readJson } from '@raft/middleware';
 import { Hono } from 'hono';
 import { cors } from 'hono/cors';
-import { z } from 'zod';
+import * as z from 'zod';
 import { Identities } from './access/identify.js';
 import { StateCalls } from './access/state-calls.js';
 import { Collector } from './cluster/collector.js';

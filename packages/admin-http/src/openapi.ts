@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { timeoutQuery } from './http/durations.js';
 import type { Route } from './route.js';
 

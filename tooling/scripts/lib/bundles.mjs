@@ -8,13 +8,11 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { createRequire } from 'node:module';
 import { basename, dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { isEmbeddedLibrary } from './embedded.mjs';
 import { packages } from './packages.mjs';
 import { root } from './workspace.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
-
-/** Dependencies of which a package uses a small part, and that load all their modules when they are imported. */
-const embedded = ['zod', 'cockatiel'];
 
 const bundledPackages = [...packages.values()].filter(({ path }) =>
   readFileSync(join(path, 'tsconfig.json'), 'utf8').includes('/bundled.json'),
@@ -36,6 +34,8 @@ async function bundle({ path, manifest }, mark) {
   const entries = Object.values(manifest.publishConfig.exports).flatMap((target) =>
     typeof target === 'string' ? [] : target.default.slice('./dist/'.length, -'.js'.length),
   );
+  // `npm run pin` reads the routes from the build of a release.
+  if (manifest.name === '@raft/admin-http') entries.push('routes/index');
   const { output } = await build({
     cwd: path,
     input: Object.fromEntries(entries.map((entry) => [entry, `src/${entry}.ts`])),
@@ -49,7 +49,7 @@ async function bundle({ path, manifest }, mark) {
     output: {
       dir: dist,
       chunkFileNames: 'shared-[hash].js',
-      postBanner: ({ moduleIds }) => [mark, ...licences(path, moduleIds)].join('\n'),
+      postBanner: ({ moduleIds }) => [mark, ...licences(moduleIds)].join('\n'),
       comments: { annotation: true, jsdoc: false, legal: false },
       keepNames: true,
       minifyInternalExports: false,
@@ -58,7 +58,14 @@ async function bundle({ path, manifest }, mark) {
     },
   });
   const files = new Map(output.map((file) => [file.fileName, file.type === 'chunk' ? file.code : file.source]));
-  for (const name of filesIn(join(path, 'src'), /\.cjs$/)) files.set(name, readFileSync(join(path, 'src', name)));
+  for (const name of filesIn(join(path, 'src'), /\.cjs$/)) {
+    let loader = readFileSync(join(path, 'src', name), 'utf8');
+    for (const library of loader.match(/(?<=require\(')[^']+/g)?.filter(isEmbeddedLibrary) ?? []) {
+      files.set(join(dirname(name), `${library}.cjs`), await commonJsBundle(path, library));
+      loader = loader.replace(`require('${library}')`, `require('./${library}.cjs')`);
+    }
+    files.set(name, loader);
+  }
   for (const name of filesIn(dist, /\.c?js(\.map)?$/)) rmSync(join(dist, name));
   // The main file is written last, because its mark says that the others are current.
   for (const [name, content] of [...files].sort(([a], [b]) => Number(a === 'index.js') - Number(b === 'index.js'))) {
@@ -69,16 +76,30 @@ async function bundle({ path, manifest }, mark) {
 
 /** The runtime is the bundler's own, for `using` declarations. @param {string} id */
 function isEmbedded(id) {
-  return isAbsolute(id) || /^(\.|@oxc-project\/runtime\/)/.test(id) || embedded.includes(id);
+  return isAbsolute(id) || /^(\.|@oxc-project\/runtime\/)/.test(id) || isEmbeddedLibrary(id);
 }
 
-/** A comment with the licence of each dependency that is among the modules. @param {string} path @param {string[]} modules */
-function licences(path, modules) {
-  const isIn = (/** @type {string} */ name) => modules.some((id) => id.includes(join('node_modules', name, '/')));
-  return embedded.filter(isIn).map((name) => {
-    const folder = dirname(createRequire(join(path, 'package.json')).resolve(`${name}/package.json`));
-    const { version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
-    return `/*! This file contains parts of ${name} ${version}.\n\n${readFileSync(join(folder, 'LICENSE'), 'utf8')}*/`;
+/** A library that is loaded on demand, with its dependencies, as one file. @param {string} path @param {string} library */
+async function commonJsBundle(path, library) {
+  const { build } = await import('rolldown');
+  const { output } = await build({
+    cwd: path,
+    input: createRequire(join(path, 'package.json')).resolve(library),
+    platform: 'node',
+    write: false,
+    output: { format: 'cjs', comments: false, postBanner: ({ moduleIds }) => licences(moduleIds).join('\n') },
+  });
+  return output[0].code;
+}
+
+/** A comment with the licence of each library that is among the modules. @param {string[]} modules */
+function licences(modules) {
+  const folders = modules.flatMap((id) => /^.*node_modules[\\/](@[^\\/]+[\\/])?[^\\/]+/.exec(id)?.[0] ?? []);
+  return [...new Set(folders)].sort().map((folder) => {
+    const { name, version, license } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
+    const file = readdirSync(folder).find((one) => /^licen[cs]e/i.test(one));
+    const text = file === undefined ? license : readFileSync(join(folder, file), 'utf8');
+    return `/*! This file contains parts of ${name} ${version}.\n\n${text}*/`;
   });
 }
 

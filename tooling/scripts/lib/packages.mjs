@@ -1,5 +1,6 @@
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { copyDeclarations, withoutSourceMap } from './declarations.mjs';
 import { root } from './workspace.mjs';
 
 /** @typedef {Record<string, string>} Ranges */
@@ -39,14 +40,40 @@ const kept = ['name', 'version', 'description', 'license', 'type', 'engines', 's
  */
 export function copyPackage({ path, manifest }, destination, fields = {}) {
   mkdirSync(destination, { recursive: true });
-  const filter = (/** @type {string} */ file) => !/(?:tsbuildinfo|\.test\.[^/\\]*)$/.test(file);
-  for (const entry of [...manifest.files, 'README.md'].filter((name) => existsSync(join(path, name)))) {
-    cpSync(join(path, entry), join(destination, entry), { recursive: true, filter });
+  for (const name of [...manifest.files, 'README.md'].flatMap((entry) => filesOf(path, entry))) {
+    if (/(?:tsbuildinfo|\.map|\.d\.c?ts|\.test\.[^/\\]*)$/.test(name)) continue;
+    const [from, to] = [join(path, name), join(destination, name)];
+    mkdirSync(dirname(to), { recursive: true });
+    const content = name.endsWith('.js') ? withoutSourceMap(readFileSync(from, 'utf8')) : readFileSync(from);
+    writeFileSync(to, content, { mode: statSync(from).mode });
   }
+  const targets = Object.values(manifest.publishConfig.exports);
+  copyDeclarations(
+    path,
+    targets.flatMap((target) => (typeof target === 'string' ? [] : target.default)),
+    destination,
+  );
   cpSync(join(root, 'LICENSE'), join(destination, 'LICENSE'));
   const common = Object.fromEntries(Object.entries(manifest).filter(([field]) => kept.includes(field)));
   const copy = { ...common, exports: manifest.publishConfig.exports, ...fields };
   writeFileSync(join(destination, 'package.json'), `${JSON.stringify(copy, null, 2)}\n`);
+}
+
+/** The files at or below an entry of `files`. @param {string} path @param {string} entry @returns {string[]} */
+function filesOf(path, entry) {
+  if (!existsSync(join(path, entry))) return [];
+  if (statSync(join(path, entry)).isFile()) return [entry];
+  return readdirSync(join(path, entry)).flatMap((name) => filesOf(path, join(entry, name)));
+}
+
+/**
+ * A range as users get it. One for a package of ours names the lowest version that works, and has no upper limit,
+ * because no release removes anything. `workspace:^` asks for that package as it is in this checkout.
+ * @param {string} name
+ * @param {string} range
+ */
+export function publishedRange(name, range) {
+  return range === 'workspace:^' ? `>=${packages.get(name)?.manifest.version}` : range.replace('workspace:', '');
 }
 
 /**

@@ -2,7 +2,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { runCaptured, runInherited } from '../../processes/command.mjs';
-import { copyPackage, exportedFile, packages } from './packages.mjs';
+import { copyPackage, exportedFile, packages, publishedRange } from './packages.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
 
@@ -85,10 +85,5 @@ export function inScope(scope, file, text) {
 
 /** @param {Record<string, string>} [ranges] */
 function withVersions(ranges = {}) {
-  return Object.fromEntries(
-    Object.entries(ranges).map(([name, range]) => {
-      const own = packages.get(name);
-      return [name, own === undefined ? range : `^${own.manifest.version}`];
-    }),
-  );
+  return Object.fromEntries(Object.entries(ranges).map(([name, range]) => [name, publishedRange(name, range)]));
 }

@@ -2,30 +2,30 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { outputOf } from '../../processes/command.mjs';
-import { copyPackage, packages } from './packages.mjs';
+import { copyPackage, packages, publishedRange } from './packages.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
 
 const core = '@raft/core';
 
 /**
- * Writes a tarball of each built package.
+ * Writes a tarball of each of these built packages.
  * @param {string} destination An absolute path.
  * @returns {Promise<string[]>} The names of the files.
  */
-export async function writeTarballs(destination) {
+export async function writeTarballs(destination, sources = [...packages.values()]) {
   mkdirSync(destination, { recursive: true });
   const staging = mkdtempSync(join(tmpdir(), 'raft-pack-'));
   try {
-    for (const source of packages.values()) {
+    for (const source of sources) {
       const folder = join(staging, source.folder);
       copyPackage(source, folder, tarballFields(source));
       for (const inner of bundledIn(source)) copyPackage(inner, join(folder, 'node_modules', inner.manifest.name));
     }
-    const folders = [...packages.values()].map(({ folder }) => `./${folder}`);
+    const folders = sources.map(({ folder }) => `./${folder}`);
     const env = { npm_config_pack_destination: destination };
     await outputOf('npm', ['pack', '--loglevel=error', ...folders], { env, cwd: staging });
-    return [...packages.values()].map(tarballName);
+    return sources.map(tarballName);
   } finally {
     rmSync(staging, { recursive: true, force: true });
   }
@@ -58,10 +58,12 @@ export function tarballFields(source) {
       Object.entries(peerDependencies).map(([name, range]) => {
         const own = packages.get(name)?.manifest;
         const optional = own !== undefined || peerDependenciesMeta[name]?.optional === true;
-        return { name, range: own === undefined ? range : `^${own.version}`, optional };
+        return { name, range: publishedRange(name, range), optional };
       }),
     )
-    .filter(({ name }) => !(name in dependencies));
+    .filter(({ name }) => !(name in dependencies))
+    // Of several ranges for the core, the last one counts, and it must be the highest.
+    .sort((a, b) => a.range.localeCompare(b.range, 'en', { numeric: true }));
   return {
     bin: source.manifest.bin,
     dependencies,

@@ -4,11 +4,13 @@ import applyReleasePlan from '@changesets/apply-release-plan';
 import { read as readConfig } from '@changesets/config';
 import getReleasePlan from '@changesets/get-release-plan';
 import { getPackages } from '@manypkg/get-packages';
+import { packages, publishedRange } from './packages.mjs';
+import { pnpm } from './pnpm.mjs';
 import { root } from './workspace.mjs';
 
 /**
- * The next version of each package. Changesets makes it a major one when a peer leaves its range, as every 0.x minor version
- * of the core does. Below 1.0.0 a minor version says the same, so a package gets there only by a changeset of its own.
+ * Gives each of `packages` its next version. Changesets makes it a major one if it needs the next version of a peer.
+ * Below 1.0.0 a minor version says the same, so a package gets there only by a changeset of its own.
  */
 export async function planVersions() {
   const plan = await getReleasePlan(root);
@@ -19,6 +21,8 @@ export async function planVersions() {
     if (release.type === 'major' && major === 0 && !isRequested) {
       Object.assign(release, { type: 'minor', newVersion: `0.${Number(minor) + 1}.0` });
     }
+    const source = packages.get(release.name);
+    if (source !== undefined) source.manifest.version = release.newVersion;
   }
   return plan;
 }
@@ -30,8 +34,32 @@ export async function planVersions() {
 export async function applyVersions(plan) {
   const workspace = await getPackages(root);
   await applyReleasePlan(plan, workspace, await readConfig(root, workspace));
+  for (const source of packages.values()) writeRanges(source);
+  if (plan.releases.length > 0) await updateLockfile();
   const core = plan.releases.find(({ name }) => name === '@raft/core');
   if (core === undefined) return;
   const file = join(root, 'package.json');
   writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<="version": ")[^"]+/, core.newVersion));
+}
+
+/**
+ * Changesets raises a range to the newest version, although the old one still works. This restores each range, and turns
+ * `workspace:^` into the version that it now stands for.
+ * @param {import('./packages.mjs').Package} source
+ */
+function writeRanges({ path, manifest }) {
+  const file = join(path, 'package.json');
+  const ranges = { ...manifest.dependencies, ...manifest.peerDependencies };
+  const text = readFileSync(file, 'utf8').replace(/"(@raft\/[\w-]+)": "workspace:[>^][^"]*"/g, (line, name) =>
+    name in ranges ? `"${name}": "workspace:${publishedRange(name, ranges[name] ?? '')}"` : line,
+  );
+  writeFileSync(file, text);
+}
+
+/** The lockfile repeats the ranges, and an installation rejects one that differs. */
+async function updateLockfile() {
+  const args = ['install', '--lockfile-only', '--no-frozen-lockfile', '--prefer-offline', '--ignore-scripts'];
+  const { code, output } = await pnpm(args);
+  if (code !== 0)
+    throw new Error(`${output}Nothing was published. Run "pnpm ${args.join(' ')}", and repeat the release.`);
 }

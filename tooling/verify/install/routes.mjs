@@ -1,5 +1,5 @@
 import { cpSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { packages } from '../../scripts/lib/packages.mjs';
 import { tarballName } from '../../scripts/lib/tarballs.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
@@ -64,8 +64,11 @@ export async function serverSet(route) {
  * @param {Route} route
  */
 export async function mapSet(route) {
-  const project = projectWithTarballs(route, 'map');
-  await project.run(printedLines(`map ${route.manager}`));
+  const project = new Project(route.site, `map with spaces-${route.manager}`, route.node);
+  await project.run(`${route.manager} install`);
+  // The checkout's drivers are built for this Node.
+  const line = printedLines('project').replace('/path/to/project', `"${project.folder}"`);
+  await project.run(`PATH="${dirname(process.execPath)}:$PATH" ${line}`, root);
   if (route.node.major === 20) linkDriver(project);
   await runQuickStart(project);
 }

@@ -1,10 +1,13 @@
 /**
  * Releases a copy of the checkout to a Verdaccio on loopback, and installs from there: everything, then a patch of one
- * package, then everything under another scope.
+ * package, then a minor version of the core, then everything under another scope. Before that, it mixes today's packages
+ * with those of a release: a00d62a, or the commit or built checkout that is given.
  */
+
 import { deepStrictEqual, match } from 'node:assert/strict';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { builtCheckout } from '../../compat/checkout.mjs';
 import { freePorts } from '../../processes/ports.mjs';
 import { packages } from '../../scripts/lib/packages.mjs';
 import { serveRecords, startService } from '../../services/index.mjs';
@@ -12,19 +15,24 @@ import { Project } from '../install/project.mjs';
 import { runQuickStart } from '../install/quick-start.mjs';
 import { linkDriver } from '../install/routes.mjs';
 import { commit, openSite, thisNode } from '../install/site.mjs';
+import { checkLowestVersions, runReleasedBackends } from '../upgrade/mixed-versions.mjs';
 
 /** @typedef {import('../install/site.mjs').OpenSite} Site */
 
 /** The last version that runs on Node 20. */
 const verdaccio = 'verdaccio@6.8.0';
 
-/** @param {{ log: (line: string) => void }} context */
-export async function run({ log }) {
+/** @param {{ args: string[], log: (line: string) => void }} context */
+export async function run({ args, log }) {
+  const released = await builtCheckout(args[0] ?? 'a00d62a', log);
+  await checkLowestVersions(released);
   const [port] = await freePorts(1);
   const site = { ...(await openSite([verdaccio, 'tsx@4'])), registry: `http://127.0.0.1:${port}/` };
   const owner = new Project(site, 'owner', thisNode);
   const registry = await startRegistry(owner, site);
-  return check(owner, site, log).finally(() => registry.kill());
+  return runReleasedBackends(site, released, log)
+    .then(() => check(owner, site, log))
+    .finally(() => registry.kill());
 }
 
 /** @param {Project} owner @param {Site} site @param {(line: string) => void} log */
@@ -54,6 +62,18 @@ async function check(owner, site, log) {
   match(await runDnsQuickStart(user), /patched\nhello/);
   log(`${patch} alone was published, and works with the other packages`);
 
+  const patched = installed(user);
+  writeFileSync(join(site.repository, '.changeset/minor.md'), "---\n'@raft/core': minor\n---\n\nA feature.\n");
+  const minor = await release(owner, site, '@raft');
+  match(minor.join(), /^@raft\/core@[\d.]+$/);
+  await user.run('npm update --prefer-online');
+  deepStrictEqual(
+    installed(user).filter((one) => !patched.includes(one)),
+    minor,
+  );
+  match(await runDnsQuickStart(user), /hello/);
+  log(`${minor} alone was published, and works with the other packages`);
+
   deepStrictEqual((await release(owner, site, '@acme')).length, packages.size);
   await runsQuickStart(site, '@acme');
   log("the README's programs run under another scope");
@@ -61,7 +81,7 @@ async function check(owner, site, log) {
   // What the release wrote must pass the checkout's own checks.
   const lint = 'node_modules/.bin/biome check package.json packages/*/package.json';
   await owner.run(`${lint} && node_modules/.bin/vitest run tooling/test/packaging`, site.repository);
-  return { passed: true, first, patch };
+  return { passed: true, first, patch, minor };
 }
 
 /**

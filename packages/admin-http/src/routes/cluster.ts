@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { z } from 'zod';
+import * as z from 'zod';
 import { credentialsOf } from '../http/caller.js';
 import type { AnyNode } from '../node.js';
 import { type Route, route } from '../route.js';

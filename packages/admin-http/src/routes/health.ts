@@ -1,5 +1,5 @@
 import type { HealthStatus } from '@raft/core';
-import { z } from 'zod';
+import * as z from 'zod';
 import type { AnyNode } from '../node.js';
 import type { AdminApiOptions } from '../options.js';
 import { type Route, route } from '../route.js';

@@ -1,6 +1,6 @@
 import { type LogEntry, RaftError } from '@raft/core';
 import { leaderUrlOf } from '@raft/middleware';
-import { z } from 'zod';
+import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';
 import { type Route, route } from '../route.js';
 import { worded } from './health.js';

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Route, route } from '../route.js';
 
 const nodeId = z.string().min(1).describe('The id of the member.');

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { byteStream } from '../http/byte-stream.js';
 import { duration } from '../http/durations.js';
 import { exchanges } from '../http/exchange.js';
