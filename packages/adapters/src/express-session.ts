@@ -4,31 +4,59 @@ import { expiryOf, Folder, type Kv, positive, type StoreOptions, storeRules } fr
 export interface SessionStoreOptions extends StoreOptions {
   /** For how long an unused session is kept if its cookie has no `maxAge` or `expires`. Default: a day. */
   readonly ttlMs?: number | undefined;
-  /** A request that changes nothing extends its session only if the last write is this old. Default: every request does. */
+  /** A request that changes nothing extends its session at most once in this time. Default: every request does. */
   readonly touchAfterMs?: number | undefined;
+  /** A request that changes nothing does not extend its session. Default false. */
+  readonly disableTouch?: boolean | undefined;
 }
 
 interface Stored {
   readonly session: SessionData;
   readonly writtenAt: number;
+  /** The TTL of its key. Earlier releases did not store it. */
+  readonly ttlMs?: number;
 }
 
 type Callback<T> = (error: unknown, result?: T) => void;
 
-const rules = storeRules.with({ call: 'RaftSessionStore', types: { ttlMs: positive, touchAfterMs: positive } });
+/** A cookie's lifetime is computed from dates, so it drifts a little from request to request. */
+const driftMs = 100;
+
+const rules = storeRules.with({
+  call: 'RaftSessionStore',
+  types: { ttlMs: positive, touchAfterMs: positive, disableTouch: 'boolean' },
+});
 
 /** A store for express-session. The default `prefix` is `sessions/`. */
 export class RaftSessionStore extends session.Store {
   readonly #folder: Folder;
   readonly #ttlMs: number;
   readonly #touchAfterMs: number;
+  readonly #touches: boolean;
+  /** When this process last extended each session, the earliest first. */
+  readonly #touchedAt = new Map<string, number>();
+  /** The lifetime that the cookie of each request's session had when it was loaded. */
+  readonly #loaded = new WeakMap<object, number>();
 
   constructor(kv: Kv, options?: SessionStoreOptions) {
     super();
-    const { prefix, timeoutMs, ttlMs, touchAfterMs } = rules.check(options) ?? {};
+    const { prefix, timeoutMs, ttlMs, touchAfterMs, disableTouch } = rules.check(options) ?? {};
     this.#folder = new Folder(kv, prefix ?? 'sessions/', timeoutMs);
     this.#ttlMs = ttlMs ?? 24 * 60 * 60_000;
     this.#touchAfterMs = touchAfterMs ?? 0;
+    this.#touches = disableTouch !== true;
+  }
+
+  /** A touch leaves the stored date behind. A request that saved its session with that date would end it early. */
+  override createSession(
+    ...[request, data]: Parameters<session.Store['createSession']>
+  ): session.Session & SessionData {
+    const lifetimeMs = this.#lifetimeOf(data);
+    if (this.#isSliding(data) && this.#ttlOf(data) < lifetimeMs / 2)
+      data.cookie.expires = new Date(Date.now() + lifetimeMs);
+    const created = super.createSession(request, data);
+    this.#loaded.set(created, lifetimeMs);
+    return created;
   }
 
   get(id: string, callback: Callback<SessionData | null>): void {
@@ -42,18 +70,31 @@ export class RaftSessionStore extends session.Store {
     answer(callback, () => this.#folder.set(id, this.#stored(data), this.#ttlOf(data)));
   }
 
-  /** It neither brings back a session that another request has destroyed, nor undoes what one has saved. */
-  override touch(id: string, { cookie }: SessionData, callback?: Callback<void>): void {
+  /**
+   * Restarts the TTL of the session's key, so it cannot undo what another request has saved. It writes the value only if
+   * this request has changed the cookie's lifetime, for which express-session does not call `set`.
+   */
+  override touch(id: string, data: SessionData, callback?: Callback<void>): void {
     answer(callback, async () => {
       const folder = this.#folder;
-      const entry = await folder.get(id);
+      const loadedMs = this.#loaded.get(data);
+      const hasChanged = loadedMs !== undefined && Math.abs(this.#lifetimeOf(data) - loadedMs) > driftMs;
+      const entry = this.#touches || hasChanged ? await folder.get(id) : null;
       if (entry === null) return;
-      const { session: data, writtenAt } = entry.value as Stored;
-      const ttlMs = this.#ttlOf({ cookie });
-      // A session that is in use must not run out between two touches.
-      if (Math.abs(folder.kv.clock.wallNow() - writtenAt) < Math.min(this.#touchAfterMs, ttlMs / 2)) return;
-      const value = folder.wrap(id, this.#stored({ ...data, cookie }));
-      await folder.kv.cas(folder.keyOf(id), { version: entry.version }, value, { ...folder.call, ...expiryOf(ttlMs) });
+      const stored = entry.value as Stored;
+      if (!hasChanged && this.#isRecent(id, stored)) return;
+      if (hasChanged || this.#outlasts(data, stored)) {
+        const value = folder.wrap(id, this.#stored({ ...stored.session, cookie: data.cookie }));
+        const options = { ...folder.call, ...expiryOf(this.#ttlOf(data)) };
+        await folder.kv.cas(folder.keyOf(id), { version: entry.version }, value, options);
+      } else if (entry.lease !== undefined) {
+        await folder.kv.keepAlive(entry.lease, folder.call).catch((error) => {
+          // Another request has saved or destroyed the session meanwhile.
+          if (error?.code !== 'RAFT_LEASE_EXPIRED') throw error;
+        });
+      }
+      this.#touchedAt.delete(id);
+      if (this.#touchAfterMs > 0) this.#touchedAt.set(id, folder.kv.clock.wallNow());
     });
   }
 
@@ -82,16 +123,46 @@ export class RaftSessionStore extends session.Store {
 
   /** As other stores do, it keeps what JSON keeps: a `Date` comes back as a string. */
   #stored(data: SessionData): Stored {
-    return { session: JSON.parse(JSON.stringify(data)), writtenAt: this.#folder.kv.clock.wallNow() };
+    return {
+      session: JSON.parse(JSON.stringify(data)),
+      writtenAt: this.#folder.kv.clock.wallNow(),
+      ttlMs: this.#ttlOf(data),
+    };
+  }
+
+  #isRecent(id: string, { session: data, writtenAt, ttlMs = this.#lifetimeOf(data) }: Stored): boolean {
+    const now = this.#folder.kv.clock.wallNow();
+    for (const [other, at] of this.#touchedAt) {
+      if (now - at < this.#touchAfterMs) break;
+      this.#touchedAt.delete(other);
+    }
+    const last = Math.max(writtenAt, this.#touchedAt.get(id) ?? 0);
+    // A session that is in use must not expire between two touches.
+    return Math.abs(now - last) < Math.min(this.#touchAfterMs, ttlMs / 2);
+  }
+
+  /** Whether restarting the TTL is too little for this cookie. Never for one that another request has since replaced. */
+  #outlasts(data: SessionData, { session: current, ttlMs = this.#lifetimeOf(current) }: Stored): boolean {
+    if (this.#loaded.has(data) && Math.abs(this.#lifetimeOf(data) - this.#lifetimeOf(current)) > driftMs) return false;
+    return this.#ttlOf(data) > (this.#isSliding(current) ? ttlMs : this.#ttlOf(current)) + driftMs;
+  }
+
+  #lifetimeOf({ cookie }: SessionData): number {
+    return typeof cookie?.originalMaxAge === 'number' ? cookie.originalMaxAge : this.#ttlMs;
+  }
+
+  /** Whether touches move its end beyond the stored date. */
+  #isSliding({ cookie }: SessionData): boolean {
+    return this.#touches && typeof cookie?.originalMaxAge === 'number';
   }
 
   #ttlOf({ cookie }: Pick<SessionData, 'cookie'>): number {
     return cookie?.expires ? new Date(cookie.expires).getTime() - Date.now() : this.#ttlMs;
   }
 
-  /** A key's time to live stands still while the cluster is down, but a cookie's does not. */
+  /** A cookie with a fixed date ends then, whatever is left of its key's TTL. */
   #hasExpired({ session: data }: Stored): boolean {
-    return this.#ttlOf(data) <= 0;
+    return typeof data.cookie?.originalMaxAge !== 'number' && this.#ttlOf(data) <= 0;
   }
 }
 

@@ -73,9 +73,11 @@ export class Folder {
     return this.#isHashed(this.keyOf(name)) ? [JSON.stringify(name), value] : value;
   }
 
-  async get(name: string): Promise<{ readonly value: unknown; readonly version: number } | null> {
+  async get(
+    name: string,
+  ): Promise<{ readonly value: unknown; readonly version: number; readonly lease?: string } | null> {
     const entry = await this.kv.get(this.keyOf(name), this.call);
-    return entry && { value: this.#unwrap(entry)[1], version: entry.version };
+    return entry && { ...entry, value: this.#unwrap(entry)[1] };
   }
 
   /** A `ttlMs` that has run out deletes the key. */

@@ -1,6 +1,8 @@
 import { EventEmitter } from 'node:events';
+import { RaftError } from '@raft/core';
 import { inWaves } from '@raft/kv/internal';
 import { Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
+import { KeyvNamespaces } from './keyv-namespaces.js';
 
 const rules = storeRules.with({
   call: 'KeyvRaft',
@@ -13,22 +15,34 @@ export class KeyvRaft extends EventEmitter {
   opts: Record<string, unknown> = { dialect: 'etcd' };
   /** Set by Keyv. */
   namespace: string | undefined = undefined;
-  readonly #all: Folder;
+  // Methods are called on a proxy, which `#` fields do not allow.
+  private readonly all: Folder;
+  private readonly namespaces = new KeyvNamespaces();
 
   constructor(kv: Kv, options?: StoreOptions) {
     super();
     const { prefix, timeoutMs } = rules.check(options) ?? {};
-    this.#all = new Folder(kv, prefix ?? 'keyv/', timeoutMs);
+    this.all = new Folder(kv, prefix ?? 'keyv/', timeoutMs);
+    // biome-ignore lint/correctness/noConstructorReturn: Keyv 6 decides by an `in` test, which only a proxy can answer.
+    return this.namespaces.observe(this);
   }
 
-  get #folder(): Folder {
-    return this.#all.inner(this.namespace ?? '');
+  /** The key's own place, and then where earlier releases put the keys of a shared store, if that differs. */
+  private placesOf(key: string): (readonly [Folder, string])[] {
+    const [namespace, name] = this.namespaces.placeOf(key);
+    const earlier = this.namespaces.isVersion6 ? namespace : (this.namespace ?? '');
+    return [...new Set([namespace, earlier])].map((one) => [this.all.inner(one), name]);
+  }
+
+  private async find(key: string): Promise<{ readonly value: unknown } | undefined> {
+    const entries = await Promise.all(this.placesOf(key).map(([folder, name]) => folder.get(name)));
+    return entries.find((entry) => entry !== null);
   }
 
   /** Keyv 5 takes a failed read for a miss and tells nobody, so the error is also emitted, and Keyv passes that on. */
   async get<Value>(key: string): Promise<Value | undefined> {
     try {
-      return (await this.#folder.get(key))?.value as Value | undefined;
+      return (await this.find(key))?.value as Value | undefined;
     } catch (error) {
       if (this.listenerCount('error') > 0) this.emit('error', error);
       throw error;
@@ -40,7 +54,7 @@ export class KeyvRaft extends EventEmitter {
   }
 
   async has(key: string): Promise<boolean> {
-    return (await this.#folder.get(key)) !== null;
+    return (await this.find(key)) !== undefined;
   }
 
   async hasMany(keys: string[]): Promise<boolean[]> {
@@ -48,7 +62,10 @@ export class KeyvRaft extends EventEmitter {
   }
 
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
-    await this.#folder.set(key, value as object, ttl || undefined);
+    for (const [i, [folder, name]] of this.placesOf(key).entries()) {
+      if (i === 0) await folder.set(name, value as object, ttl || undefined);
+      else if ((await folder.get(name)) !== null) await folder.delete(name);
+    }
     return true;
   }
 
@@ -58,7 +75,7 @@ export class KeyvRaft extends EventEmitter {
   }
 
   async delete(key: string): Promise<boolean> {
-    return this.#folder.delete(key);
+    return (await Promise.all(this.placesOf(key).map(([folder, name]) => folder.delete(name)))).includes(true);
   }
 
   /** Returns whether all of them existed. */
@@ -68,11 +85,23 @@ export class KeyvRaft extends EventEmitter {
 
   /** Deletes the keys of this namespace only. */
   async clear(): Promise<void> {
-    await this.#folder.clear();
+    // Each Keyv listens for errors.
+    if (!this.namespaces.isVersion6 && this.namespaces.known.size > 1 && this.listenerCount('error') > 1) {
+      const message =
+        'nothing was cleared: Keyv 5 does not tell a shared store which namespace to clear. Give each Keyv its own KeyvRaft';
+      // Keyv 5 only emits the error, which few programs listen for.
+      process.emitWarning(message);
+      throw new RaftError('RAFT_VALIDATION', message, { fatal: false });
+    }
+    await this.all.inner(this.namespace ?? '').clear();
   }
 
-  iterator<Value>(namespace: string | undefined = this.namespace): AsyncGenerator<[string, Awaited<Value>], void> {
-    return this.#all.inner(namespace ?? '').entries() as AsyncGenerator<[string, Awaited<Value>], void>;
+  async *iterator<Value>(
+    namespace: string | undefined = this.namespace,
+  ): AsyncGenerator<[string, Awaited<Value>], void> {
+    const prefix = this.namespaces.prefixOf(namespace);
+    for await (const [key, value] of this.all.inner(namespace ?? '').entries())
+      yield [prefix + key, value as Awaited<Value>];
   }
 }
 

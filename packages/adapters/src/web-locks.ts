@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { type Held, listReadWriteLocks, readWriteLock } from '@raft/coordination';
 import { OptionRules } from '@raft/core';
 import { checkKv, type Kv, positive } from './folder.js';
@@ -28,8 +29,25 @@ export interface LockInfo {
 
 type Granted<T, L = Lock> = (lock: L) => T | PromiseLike<T>;
 
-/** Stands for the empty name, which Web Locks allow. They reserve this one. */
-const emptyName = '-';
+const maxNameLength = 1_000;
+
+/** The name of the read-write lock. Web Locks reserve a leading `-`, so it marks the names that the map cannot hold. */
+function storedName(name: string): string {
+  if (name.length <= maxNameLength && !/\p{Surrogate}/u.test(name)) return name || '-';
+  const escaped = `-${JSON.stringify(name)}`;
+  return escaped.length <= maxNameLength ? escaped : `-#${createHash('sha256').update(name, 'utf16le').digest('hex')}`;
+}
+
+function originalName(stored: string): string {
+  try {
+    return stored.startsWith('-') ? String(JSON.parse(stored.slice(1) || '""')) : stored;
+  } catch {
+    return stored;
+  }
+}
+
+/** The key of an option of `readWriteLock`: a function that it calls when the request is in the line. */
+const queuedHook = Symbol.for('@raft/coordination.onQueued');
 
 const code = 'RAFT_VALIDATION';
 const managerRules = new OptionRules({ call: 'LockManager', code, isStrict: true, types: { ttlMs: positive } });
@@ -50,6 +68,8 @@ const notSupported = (message: string): Error => new DOMException(message, 'NotS
 export class LockManager {
   readonly #kv: Kv;
   readonly #lease: { readonly ttlMs?: number };
+  /** The requests that have not ended. `queued` resolves when the cluster has the request, or never will. */
+  readonly #requests = new Set<{ readonly name: string; readonly queued: Promise<unknown> }>();
 
   /** `ttlMs`: how long others wait after a holder has died. Default 10,000. */
   constructor(kv: Kv, options?: { readonly ttlMs?: number | undefined }) {
@@ -68,11 +88,18 @@ export class LockManager {
     if (typeof callback !== 'function') throw new TypeError('the last argument of request must be a function');
     const name = String(given);
     const { mode = 'exclusive', ifAvailable, signal } = checked(name, options);
-    const lock = readWriteLock(this.#kv, name || emptyName);
+    const lock = readWriteLock(this.#kv, storedName(name));
     const [waiting, trying] = mode === 'shared' ? [lock.read, lock.tryRead] : [lock.write, lock.tryWrite];
-    const held = await (ifAvailable ? trying(this.#lease) : waiting({ ...this.#lease, ...(signal && { signal }) }));
+    const [onQueued, inLine] = gate();
+    const wait = { ...this.#lease, ...(signal && { signal }), [queuedHook]: onQueued };
+    const acquired = ifAvailable ? trying(this.#lease) : waiting(wait);
+    const request = { name, queued: Promise.race([inLine, acquired]).catch(() => {}) };
+    this.#requests.add(request);
+    using _listed = { [Symbol.dispose]: () => void this.#requests.delete(request) };
+    const held = await acquired;
     if (held === null) return (callback as Granted<T, Lock | null>)(null);
     try {
+      signal?.throwIfAborted();
       using _running = held.inUse();
       const { token, guard, isHeld } = held;
       return await callback({ name, mode, signal: held.signal, token, guard, isHeld });
@@ -84,10 +111,13 @@ export class LockManager {
 
   /** The locks of all processes, and the requests that wait, in order. */
   async query(): Promise<{ held: LockInfo[]; pending: LockInfo[] }> {
+    const own = [...this.#requests];
+    await Promise.all(own.map(({ queued }) => queued));
+    const names = new Map(own.map(({ name }) => [storedName(name), name]));
     const state = { held: [] as LockInfo[], pending: [] as LockInfo[] };
     for (const { name, mode, isHolder, instance: clientId } of await listReadWriteLocks(this.#kv)) {
       const info = {
-        name: name === emptyName ? '' : name,
+        name: names.get(name) ?? originalName(name),
         mode: mode === 'read' ? 'shared' : 'exclusive',
         clientId,
       } as const;
@@ -95,6 +125,14 @@ export class LockManager {
     }
     return state;
   }
+}
+
+function gate(): [open: () => void, opened: Promise<void>] {
+  let open = (): void => {};
+  const opened = new Promise<void>((resolve) => {
+    open = resolve;
+  });
+  return [open, opened];
 }
 
 /** Throws the errors that the standard names. */

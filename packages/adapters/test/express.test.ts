@@ -73,17 +73,18 @@ describe('express-session', () => {
   it('writes once per touchAfterMs, and keeps a session without an expiry for ttlMs', async () => {
     await using cluster = await createTestCluster();
     const store = new RaftSessionStore(cluster.kv, { prefix: 's/', touchAfterMs: 1_000, ttlMs: 10_000 });
-    const versionAfter = async (ms) => {
+    using renewals = vi.spyOn(cluster.kv, 'keepAlive');
+    const renewalsAfter = async (ms) => {
       await cluster.advance(ms);
       await call(store, 'touch', 'a', { cookie: {} });
-      return (await cluster.kv.get('s/a'))?.version;
+      return (await cluster.kv.get('s/a')) === null ? undefined : renewals.mock.calls.length;
     };
     await call(store, 'set', 'a', { cookie: {} });
-    const first = await versionAfter(0);
-    expect(await versionAfter(999)).toBe(first);
-    expect(await versionAfter(1)).toBeGreaterThan(first);
-    expect(await versionAfter(9_999)).toBeDefined();
-    expect(await versionAfter(10_000)).toBeUndefined();
+    const first = await renewalsAfter(0);
+    expect(await renewalsAfter(999)).toBe(first);
+    expect(await renewalsAfter(1)).toBeGreaterThan(first);
+    expect(await renewalsAfter(9_999)).toBeDefined();
+    expect(await renewalsAfter(10_000)).toBeUndefined();
   });
 
   it('refuses a session whose cookie has expired while its key has not, as after a restore', async () => {
@@ -93,6 +94,48 @@ describe('express-session', () => {
     await call(store, 'set', 'a', { cookie: { expires } });
     using _ = vi.spyOn(Date, 'now').mockReturnValue(expires.getTime());
     expect([await call(store, 'get', 'a'), await cluster.kv.count()]).toEqual([null, 1]);
+  });
+
+  const lasting = (ms) => ({ cookie: new session.Cookie({ maxAge: ms }) });
+  const load = async (store) => store.createSession({ sessionID: 'a' }, await call(store, 'get', 'a'));
+
+  it.each([
+    [60_000, 3_600_000],
+    [3_600_000, 60_000],
+  ])('keeps a change of maxAge from %i to %i through the touch of an older request', async (before, after) => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv);
+    await call(store, 'set', 'a', lasting(before));
+    const [poll, login] = [await load(store), await load(store)];
+    login.cookie.maxAge = after;
+    await call(store, 'touch', 'a', login);
+    const { version } = await cluster.kv.get('sessions/a');
+    await cluster.advance(30_000);
+    await call(store, 'touch', 'a', poll);
+    await cluster.advance(after - 10_000);
+    expect(await cluster.kv.get('sessions/a')).toMatchObject({ version });
+    await cluster.advance(11_000);
+    expect(await call(store, 'get', 'a')).toBeNull();
+  });
+
+  it('can save a session that touches have kept beyond its stored date', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv);
+    await call(store, 'set', 'a', lasting(60_000));
+    const later = Date.now() + 90_000;
+    using _ = vi.spyOn(Date, 'now').mockReturnValue(later);
+    await call(store, 'set', 'a', await load(store));
+    expect(await call(store, 'length')).toBe(1);
+  });
+
+  it('extends nothing with disableTouch', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv, { disableTouch: true });
+    await call(store, 'set', 'a', lasting(60_000));
+    await cluster.advance(40_000);
+    await call(store, 'touch', 'a', await load(store));
+    await cluster.advance(40_000);
+    expect(await call(store, 'get', 'a')).toBeNull();
   });
 
   it('gives an error to the callback', async () => {

@@ -2,7 +2,7 @@ import { createTestCluster } from '@raft/node/testing';
 import { createCache } from 'cache-manager';
 import Keyv from 'keyv';
 import { Keyv as Keyv6 } from 'keyv-6';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import { KeyvRaft } from '../src/keyv.ts';
 
 const shared = await createTestCluster();
@@ -37,6 +37,21 @@ describe.each([
     await cluster.kv.setLimits({ maxKeysVisited: 100 });
     await one.clear();
     expect([await other.get('c'), await cluster.kv.count()]).toEqual(['other', 1]);
+  });
+
+  it('serves two namespaces with one store, and never clears the wrong one', async () => {
+    await using cluster = await createTestCluster();
+    using _warnings = vi.spyOn(process, 'emitWarning').mockReturnValue();
+    const store = new KeyvRaft(cluster.kv);
+    const users = new Library({ store, namespace: 'users' });
+    await users.set('k', 1);
+    const pages = new Library({ store, namespace: 'pages' });
+    await pages.set('k', 2);
+    expect(await users.get('k')).toBe(1);
+    expect(await open(cluster.kv, 'pages').get('k')).toBe(2);
+    await pages.clear();
+    expect(await users.get('k')).toBe(1);
+    expect(await pages.has('k')).toBe(Library === Keyv);
   });
 
   it('reports a read that fails', async () => {

@@ -76,3 +76,14 @@ it.each([
     name: error,
   });
 });
+
+it.each(['plain', '\ud83d', 'x'.repeat(5_000)])('lists requests at once, under any name (%#)', async (name) => {
+  await using cluster = await start();
+  const locks = new LockManager(cluster.kv);
+  const opened = new AbortController();
+  const gate = once(opened.signal, 'abort');
+  const requests = [1, 2].map(() => locks.request(name, () => gate));
+  expect(await locks.query()).toMatchObject({ held: [{ name }], pending: [{ name }] });
+  opened.abort();
+  await Promise.all(requests);
+});

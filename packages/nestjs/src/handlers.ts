@@ -16,6 +16,8 @@ type Method = (argument: unknown) => unknown;
 
 export interface Handler {
   readonly method: string | symbol;
+  /** The option of the module that turns it off. */
+  readonly kind: 'cron' | 'workers';
   /** For messages. */
   readonly description: string;
   start(kv: Kv, method: Method, onError: (error: unknown) => void): Pick<QueueWorker, 'stop'>;
@@ -39,7 +41,11 @@ export function checkTarget(decorator: string, target: object, descriptor: Prope
 function handler(decorator: string, description: string, start: Handler['start']): MethodDecorator {
   return (prototype, method, descriptor) => {
     checkTarget(decorator, prototype, descriptor);
-    handlersByPrototype.set(prototype, [...(handlersByPrototype.get(prototype) ?? []), { method, description, start }]);
+    const kind = decorator === 'RaftCron' ? 'cron' : 'workers';
+    handlersByPrototype.set(prototype, [
+      ...(handlersByPrototype.get(prototype) ?? []),
+      { method, kind, description, start },
+    ]);
   };
 }
 

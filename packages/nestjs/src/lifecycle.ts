@@ -1,15 +1,17 @@
 import { Logger } from '@nestjs/common';
 import type { DiscoveryService } from '@nestjs/core';
-import type { QueueWorker } from '@raft/coordination';
+import type { Job, QueueWorker } from '@raft/coordination';
 import { RaftError } from '@raft/core';
 import type { Connection } from './connection.js';
 import { handlersOf } from './handlers.js';
 import { connections, owners } from './lock.js';
+import { lastOf } from './observables.js';
 
-/** Starts the decorated methods with the application, and stops them and the member with it. Nest calls the hooks. */
+/** Starts the decorated methods with the application, and stops them and the member with it. */
 export class Lifecycle {
   readonly #logger = new Logger('Raft');
   readonly #running: Pick<QueueWorker, 'stop'>[] = [];
+  #isPastDrain = false;
 
   constructor(
     private readonly connection: Connection,
@@ -22,26 +24,35 @@ export class Lifecycle {
     for (const instance of this.#singletons()) owners.set(instance, this.connection);
   }
 
-  /** Only now have all providers finished their own initialization. */
-  onApplicationBootstrap(): void {
+  startHandlers(): void {
     for (const instance of this.#singletons()) {
-      for (const { method, description, start } of handlersOf(Object.getPrototypeOf(instance))) {
-        const call = (argument: unknown): unknown => Reflect.get(instance, method).call(instance, argument);
+      for (const { method, kind, description, start } of handlersOf(Object.getPrototypeOf(instance))) {
+        if (!this.connection.handlers[kind]) continue;
+        const call = async (argument: unknown): Promise<unknown> => {
+          try {
+            return await lastOf(Reflect.get(instance, method).call(instance, argument));
+          } catch (error) {
+            // What the handler uses may be closed by now, which must not cost its job an attempt.
+            if (kind === 'workers' && this.#isPastDrain) return (argument as Job<unknown>).snooze(0);
+            throw error;
+          }
+        };
         const log = (error: unknown): void => this.#logger.error(`${description}: ${error}`, Object(error).stack);
         this.#running.push(start(this.connection.kv, call, log));
       }
     }
   }
 
-  /** Nest calls this before it closes the HTTP server, whose requests can still use the map. */
-  async onModuleDestroy(): Promise<void> {
+  /** The HTTP server closes later, and its requests can still use the map. */
+  async stopHandlers(): Promise<void> {
     this.connection.isShuttingDown = true;
     // The worker's own timeout would leave its jobs to expire. The stop of the cluster aborts them too, and gives them back.
     const stopped = Promise.allSettled(this.#running.splice(0).map((one) => one.stop({ timeoutMs: 2 ** 31 - 1 })));
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, this.connection.drainMs);
+      const timer = setTimeout(resolve, this.connection.handlers.drainMs);
       void stopped.then(() => resolve(clearTimeout(timer)));
     });
+    this.#isPastDrain = true;
   }
 
   async onApplicationShutdown(): Promise<void> {

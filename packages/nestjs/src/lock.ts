@@ -3,6 +3,7 @@ import { type Held, type LockOptions, withLock } from '@raft/coordination';
 import { RaftError } from '@raft/core';
 import type { Connection, Kv } from './connection.js';
 import { checkTarget } from './handlers.js';
+import { completed } from './observables.js';
 
 /** What Nest's `reflect-metadata` adds to `Reflect`. */
 interface Metadata {
@@ -37,7 +38,7 @@ export function RaftLock(name: string | ((...args: never[]) => string), options:
     checkTarget('RaftLock', prototype, descriptor);
     const method: (...args: unknown[]) => unknown = descriptor.value;
     async function locked(this: object, ...args: never[]): Promise<unknown> {
-      const run = (held: Held): unknown => current.run(held, () => method.apply(this, args));
+      const run = (held: Held): unknown => current.run(held, () => completed(method.apply(this, args)));
       return withLock(kvOf(this), typeof name === 'function' ? name(...args) : name, run, options);
     }
     // Decorators such as @Get keep their settings on the function.

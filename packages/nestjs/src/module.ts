@@ -2,6 +2,7 @@ import type { DynamicModule, FactoryProvider, ModuleMetadata } from '@nestjs/com
 import { DiscoveryModule, DiscoveryService } from '@nestjs/core';
 import { KvClient } from '@raft/kv';
 import { Connection, type RaftModuleOptions } from './connection.js';
+import { handlersModule } from './handlers-module.js';
 import { RaftHealthIndicator } from './health.js';
 import { Lifecycle } from './lifecycle.js';
 
@@ -36,7 +37,13 @@ export class RaftModule {
         useFactory: (connection: Connection, discovery: DiscoveryService) => new Lifecycle(connection, discovery),
       },
     ];
-    const exports = [KvClient, RaftHealthIndicator];
-    return { module: RaftModule, global: true, imports: [DiscoveryModule, ...imports], providers, exports };
+    const exports = [KvClient, RaftHealthIndicator, Lifecycle];
+    return {
+      module: RaftModule,
+      global: true,
+      imports: [DiscoveryModule, handlersModule(), ...imports],
+      providers,
+      exports,
+    };
   }
 }

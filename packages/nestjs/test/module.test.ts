@@ -6,6 +6,7 @@ import { HealthCheckService, TerminusModule } from '@nestjs/terminus';
 import { queue, tryLock } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { createTestCluster } from '@raft/node/testing';
+import { defer, lastValueFrom } from 'rxjs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { currentLock, RaftCron, RaftHealthIndicator, RaftLock, RaftModule, RaftWorker } from '../src/index.ts';
 
@@ -162,4 +163,77 @@ it('refuses to start with what it would otherwise ignore', async () => {
   await expect(start({ folder: 'data' })).rejects.toThrow('dir');
   expect(() => RaftCron('0 7 * * *')).toThrow('needs a name first');
   expect(() => RaftModule.forRootAsync({ useClass: Object })).toThrow('takes useFactory');
+});
+
+it('runs handlers only between the last bootstrap hook and the first destroy hook', async () => {
+  const cluster = await testCluster();
+  const jobs = queue(cluster.kv, 'q');
+  const seen = [];
+  class Work {
+    isOpen = false;
+    async onApplicationBootstrap() {
+      await jobs.push('early');
+      await cluster.advance(100);
+      this.isOpen = true;
+    }
+    async onModuleDestroy() {
+      this.isOpen = false;
+      await jobs.push('late');
+      await cluster.advance(100);
+    }
+    job({ value }) {
+      seen.push(`${value} ${this.isOpen}`);
+    }
+  }
+  decorate(Work, 'job', RaftWorker('q'));
+  const app = await start({ kv: cluster.kv }, { providers: [Work] });
+  await cluster.advance(100);
+  await app.close();
+  expect(seen).toEqual(['early true']);
+});
+
+it('does not count the throw of a job that has outlasted drainMs', async () => {
+  const cluster = await testCluster();
+  const pool = new AbortController();
+  class Work {
+    job() {
+      return once(pool.signal, 'abort').then(() => Promise.reject(new Error('closed')));
+    }
+  }
+  decorate(Work, 'job', RaftWorker('q'));
+  const app = await start({ kv: cluster.kv, drainMs: 1 }, { providers: [Work] });
+  await queue(cluster.kv, 'q').push(1, { attempts: 1 });
+  await cluster.advance(100);
+  await app.close();
+  pool.abort();
+  await cluster.advance(200);
+  expect(await queue(cluster.kv, 'q').counts()).toMatchObject({ waiting: 1, dead: 0 });
+});
+
+it.each([
+  [{}, ['job', 'tick']],
+  [{ cron: false }, ['job']],
+  [{ workers: false }, ['tick']],
+])('subscribes to Observables, of the handlers that %j leaves on', async (options, expected) => {
+  const cluster = await testCluster();
+  const calls = [];
+  class Work {
+    tick() {
+      return defer(async () => calls.push('tick'));
+    }
+    job() {
+      return defer(async () => calls.push('job'));
+    }
+    locked() {
+      return defer(() => tryLock(cluster.kv, 'name'));
+    }
+  }
+  decorate(Work, 'tick', RaftCron('hourly', '@hourly'));
+  decorate(Work, 'job', RaftWorker('q'));
+  decorate(Work, 'locked', RaftLock('name'));
+  const app = await start({ kv: cluster.kv, ...options }, { providers: [Work] });
+  await queue(cluster.kv, 'q').push(1);
+  await cluster.advance(3_600_000);
+  expect(calls).toEqual(expected);
+  expect(await lastValueFrom(await app.get(Work).locked())).toBeNull();
 });

@@ -31,6 +31,7 @@ const corrected = {
     'the timeouts of a worker of the release end only',
   ],
   'Idle workers have a lease, so that dead ones are not counted.': ['and none while idle'],
+  'A touch no longer rewrites the session.': ['writes once per touchAfterMs'],
   'A harmless argument gets a warning, and no error.': [
     'a wrong argument is rejected before anything is sent',
     'rejects a setting that it would ignore',

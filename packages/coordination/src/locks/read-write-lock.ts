@@ -28,6 +28,9 @@ export interface ReadWriteContender {
   readonly instance: string;
 }
 
+/** An option for the Web Locks adapter, whose `query` must list every earlier request. */
+const queuedHook = Symbol.for('@raft/coordination.onQueued');
+
 type Mode = ReadWriteContender['mode'];
 
 /** A lock that readers share. It is independent of `lock` with the same name. Not reentrant. */
@@ -41,7 +44,7 @@ export function readWriteLock(kv: Kv, name: string): ReadWriteLock {
     (mode: Mode) =>
     async (options?: LockOptions, surplus?: unknown): Promise<Held> => {
       const call = rules[mode].check(options, surplus) ?? {};
-      const line = lineOf(prefix, call);
+      const line = { ...lineOf(prefix, call), onQueued: Object(call)[queuedHook] };
       const failure = `the lock '${name}' was not acquired to ${mode}`;
       return persist(kv, call, failure, async (signal) => (await attempt(mode, line, true, signal))!);
     };
@@ -59,7 +62,7 @@ export function readWriteLock(kv: Kv, name: string): ReadWriteLock {
 
 async function awaitTurn(
   kv: Kv,
-  { prefix, value }: Line,
+  { prefix, value, onQueued }: Line & { onQueued?(): void },
   mode: Mode,
   waits: boolean,
   lease: string,
@@ -78,6 +81,7 @@ async function awaitTurn(
     { signal },
   );
   if (!ok) return null;
+  onQueued?.();
   const [own, count] = results;
   let revision = own.version;
   if (count === Number(mode === 'write')) return { ...own, index: revision };
