@@ -35,7 +35,7 @@ export function printedProgram(name, pageName = '../README.md', language = 'js')
 
 /**
  * The example of docs/testing.md for each runner of its table, and its Jest settings for CommonJS.
- * @returns {{ runners: { name: string, program: string, command: string }[], commonJsSettings: string }}
+ * @returns {{ runners: { name: string, program: string, command: string }[], commonJsSettings: string, nestSettings: string }}
  */
 export function testingExamples() {
   const text = page('testing.md');
@@ -51,5 +51,5 @@ export function testingExamples() {
     program: program.replace("'vitest'", `'${module}'`),
     command,
   }));
-  return { runners, commonJsSettings };
+  return { runners, commonJsSettings, nestSettings: text.split('```json\n')[2]?.split('```')[0] ?? '' };
 }

@@ -1,9 +1,11 @@
 /**
  * Runs the examples of docs/deploying.md from installed packages, also under the real pm2 and Next.js, and that of @raft/nestjs.
+ * It also adds the packages to generated projects.
  *
  *   npm run verify -- service           every check
  *   npm run verify -- service NAME…     some of them
  */
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { printedLines } from '../install/manual.mjs';
@@ -11,9 +13,19 @@ import { linkDriver, projectWithTarballs } from '../install/routes.mjs';
 import { openSite, thisNode } from '../install/site.mjs';
 import { nest, nestLibraries } from '../service/nest.mjs';
 import { oneMachine, replicas, threeMachines } from '../service/shapes.mjs';
+import { stockNest, stockTypeScript } from '../service/stock-projects.mjs';
 import { next, pm2, watchAndBundle } from '../service/tools.mjs';
 
-const checks = { oneMachine, threeMachines, replicas, pm2, watchAndBundle, next, nest };
+/** @type {Record<string, (project: import('../install/project.mjs').Project, site: import('../install/site.mjs').OpenSite) => Promise<unknown>>} */
+const checks = {
+  ...{ oneMachine, threeMachines, replicas, pm2, watchAndBundle, next, nest },
+  tscNode20: (_, site) => stockTypeScript(site, 20),
+  tscNode24: (_, site) => stockTypeScript(site, 24),
+  // The generator of Nest 12 needs Node 22 or newer.
+  nest11Node20: (_, site) => stockNest(site, { version: 11, type: 'cjs', major: 20 }),
+  nest12Node24: (_, site) => stockNest(site, { version: 12, type: 'esm', major: 24 }),
+  nest12JestNode24: (_, site) => stockNest(site, { version: 12, type: 'cjs', major: 24 }),
+};
 /** @type {Record<string, string>} */
 const installs = { pm2: 'pm2@6', next: 'next@16 react@19 react-dom@19', nest: nestLibraries.join(' ') };
 const handOverLimitMs = 1_000;
@@ -35,7 +47,7 @@ export async function run({ args, log }) {
       // An installation removes the link.
       if (thisNode.major === 20 && !existsSync(join(project.folder, 'node_modules/better-sqlite3')))
         linkDriver(project);
-      const figure = await check(project);
+      const figure = await check(project, site);
       figures[name] = figure;
       if (Array.isArray(figure) && Math.max(...figure) >= handOverLimitMs)
         throw new Error(`hand-overs took ${figure} ms`);
