@@ -5,7 +5,6 @@ import { read as readConfig } from '@changesets/config';
 import getReleasePlan from '@changesets/get-release-plan';
 import { getPackages } from '@manypkg/get-packages';
 import { packages, publishedRange } from './packages.mjs';
-import { pnpm } from './pnpm.mjs';
 import { root } from './workspace.mjs';
 
 /**
@@ -35,7 +34,7 @@ export async function applyVersions(plan) {
   const workspace = await getPackages(root);
   await applyReleasePlan(plan, workspace, await readConfig(root, workspace));
   for (const source of packages.values()) writeRanges(source);
-  if (plan.releases.length > 0) await updateLockfile();
+  updateLockfile();
   const core = plan.releases.find(({ name }) => name === '@raft/core');
   if (core === undefined) return;
   const file = join(root, 'package.json');
@@ -56,10 +55,12 @@ function writeRanges({ path, manifest }) {
   writeFileSync(file, text);
 }
 
-/** The lockfile repeats the ranges, and an installation rejects one that differs. */
-async function updateLockfile() {
-  const args = ['install', '--lockfile-only', '--no-frozen-lockfile', '--prefer-offline', '--ignore-scripts'];
-  const { code, output } = await pnpm(args);
-  if (code !== 0)
-    throw new Error(`${output}Nothing was published. Run "pnpm ${args.join(' ')}", and repeat the release.`);
+/** The lockfile repeats the ranges, and pnpm rejects one that differs. pnpm itself would need a registry to update it. */
+function updateLockfile() {
+  const file = join(root, 'pnpm-lock.yaml');
+  const text = readFileSync(file, 'utf8').replace(
+    /'(@raft\/[\w-]+)':(\s+specifier: )workspace:\^/g,
+    (_, name, between) => `'${name}':${between}workspace:${publishedRange(name, 'workspace:^')}`,
+  );
+  writeFileSync(file, text);
 }
