@@ -141,7 +141,7 @@ async function serve(
   const calls = new StateCalls(identities, identity);
   const call = { ...(await callOf(route, request, params, caller, services)), calls, isUser: identity.isUser };
   // Reads are audited only if they are rejected. A backup needs the admin role, so it is audited.
-  if (role === 'read') return perform(call);
+  if (role === 'read' || role === 'monitor') return perform(call);
   const audited = { action: [action, ...subjectOf(call.body)].join(' '), changes: calls.collectChanges() };
   return identities.access.perform({ ...identity.request, ...audited }, () => perform(call));
 }
@@ -198,7 +198,8 @@ async function toResponse(route: Route, request: Request, result: unknown, pacer
   const exchange = exchanges.get(request);
   const atOnce = async (): Promise<Buffer | string> => exchange?.atOnce(textOf(result)) ?? textOf(result);
   // Probes and changes do not wait for room in the budget. The results of many commands can be large and arrive together.
-  const encoded = route.role === 'read' ? exchange?.inTurn(() => textOf(result)) : undefined;
+  const encoded =
+    route.role === 'read' || route.role === 'monitor' ? exchange?.inTurn(() => textOf(result)) : undefined;
   const body = await (encoded ?? (route.role === 'write' ? pacer.start(atOnce) : atOnce()));
   return new Response(body, { status: route.status ?? 200, headers });
 }

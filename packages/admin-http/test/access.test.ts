@@ -2,6 +2,7 @@ import { request } from 'node:http';
 import { type AuditRecord, accessControl, tokenAuthenticator } from '@raft/security';
 import { expect, it } from 'vitest';
 import { adminServer } from '../src/index.js';
+import { routes } from '../src/routes/index.js';
 import { Cluster } from './support/cluster.js';
 
 const tokens = (['read', 'write', 'admin'] as const).map((role) => ({
@@ -91,4 +92,20 @@ it('HEAD on a stream leaves nothing open', async () => {
   const before = intervals();
   for (let i = 0; i < 20; i++) expect((await fetch(`${url}/events`, { method: 'HEAD' })).status).toBe(200);
   expect(intervals()).toBeLessThan(before + 10);
+});
+
+it('the role monitor is confined to metrics and health', async () => {
+  const monitor = { token: 'monitor', role: 'monitor', name: 'monitor' } as const;
+  const access = accessControl({ authenticator: tokenAuthenticator({ tokens: [...tokens, monitor] }) });
+  await using cluster = await Cluster.start(['a'], { access, token: tokens[2]!.token });
+  const allowed: string[] = [];
+  for (const { method, path } of routes.filter(({ role }) => role !== null)) {
+    const response = await fetch(cluster.leader.server.url + path, {
+      method,
+      headers: { authorization: 'Bearer monitor' },
+    });
+    await response.body?.cancel();
+    if (response.status !== 403) allowed.push(path);
+  }
+  expect(allowed.sort()).toEqual(['/health/detailed', '/metrics', '/why']);
 });

@@ -83,7 +83,7 @@ export class Router {
       '/metrics': async (_, callerOf) => this.#metrics.page((await callerOf()).isUnconfined),
     };
     this.#pages = new Map(Object.entries(pages));
-    this.#authenticator = new Authenticator(backend, settings, logger);
+    this.#authenticator = new Authenticator(backend, settings);
     this.#maxMessageBytes = settings.maxRequestBytes + grpcOverheadBytes;
   }
 
@@ -143,7 +143,10 @@ export class Router {
   }
 
   #endStreams(): void {
-    for (const call of this.#streams) call.finish(etcdError('stopped'));
+    for (const call of this.#streams) {
+      call.onStopping();
+      call.finish(etcdError('stopped'));
+    }
   }
 
   #lacksLeader({ metadata }: Call): boolean {
@@ -158,7 +161,7 @@ export class Router {
       if (page === undefined) return { status: 404, text: '404 page not found\n' };
       if (exchange.method !== 'GET') return { status: 405, text: 'Method Not Allowed\n', headers: { allow: 'GET' } };
       const action = `GET ${path}`;
-      this.#authenticator.authorize(connection, action, 'read');
+      this.#authenticator.authorize(connection, action, 'monitor');
       if (!account.receive(pageBytes)) throw etcdError('tooManyRequests');
       // It counts until its work has ended and its client has read it, or has gone.
       const closed = new Promise<void>((resolve) => exchange.onClose(resolve));

@@ -139,7 +139,7 @@ describe('a credential that is confined to one prefix', () => {
 });
 
 it('an open watch or observer ends when Auth is enabled, or its permission is revoked', async () => {
-  expect((await earlyWatch.messages(2))[1].result.cancel_reason).toContain('user name is empty');
+  expect((await earlyWatch.messages(2))[1].error.message).toContain('user name is empty');
   earlyWatch.close();
   await post(url, 'election/campaign', { name: bytes('ours/chair') }, app);
   using watch = open(members[1].url, 'watch', { create_request: key('ours/watched') }, app);

@@ -68,7 +68,7 @@ consensus:
 {{- range .Values.env -}}
 {{- if and (eq (dig "valueFrom" "secretKeyRef" "key" "" .) "metrics-token") (contains (printf "${%s}" .name) (toJson $tokens)) }}{{ $isListed = true }}{{ end -}}
 {{- end -}}
-{{- if not $isListed }}{{ $_ := set $admin "tokens" (append $tokens (dict "name" "metrics" "role" "read" "token_file" $file)) }}{{ end -}}
+{{- if not $isListed }}{{ $_ := set $admin "tokens" (append $tokens (dict "name" "metrics" "role" "monitor" "token_file" $file)) }}{{ end -}}
 {{ toYaml $config }}
 {{- end }}
 

@@ -14,6 +14,8 @@ export interface Identity {
 
 /** Identifies the callers of one node. Some are users, which are replicated state of the map. */
 export class Identities {
+  /** A connection keeps one object for its credentials, and is not blocked when others at its address guess. */
+  readonly #accepted = new WeakSet<Credentials>();
   #hasCaughtUp = false;
   #catchingUp: Promise<void> | undefined;
 
@@ -30,8 +32,14 @@ export class Identities {
       nameOfToken: (token: string) => map?.principalOf(token)?.user,
     };
     const request = { action, role, ...credentials, allowsUsers: allowsUsers && map !== undefined, users };
-    const caller = this.access.authorize(request);
-    return { name: caller.name, role: caller.role, isUser: caller.role === 'user', request };
+    const caller = this.access.authorize({ ...request, wasAccepted: this.#accepted.has(credentials) });
+    this.#accepted.add(credentials);
+    return {
+      name: caller.name,
+      role: caller.role,
+      isUser: caller.role === 'user',
+      request: { ...request, wasAccepted: true },
+    };
   }
 
   /**

@@ -52,7 +52,7 @@ export class Permit implements ClientPermit {
     const { role, allowsUsers = false } = routes.find(({ method, path }) => `${method} ${path}` === route)!;
     this.checkRead();
     const { request } = this.identities.authorize(this.credentials, route, role ?? 'read', allowsUsers);
-    if (role === 'read') return call();
+    if (role === 'read' || role === 'monitor') return call();
     return this.identities.access.perform({ ...request, action: `${route} ${subject}`.trim() }, call);
   }
 

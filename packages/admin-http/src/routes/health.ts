@@ -99,7 +99,7 @@ export const healthRoutes: readonly Route[] = [
   route({
     method: 'GET',
     path: '/health/detailed',
-    role: 'read',
+    role: 'monitor',
     summary: 'Every check with its result, duration and next step.',
     query: z.strictObject({
       latest: z.enum(['true']).optional().describe('Returns the results of the last run, without running the checks.'),
@@ -117,7 +117,7 @@ export const healthRoutes: readonly Route[] = [
   route({
     method: 'GET',
     path: '/why',
-    role: 'read',
+    role: 'monitor',
     allowsUsers: true,
     summary: 'Why this node is not ready, is not the leader or rejects writes, in a sentence with the next step.',
     handle: ({ node, options }) => ({ why: worded(node.why(), options) }),

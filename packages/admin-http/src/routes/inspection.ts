@@ -71,7 +71,7 @@ export const inspectionRoutes: readonly Route[] = [
   route({
     method: 'GET',
     path: '/metrics',
-    role: 'read',
+    role: 'monitor',
     summary: 'Metrics for Prometheus, in OpenMetrics when `Accept` asks for it; statistics with `?format=json`.',
     query: z.strictObject({ format: z.enum(['json', 'prometheus']).optional() }),
     handle: async ({ node, query, options, request }) => {

@@ -77,7 +77,7 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
       new Option(
         '--role <role>',
         'issue a client certificate with this role; with user, for the user of that name',
-      ).choices([...roles, 'user']),
+      ).choices([...roles, 'user', 'monitor']),
     )
     .description('issue the certificate of a node, or with --role of a client')
     .action(

@@ -57,7 +57,7 @@ function configOf(node: PlannedNode, nodes: readonly PlannedNode[], { clusterId 
       bind_port: ports.admin,
       enable_auth: true,
       api_key_file: file('admin-token'),
-      tokens: [{ name: 'metrics', role: 'read', token_file: file('metrics-token') }],
+      tokens: [{ name: 'metrics', role: 'monitor', token_file: file('metrics-token') }],
       tls,
     },
     ...(ports.etcd !== undefined && { etcd_api: { enabled: true, bind_addr: bind, bind_port: ports.etcd, tls } }),

@@ -23,8 +23,8 @@ const token = z.strictObject({
   token: requiredKey('The token, sent as `Authorization: Bearer …`.', secret()),
   token_file: secretFileKey('token'),
   role: requiredKey(
-    'The role of the token: `admin` includes `write`, which includes `read`. `user` confines it to the keys of the user `name`.',
-    choice(['read', 'write', 'admin', 'user']),
+    'The role of the token: `admin` includes `write`, which includes `read`. `monitor` reads only metrics and health. `user` confines it to the keys of the user `name`.',
+    choice(['read', 'write', 'admin', 'user', 'monitor']),
   ),
   name: optionalKey(
     'The owner of the token, for the audit log. With the role `user`, the name of a user of the map.',

@@ -26,11 +26,11 @@ export class LogThreshold {
 const lowestOf = ({ observability: { logging } }: ResolvedConfig): number =>
   Math.min(levels.indexOf(logging.level), levels.indexOf(logging.log_raft_details ? 'debug' : 'silent'));
 
-/** Passes lines at or above the threshold to `logger`. */
+/** Passes lines at or above the threshold to `logger`, and audit records whatever the threshold is. */
 export function levelLogger(logger: Logger, threshold: LogThreshold): Logger {
   const at = (level: Exclude<Level, 'silent'>): LogMethod => {
     return (fields, message) => {
-      if (threshold.passes(level)) logger[level](fields, message);
+      if (threshold.passes(level) || fields?.audit !== undefined) logger[level](fields, message);
     };
   };
   return {

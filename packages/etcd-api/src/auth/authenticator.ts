@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
-import type { Logger } from '@raft/core';
+import { silentLogger } from '@raft/core';
 import type { KvPrincipal } from '@raft/kv/etcd';
 import { accessControl, type Role, roleOfCertificate } from '@raft/security';
 import type { Backend } from '../backend.js';
@@ -32,8 +32,9 @@ export class Authenticator {
   constructor(
     private readonly backend: Backend,
     private readonly settings: Settings,
-    logger: Logger,
   ) {
+    // The server's rate-limited logger would drop audit records.
+    const logger = settings.logger ?? silentLogger;
     this.#access = accessControl({ logger, ...(settings.defaultRole && { anonymousRole: settings.defaultRole }) });
   }
 

@@ -50,9 +50,17 @@ export async function withdraw(caller: Caller, { key, created }: Omit<Contender,
   return (await caller.write({ op: 'txn', compare: [createdAt(key, created)], success, failure: [] })).revision;
 }
 
+/** The first key stays, because a retry with the same lease on another member may have told the client that it won. */
+async function withdrawUnlessFirst(caller: Caller, name: string, own: Omit<Contender, 'lease'>): Promise<void> {
+  const success = [{ op: 'delete', key: own.key, end: '', previous: false }] as const;
+  const leave = { op: 'txn', compare: [createdAt(own.key, own.created)], success, failure: [] } as const;
+  const isFirst = { ...keysOf(name), field: 'created', is: '>', operand: String(own.created - 1) } as const;
+  await caller.write({ op: 'txn', compare: [isFirst], success: [], failure: [leave] });
+}
+
 /**
  * Joins the line, and waits until no older key is left. Returns undefined if its own key goes first, as when its lease ends. A
- * contender whose call ends or fails meanwhile leaves the line.
+ * contender whose call ends or fails meanwhile leaves the line, unless it has become the first with a lease of its client.
  */
 export async function contend(
   caller: Caller,
@@ -85,7 +93,8 @@ export async function contend(
     }
   } catch (error) {
     // If this fails too, the key goes with its lease.
-    if (mustWithdraw) await withdraw(caller, { key, created }).catch(() => {});
+    if (!wanted.lease) await withdraw(caller, { key, created }).catch(() => {});
+    else if (mustWithdraw) await withdrawUnlessFirst(caller, name, { key, created }).catch(() => {});
     throw error;
   }
 }

@@ -1,7 +1,7 @@
 import type { EtcdFailed, EtcdWatchSource } from '@raft/kv/etcd';
 import type { Caller } from '../auth/caller.js';
 import type { Call } from '../grpc/call.js';
-import { statusName } from '../grpc/status.js';
+import { GrpcError, Status, statusName } from '../grpc/status.js';
 import { etcdError } from '../protocol/errors.js';
 import { byteStringOf, numberOf, type Requests, type WatchCreateRequest } from '../protocol/messages.js';
 import { eventList } from '../protocol/responses.js';
@@ -55,6 +55,10 @@ class WatchStream {
     private readonly encode: (response: object) => Uint8Array,
   ) {
     call.onIdle = this.#schedule;
+    // A client resumes after the last revision that it was told. For a quiet key, that may have left the history.
+    call.onStopping = () => {
+      for (const watcher of this.#watchers.values()) if (watcher.isCurrent) this.#send({ watch_id: watcher.id });
+    };
   }
 
   handle({ create_request, cancel_request, progress_request }: Requests['WatchRequest']): void {
@@ -115,7 +119,11 @@ class WatchStream {
     const taken = watcher.take();
     if ('failure' in taken) {
       this.#remove(watcher);
-      this.#send({ watch_id: watcher.id, canceled: true, cancel_reason: this.#denied(taken) });
+      const reason = this.#denied(taken);
+      // Clients give up a cancelled watch, but log in again and resume when its stream is unavailable.
+      if (taken.failure === 'userEmpty' || taken.failure === 'invalidAuthToken')
+        this.call.finish(new GrpcError(Status.unavailable, etcdError(taken.failure).message));
+      else this.#send({ watch_id: watcher.id, canceled: true, cancel_reason: reason });
       return;
     }
     if ('oldest' in taken) {

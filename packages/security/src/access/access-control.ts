@@ -48,6 +48,8 @@ export interface AccessRequest {
 export interface UserAccessRequest extends AccessRequest {
   /** Accepts a user, whatever `role` is. The server must then name it in every request to the state machine. */
   readonly allowsUsers: boolean;
+  /** The token was accepted earlier on this connection, so it is no guess. */
+  readonly wasAccepted?: boolean;
   /** The users of the map. Default: any name is accepted, and only configured tokens are. */
   readonly users?: { has(name: string): boolean; nameOfToken(token: string): string | undefined };
 }
@@ -75,6 +77,9 @@ const rateLimited = (retryAfterMs: number): RaftError => {
   const message = `too many wrong tokens from this address; try again in ${Math.ceil(retryAfterMs / 1000)} s`;
   return new RaftError('RAFT_RATE_LIMITED', message, { details: { retryAfterMs: Math.ceil(retryAfterMs) } });
 };
+
+/** The form of the tokens that the map generates for its users. Their 256 random bits cannot be guessed. */
+const generatedToken = /^raft-user\.[\w-]{43}$/;
 
 type Request = AccessRequest & Partial<UserAccessRequest>;
 
@@ -149,8 +154,9 @@ class Access implements AccessControl {
     else this.#audit.record(entry, error);
   }
 
-  #identify({ token, address, certificate, action, role, users }: Request): Principal | UserPrincipal {
-    if (token !== undefined) return this.#byToken(token, address, users);
+  #identify(request: Request): Principal | UserPrincipal {
+    const { token, certificate, action, role } = request;
+    if (token !== undefined) return this.#byToken(token, request);
     const user = this.userOf({ certificate });
     if (user !== undefined) return { name: user, role: 'user' };
     const certified = certificate && roleOfCertificate(certificate);
@@ -162,14 +168,15 @@ class Access implements AccessControl {
     throw new RaftError('RAFT_UNAUTHENTICATED', message);
   }
 
-  #byToken(token: string, address: string, users: Request['users']): Principal | UserPrincipal {
-    const blockedMs = this.#limiter.blockedMs(address);
+  #byToken(token: string, { address, users, wasAccepted }: Request): Principal | UserPrincipal {
+    const mayBeGuess = wasAccepted !== true && !generatedToken.test(token);
+    const blockedMs = mayBeGuess ? this.#limiter.blockedMs(address) : 0;
     if (blockedMs > 0) throw rateLimited(blockedMs);
     const principal = this.#options.authenticator?.authenticate(token);
     if (principal !== undefined) return principal;
     const user = this.userOf({ token }) ?? users?.nameOfToken(token);
     if (user !== undefined) return { name: user, role: 'user' };
-    const waitMs = this.#limiter.failed(address, token);
+    const waitMs = this.#limiter.failed(address, mayBeGuess ? token : undefined);
     if (waitMs > 0) throw rateLimited(waitMs);
     throw new RaftError('RAFT_UNAUTHENTICATED', 'the token is not valid on this node; check whether it was replaced');
   }

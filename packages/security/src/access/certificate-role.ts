@@ -9,7 +9,7 @@ const unitPrefix = 'raft-';
 export const unitOf = (role: CredentialRole): string => unitPrefix + role;
 
 /**
- * The role in a client certificate: its organizational unit is `raft-read`, `raft-write` or `raft-admin`. `undefined`
+ * The role in a client certificate: its organizational unit is `raft-` and the role, as in `raft-read`. `undefined`
  * if there is none, or more than one. Call it only for a certificate that TLS has verified.
  */
 export function roleOfCertificate(certificate: Pick<PeerCertificate, 'subject'>): Role | undefined {

@@ -40,12 +40,12 @@ export class FailureLimiter {
     return failures.until - this.#clock.now();
   }
 
-  /** Counts a wrong token. Returns the milliseconds to wait; 0 while under the limit. */
-  failed(address: string, token: string): number {
+  /** Counts a failure; only guesses block others. Returns the milliseconds to wait; 0 while under the limit. */
+  failed(address: string, guess: string | undefined): number {
     const network = networkOf(address);
     const failures = this.#find(network) ?? this.#begin(network);
     failures.count++;
-    failures.guesses.add(createHash('sha256').update(token).digest('base64').slice(0, 12));
+    if (guess !== undefined) failures.guesses.add(createHash('sha256').update(guess).digest('base64').slice(0, 12));
     return failures.count > this.#limits.maxFailures ? failures.until - this.#clock.now() : 0;
   }
 

@@ -40,6 +40,13 @@ describe('access', () => {
     expect(outcome({ token: 'read token', role: 'admin' })).toBe('RAFT_FORBIDDEN');
   });
 
+  it('to data is denied to the role monitor', () => {
+    const { outcome } = setUp();
+    const certificate = named('prometheus', 'raft-monitor');
+    expect(outcome({ certificate, role: 'monitor' })).toBe('prometheus');
+    for (const role of roles) expect(outcome({ certificate, role })).toBe('RAFT_FORBIDDEN');
+  });
+
   it('is denied for missing and for invalid credentials', () => {
     const { outcome } = setUp();
     expect(outcome({})).toBe('RAFT_UNAUTHENTICATED');
@@ -74,6 +81,19 @@ describe('an address that sends wrong tokens', () => {
     expect(outcome({ token: 'read token', address: '10.0.0.2' })).toBe('reader');
     clock.ms = 60_000;
     expect(outcome({ token: 'read token' })).toBe('reader');
+  });
+
+  it('does not lock others out with revoked tokens of users', () => {
+    const { outcome } = setUp();
+    for (let n = 0; n < 20; n++) outcome({ token: `raft-user.${String(n).padStart(43, 'a')}` });
+    expect(outcome({ token: 'admin token' })).toBe('adminer');
+  });
+
+  it('keeps the connections that were accepted before', () => {
+    const { outcome } = setUp();
+    for (let n = 0; n < 10; n++) outcome(guess(n));
+    const open = { token: 'read token', wasAccepted: true };
+    expect(outcome(open)).toBe('reader');
   });
 
   it('does not lock others out by repeating one token', () => {

@@ -41,7 +41,7 @@ describe('a token authenticator', () => {
             'token api-key: must not be empty',
             'token other: is the same as another one',
             'token number 4: must have a name',
-            'token number 4: role must be one of read, write, admin, user, not root',
+            'token number 4: role must be one of read, write, admin, user, monitor, not root',
           ],
         },
       }),
