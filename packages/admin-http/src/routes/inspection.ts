@@ -17,7 +17,7 @@ export const inspectionRoutes: readonly Route[] = [
   route({
     method: 'GET',
     path: '/status',
-    role: 'read',
+    role: 'monitor',
     allowsUsers: true,
     summary: 'The node, its statistics, and the cluster as it sees it.',
     handle: ({ node, options, isUser }) => {
