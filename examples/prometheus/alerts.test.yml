@@ -45,7 +45,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: critical }
             exp_annotations:
-              runbook_url: "docs/operations.md#no-leader"
+              runbook_url: "docs/guides/operations.md#no-leader"
               summary: "Cluster c has no leader: nothing can be written"
               next: "Run raft why on any node. Check that a majority of the voters are up and can reach each other"
   - name: RaftFrequentElections fires
@@ -58,7 +58,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#frequent-elections"
+              runbook_url: "docs/guides/operations.md#frequent-elections"
               summary: "Cluster c changes its leader frequently"
               next: "Look at event_loop_delay_seconds, storage_sync_seconds and the network between the nodes"
   - name: RaftQuorumAtRisk fires
@@ -72,7 +72,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: critical }
             exp_annotations:
-              runbook_url: "docs/operations.md#a-member-is-down-or-lags"
+              runbook_url: "docs/guides/operations.md#a-member-is-down-or-lags"
               summary: "Cluster c stops when it loses one more node"
               next: "Restart the unreachable members, or replace them: raft member replace"
   - name: RaftReplicationLag fires
@@ -85,7 +85,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, peer: b, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#a-member-is-down-or-lags"
+              runbook_url: "docs/guides/operations.md#a-member-is-down-or-lags"
               summary: "b is 20000 entries behind its leader"
               next: "Is its disk or its network slower than the others'?"
   - name: RaftSlowSync fires
@@ -100,7 +100,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#slow-disk"
+              runbook_url: "docs/guides/operations.md#slow-disk"
               summary: "The disk of a takes 0.991 s to make a write durable"
               next: "Check for other writers on that disk. Each write waits for the disks of a majority"
   - name: RaftSnapshotFailing fires
@@ -113,7 +113,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#snapshots-fail"
+              runbook_url: "docs/guides/operations.md#snapshots-fail"
               summary: "a cannot take snapshots: its log grows"
               next: "The node's log says why"
   - name: RaftHighErrorRate fires
@@ -127,7 +127,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#writes-are-rejected"
+              runbook_url: "docs/guides/operations.md#writes-are-rejected"
               summary: "More than one write in twenty fails in cluster c"
               next: "The label reason of raft_proposals_rejected_total says why"
   - name: RaftDiskNearlyFull fires
@@ -140,7 +140,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, check: disk-space, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#disk-full"
+              runbook_url: "docs/guides/operations.md#disk-full"
               summary: "The disk of a is nearly full"
               next: "Free some space: a full disk stops the node"
   - name: RaftQuotaNearlyFull fires
@@ -154,7 +154,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#the-map-is-full"
+              runbook_url: "docs/guides/operations.md#the-map-is-full"
               summary: "The map of cluster c takes 80% of its quota"
               next: "Delete keys, or give the members more heap. raft kv limits shows the size and the quota"
   - name: RaftQuotaFull fires
@@ -168,7 +168,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, severity: critical }
             exp_annotations:
-              runbook_url: "docs/operations.md#the-map-is-full"
+              runbook_url: "docs/guides/operations.md#the-map-is-full"
               summary: "The map of cluster c is full: writes that grow it are rejected"
               next: "Delete keys, or give the members more heap. Reads and deletes go on"
   - name: RaftCertificateExpiring fires
@@ -181,7 +181,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, check: certificates, severity: warning }
             exp_annotations:
-              runbook_url: "docs/operations.md#tls-and-encryption"
+              runbook_url: "docs/guides/operations.md#tls-and-encryption"
               summary: "The certificate of a expires soon"
               next: "raft certs renew; the node loads the new one without a restart"
   - name: RaftSyncWritesOff fires
@@ -194,7 +194,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, severity: critical }
             exp_annotations:
-              runbook_url: "docs/operations.md#writes-are-not-synced"
+              runbook_url: "docs/guides/operations.md#writes-are-not-synced"
               summary: "a acknowledges writes that a power cut can lose"
               next: "Set storage.sync_writes to true"
   - name: RaftQueueBacklog fires, and only for its case
@@ -211,7 +211,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, queue: mail, severity: warning }
             exp_annotations:
-              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "Queue mail has more than 10,000 waiting jobs"
               next: "Add workers, or raise the limits that raft queue show prints"
   - name: RaftQueueStalled fires, and only for its case
@@ -228,7 +228,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, queue: mail, severity: warning }
             exp_annotations:
-              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "A job of queue mail has waited for more than 10 minutes"
               next: "Check that its workers run, with raft queue show"
   - name: RaftQueueFailing fires, and only for its case
@@ -242,7 +242,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, queue: mail, severity: warning }
             exp_annotations:
-              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "Jobs of queue mail keep failing"
               next: "raft queue list NAME --state delayed shows the errors of those that will be retried"
   - name: RaftQueueDeadLetters fires, and only for its case
@@ -259,7 +259,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, queue: mail, severity: warning }
             exp_annotations:
-              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "Queue mail has jobs that have used up their attempts"
               next: "See raft queue list NAME --state dead, then retry or remove them"
   - name: RaftCronOverdue fires, and only for its case
@@ -276,7 +276,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, schedule: mail, severity: warning }
             exp_annotations:
-              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "A tick of schedule mail is more than 5 minutes overdue"
               next: "Check that an instance runs it, and that no run hangs. If it is no longer used, run raft cron remove"
   - name: RaftCronMissedTicks fires, and only for its case
@@ -290,7 +290,7 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, schedule: mail, severity: warning }
             exp_annotations:
-              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "Schedule mail has left out ticks"
               next: "No instance was running, or a run took longer than the interval. raft cron run makes up for one"
   - name: RaftCronFailing fires, and only for its case
@@ -304,6 +304,6 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, schedule: mail, severity: warning }
             exp_annotations:
-              runbook_url: "docs/jobs.md#metrics-and-alerts"
+              runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
               summary: "A run of schedule mail has failed"
               next: "raft cron show has the error"

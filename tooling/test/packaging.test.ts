@@ -36,8 +36,8 @@ test.each([...packages])('the README of %s names the packages that its quick sta
   expect(names).toEqual(expect.arrayContaining(imported));
 });
 
-test('every page installs with the lines of docs/install.md, which `verify -- install` runs', () => {
-  const tested = readFileSync(join(root, 'docs/install.md'), 'utf8');
+test('every page installs with the lines of docs/guides/install.md, which `verify -- install` runs', () => {
+  const tested = readFileSync(join(root, 'docs/guides/install.md'), 'utf8');
   const lines = blocksIn('sh').flatMap(
     ({ code }) => code.match(/^(npm install|pnpm add) (.*\\\n)*.*(raft-|git\+).*$/gm) ?? [],
   );

@@ -12,7 +12,7 @@ export interface HttpConfig {
   readonly maxBodyBytes: number;
 }
 
-/** A node's configuration file: `consensus` (see docs/configuration.md), and `http` beside it. */
+/** A node's configuration file: `consensus` (see docs/reference/configuration.md), and `http` beside it. */
 export interface NodeConfig {
   readonly http?: Partial<HttpConfig>;
   readonly consensus: Config;

@@ -73,7 +73,7 @@ class Writers {
   }
 }
 
-/** As docs/security.md says: have all trust both authorities, change over, and have all trust the new one alone. */
+/** As docs/guides/security.md says: have all trust both authorities, change over, and have all trust the new one alone. */
 async function replaceAll({ members }: LocalCluster, folder: string): Promise<void> {
   const authority = await createAuthority({ name: 'The next authority', keyBits: 2048 });
   const { ca_file: trusted } = filesOf(folder, 'ca');

@@ -1,4 +1,4 @@
-/** The first steps of sections in docs/operations.md, by their anchors. The page must help without a network. */
+/** The first steps of sections in docs/guides/operations.md, by their anchors. The page must help without a network. */
 export const sections: ReadonlyMap<string, { readonly title: string; readonly steps: readonly string[] }> = new Map(
   Object.entries({
     'no-leader': {

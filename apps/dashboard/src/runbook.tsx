@@ -10,7 +10,7 @@ export function Runbook({ section }: { readonly section: string }): VNode {
   return (
     <>
       {ordered.map(([anchor, { title, steps }]) => (
-        <Card key={anchor} title={title} note={`In full: docs/operations.md#${anchor}`}>
+        <Card key={anchor} title={title} note={`In full: docs/guides/operations.md#${anchor}`}>
           <ol>
             {steps.map((step) => (
               <li key={step}>

@@ -15,7 +15,7 @@ it('the page has at most 200 KiB when compressed', () => {
 });
 
 it('every section of the runbook is in the manual', () => {
-  const manual = readFileSync(new URL('../../../docs/operations.md', import.meta.url), 'utf8');
+  const manual = readFileSync(new URL('../../../docs/guides/operations.md', import.meta.url), 'utf8');
   for (const [anchor, { title }] of sections) {
     expect(manual).toContain(`# ${title}\n`);
     expect(anchor).toBe(title.toLowerCase().replaceAll(' ', '-'));

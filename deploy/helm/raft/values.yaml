@@ -1,4 +1,4 @@
-# The manual is docs/kubernetes.md.
+# The manual is docs/guides/kubernetes.md.
 
 # null: 3 at the installation, and later whatever `kubectl scale` has set.
 replicas: null
@@ -30,7 +30,7 @@ service:
   type: ClusterIP
   annotations: {}
 
-# Merged over the chart's configuration file. The keys of `consensus` are in docs/configuration.md.
+# Merged over the chart's configuration file. The keys of `consensus` are in docs/reference/configuration.md.
 config:
   consensus:
     discovery:

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { raft } from './support/shell.js';
 
-const runbook = readFileSync(new URL('../../../docs/operations.md', import.meta.url), 'utf8');
+const runbook = readFileSync(new URL('../../../docs/guides/operations.md', import.meta.url), 'utf8');
 /** Every command that the runbook prints, in a sentence or in a block. */
 const commands = new Set(
   [...runbook.matchAll(/`(raft\s[^`]+)`|^ *(raft .+)$/gm)].map(([, inline, line]) =>

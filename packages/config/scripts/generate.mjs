@@ -1,5 +1,5 @@
 /**
- * Generates schema.json and the project's docs/configuration.md from the declared keys. The manual's text is in
+ * Generates schema.json and the project's docs/reference/configuration.md from the declared keys. The manual's text is in
  * scripts/configuration.md.
  *
  *   pnpm --filter @raft/config generate
@@ -14,7 +14,7 @@ export function generate() {
   const text = readFileSync(new URL('configuration.md', import.meta.url), 'utf8');
   return {
     '../schema.json': `${JSON.stringify(configJsonSchema(), null, 2)}\n`,
-    '../../../docs/configuration.md': text.replace('<!-- keys -->\n', () => configReference().map(section).join('\n')),
+    '../../../docs/reference/configuration.md': text.replace('<!-- keys -->\n', () => configReference().map(section).join('\n')),
   };
 }
 

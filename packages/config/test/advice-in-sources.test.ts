@@ -70,6 +70,6 @@ it('every configuration key that a message names exists', async () => {
   const groups = Object.keys(config).join('|');
   const keys = messages.flatMap(({ worded }) => worded.match(new RegExp(`\\b(${groups})(\\.[a-z]+_\\w+)+`, 'g')) ?? []);
   expect(keys.length).toBeGreaterThan(10);
-  const reference = readFileSync(join(packages, '../docs/configuration.md'), 'utf8');
+  const reference = readFileSync(join(packages, '../docs/reference/configuration.md'), 'utf8');
   for (const key of new Set(keys)) expect(reference, key).toContain(`| \`${key.split('.').at(-1)}\` |`);
 });

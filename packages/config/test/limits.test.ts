@@ -18,7 +18,7 @@ const cases = {
   aliases: [(n: number) => `${head}a: &a x\nb:\n${lines(n, () => '- *a')}`, 10, '1000 aliases', '1,000'],
 } as const satisfies Record<keyof typeof limits, unknown>;
 
-const manual = readFileSync(new URL('../../../docs/configuration.md', import.meta.url), 'utf8');
+const manual = readFileSync(new URL('../../../docs/reference/configuration.md', import.meta.url), 'utf8');
 
 describe.each(Object.keys(cases) as (keyof typeof cases)[])('the limit on %s', (name) => {
   const [textOf, usual, message, documented] = cases[name];

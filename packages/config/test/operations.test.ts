@@ -17,12 +17,12 @@ it('advice names commands and configuration keys', () => {
 
 it('every alert links to its own section of the runbook', () => {
   const anchorsOf = (page: string) =>
-    read(`docs/${page}`)
+    read(`docs/guides/${page}`)
       .match(/(?<=^###? ).*/gm)!
       .filter((title) => title !== 'Troubleshooting')
       .map((title) => title.toLowerCase().replaceAll(' ', '-'));
   for (const alert of read('examples/prometheus/alerts.yml').split('- alert:').slice(1)) {
-    const [, page = 'operations.md', anchor] = /docs\/(\w+\.md)#([a-z-]+)/.exec(alert) ?? [];
+    const [, page = 'operations.md', anchor] = /docs\/guides\/(\w+\.md)#([a-z-]+)/.exec(alert) ?? [];
     expect(anchorsOf(page)).toContain(anchor);
   }
 });

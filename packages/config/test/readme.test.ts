@@ -38,10 +38,10 @@ it('the error messages in the README are exact', async () => {
   expect(error.message.replaceAll(file, 'node-1.yaml')).toBe(message);
 });
 
-it('the example in docs/configuration.md is accepted', async () => {
+it('the example in docs/reference/configuration.md is accepted', async () => {
   const { loadConfig } = await import('@raft/config');
   const file = join(temporaryDirectory(), 'node-1.yaml');
-  writeFileSync(file, /```yaml\n([\s\S]*?)```/.exec(read('../../../docs/configuration.md'))![1]!);
+  writeFileSync(file, /```yaml\n([\s\S]*?)```/.exec(read('../../../docs/reference/configuration.md'))![1]!);
   const { config, warnings } = await loadConfig(file, { env: { ADMIN_KEY: 'x' } });
   expect(config).toMatchObject({
     node_id: 'node-1',

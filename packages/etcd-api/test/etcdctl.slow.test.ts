@@ -70,6 +70,6 @@ describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
     const statuses = (await json('endpoint status --cluster')).map(({ Status }) => Status);
     expect(statuses.filter(({ leader, header }) => leader === header.member_id)).toHaveLength(1);
     expect((await json('endpoint health --cluster')).map(({ health }) => health)).toEqual([true, true, true]);
-    await expect(ctl('member promote 1')).rejects.toThrow(/Unimplemented.*docs\/etcd.md/);
+    await expect(ctl('member promote 1')).rejects.toThrow(/Unimplemented.*docs\/guides\/etcd.md/);
   });
 });

@@ -33,6 +33,6 @@ it('the manual shows the same table', () => {
     `|${'---|'.repeat(columns.length + 1)}`,
     ...rows.map((row) => line([row, ...columns.map((column) => cellOf(row, column))])),
   ];
-  const page = readFileSync(new URL('../../../docs/guarantees.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/reference/guarantees.md', import.meta.url), 'utf8');
   expect(page.split('\n\n').find((block) => block.startsWith('| feature |'))).toBe(table.join('\n'));
 });

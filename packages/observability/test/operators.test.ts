@@ -12,8 +12,8 @@ function namesIn(text: string, prefix: string): string[] {
 }
 
 describe('the operator documents', () => {
-  it('docs/metrics.md has every metric, and no other', () => {
-    const rows = [...read('docs/metrics.md').matchAll(/^\| `([a-z_]+)`/gm)].map(([, name]) => name);
+  it('docs/reference/metrics.md has every metric, and no other', () => {
+    const rows = [...read('docs/reference/metrics.md').matchAll(/^\| `([a-z_]+)`/gm)].map(([, name]) => name);
     expect(rows).toEqual(names);
   });
 

@@ -9,7 +9,7 @@ import { handshake } from './support/handshake.js';
 // Key generation can be slow.
 vi.setConfig({ testTimeout: 120_000 });
 
-const guide = readFileSync(new URL('../../../docs/security.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../docs/guides/security.md', import.meta.url), 'utf8');
 const program = (name: string) => readFileSync(new URL(`./guide-${name}.ts`, import.meta.url), 'utf8');
 
 const credentialsOf = (node: string): TlsCredentials => ({

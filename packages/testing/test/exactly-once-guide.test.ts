@@ -3,7 +3,7 @@ import { type AppliedEntry, MemoryNetwork, memoryStorage, memoryTransport, RaftN
 import { describe, expect, it } from 'vitest';
 import { book, bookAll } from './exactly-once-guide.js';
 
-const guide = readFileSync(new URL('../../../docs/exactly-once.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../docs/guides/exactly-once.md', import.meta.url), 'utf8');
 const example = readFileSync(new URL('./exactly-once-guide.ts', import.meta.url), 'utf8');
 
 type Order = { readonly id: string; readonly amount: number };

@@ -10,6 +10,6 @@ storageConformance<Storage>(
 );
 
 it('the guide to storage shows that store', () => {
-  const guide = readFileSync(new URL('../../../docs/storage.md', import.meta.url), 'utf8');
+  const guide = readFileSync(new URL('../../../docs/guides/storage.md', import.meta.url), 'utf8');
   expect(guide).toContain(readFileSync(new URL('./own-store.ts', import.meta.url), 'utf8'));
 });

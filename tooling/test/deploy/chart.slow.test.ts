@@ -93,7 +93,7 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
   });
 
   it("runs the image's entry point and opens only the admin port, also with the manual's values for production", async () => {
-    const manual = readFileSync(`${deploy}/../docs/kubernetes.md`, 'utf8');
+    const manual = readFileSync(`${deploy}/../docs/guides/kubernetes.md`, 'utf8');
     const objects = await render(parse(/For production:\s+```yaml\n([^`]+)/.exec(manual)[1]));
     expect(containerIn(objects).command).toBe(undefined);
     expect(Object.keys(parse(configIn(objects)))).toEqual(['consensus']);

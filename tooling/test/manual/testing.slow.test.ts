@@ -20,7 +20,7 @@ function folderWith(program: string): string {
 it.each([
   ['Vitest', [join(root, 'node_modules/vitest/vitest.mjs'), 'run']],
   ['Node', ['--test', 'service.test.mjs']],
-])('the example of docs/testing.md passes under %s', async (runner, args) => {
+])('the example of docs/guides/testing.md passes under %s', async (runner, args) => {
   const { program } = testingExamples().runners.find(({ name }) => name === runner);
   const output = await outputOf(process.execPath, args, { cwd: folderWith(program), env: { NO_COLOR: '1' } });
   expect(output).toMatch(allPassed);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { root } from '../../scripts/lib/workspace.mjs';
 
 /** @param {string} name */
-const page = (name) => readFileSync(join(root, 'docs', name), 'utf8');
+const page = (name) => readFileSync(join(root, 'docs/guides', name), 'utf8');
 
 /**
  * The shell lines that a page prints below `<!-- MARK: NAME -->`.
@@ -11,14 +11,14 @@ const page = (name) => readFileSync(join(root, 'docs', name), 'utf8');
  */
 export function printedLines(name, pageName = 'install.md', mark = 'install') {
   const lines = new RegExp(`<!-- ${mark}: ${name} -->\\s*\`\`\`sh\\n([^]*?)\`\`\``).exec(page(pageName))?.[1];
-  if (lines === undefined) throw new Error(`docs/${pageName} has no shell block marked "${mark}: ${name}"`);
+  if (lines === undefined) throw new Error(`docs/guides/${pageName} has no shell block marked "${mark}: ${name}"`);
   return lines;
 }
 
-/** The program of docs/getting-started.md. */
+/** The program of docs/guides/embedding.md. */
 export function gettingStartedProgram() {
-  const program = /```ts\n(\/\/ node\.mts.*?)```/s.exec(page('getting-started.md'))?.[1];
-  if (program === undefined) throw new Error('docs/getting-started.md has no block that begins with "// node.mts"');
+  const program = /```ts\n(\/\/ node\.mts.*?)```/s.exec(page('embedding.md'))?.[1];
+  if (program === undefined) throw new Error('docs/guides/embedding.md has no block that begins with "// node.mts"');
   return program;
 }
 
@@ -26,7 +26,7 @@ export function gettingStartedProgram() {
  * A program that a page prints below a comment with its name.
  * @param {string} name
  */
-export function printedProgram(name, pageName = '../README.md', language = 'js') {
+export function printedProgram(name, pageName = '../../README.md', language = 'js') {
   const blocks = page(pageName).split(`\`\`\`${language}\n`);
   const program = blocks.find((block) => block.startsWith(`// ${name}\n`))?.split('```')[0];
   if (program === undefined) throw new Error(`${pageName} has no block that begins with "// ${name}"`);
@@ -34,7 +34,7 @@ export function printedProgram(name, pageName = '../README.md', language = 'js')
 }
 
 /**
- * The example of docs/testing.md for each runner of its table, and its Jest settings for CommonJS.
+ * The example of docs/guides/testing.md for each runner of its table, and its Jest settings for CommonJS.
  * @returns {{ runners: { name: string, program: string, command: string }[], commonJsSettings: string, nestSettings: string }}
  */
 export function testingExamples() {
@@ -44,7 +44,7 @@ export function testingExamples() {
   );
   const rows = [...text.matchAll(/^\| (\w+) \| `([^`]+)` \| `([^`]+)` \|$/gm)];
   if (program === undefined || commonJsSettings === undefined || rows.length === 0) {
-    throw new Error('docs/testing.md lacks its example, its settings or its table of runners');
+    throw new Error('docs/guides/testing.md lacks its example, its settings or its table of runners');
   }
   const runners = rows.map(([, name = '', module = '', command = '']) => ({
     name,

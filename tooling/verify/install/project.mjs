@@ -53,7 +53,7 @@ export class Project {
   }
 
   /**
-   * Writes a program, with the import names that docs/install.md gives for this project's route.
+   * Writes a program, with the import names that docs/guides/install.md gives for this project's route.
    * @param {string} name
    * @param {string} source
    */

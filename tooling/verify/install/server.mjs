@@ -6,7 +6,7 @@ import { layout } from './getting-started.mjs';
 import { printedLines } from './manual.mjs';
 
 /**
- * The secure cluster of docs/install.md, on free ports and with the default transport and store.
+ * The secure cluster of docs/guides/install.md, on free ports and with the default transport and store.
  * @param {import('./project.mjs').Project} project
  * @param {'raft.db' | 'CURRENT'} storeFile a file of the store that the nodes must choose
  */

@@ -6,7 +6,7 @@ import { testingExamples } from './manual.mjs';
 export const allPassed = /Tests:? +3 passed|pass 3\b/;
 
 /**
- * Runs the example of docs/testing.md under each runner, and under Jest also as CommonJS and with fake timers.
+ * Runs the example of docs/guides/testing.md under each runner, and under Jest also as CommonJS and with fake timers.
  * @param {import('./project.mjs').Project} project It has the runners.
  */
 export async function runTestingExamples(project) {

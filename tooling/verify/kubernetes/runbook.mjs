@@ -1,4 +1,4 @@
-/** Runs the shell blocks of docs/kubernetes.md as they are printed. `kubectl exec` and `cp` need a kubelet, so they go to the pod. */
+/** Runs the shell blocks of docs/guides/kubernetes.md as they are printed. `kubectl exec` and `cp` need a kubelet, so they go to the pod. */
 
 import assert from 'node:assert/strict';
 import { chmodSync, copyFileSync } from 'node:fs';

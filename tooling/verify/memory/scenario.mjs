@@ -6,7 +6,7 @@ import { Cluster } from '../../processes/cluster.mjs';
 const MiB = 1024 * 1024;
 const heapMiB = 256;
 const maxRatio = 1.3;
-/** The sizing rule of docs/limits.md. */
+/** The sizing rule of docs/reference/limits.md. */
 const maxResidentMiB = 2 * heapMiB + 256;
 /** Compiled code and caches grow by a few MiB, which would decide the ratio of a smaller map. */
 const leastCountedMiB = 16;

@@ -1,4 +1,4 @@
-// Runs the programs of docs/deploying.md, with their addresses moved to loopback.
+// Runs the programs of docs/guides/deploying.md, with their addresses moved to loopback.
 import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
 import { printedProgram } from '../install/manual.mjs';

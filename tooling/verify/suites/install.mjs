@@ -1,5 +1,5 @@
 /**
- * Installs as a user would, with the lines that docs/install.md prints, in empty folders outside the checkout.
+ * Installs as a user would, with the lines that docs/guides/install.md prints, in empty folders outside the checkout.
  *
  *   npm run verify -- install            every check, on Node 20 and the current LTS (from conda-forge, by micromamba)
  *   npm run verify -- install --quick    tarballs, the git URL and the server once each, on this Node

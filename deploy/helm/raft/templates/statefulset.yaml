@@ -60,7 +60,7 @@ spec:
           {{- end }}
       containers:
         - name: node
-          image: {{ required "set image.repository to an image that you have built: see docs/kubernetes.md" .Values.image.repository }}:{{ $tag }}
+          image: {{ required "set image.repository to an image that you have built: see docs/guides/kubernetes.md" .Values.image.repository }}:{{ $tag }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           {{- with include "raft.command" . }}
           command: {{ . }}

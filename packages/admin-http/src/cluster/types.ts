@@ -26,7 +26,7 @@ export interface MemberView extends Omit<NodeInfo, 'role'> {
 export interface ClusterProblem {
   readonly message: string;
   readonly nextStep: string | null;
-  /** The anchor of a section in docs/operations.md. */
+  /** The anchor of a section in docs/guides/operations.md. */
   readonly runbook: string | null;
 }
 

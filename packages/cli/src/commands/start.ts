@@ -12,7 +12,7 @@ import type { Shell } from '../shell.js';
 export function addStartCommand(program: Command, { io, act }: Shell): void {
   program
     .command('start')
-    .requiredOption('-c, --config <file>', 'the configuration file: see docs/configuration.md')
+    .requiredOption('-c, --config <file>', 'the configuration file: see docs/reference/configuration.md')
     .description('run a node with a replicated map, until Ctrl-C; SIGHUP reloads the file')
     .action(
       act(async ({ config }: { config: string }, command: Command) => {

@@ -65,7 +65,7 @@ function sizeOf({ rows }: Survey): readonly string[] {
 }
 
 function lineOf({ message, nextStep, runbook }: ClusterProblem): string {
-  const manual = runbook === null ? '' : ` (docs/operations.md#${runbook})`;
+  const manual = runbook === null ? '' : ` (docs/guides/operations.md#${runbook})`;
   return forOperators(`${message}${nextStep === null ? '' : `. Next: ${nextStep}`}${manual}`);
 }
 

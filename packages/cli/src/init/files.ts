@@ -63,7 +63,7 @@ function configOf(node: PlannedNode, nodes: readonly PlannedNode[], { clusterId 
     ...(ports.etcd !== undefined && { etcd_api: { enabled: true, bind_addr: bind, bind_port: ports.etcd, tls } }),
     backup: { encryption_key_file: file('backup-key') },
   };
-  const intro = '# docs/configuration.md has every key. Set backup.directory for scheduled backups.\n';
+  const intro = '# docs/reference/configuration.md has every key. Set backup.directory for scheduled backups.\n';
   return intro + stringify({ consensus }, { aliasDuplicateObjects: false, lineWidth: 0 });
 }
 

@@ -19,7 +19,7 @@ export async function etcdApiOf(
   const { etcdServer, isMap } = await load('@raft/etcd-api');
   if (!isMap(stateMachine)) {
     const message =
-      '"etcd_api.enabled: true" needs the KvStateMachine of @raft/kv, and this node has another state machine. Set it to false, or see docs/etcd.md';
+      '"etcd_api.enabled: true" needs the KvStateMachine of @raft/kv, and this node has another state machine. Set it to false, or see docs/guides/etcd.md';
     throw new RaftError('RAFT_INVALID_CONFIG', message);
   }
   const tls = await credentialsOf(api.tls, config.security, logger);

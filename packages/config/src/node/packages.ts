@@ -139,7 +139,7 @@ export async function checkPackages(
 function notInstalled(missing: readonly PackageName[]): RaftError {
   const reasons = missing.map((name) => `"${packages[name].by}" needs ${name}`).join(', ');
   // Not `npm install NAME`: a package of that name on a registry is not ours.
-  const message = `${reasons}; see docs/install.md#from-tarballs to install ${missing.join(' ')}`;
+  const message = `${reasons}; see docs/guides/install.md#from-tarballs to install ${missing.join(' ')}`;
   return new RaftError('RAFT_INVALID_CONFIG', message, { details: { packages: missing } });
 }
 

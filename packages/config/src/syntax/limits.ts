@@ -1,4 +1,4 @@
-/** The limits of one configuration file. They are stated in docs/configuration.md. */
+/** The limits of one configuration file. They are stated in docs/reference/configuration.md. */
 export const limits = {
   bytes: 1_024 * 1_024,
   /** Levels of nested sections and lists. */

@@ -65,7 +65,7 @@ const states: readonly ListedState[] = ['waiting', 'delayed', 'active', 'dead', 
 /** Members of earlier releases leave these out of a status. */
 const newerStatus = { completed: 0, schedules: 0, retention: { completed: null, dead: null } };
 
-/** A queue of jobs with at-least-once delivery: see docs/jobs.md. `T` is JSON or bytes, and is not checked at run time. */
+/** A queue of jobs with at-least-once delivery: see docs/guides/jobs.md. `T` is JSON or bytes, and is not checked at run time. */
 export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions = {}): Queue<T> {
   checkKv(kv);
   const { ackWithinMs = 30_000, keepResultsMs, ...defaults } = rules.queue.check(options, arguments[3]) ?? {};

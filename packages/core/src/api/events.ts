@@ -12,7 +12,7 @@ export interface QuorumStatus {
   readonly required: number;
 }
 
-/** The payload of each event. See docs/events.md, which says on which node each is emitted. */
+/** The payload of each event. See docs/reference/events.md, which says on which node each is emitted. */
 export interface RaftEvents {
   'node.started': Record<string, never>;
   'node.stopped': Record<string, never>;

@@ -1,4 +1,4 @@
-/** What each feature level adds. A level is never changed once it is released; see docs/upgrading.md. */
+/** What each feature level adds. A level is never changed once it is released; see docs/guides/upgrading.md. */
 export const FeatureLevel = Object.freeze({
   /** The first release, which states no level. */
   initial: 1,

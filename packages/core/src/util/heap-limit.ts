@@ -4,7 +4,7 @@ import { getEnvironmentData, resourceLimits, setEnvironmentData } from 'node:wor
 
 const MiB = 1024 * 1024;
 
-/** A process is resident with up to twice its member's heap, plus this. See the sizing rule in docs/limits.md. */
+/** A process is resident with up to twice its member's heap, plus this. See the sizing rule in docs/reference/limits.md. */
 const residentBaseBytes = 256 * MiB;
 
 // V8's flags hold for all threads, but a worker with an `execArgv` of its own cannot see them. So each thread passes them on.

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { sourcesIn, tableRows, visit } from '../../../../tooling/vitest/sources.js';
 import { RaftError, type RaftErrorCode, raftErrorCodes } from '../../src/index.js';
 
-const documented = tableRows('docs/errors.md').map(([code = '', flag = '', status = '']) => {
+const documented = tableRows('docs/reference/errors.md').map(([code = '', flag = '', status = '']) => {
   return { code: code.replaceAll('`', ''), flag, status: Number(status) };
 });
 
@@ -17,7 +17,7 @@ const classes = new Map<string, RaftErrorCode>([
   ['TimeoutError', 'RAFT_TIMEOUT'],
 ]);
 
-describe('docs/errors.md', () => {
+describe('docs/reference/errors.md', () => {
   test('has every code once, and no other', () => {
     expect(documented.map(({ code }) => code).sort()).toEqual([...raftErrorCodes].sort());
   });

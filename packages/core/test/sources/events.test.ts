@@ -4,13 +4,13 @@ import { readSource, type Source, sourcesIn, tableRows, visit } from '../../../.
 import { RaftEventType } from '../../src/index.js';
 
 const documented = new Map(
-  tableRows('docs/events.md').map(([type = '', data = '']) => [unquoted(type)[0]!, unquoted(data)]),
+  tableRows('docs/reference/events.md').map(([type = '', data = '']) => [unquoted(type)[0]!, unquoted(data)]),
 );
 
 /** The fields of each event's payload, as its type has them. */
 const declared = payloads(readSource('packages/core/src/api/events.ts'));
 
-describe('docs/events.md', () => {
+describe('docs/reference/events.md', () => {
   test('has every event, and no other', () => {
     expect([...documented.keys()].sort()).toEqual([...declared.keys()].sort());
     expect(Object.values(RaftEventType).sort()).toEqual([...declared.keys()].sort());

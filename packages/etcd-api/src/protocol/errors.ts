@@ -46,7 +46,7 @@ const errors = {
   ],
   limitExceeded: [
     Status.resourceExhausted,
-    'the request would visit too many keys or bytes; nothing was changed. Split it up, or see docs/limits.md',
+    'the request would visit too many keys or bytes; nothing was changed. Split it up, or see docs/reference/limits.md',
   ],
   tooLarge: [Status.resourceExhausted, 'users and roles may take at most 2 MiB: remove some'],
   tokenNotFound: [Status.notFound, 'token not found'],
@@ -66,7 +66,7 @@ const denials: ReadonlySet<string> = new Set(
 export const isDenial = (error: unknown): boolean => error instanceof GrpcError && denials.has(error.message);
 
 export function unimplemented(what: string): GrpcError {
-  return new GrpcError(Status.unimplemented, `${what} is not offered by this server: see docs/etcd.md`);
+  return new GrpcError(Status.unimplemented, `${what} is not offered by this server: see docs/guides/etcd.md`);
 }
 
 /** A write whose outcome is unknown is always `request timed out`, which is what etcd says then. */

@@ -156,7 +156,7 @@ class WatchStream {
     const denial = this.source.denial(keys);
     if (denial !== undefined) return reject(this.#denied(denial));
     if (count.open + weight > settings.maxWatchers) {
-      return reject(`etcdserver: the limit of ${settings.maxWatchers} watchers is reached: see docs/limits.md`);
+      return reject(`etcdserver: the limit of ${settings.maxWatchers} watchers is reached: see docs/reference/limits.md`);
     }
     if (id === '0') {
       do id = String(this.#nextId++);

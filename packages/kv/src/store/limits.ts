@@ -1,6 +1,6 @@
 import { heapBytes } from '@raft/core';
 
-/** The limits of the map. See docs/limits.md. */
+/** The limits of the map. See docs/reference/limits.md. */
 export interface KvLimits {
   /** The size above which writes that grow the map are refused. Default: a quarter of the smallest member's heap. */
   readonly quotaBytes: number;

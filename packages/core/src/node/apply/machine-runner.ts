@@ -156,7 +156,7 @@ export class MachineRunner<C, R> {
   private thrown(entry: LogEntry, error: unknown): Rejection {
     const { index, term } = entry;
     if (error instanceof CommandRejected) return this.reject(index, commandRejected(index, error));
-    const skip = `If it stops every node, add '${index}:${term}' to skipEntries on all of them: see docs/state-machines.md#a-command-that-stops-every-node`;
+    const skip = `If it stops every node, add '${index}:${term}' to skipEntries on all of them: see docs/guides/state-machines.md#a-command-that-stops-every-node`;
     throw failure(entry, error, `${fixAdvice}. ${skip}`);
   }
 }

@@ -64,7 +64,7 @@ export class OutcomeCheck {
     this.silentUntil = now + logEveryMs;
     options.logger.error(
       { from, to, leader },
-      `a command from entry ${from} to ${to} had another outcome here than on ${leader}, so their states may differ. The members run different code, or the state machine is not deterministic: see docs/state-machines.md#deploying-a-change`,
+      `a command from entry ${from} to ${to} had another outcome here than on ${leader}, so their states may differ. The members run different code, or the state machine is not deterministic: see docs/guides/state-machines.md#deploying-a-change`,
     );
   }
 }

@@ -58,7 +58,7 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   readonly appUrl?: string;
   /**
    * Commands that are rejected without being applied, each as `INDEX:TERM` from the error that it caused. A last resort, and
-   * the same on every member: see docs/state-machines.md.
+   * the same on every member: see docs/guides/state-machines.md.
    */
   readonly skipEntries?: readonly string[];
   /** Event types that are not delivered to listeners. Default: none. */
