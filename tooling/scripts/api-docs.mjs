@@ -1,8 +1,10 @@
-/** `npm run docs`: builds the API reference of every package into docs/api, without what is marked as internal. */
+/** `npm run docs`: builds the manual and the API reference as one site in docs/api, without what is marked as internal. */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Application, Converter, TSConfigReader } from 'typedoc';
 import { packages } from './lib/packages.mjs';
+import { stagePages } from './lib/site-pages.mjs';
 import { root } from './lib/workspace.mjs';
 
 /** Import names by source file. @type {Map<string, string>} */
@@ -16,12 +18,20 @@ for (const { path, manifest } of packages.values()) {
   }
 }
 
+const { index, parents } = stagePages();
 const typedoc = await Application.bootstrap(
   {
     name: '@raft',
     entryPoints: [...entryPoints.keys()],
     tsconfig: join(root, 'tooling', 'tsconfig', 'api-docs.json'),
-    readme: 'none',
+    readme: index,
+    projectDocuments: parents,
+    searchInDocuments: true,
+    sortEntryPoints: false,
+    sort: ['documents-first', 'kind', 'alphabetical-ignoring-documents'],
+    navigation: { includeFolders: false },
+    highlightLanguages: ['bash', 'javascript', 'json', 'typescript', 'yaml', 'sql', 'proto', 'ini', 'docker'],
+    ignoredHighlightLanguages: ['zone'],
     excludeInternal: true,
     excludeExternals: true,
     disableSources: true,
@@ -40,4 +50,5 @@ const project = await typedoc.convert();
 if (project !== undefined) await typedoc.generateDocs(project, join(root, 'docs', 'api'));
 const missing = [...entryPoints.values()].filter((name) => !project?.children?.some((child) => child.name === name));
 if (missing.length > 0) typedoc.logger.error(`the reference lacks ${missing.join(', ')}`);
+if (!typedoc.logger.hasErrors()) process.stdout.write(`Open ${join(root, 'docs', 'api', 'index.html')}\n`);
 process.exitCode = typedoc.logger.hasErrors() ? 1 : 0;

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
@@ -40,8 +41,15 @@ it('every file of core that the internals name exists', () => {
   expect(named.filter((file) => !existsSync(join(root, 'packages/core/src', file)))).toEqual([]);
 });
 
-it('the README links to every page of the manual', () => {
-  const { prose } = pages.find(({ path }) => path === 'README.md');
-  const manual = pages.map(({ path }) => path).filter((path) => /^docs\/[^/]+$/.test(path));
+it('the index links to every page of the manual', () => {
+  const { prose } = pages.find(({ path }) => path === 'docs/README.md');
+  const manual = pages.flatMap(({ path }) => /^docs\/(\w+\/.*)/.exec(path)?.[1] ?? []);
   expect(manual.filter((path) => !prose.includes(`](${path}`))).toEqual([]);
+});
+
+it('every page that a message, an alert or a comment names exists', () => {
+  const places = ['packages/*/src/*', 'apps/*/src/*', 'examples', 'deploy', ':!*.md'];
+  const args = ['grep', '-ohE', 'docs/[a-z/-]+\\.md(#[a-z0-9-]+)?', '--', ...places];
+  const named = execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim().split('\n');
+  expect([...new Set(named)].filter((link) => !resolves('README.md', link))).toEqual([]);
 });

@@ -1,3 +1,4 @@
+import { match } from 'node:assert/strict';
 import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { freeBaseFor } from '@raft/cli/launcher';
@@ -12,16 +13,14 @@ const ids = ['a', 'b', 'c'];
 const maxLines = 10;
 
 /**
- * Runs the two programs of the README's quick start, each as three processes. The cron job must outlast a rolling
+ * Runs the two programs of the README's quick start. The cron job must outlast a rolling
  * restart, and then a kill.
  * @param {Project} project
  */
 export async function runQuickStart(project) {
-  await withInstances(project, 'config.mjs', async (instances) => {
-    await until('three increments on every instance', () =>
-      instances.every(({ output }) => output.includes('config/workers 3')),
-    );
-  });
+  rmSync(join(project.folder, 'data'), { recursive: true, force: true });
+  project.writeProgram('count.mjs', printedProgram('count.mjs'));
+  match(await project.run('node count.mjs && node count.mjs'), /^1$.*^2$/ms);
   await withInstances(project, 'cron.mjs', async (instances) => {
     const ticks = () => instances.flatMap(({ output }) => output.match(/(?<=runs )\S+/g) ?? []);
     /** @param {string} when */
@@ -36,7 +35,9 @@ export async function runQuickStart(project) {
       await until(`the exit of ${id}`, () => !stopped?.isRunning);
       await stopped?.succeeds();
       instances.push(project.start(`exec node cron.mjs ${id}`));
-      await until(`the restart of ${id}`, () => existsSync(join(project.folder, 'data', id, 'local', 'member.sock')));
+      await until(`the restart of ${id}`, () =>
+        existsSync(join(project.folder, 'members', id, 'local', 'member.sock')),
+      );
       await twoRuns(`after the restart of ${id}`);
     }
     await instances.find(({ isRunning, output }) => isRunning && output.includes('runs'))?.kill();
@@ -58,7 +59,7 @@ async function withInstances(project, name, check) {
     name,
     program.replace(/:700(\d)/g, (_, n) => `:${base + Number(n)}`),
   );
-  rmSync(join(project.folder, 'data'), { recursive: true, force: true });
+  rmSync(join(project.folder, 'members'), { recursive: true, force: true });
   const instances = ids.map((id) => project.start(`exec node ${name} ${id}`));
   try {
     await check(instances);

@@ -1,0 +1,53 @@
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
+import { root } from './workspace.mjs';
+
+const staging = join(root, '.cache', 'site-pages');
+const links = /\[([^\]]*)\]\((?![a-z]+:|#)([^)#\s]+)([^)\s]*)\)/g;
+
+/**
+ * Copies the manual into the form that TypeDoc reads: a parent page for each section of the index, and a title in each
+ * page's front matter. The pages outside `docs/` that the manual links to form a last section.
+ */
+export function stagePages() {
+  rmSync(staging, { recursive: true, force: true });
+  const index = join('docs', 'README.md');
+  /** It grows during the loop, in the order of the index. */
+  const pages = new Set([index]);
+  /** @type {Map<string, string[]>} */
+  const sections = new Map();
+  for (const page of pages) {
+    const text = readFileSync(join(root, page), 'utf8').replace(links, (_, label, file, anchor) => {
+      const target = fileOf(join(dirname(page), file));
+      if (target === undefined) return label;
+      const isPage = target.endsWith('.md');
+      if (isPage) pages.add(target);
+      const path = relative(dirname(join(staging, page)), join(isPage ? staging : root, target));
+      return `[${label}](${path.replaceAll(sep, '/')}${anchor})`;
+    });
+    const title = /^# (.*)/m.exec(text)?.[1]?.replaceAll('`', '') ?? page;
+    write(page, page === index ? text : `---\ntitle: ${JSON.stringify(title)}\n---\n${text}`);
+    const [top, folder = ''] = page.split(sep);
+    const section = top === 'docs' ? folder.replace(/^./, (first) => first.toUpperCase()) : 'Packages and project';
+    if (!section.endsWith('.md')) sections.set(section, [...(sections.get(section) ?? []), page]);
+  }
+  const parents = [...sections].map(([title, children], i) => {
+    const paths = children.map((page) => `./${page.replaceAll(sep, '/')}`);
+    return write(`${i}.md`, `---\ntitle: ${title}\nchildren: ${JSON.stringify(paths)}\n---\n# ${title}\n`);
+  });
+  return { index: join(staging, index), parents };
+}
+
+/** A link to a directory stands for its README. @param {string} path */
+function fileOf(path) {
+  const file = statSync(join(root, path)).isDirectory() ? join(path, 'README.md') : path;
+  return existsSync(join(root, file)) ? file : undefined;
+}
+
+/** @param {string} page @param {string} text */
+function write(page, text) {
+  const file = join(staging, page);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text.replace(/<!--.*?-->\n?/gs, ''));
+  return file.replaceAll(sep, '/');
+}
