@@ -10,7 +10,14 @@ import { argv } from 'node:process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const folder = new URL('../src/', import.meta.url);
-const libraries = ['preact', 'uplot'];
+const parser = createRequire(new URL('../../../packages/coordination/', import.meta.url)).resolve('cron-parser');
+/** The licence file of each library in the page. */
+const libraries = {
+  preact: '../node_modules/preact/LICENSE',
+  uplot: '../node_modules/uplot/LICENSE',
+  'cron-parser': new URL('../LICENSE', pathToFileURL(parser)).href,
+  luxon: new URL('LICENSE.md', pathToFileURL(createRequire(parser).resolve('luxon/package.json'))).href,
+};
 
 export const target = new URL('../../../packages/admin-http/src/generated/page.ts', import.meta.url);
 
@@ -20,7 +27,9 @@ const read = (path) => readFileSync(new URL(path, folder), 'utf8');
 /** The module that holds the page, and what a browser may do with it: run just this script, and ask this server. */
 export async function generate() {
   const style = read('../node_modules/uplot/dist/uPlot.min.css') + read('style.css');
-  const licences = libraries.map((name) => `${name}\n\n${read(`../node_modules/${name}/LICENSE`)}`).join('\n');
+  const licences = Object.entries(libraries)
+    .map(([name, file]) => `${name}\n\n${read(file)}`)
+    .join('\n');
   const script = await bundled('main.tsx');
   const page = read('index.html')
     .replace('licences', () => licences)
@@ -63,6 +72,8 @@ async function bundled(entry) {
     configFile: false,
     root: fileURLToPath(folder),
     logLevel: 'error',
+    // The page must not depend on the state of the last build.
+    resolve: { conditions: ['@raft/source', ...vite.defaultClientConditions] },
     oxc: { jsx: { runtime: 'automatic', importSource: 'preact', development: false } },
     build: {
       write: false,

@@ -15,6 +15,8 @@ export interface Access {
   readonly name: string | null;
   readonly role: 'read' | 'write' | 'admin' | null;
   readonly reason: string | null;
+  /** A user of the map, who has no role and is confined to its prefixes. */
+  readonly isUser?: boolean;
 }
 
 /** Kept until the tab is closed. */

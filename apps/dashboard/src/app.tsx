@@ -1,8 +1,8 @@
-import type { ClusterView } from '@raft/admin-http';
+import type { ClusterView, NodeStatus } from '@raft/admin-http';
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { type Access, get, hasToken, messageOf, Rejection, setToken } from './api.js';
-import { ConsoleContext } from './context.js';
+import { ConsoleContext, type Session } from './context.js';
 import { DataPage, MapPage } from './data/page.js';
 import { Headline, NoAnswer } from './headline.js';
 import { QueuePage } from './jobs/queue.js';
@@ -56,7 +56,8 @@ export function App(): VNode {
   };
   useEffect(identify, []);
   if (access === undefined) return <Waiting failure={failure} />;
-  if (access.role === null) return <SignIn problem={hasToken() ? access.reason : null} onToken={use} />;
+  if (access.role === null && !access.isUser)
+    return <SignIn problem={hasToken() ? access.reason : null} onToken={use} />;
   return <Console access={access} onRejected={identify} onSignOut={() => use(null)} />;
 }
 
@@ -69,6 +70,14 @@ function Waiting({ failure }: { readonly failure: string }): VNode {
   );
 }
 
+async function viewFor({ isUser }: Access): Promise<Pick<Session, 'view' | 'cluster'>> {
+  if (!isUser) return get<ClusterView>('cluster').then((cluster) => ({ view: cluster, cluster }));
+  const { node, cluster } = await get<NodeStatus>('status');
+  const { hasQuorum } = cluster;
+  const headline = hasQuorum ? 'Your part of the map' : 'No quorum: nothing can be written';
+  return { view: { ...node, hasQuorum, headline, level: hasQuorum ? 'healthy' : 'critical' }, cluster: null };
+}
+
 interface ConsoleProps {
   readonly access: Access;
   onRejected(): void;
@@ -76,9 +85,14 @@ interface ConsoleProps {
 }
 
 function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
-  const [page = '', part = '', detail = ''] = useRoute();
+  const [asked = '', ...rest] = useRoute();
+  const isShown = !access.isUser || ['data', 'queues', 'schedules'].includes(asked);
+  const [page, part = '', detail = '', namespace = ''] = isShown ? [asked, ...rest] : (['data'] as const);
   const [notice, setNotice] = useState<{ readonly text: string } | null>(null);
-  const { value: view, error, receivedAt = 0 } = usePoll(() => get<ClusterView>('cluster'), 750, '', notice);
+  const { value, error, receivedAt = 0 } = usePoll(() => viewFor(access), 750, '', notice);
+  const { view, cluster = null } = value ?? {};
+  // The map checks each write of a user.
+  const role = access.isUser ? 'write' : access.role;
   const hasMap = usePoll(() => get<{ available: boolean }>('map'), 60_000, '', view?.nodeId).value?.available;
   const isStale = error !== undefined;
   useEffect(() => {
@@ -101,26 +115,35 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
   const pages = new Map([
     ['members', <MemberPage key={part} id={part} />],
     ['data', ofMap(<DataPage key="data" prefix={part} opened={detail} />)],
-    ['queues', ofMap(part === '' ? <Queues key="queues" /> : <QueuePage key={part} name={part} state={detail} />)],
+    [
+      'queues',
+      ofMap(
+        part === '' ? (
+          <Queues key="queues" />
+        ) : (
+          <QueuePage key={JSON.stringify([part, namespace])} queue={{ queue: part, namespace }} state={detail} />
+        ),
+      ),
+    ],
     ['schedules', ofMap(<Schedules key="schedules" />)],
     ['runbook', <Runbook key="runbook" section={part} />],
   ]);
   return (
-    <ConsoleContext.Provider value={{ view, role: access.role, isStale, announce: (text) => setNotice({ text }) }}>
+    <ConsoleContext.Provider value={{ view, cluster, role, isStale, announce: (text) => setNotice({ text }) }}>
       <header>
         <span class="brand">
           Raft <span class="muted">{view.clusterId}</span>
         </span>
         <nav aria-label="Pages">
-          {link('', 'Overview')}
+          {cluster && link('', 'Overview')}
           {hasMap && link('data', 'Data')}
           {hasMap && link('queues', 'Queues')}
           {hasMap && link('schedules', 'Schedules')}
-          {link('runbook', 'Runbook')}
+          {cluster && link('runbook', 'Runbook')}
         </nav>
         <span class="muted">
           served by {view.nodeId}
-          {access.name !== null && ` · ${access.name} (${access.role})`}
+          {access.name !== null && ` · ${access.name} (${access.role ?? 'user'})`}
         </span>
         <ThemeButton />
         {hasToken() && (
@@ -132,7 +155,7 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
       <main>
         <div class={`headline ${isStale ? 'critical' : view.level}`}>
           <h1 aria-live="polite">{isStale ? `${view.nodeId} does not answer` : view.headline}</h1>
-          {isStale ? <NoAnswer error={error} since={receivedAt} /> : <Headline />}
+          {cluster && (isStale ? <NoAnswer error={error} since={receivedAt} /> : <Headline />)}
         </div>
         <div class={isStale && page !== 'runbook' ? 'page stale' : 'page'}>{pages.get(page) ?? <Overview />}</div>
         <div role="status">{notice && <p class="notice">{notice.text}</p>}</div>

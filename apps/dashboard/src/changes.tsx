@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf, Rejection } from './api.js';
-import { useConsole, whyNot } from './context.js';
+import { useSession, whyNot } from './context.js';
 import { Dialog, Failure } from './parts.js';
 
 export interface Change {
@@ -28,7 +28,7 @@ export interface Changes {
 
 /** The changes that a page offers. All need the role `write`. */
 export function useChanges(): Changes {
-  const context = useConsole();
+  const context = useSession();
   const blocked = whyNot(context, 'write');
   const [revision, setRevision] = useState(0);
   const [isBusy, setBusy] = useState(false);

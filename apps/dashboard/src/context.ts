@@ -3,8 +3,11 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { Access } from './api.js';
 
-export interface Console {
-  readonly view: ClusterView;
+/** What every page has, also for a confined user. */
+export interface Session {
+  readonly view: Pick<ClusterView, 'nodeId' | 'clusterId' | 'hasQuorum' | 'level' | 'headline'>;
+  /** Null for a confined user. */
+  readonly cluster: ClusterView | null;
   readonly role: Access['role'];
   /** The node has stopped answering, and `view` is its last. */
   readonly isStale: boolean;
@@ -12,12 +15,22 @@ export interface Console {
   announce(text: string): void;
 }
 
-export const ConsoleContext = createContext<Console | null>(null);
+export interface Console extends Session {
+  readonly view: ClusterView;
+}
 
-export const useConsole = (): Console => useContext(ConsoleContext)!;
+export const ConsoleContext = createContext<Session | null>(null);
+
+export const useSession = (): Session => useContext(ConsoleContext)!;
+
+/** For the pages about the cluster, which a confined user does not get. */
+export function useConsole(): Console {
+  const session = useSession();
+  return { ...session, view: session.cluster! };
+}
 
 /** Why the user cannot do something now; null if nothing forbids it. */
-export function whyNot({ view, role, isStale }: Console, needs: 'write' | 'admin', needsQuorum = true): string | null {
+export function whyNot({ view, role, isStale }: Session, needs: 'write' | 'admin', needsQuorum = true): string | null {
   if (isStale) return `${view.nodeId} does not answer`;
   if (role !== 'admin' && role !== needs) return `needs the role ${needs}, and you have ${role}`;
   return needsQuorum && !view.hasQuorum ? 'needs a leader with a quorum' : null;

@@ -83,10 +83,26 @@ describe('a user', () => {
     if (name in bodies) expect(own.text).toContain('own');
   });
 
-  it('is told why the console is not for it', async () => {
+  it.each([
+    { read: 'prefixes' },
+    { read: 'queues', nested: true, now: 0 },
+    { read: 'recipes', kind: 'cron', limit: 9 },
+  ])("sees only its own in the console's list of $read", async (query) => {
+    const keys = ['a', 'b'].flatMap((team) =>
+      ['cron/c/tick', 'queue/q/failures'].map((path) => `${team}/_coordination/${path}`),
+    );
+    await kv.setMany(keys.map((key) => ({ key, value: 1 })));
+    const { text } = await post('a', '/read', { query: { type: 'queue', ...query } });
+    for (const key of keys) await kv.delete(key);
+    expect(text).toContain('"a/');
+    expect(text).not.toContain('"b/');
+  });
+
+  it('signs in to the console without a role', async () => {
     const { text } = await call('a', 'GET', '/access');
     expect(JSON.parse(text)).toMatchObject({
       name: 'a',
+      isUser: true,
       role: null,
       reason: expect.stringContaining('needs the role read'),
     });

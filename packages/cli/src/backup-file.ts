@@ -3,8 +3,10 @@ import { readFile, stat } from 'node:fs/promises';
 import { RaftError } from '@raft/core';
 import { decryptBackup, type EncryptionKey, parseEncryptionKey } from '@raft/security';
 import { type Command, Option } from 'commander';
+import { isStandardInput } from './input.js';
 import type { Io } from './io.js';
 import { withProgress } from './output/progress.js';
+import type { Terminal } from './output/terminal.js';
 
 export const backupKeyOption = (): Option =>
   new Option('--backup-key <file>', 'a file with the key that encrypts or decrypts the backup; RAFT_BACKUP_KEY');
@@ -25,10 +27,14 @@ export async function backupKeysOf(command: Command, env: Io['env']): Promise<En
 }
 
 /** The plain stream of a backup file, which may be encrypted. */
-export async function* readBackup(file: string, keys: readonly EncryptionKey[], io: Io): AsyncGenerator<Uint8Array> {
-  const { size } = await stat(file);
+export async function* readBackup(
+  file: string,
+  keys: readonly EncryptionKey[],
+  io: Terminal,
+): AsyncGenerator<Uint8Array> {
+  const size = isStandardInput(file) ? undefined : (await stat(file)).size;
   try {
-    yield* decryptBackup(withProgress(createReadStream(file), io, size), keys);
+    yield* decryptBackup(withProgress(isStandardInput(file) ? io.input() : createReadStream(file), io, size), keys);
   } catch (error) {
     if (!(error instanceof RaftError) || error.details.keyId === undefined) throw error;
     throw new RaftError('RAFT_VALIDATION', `${error.message}: pass the file of that key with --backup-key`);

@@ -2,12 +2,15 @@ import { createReadStream } from 'node:fs';
 import { RaftError } from '@raft/core';
 import type { Terminal } from './output/terminal.js';
 
+/** `/dev/stdin` cannot be opened where standard input is a socket, as it is in a child process of Node.js. */
+export const isStandardInput = (file: string): boolean => file === '-' || file === '/dev/stdin';
+
 export const nameOfInput = (file: string): string => (file === '-' ? 'standard input' : file);
 
 /** The content of a file, or of standard input for `-`. */
 export async function* chunksOf(file: string, io: Terminal): AsyncGenerator<Uint8Array, void> {
   try {
-    yield* file === '-' ? io.input() : createReadStream(file, { signal: io.signal });
+    yield* isStandardInput(file) ? io.input() : createReadStream(file, { signal: io.signal });
   } catch (cause) {
     if (cause instanceof RaftError) throw cause;
     const message = `nothing was sent: cannot read ${nameOfInput(file)}: ${(cause as Error).message}`;

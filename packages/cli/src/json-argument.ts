@@ -4,7 +4,7 @@ import { readJson } from '@raft/middleware';
 export const looksLikeJson = (text: string): boolean => /^\s*[[{]/.test(text);
 
 /** Parses an argument as JSON; other text is a string. Rejects broken objects and arrays, and JSON that would lose data. */
-export async function jsonArgument(name: string, text: string): Promise<unknown> {
+export async function jsonArgument(name: string, text: string, { isFromFile = false } = {}): Promise<unknown> {
   if (text.trim() === '') return text;
   try {
     return await readJson(new Response(text), { maxBytes: Number.MAX_SAFE_INTEGER });
@@ -12,9 +12,10 @@ export async function jsonArgument(name: string, text: string): Promise<unknown>
     const { details, message } = RaftError.from(cause);
     const isSyntax = details.reason === 'syntax';
     if (isSyntax && !looksLikeJson(text)) return text;
-    const hint = isSyntax
-      ? `. Put JSON in single quotes for the shell; write a string that begins with a bracket as '"[like this]"'`
-      : '';
+    const hint =
+      isSyntax && !isFromFile
+        ? `. Put JSON in single quotes for the shell; write a string that begins with a bracket as '"[like this]"'`
+        : '';
     throw new RaftError('RAFT_VALIDATION', `nothing was sent: ${message.replace('the body', `the ${name}`)}${hint}`, {
       cause,
     });

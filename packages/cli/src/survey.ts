@@ -10,6 +10,8 @@ export interface MemberRow extends Omit<NodeInfo, 'role'>, Partial<Pick<MemberVi
 
 /** The cluster, as `raft status` shows it. */
 export interface Survey extends Pick<ClusterView, 'clusterId' | 'leader' | 'term' | 'hasQuorum' | 'problems'> {
+  /** Absent from a node whose release has no view of the cluster. */
+  readonly level?: ClusterView['level'];
   readonly voters: number;
   readonly quorumSize: number;
   /** Null if unknown. */

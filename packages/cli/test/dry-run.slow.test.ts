@@ -11,6 +11,7 @@ const readOnly = [
   ...['status', 'members', 'health', 'why', 'events', 'metrics', 'read', 'completion', 'leader show', 'context list'],
   ...['config validate', 'config show', 'config schema', 'certs inspect', 'check network', 'check clock'],
   ...['backup verify', 'storage check', 'kv get', 'kv list', 'kv export', 'kv watch', 'lease ttl', 'lease list'],
+  ...['queue events', 'queue schedules', 'queue workers'],
   ...['queue list', 'queue show', 'cron list', 'cron show', 'role list', 'user list', 'console'],
 ];
 
@@ -38,6 +39,12 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['queue resume', 'mail', asReader, /role/],
   ['queue retry', 'mail --all', 'mail 0000000000000001', /has no job/],
   ['queue remove', 'mail --state waiting', asReader, /role/],
+  ['queue push', 'mail 1', asReader, /role/],
+  ['queue cancel', 'mail own', 'mail other', /has no job/],
+  ['queue schedule', 'mail new 0\t0\t1\t1\t* 1', 'mail new often 1', /often/],
+  ['queue unschedule', 'mail yearly', 'mail other', /has no schedule/],
+  ['queue retention', 'mail --state dead --max-count 1', asReader, /role/],
+  ['queue worker', 'mail w --pause', 'mail other --pause', /has no worker/],
   ['cron pause', 'report', asReader, /role/],
   ['cron resume', 'report', 'other', /no schedule/],
   ['cron run', 'report', asReader, /role/],
@@ -121,6 +128,9 @@ beforeAll(async () => {
     ...contexts,
     'apply set {"key":"kept","value":1}',
     'kv put _coordination/cron/report/tick 0',
+    'queue push mail 1 --id own',
+    'queue schedule mail yearly 0\t0\t1\t1\t* 1',
+    'kv put _coordination/queue/mail/workers/w {"process":"p","paused":false,"concurrency":1} --ttl 1h',
     'role add team --read x/',
     'user add app --role team',
   ]) {

@@ -1,4 +1,5 @@
-import { cron, queue } from '@raft/coordination';
+import { Readable } from 'node:stream';
+import { cron, lock, queue } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Cluster } from './support/cluster.js';
@@ -68,4 +69,110 @@ it('lists, shows, pauses, runs and removes a schedule', async () => {
   await job.stop();
   await run('cron remove report', 'y');
   expect(await run('cron run report')).toMatchObject(failure("no schedule 'report'"));
+});
+
+const eventually = <T>(read: () => T) => expect.poll(read, { timeout: 20_000 });
+const env = () => ({ RAFT_ENDPOINT: cluster.leader.server.url });
+
+it.each(['team-a/', 'a@b/c/', 'plain'])('lists and accepts the names in the namespace %s', async (namespace) => {
+  const team = kv.namespace(namespace);
+  await queue(team, 'm@il').push(1);
+  await team.set('_coordination/cron/report/tick', 0);
+  expect(await out('queue list')).toContain(`m@il@${namespace} `);
+  expect(await out('cron list')).toContain(`report@${namespace} `);
+  expect(await data(`queue show m@il@${namespace}`)).toMatchObject({ name: `m@il@${namespace}`, waiting: 1 });
+  expect(await data(`queue show m@il@${namespace} --namespace ${namespace}`)).toMatchObject({ waiting: 1 });
+  expect(await data(`queue show m@il@${namespace} --namespace other/`)).toMatchObject({ waiting: 0 });
+  expect(await data(`queue list --namespace ${namespace}`)).toMatchObject([{ name: 'm@il' }]);
+  await run(`cron remove report@${namespace} --yes`);
+  expect(await out('cron list')).not.toContain('report@');
+});
+
+it('keeps a queue whose own name looks like one in a namespace', async () => {
+  await queue(kv, 'sync@host/').push(1);
+  expect(await data('queue show sync@host/')).toMatchObject({ waiting: 1 });
+});
+
+it('locks NAME@NAMESPACE against the namespace and against that literal name', async () => {
+  const line = 'lock --wait 0 deploy@team/ -- true';
+  for (const [client, name] of [
+    [kv.namespace('team/'), 'deploy'],
+    [kv, 'deploy@team/'],
+  ] as const) {
+    await using _ = await lock(client, name);
+    expect(await run(line)).toMatchObject(failure('somebody else'));
+  }
+  expect((await run(line)).code).toBe(0);
+});
+
+it('follows a job by its own id from the push to its record', async () => {
+  const from = (await kv.revision()) + 1;
+  expect(await out('queue push own {"a":1} --id first --run-timeout 1m')).toBe('first\n');
+  const job = await queue(kv, 'own').take();
+  await job.progress({ done: 3 });
+  expect(await data('queue show own first')).toMatchObject({ value: { a: 1 }, runTimeoutMs: 60_000 });
+  expect(await out('queue show own first')).toMatch(/progress +{"done":3}/);
+  await job.ack({ result: 'sent' });
+  expect(await out('queue show own first')).toMatch(/result +"sent"/);
+  expect(await out('queue list own --state completed')).toMatch(/first .*"sent"/);
+  expect(await run('queue cancel own first')).toMatchObject(failure('is completed'));
+  const stop = new AbortController();
+  const types: string[] = [];
+  const following = raft(['queue', 'events', 'own', '--from', String(from)], env(), [], stop.signal, {
+    out: (line) => void types.push(JSON.parse(line).type),
+  });
+  await eventually(() => types).toEqual(['waiting', 'active', 'progress', 'completed']);
+  stop.abort();
+  expect((await following).code).toBe(0);
+  expect(await out('queue remove own first --yes')).toBe('removed 1 job\n');
+});
+
+it('pushes a job for a date, and cancels it', async () => {
+  expect(await run('queue push dated 1 --run-at 2040-02-30T00:00:00Z')).toMatchObject(failure('must be a date'));
+  await run(`queue push dated 1 --id later --run-at ${new Date(Date.now() + 3_600_000).toISOString()}`);
+  expect(await data('queue show dated later')).toMatchObject({ state: 'delayed' });
+  expect(await out('queue cancel dated later --yes')).toBe('cancelled 1 job\n');
+});
+
+it('says why a dead letter is not retried', async () => {
+  await run('queue push twice 1 --id old --dedupe-key k --attempts 1');
+  await (await queue(kv, 'twice').take()).nack();
+  await run('queue push twice 2 --dedupe-key k');
+  expect(await run('queue retry twice old')).toMatchObject({
+    code: 1,
+    notes: expect.stringContaining("dedupeKey 'k'"),
+  });
+  expect((await run('queue retry twice --all')).notes).toContain('dedupeKey');
+});
+
+it('pauses a worker, and changes its concurrency', async () => {
+  await using worker = queue(kv, 'worked').work(() => {});
+  await eventually(() => data('queue workers worked')).toHaveLength(1);
+  const [{ id }] = await data('queue workers worked');
+  await run(`queue worker worked ${id} --pause --concurrency 7`);
+  await eventually(() => [worker.paused, worker.concurrency]).toEqual([true, 7]);
+});
+
+it('stores, pages and removes the schedules of a queue', async () => {
+  for (const id of ['a', 'b/1', 'c']) await run(`queue schedule planned ${id} @yearly 1 --time-zone Asia/Tokyo`);
+  expect((await run('queue schedules planned --limit 2')).notes).toContain("--after 'b/1'");
+  await run('queue unschedule planned c --yes');
+  expect(await data('queue schedules planned --after a')).toMatchObject([{ id: 'b/1', timeZone: 'Asia/Tokyo' }]);
+});
+
+it('imports schedules, retention and dead letters from a cluster that has run for longer', async () => {
+  const source = queue(kv.namespace('old/'), 'q');
+  await source.push(1, { attempts: 1 });
+  await (await source.take()).nack();
+  await run('queue retention q@old/ --state dead --max-age 1h --yes');
+  await source.schedule('each/second', '* * * * * *', 2);
+  const exported = (await out('kv export --namespace old/')).replace(/"(due|diedAt|ended)":[\d.]+/g, '"$1":9000000000');
+  await source.unschedule('each/second');
+  await raft(['kv', 'import', '-', '--namespace', 'new/'], env(), [], undefined, {
+    input: () => Readable.from([Buffer.from(exported)]),
+  });
+  expect(await out('kv export --namespace new/')).not.toContain(':9000000000');
+  expect(await data('queue show q@new/')).toMatchObject({ dead: 1, retention: { dead: { maxAgeMs: 3_600_000 } } });
+  const { waiting } = await data('queue show q@new/');
+  await eventually(async () => (await data('queue show q@new/')).waiting).toBeGreaterThan(waiting);
 });

@@ -65,7 +65,9 @@ it('a full map shows in status and health, and its node stays ready', async () =
   expect((await run('kv limits --quota 2KiB')).notes).toContain('writes that grow it will be rejected');
   await run('kv limits --quota 2KiB --yes');
   expect(await run('kv put more 1')).toMatchObject({ code: 1, notes: expect.stringContaining('quota') });
-  const { notes } = await run('status');
+  const { notes, code } = await run('status');
+  expect(code).toBe(2);
+  expect((await run('health')).notes).toContain('The map is full');
   expect(notes).toMatch(/^the state takes [\d.]+ KiB, \d+ % of its quota of 2 KiB$/m);
   expect(notes).toMatch(/on a, quota: .* Next: delete keys.*#the-map-is-full/);
   expect(await run('health')).toMatchObject({ code: 2, out: expect.stringMatching(/quota +degraded/) });
@@ -73,5 +75,6 @@ it('a full map shows in status and health, and its node stays ready', async () =
   expect([(await get('/readyz')).status, (await get('/health')).status]).toEqual([200, 200]);
   expect((await (await get('/status')).json()).stats).toMatchObject({ quotaBytes: 2_048 });
   await run('kv del large');
+  expect((await run('status')).code).toBe(0);
   expect((await run('status')).notes).not.toContain('Next: delete keys');
 });

@@ -100,6 +100,10 @@ it('every command prints JSON with -o json', async () => {
     'kv put | _coordination/cron/c/tick 0',
     ...['cron list', ...['show', 'pause', 'resume', 'run', 'remove'].map((verb) => `cron ${verb} | c`)],
     ...['list', 'show', 'pause', 'resume'].map((verb) => `queue ${verb} | q`),
+    ...['queue push | q 1 --id own', 'queue cancel | q own', 'queue retention | q', 'queue workers | q'],
+    ...['queue schedule | q s 0\t0\t1\t1\t* 1', 'queue schedules | q', 'queue unschedule | q s'],
+    'kv put | _coordination/queue/q/workers/w {"process":"p","paused":false,"concurrency":1} --ttl 1h',
+    'queue worker | q w --pause',
     ...['queue retry | q --all', 'queue remove | q --state dead'],
     ...['status', 'members', 'health', 'why', 'events', 'metrics', 'snapshot', 'leader show', 'config reload'],
     ...['check network', 'check clock', 'check perf', 'check disk | @', 'completion | bash', 'config schema'],
@@ -136,6 +140,8 @@ it('every command prints JSON with -o json', async () => {
   await printsJson('restore | @/backup -c @/b.json', 'start | -c @/b.json --dry-run');
   // It never ends by itself; map.test.ts covers its JSON.
   walked.add('kv watch');
+  // It never ends by itself; jobs.test.ts covers its JSON.
+  walked.add('queue events');
   // It needs an etcd; etcd.test.ts covers its JSON.
   walked.add('kv import');
   // It needs a member of joinCluster; directory.slow.test.ts covers its JSON.

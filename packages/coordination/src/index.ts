@@ -28,6 +28,7 @@ export type {
   Job,
   JobInfo,
   JobOptions,
+  JobPage,
   JobSchedule,
   JobState,
   Queue,
@@ -40,7 +41,9 @@ export type {
   QueueWorker,
   RunningJob,
   ScheduleOptions,
+  SchedulePage,
   WorkerInfo,
+  WorkerSettings,
   WorkOptions,
 } from './queue/types.js';
 export { type RateLimitOptions, type RateLimitResult, rateLimit } from './rate-limit/rate-limit.js';

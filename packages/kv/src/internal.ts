@@ -15,7 +15,15 @@ export { inWaves, writeInParts } from './client/parts.js';
 export { closing } from './client/watch.js';
 export { CronTicks, dayMs } from './recipes/cron-ticks.js';
 export type { CronFields, ZoneOffsets } from './recipes/cron-types.js';
-export { kindPrefix, type RecipeKind, recipeName, recipePrefix } from './recipes/layout.js';
+export {
+  kindPrefix,
+  namespaceLength,
+  namespaceProblem,
+  qualifiedName,
+  type RecipeKind,
+  recipeName,
+  recipePrefix,
+} from './recipes/layout.js';
 export {
   isTraceparent,
   jobOptionNames,

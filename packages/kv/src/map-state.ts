@@ -9,6 +9,7 @@ import { Refusal } from './engine/refusal.js';
 import { Writing } from './engine/writing.js';
 import { Account, growthOf, type Quota } from './quota.js';
 import { Schedules } from './recipes/cron-metrics.js';
+import { RecipeDirectories } from './recipes/directories.js';
 import { accountOf, namespaceLength } from './recipes/layout.js';
 import { settleQueues, wakeQueues } from './recipes/queue/maintenance.js';
 import { Queues } from './recipes/queue/queues.js';
@@ -24,6 +25,7 @@ export interface ReadableMap extends Readonly<Pick<MapState, 'access' | 'isFull'
   readonly settings: Readonly<Pick<Settings, 'limits' | 'workLimits'>>;
   readonly quota: Pick<Quota, 'bytes'>;
   readonly queues: Pick<Queues, 'byPrefix' | 'dates'>;
+  readonly directories: Pick<RecipeDirectories, 'entries'>;
 }
 
 /** The replicated state: the store, and the layers around it. It is the only place that connects them. */
@@ -33,6 +35,7 @@ export class MapState implements StoreObserver {
   readonly account = new Account();
   readonly queues = new Queues(this.account);
   readonly schedules = new Schedules();
+  readonly directories = new RecipeDirectories();
   rules: Rules;
   /** The size of the data and the quota when that last rejected a write. It decides no command, and is in no snapshot. */
   lastRefusal: { readonly dataBytes: number; readonly quotaBytes: number } | undefined;
@@ -161,6 +164,7 @@ export class MapState implements StoreObserver {
     else {
       this.account[accountOf(key, at)] += growth;
       this.schedules.replace(key, at, record);
+      if ((previous === undefined) !== (record === undefined)) this.directories.count(key, at, record ? 1 : -1);
     }
   }
 

@@ -175,6 +175,8 @@ const tables = {
     names: casesOf('recipes/queue/checks.ts', 'queueQueryProblem'),
     send: 'read',
     cases: {
+      prefixes: always({ type: 'queue', read: 'prefixes' }),
+      recipes: always({ type: 'queue', read: 'recipes', kind: 'lock', limit: 1 }),
       time: always({ type: 'queue', read: 'time' }),
       version: always({ type: 'queue', read: 'version' }),
       queues: ({ p }) => ['', 'b', p].map((after) => ({ type: 'queue', read: 'queues', namespace: p, now: 0, after })),
@@ -281,4 +283,21 @@ it('a request for all keys is denied, and not narrowed to those of the user', as
   for (const query of [...queries, { type: 'queue', read: 'queues', now: 0 }, ...etcd(range({ key: 'a/', end: '\0' }))])
     expect(await send(map, 'read', query)).toBe('denied');
   expect(await send(map, 'watch', { prefix: '' })).toBe('denied');
+});
+
+it('the lists of all namespaces show a user only its own, also in their cursors', async () => {
+  const map = await sharedMap();
+  for (const team of ['a', 'b']) await fill(map, team);
+  const locks = ['', 'a/', 'a/inner/', 'b/'].map((namespace) => `${namespace}_coordination/lock/x/1`);
+  for (const key of locks) await map.kv.set(key, 1);
+  const list = async (query) => JSON.parse(await send(map, 'read', { type: 'queue', ...query }));
+  const page = { read: 'recipes', kind: 'lock', name: 'x', limit: 1 };
+  expect(await list({ read: 'prefixes' })).toEqual(['a/']);
+  expect(await list({ read: 'queues', nested: true, now: 0 })).toMatchObject({
+    queues: [{ namespace: 'a/' }],
+    next: null,
+  });
+  expect(await list(page)).toMatchObject({ entries: [{ key: locks[1] }], next: locks[1] });
+  expect(await list({ ...page, after: locks[1] })).toMatchObject({ entries: [{ key: locks[2] }], next: null });
+  expect(await list({ ...page, namespace: 'b/' })).toEqual({ entries: [], next: null });
 });

@@ -1,3 +1,4 @@
+import { qualifiedName, type RecipeKind } from '@raft/kv/internal';
 import type { VNode } from 'preact';
 import { messageOf, post } from '../api.js';
 import { type Change, useChanges } from '../changes.js';
@@ -5,6 +6,7 @@ import { duration, unknown } from '../format.js';
 import { Card, Table } from '../parts.js';
 import { ifEmpty, type Polled } from '../use-poll.js';
 import { type Entry, type Page, preview, useQuery } from './map.js';
+import { byRecipe, useRecipeKeys } from './recipes.js';
 
 const limit = 1_000;
 const maxLeases = 50;
@@ -15,15 +17,12 @@ interface Recipes {
   readonly polled: Polled<Page>;
 }
 
-/** `@raft/coordination` keeps its keys under `_coordination/KIND/NAME/`, with `%` and `/` escaped in the name. */
-function useRecipes(kind: string, revision: number): Recipes {
-  const polled = useQuery<Page>({ type: 'range', prefix: `_coordination/${kind}/`, limit }, revision);
-  const named = new Map<string, Entry[]>();
-  for (const entry of polled.value?.entries ?? []) {
-    const name = (entry.key.split('/')[2] ?? '').replace(/%2[5F]/g, decodeURIComponent);
-    named.set(name, [...(named.get(name) ?? []), entry]);
-  }
-  return { named: [...named], polled };
+function useRecipes(kind: RecipeKind, revision: number): Recipes {
+  const polled = useRecipeKeys(kind, { limit }, revision);
+  const named = byRecipe(kind, polled.value?.entries).map(
+    ([prefix, entries]) => [qualifiedName(prefix), entries] as const,
+  );
+  return { named, polled };
 }
 
 function noteOf(all: readonly Polled<Page>[]): string {
@@ -69,7 +68,7 @@ function lineOf(kind: string, entries: readonly Entry[]): readonly [line: readon
   if (kind !== 'read-write-lock') return [entries, Number(fieldsOf(entries[0]).permits) || 1];
   const sequenceOf = ({ key }: Entry): number => Number(key.slice(key.lastIndexOf('/') + 1));
   const line = entries.toSorted((a, b) => sequenceOf(a) - sequenceOf(b));
-  const writer = line.findIndex(({ key }) => key.split('/')[3] === 'write');
+  const writer = line.findIndex(({ key }) => key.split('/').at(-2) === 'write');
   return [line, writer < 0 ? line.length : Math.max(1, writer)];
 }
 

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { messageOf, Rejection } from '../api.js';
-import { useConsole } from '../context.js';
+import { useSession } from '../context.js';
 import { Dialog, Failure } from '../parts.js';
 import { draftOf, labels, wireValueOf } from './forms.js';
 import { compareAndSet, type Entry, useQuery } from './map.js';
@@ -24,7 +24,7 @@ export function OpenedKey({ name, ...rest }: Omit<EditorProps, 'entry'> & { read
 }
 
 export function Editor({ entry, blocked, onClose }: EditorProps): VNode {
-  const { announce } = useConsole();
+  const { announce } = useSession();
   const isNew = entry.version === 0;
   const [key, setKey] = useState(entry.key);
   const [draft, setDraft] = useState(() => draftOf(entry));

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
-import { useConsole, whyNot } from '../context.js';
+import { useSession, whyNot } from '../context.js';
 import { counted, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
@@ -17,7 +17,7 @@ export interface Place {
 }
 
 export function Keys({ prefix, opened }: Place): VNode {
-  const blocked = whyNot(useConsole(), 'write');
+  const blocked = whyNot(useSession(), 'write');
   /** `starts`: where each page after the first begins, up to this one. */
   const [paging, setPaging] = useState({ prefix, starts: [] as readonly string[] });
   const starts = paging.prefix === prefix ? paging.starts : [];
@@ -26,7 +26,7 @@ export function Keys({ prefix, opened }: Place): VNode {
   useEffect(() => setTyped((last) => (last === prefix ? undefined : last)), [prefix]);
   const [isCreating, setCreating] = useState(false);
   const [edits, setEdits] = useState(0);
-  const { changes, isLive } = useWatch(prefix);
+  const { changes, isLive } = useWatch(prefix, (batch) => batch);
   const revision = (changes[0]?.version ?? 0) + edits;
   const polled = useReads((read) => listing(prefix, starts.at(-1), read), JSON.stringify([prefix, starts]), revision);
   const { value: page, error } = polled;

@@ -1,5 +1,5 @@
 import { post } from '../api.js';
-import { useConsole } from '../context.js';
+import { useSession } from '../context.js';
 import { type Polled, usePoll } from '../use-poll.js';
 
 export interface Entry {
@@ -20,7 +20,7 @@ type Read = <T>(query: object) => Promise<T>;
 
 /** Repeats the queries of `load`. Without a quorum only the node's own state can be read. */
 export function useReads<T>(load: (read: Read) => Promise<T>, subject: string, revision = 0): Polled<T> {
-  const { hasQuorum } = useConsole().view;
+  const { hasQuorum } = useSession().view;
   const consistency = hasQuorum ? 'linearizable' : 'local';
   const read: Read = async (query) => (await post<{ value: never }>('read?timeout=3s', { query, consistency })).value;
   return usePoll(() => load(read), 3_000, subject, `${revision} ${hasQuorum}`);

@@ -4,9 +4,9 @@ import type { Entry } from './map.js';
 
 export type Change = Entry & { readonly type: 'put' | 'delete' };
 
-interface Watched {
+interface Watched<T> {
   /** Newest first. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly T[];
   readonly isLive: boolean;
 }
 
@@ -14,9 +14,9 @@ const maxChanges = 12;
 /** A page that is further behind than this skips to the present. */
 const maxBatch = 500;
 
-/** The latest changes under a prefix. */
-export function useWatch(prefix: string): Watched {
-  const [watched, setWatched] = useState<Watched>({ changes: [], isLive: true });
+/** The latest changes under a prefix, as `itemsOf` shows each batch of them. */
+export function useWatch<T>(prefix: string, itemsOf: (batch: Change[]) => T[]): Watched<T> {
+  const [watched, setWatched] = useState<Watched<T>>({ changes: [], isLive: true });
   useEffect(() => {
     const ending = new AbortController();
     const follow = async (from?: number): Promise<void> => {
@@ -26,7 +26,9 @@ export function useWatch(prefix: string): Watched {
         ending.signal,
       ).catch(() => null);
       if (ending.signal.aborted) return;
-      const added = batch?.events.slice(-maxChanges).reverse() ?? [];
+      const added = itemsOf(batch?.events ?? [])
+        .slice(-maxChanges)
+        .reverse();
       setWatched(({ changes }) => ({ changes: [...added, ...changes].slice(0, maxChanges), isLive: batch !== null }));
       const next = batch === null || batch.events.length > maxBatch ? undefined : batch.index + 1;
       setTimeout(() => void follow(next), batch === null ? 2_000 : 500);

@@ -1,18 +1,19 @@
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
 import type { Changes } from '../changes.js';
-import { time } from '../format.js';
+import { useReads } from '../data/map.js';
+import { duration, time, unknown } from '../format.js';
 import { Dialog, Failure, Figures } from '../parts.js';
-import { type Job, push, useQueues } from './requests.js';
+import { checkJson, FormDialog, numberIn } from './form.js';
+import { completedOf, type Job, nameOf, type QueueRef, sendWithValue } from './requests.js';
 
 export const attemptsOf = ({ attempt, attempts }: Job): string =>
-  attempts === undefined ? String(attempt) : `${attempt} of ${attempts}`;
+  attempts === undefined ? String(attempt ?? unknown) : `${attempt} of ${attempts}`;
 
 const textOf = (job: Job | null): string => JSON.stringify(job === null ? {} : job.value, null, 2);
 
 interface JobDialogProps {
-  readonly queue: string;
+  readonly queue: QueueRef;
   readonly id: string;
   readonly canCopy: boolean;
   onCopy(job: Job): void;
@@ -20,14 +21,20 @@ interface JobDialogProps {
 }
 
 export function JobDialog({ queue, id, canCopy, onCopy, onClose }: JobDialogProps): VNode {
-  const { value: job, error } = useQueues<Job | null>({ read: 'job', queue, id }, 0);
+  const { value: job, error } = useReads(async (read) => {
+    const query = { type: 'queue', ...queue, id };
+    const unfinished = await read<Job | null>({ ...query, read: 'job' });
+    if (unfinished !== null) return unfinished;
+    const record = await read<Job | null>({ ...query, read: 'completed' });
+    return record && completedOf(record);
+  }, id);
   return (
     <Dialog title={`Job ${id}`} onSubmit={async () => onClose()} onClose={onClose}>
       <Failure>{error !== undefined && `The job could not be read: ${messageOf(error)}.`}</Failure>
-      {job === null && <p>The queue has no such job. It is finished, was removed, or never existed.</p>}
+      {job === null && <p>The queue has no such job. Its record has expired, or it was removed, or never existed.</p>}
       {job && <JobDetails job={job} />}
       <div class="buttons end">
-        {job && job.encoding === undefined && (
+        {job?.value !== undefined && job.encoding === undefined && (
           <button type="button" disabled={!canCopy} onClick={() => onCopy(job)}>
             Copy to a new job
           </button>
@@ -48,6 +55,10 @@ function JobDetails({ job }: { readonly job: Job }): VNode {
     Pushed: time(job.pushedAt),
     Due: job.dueAt && time(job.dueAt),
     Failed: job.failedAt && time(job.failedAt),
+    Finished: job.finishedAt && time(job.finishedAt),
+    Stalls: job.stalls,
+    'Run timeout': job.runTimeoutMs && duration(job.runTimeoutMs),
+    Schedule: job.schedule && `${job.schedule.id}, for ${time(job.schedule.tick)}`,
     Worker: job.worker,
     Group: job.group,
     'Deduplication key': job.dedupeKey,
@@ -57,79 +68,68 @@ function JobDetails({ job }: { readonly job: Job }): VNode {
       <Figures values={Object.fromEntries(fields.filter(([, value]) => value !== undefined))} />
       <label>
         {job.encoding ? 'Value, as base64' : 'Value'}
-        <textarea readOnly rows={8} value={textOf(job)} />
+        <textarea readOnly rows={8} value={job.value === undefined ? 'not kept' : textOf(job)} />
       </label>
-      {job.error !== undefined && (
-        <label>
-          Last error
-          <textarea readOnly rows={6} value={job.error} />
-        </label>
+      {Object.entries({ Progress: JSON.stringify(job.progress), Result: job.result, 'Last error': job.error }).map(
+        ([label, text]) =>
+          text !== undefined && (
+            <label key={label}>
+              {label}
+              <textarea readOnly rows={4} value={text} />
+            </label>
+          ),
       )}
     </>
   );
 }
 
 interface NewJobProps {
-  readonly queue: string;
+  readonly queue: QueueRef;
   readonly like: Job | null;
   readonly changes: Changes;
   onClose(): void;
 }
 
 export function NewJobDialog({ queue, like, changes, onClose }: NewJobProps): VNode {
-  const [text, setText] = useState(textOf(like));
-  const [numbers, setNumbers] = useState({
-    delay: '',
-    priority: String(like?.priority ?? ''),
-    attempts: String(like?.attempts ?? ''),
-  });
-  const [problem, setProblem] = useState('');
-  const submit = async (): Promise<void> => {
-    try {
-      JSON.parse(text);
-    } catch {
-      return setProblem('The value must be JSON. Put text in double quotes.');
-    }
-    setProblem('');
-    const [delay, priority, attempts] = Object.values(numbers).map((one) => Number(one) || undefined);
-    const options = { delayMs: delay && delay * 1_000, priority, attempts, group: like?.group };
-    if (await changes.perform(async () => `Job ${await push(queue, text, options)} was added.`)) onClose();
-  };
-  const field = (name: keyof typeof numbers, label: string, min?: number): VNode => (
-    <label>
-      {label}
-      <input
-        type="number"
-        min={min}
-        value={numbers[name]}
-        onInput={({ currentTarget }) => setNumbers({ ...numbers, [name]: currentTarget.value })}
-      />
-    </label>
-  );
   return (
-    <Dialog title={`New job in ${queue}`} onSubmit={submit} onClose={onClose}>
-      <label>
-        Value, as JSON
-        <textarea
-          rows={8}
-          spellcheck={false}
-          value={text}
-          onInput={({ currentTarget }) => setText(currentTarget.value)}
-        />
-      </label>
-      {field('delay', 'Delay in seconds', 0)}
-      {field('priority', 'Priority; higher goes first')}
-      {field('attempts', 'Attempts', 1)}
-      {like?.group !== undefined && <small>It joins the group {like.group}.</small>}
-      <Failure>{problem || changes.failure}</Failure>
-      <div class="buttons end">
-        <button type="button" onClick={onClose}>
-          Cancel
-        </button>
-        <button type="submit" class="primary" disabled={changes.blocked !== null}>
-          Add
-        </button>
-      </div>
-    </Dialog>
+    <FormDialog
+      title={`New job in ${nameOf(queue)}`}
+      verb="Add"
+      note={like?.group && `It joins the group ${like.group}.`}
+      {...{ changes, onClose }}
+      fields={{
+        value: { label: 'Value, as JSON', type: 'json', initial: textOf(like) },
+        id: { label: 'Own id; nothing is added if it is in use' },
+        delay: { label: 'Delay in seconds', type: 'number', min: 0 },
+        runAt: { label: 'Or run at, in local time', type: 'datetime-local' },
+        timeout: {
+          label: 'Run timeout in seconds',
+          type: 'number',
+          min: 0.001,
+          step: 'any',
+          initial: like?.runTimeoutMs && like.runTimeoutMs / 1_000,
+        },
+        priority: { label: 'Priority; higher goes first', type: 'number', initial: like?.priority },
+        attempts: { label: 'Attempts', type: 'number', min: 1, initial: like?.attempts },
+      }}
+      plan={({ value, id, delay, runAt, timeout, priority, attempts }) => {
+        checkJson(value);
+        const step = {
+          type: 'push',
+          ...queue,
+          id: id || undefined,
+          delayMs: numberIn(delay, 1_000) || undefined,
+          runAt: Date.parse(runAt) || undefined,
+          runTimeoutMs: numberIn(timeout, 1_000),
+          priority: numberIn(priority) || undefined,
+          attempts: numberIn(attempts),
+          group: like?.group,
+        };
+        return async () => {
+          const pushed = await sendWithValue<{ id: string }>(step, value);
+          return id === '' ? `Job ${pushed.id} was added.` : `The queue has job ${id}.`;
+        };
+      }}
+    />
   );
 }

@@ -6,14 +6,15 @@ import { type Change, useChanges } from '../changes.js';
 import { counted, duration, number, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
-import { act, queueLink, states, useQueues } from './requests.js';
+import { act, nameOf, type QueueRef, queueLink, states, useQueues } from './requests.js';
 
-export function pauseOrResume({ name, paused }: QueueStatus): Change {
+export function pauseOrResume(queue: QueueRef, { paused }: QueueStatus): Change {
+  const name = nameOf(queue);
   return {
     label: paused ? 'Resume' : 'Pause',
     subject: `queue ${name}`,
     async run() {
-      await act(name, { action: 'configure', paused: !paused });
+      await act(queue, { action: 'configure', paused: !paused });
       return paused ? `${name} was resumed.` : `${name} is paused. Its active jobs go on.`;
     },
   };
@@ -33,11 +34,13 @@ export function Queues(): VNode {
   const changes = useChanges();
   const [afters, setAfters] = useState<readonly string[]>([]);
   const [filter, setFilter] = useState('');
-  const { value: page, error } = useQueues<{ queues: QueueStatus[]; next: string | null }>(
-    { read: 'queues', after: afters.at(-1) },
+  const { value: page, error } = useQueues<{ queues: (QueueStatus & { namespace: string })[]; next: string | null }>(
+    { read: 'queues', nested: true, after: afters.at(-1) },
     changes.revision,
   );
-  const shown = page?.queues.filter(({ name }) => name.toLowerCase().includes(filter.toLowerCase())) ?? [];
+  const shown = (page?.queues ?? [])
+    .map((status) => ({ status, queue: { queue: status.name, namespace: status.namespace } }))
+    .filter(({ queue }) => nameOf(queue).toLowerCase().includes(filter.toLowerCase()));
   const empty = filter === '' ? 'No queue has jobs or workers.' : 'No name on this page contains that.';
   return (
     <Card title="Queues" note={page ? counted(shown.length, 'queue') : ''}>
@@ -52,13 +55,24 @@ export function Queues(): VNode {
       </Failure>
       <Table
         label="Table of queues"
-        head={['Name', 'State', 'Waiting', 'Delayed', 'Active', 'Dead', 'Oldest waiting', 'Failed attempts', 'Actions']}
+        head={[
+          'Name',
+          'State',
+          'Waiting',
+          'Delayed',
+          'Active',
+          'Dead',
+          'Completed',
+          'Oldest waiting',
+          'Failed attempts',
+          'Actions',
+        ]}
         empty={ifEmpty(empty, { value: page, error })}
       >
-        {shown.map((status) => (
-          <tr key={status.name}>
+        {shown.map(({ status, queue }) => (
+          <tr key={queueLink(queue)}>
             <th scope="row" class="wrap">
-              <a href={queueLink(status.name)}>{status.name}</a>
+              <a href={queueLink(queue)}>{nameOf(queue)}</a>
             </th>
             <td>
               <QueueState status={status} />
@@ -68,7 +82,7 @@ export function Queues(): VNode {
                 {status[state] === 0 ? (
                   <span class="muted">0</span>
                 ) : (
-                  <a href={queueLink(status.name, state)} class={state === 'dead' ? 'failure' : undefined}>
+                  <a href={queueLink(queue, state)} class={state === 'dead' ? 'failure' : undefined}>
                     {number(status[state])}
                   </a>
                 )}
@@ -76,7 +90,7 @@ export function Queues(): VNode {
             ))}
             <td>{oldestOf(status)}</td>
             <td>{number(status.failures)}</td>
-            <td class="row-actions">{changes.button(pauseOrResume(status))}</td>
+            <td class="row-actions">{changes.button(pauseOrResume(queue, status))}</td>
           </tr>
         ))}
       </Table>

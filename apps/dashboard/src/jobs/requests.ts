@@ -1,13 +1,49 @@
 import type { JobInfo, JobState } from '@raft/coordination';
+import { qualifiedName, recipePrefix } from '@raft/kv/internal';
 import { post } from '../api.js';
 import { useQuery } from '../data/map.js';
 import type { Polled } from '../use-poll.js';
 
-export type Job = JobInfo<unknown> & { readonly encoding?: 'base64' };
+export type State = JobState | 'completed';
 
-export const states: readonly JobState[] = ['waiting', 'delayed', 'active', 'dead'];
+/** A job, or the record of a completed one. */
+export interface Job extends Partial<Omit<JobInfo<unknown>, 'state'>> {
+  readonly id: string;
+  readonly state: State;
+  readonly value: unknown;
+  readonly pushedAt: number;
+  readonly encoding?: 'base64';
+  readonly finishedAt?: number;
+  /** As text. */
+  readonly result?: string | undefined;
+}
 
-export const queueLink = (name: string, state = ''): string => `#/queues/${encodeURIComponent(name)}/${state}`;
+/** The fields with which a request names a queue. */
+export interface QueueRef {
+  readonly queue: string;
+  readonly namespace: string;
+}
+
+export const states: readonly State[] = ['waiting', 'delayed', 'active', 'dead', 'completed'];
+
+export const prefixOf = ({ queue, namespace }: QueueRef): string => namespace + recipePrefix('queue', queue);
+export const nameOf = (queue: QueueRef): string => qualifiedName(prefixOf(queue));
+
+export const queueLink = ({ queue, namespace }: QueueRef, state = ''): string =>
+  `#/queues/${[queue, state, namespace].map(encodeURIComponent).join('/')}`;
+
+export function resultText(record: unknown): string | undefined {
+  const { value, bytes, dropped } = Object(record);
+  if (dropped !== undefined) return `not kept: ${dropped}`;
+  return bytes === undefined ? JSON.stringify(value) : `base64 ${bytes}`;
+}
+
+/** The map lists a completed job with its whole record as the value. */
+export function completedOf({ id: sequence, pushedAt, value: record }: Job): Job {
+  const { id = sequence, job, jobBytes, attempt, finishedAt } = Object(record);
+  const value = jobBytes === undefined ? { value: job } : { value: jobBytes, encoding: 'base64' as const };
+  return { id, state: 'completed', pushedAt, attempt, finishedAt, result: resultText(record), ...value };
+}
 
 /** Repeats a query about queues. Ages are counted up to the time of each request. */
 export function useQueues<T>(query: { readonly read: string } & Record<string, unknown>, revision: number): Polled<T> {
@@ -19,30 +55,33 @@ interface Outcome {
   readonly ok?: boolean;
   readonly count?: number;
   readonly left?: number;
+  readonly next?: string;
 }
 
 export async function transact<R>(txn: object): Promise<{ readonly ok: boolean; readonly results: readonly R[] }> {
   return (await post<{ value: { ok: boolean; results: R[] } }>('apply', { command: { type: 'txn', ...txn } })).value;
 }
 
-export async function act(queue: string, action: object): Promise<Outcome> {
-  return (await transact<Outcome>({ then: [{ type: 'queue', queue, ...action }] })).results[0]!;
+export async function act(queue: QueueRef, action: object): Promise<Outcome> {
+  return (await transact<Outcome>({ then: [{ type: 'queue', ...queue, ...action }] })).results[0]!;
 }
 
 /** One command changes a bounded number of jobs. This repeats it for those that were there at the start, and returns their number. */
-export async function actOnAll(queue: string, action: object): Promise<number> {
+export async function actOnAll(queue: QueueRef, action: object): Promise<number> {
   let [done, total] = [0, Infinity];
-  while (done < total) {
-    const { count = 0, left = 0 } = await act(queue, action);
+  for (let after: string | undefined; done < total; ) {
+    const { count = 0, left = 0, next } = await act(queue, { ...action, after });
     done += count;
-    total = count === 0 ? done : Math.min(total, done + left);
+    after = next;
+    if (count > 0) total = Math.min(total, done + left);
+    else if (next === undefined) break;
   }
   return done;
 }
 
-/** The text is not parsed here, which would round large numbers before the node could reject them. Returns the job's id. */
-export async function push(queue: string, json: string, options: object): Promise<string> {
-  const step = `${JSON.stringify({ type: 'push', queue, ...options }).slice(0, -1)},"value":${json}}`;
+/** Sends a step with a value. The text is not parsed here, which would round large numbers before the node could reject them. */
+export async function sendWithValue<R>(fields: object, json: string): Promise<R> {
+  const step = `${JSON.stringify(fields).slice(0, -1)},"value":${json}}`;
   const body = `{"command":{"type":"txn","then":[${step}]}}`;
-  return (await post<{ value: { results: { id: string }[] } }>('apply', body)).value.results[0]!.id;
+  return (await post<{ value: { results: R[] } }>('apply', body)).value.results[0]!;
 }

@@ -1,14 +1,15 @@
+import { qualifiedName } from '@raft/kv/internal';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
 import { type Change, type Changes, useChanges } from '../changes.js';
-import { type Entry, type Page, useQuery } from '../data/map.js';
+import type { Entry } from '../data/map.js';
+import { byRecipe, useRecipeKeys } from '../data/recipes.js';
 import { counted, duration, number, time, unknown } from '../format.js';
 import { Badge, Card, Failure, Pager, Table, type Tone } from '../parts.js';
 import { ifEmpty } from '../use-poll.js';
 import { transact } from './requests.js';
 
-const allPrefix = '_coordination/cron/';
 const keysPerPage = 500;
 /** A tick is claimed within moments, and the browser's clock may differ a little. */
 const leastOverdueMs = 15_000;
@@ -24,22 +25,19 @@ const fieldsOf = (value: unknown): Readonly<Record<string, unknown>> => Object(v
 const countOf = (value: unknown): string => number(Number(value) || 0);
 
 function schedulesOf(entries: readonly Entry[]): Schedule[] {
-  const schedules = new Map<string, Schedule>();
-  for (const { key, value } of entries) {
-    const [escaped = '', part = ''] = key.slice(allPrefix.length).split('/');
-    const name = escaped.replace(/%2[5F]/g, decodeURIComponent);
-    const { parts } = schedules.get(name) ?? { parts: {} };
-    schedules.set(name, { name, prefix: `${allPrefix}${escaped}/`, parts: { ...parts, [part]: value } });
-  }
-  return [...schedules.values()];
+  return byRecipe('cron', entries).map(([prefix, own]) => ({
+    name: qualifiedName(prefix),
+    prefix,
+    parts: Object.fromEntries(own.map(({ key, value }) => [key.slice(prefix.length), value])),
+  }));
 }
 
 export function Schedules(): VNode {
   const changes = useChanges();
   const [{ start, afters }, setPlace] = useState({ start: '', afters: [] as readonly string[] });
-  const prefix = allPrefix + start.replace(/[%/]/g, encodeURIComponent);
-  const { value: page, error } = useQuery<Page>(
-    { type: 'range', prefix, after: afters.at(-1), limit: keysPerPage },
+  const { value: page, error } = useRecipeKeys(
+    'cron',
+    { start, after: afters.at(-1), limit: keysPerPage },
     changes.revision,
   );
   const found = schedulesOf(page?.entries ?? []);
@@ -60,7 +58,7 @@ export function Schedules(): VNode {
         empty={ifEmpty('There are no schedules.', { value: page, error })}
       >
         {schedules.map((schedule) => (
-          <Row key={schedule.name} schedule={schedule} changes={changes} />
+          <Row key={schedule.prefix} schedule={schedule} changes={changes} />
         ))}
       </Table>
       <Pager afters={afters} next={next} onChange={(changed) => setPlace({ start, afters: changed })} />

@@ -29,6 +29,11 @@ export function summaryOf(facts: Facts, why: string): Summary {
   }
   const refusing = members.find(({ id, report }) => id === facts.leader && report?.why.includes('rejects writes'));
   if (refusing !== undefined) return { level: 'critical', headline: 'The leader rejects writes', problems };
+  const { stateBytes = 0, quotaBytes = Infinity } = members.find(({ id }) => id === facts.leader)?.report?.stats ?? {};
+  if (stateBytes >= quotaBytes)
+    return { level: 'critical', headline: 'The map is full: writes that grow it are rejected', problems };
+  if (problems.some(({ runbook }) => runbook === runbookOfCheck.quota))
+    return { level: 'degraded', headline: 'The map is nearly full: writes that do not fit are rejected', problems };
   if (problems.length === 0) return { level: 'healthy', headline: 'All is well', problems };
   const spare = availableVoters - quorumSize;
   const tolerance = spare > 0 ? `only ${spare} more may fail` : 'if one more voter fails, nothing can be written';

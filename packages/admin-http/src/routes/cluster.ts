@@ -73,7 +73,7 @@ export const clusterRoutes: readonly Route[] = [
     path: '/access',
     role: null,
     summary:
-      "The caller's name and role. The role is null, with the reason, for wrong credentials and for a user of the map.",
+      "The caller's name and role. The role is null, with the reason, for wrong credentials and for a user of the map, who has `isUser`.",
     handle: async ({ identities, request, caller }) => {
       if (identities === undefined) return { name: null, role: 'admin', reason: null };
       try {
@@ -81,8 +81,8 @@ export const clusterRoutes: readonly Route[] = [
         await identities.prepare(credentials);
         const { name, role } = identities.authorize(credentials, 'GET /access', 'read', true);
         if (role !== 'user') return { name, role, reason: null };
-        const reason = `'${name}' is a user, which may only use its keys of the map. The console needs the role read`;
-        return { name, role: null, reason };
+        const reason = `'${name}' is a user, which may only use its keys of the map. The view of the cluster needs the role read`;
+        return { name, role: null, reason, isUser: true };
       } catch (error) {
         const { code, message } = RaftError.from(error);
         if (code !== 'RAFT_UNAUTHENTICATED') throw error;

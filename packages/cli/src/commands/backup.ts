@@ -10,8 +10,10 @@ import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
+import { nameOfInput } from '../input.js';
 import { Invocation } from '../invocation.js';
 import { withProgress } from '../output/progress.js';
+import { isStandardOutput, isStream, tee } from '../pipes.js';
 import type { Shell } from '../shell.js';
 import { backupOfStopped, isRunningIn, storageIn } from '../stopped-member.js';
 
@@ -19,61 +21,74 @@ import { backupOfStopped, isRunningIn, storageIn } from '../stopped-member.js';
 export function addBackupCommands(program: Command, { io, act }: Shell): void {
   const backups = program
     .command('backup')
-    .argument('<file>')
+    .argument('<file>', '- is standard output')
     .option('--stale', 'needs no quorum: write the state that the node has applied', false)
     .addOption(backupKeyOption())
     .description('write the replicated state to a file, while the cluster runs; with --dir, also of a stopped member')
-    .action(
-      act(async (file: string, { stale }: { stale: boolean }, command: Command) => {
-        const invocation = Invocation.of(command, io);
-        const keys = await backupKeysOf(command, io.env);
-        const source = await sourceOf(invocation, stale);
-        await checkWritable(dirname(file));
-        if (existsSync(file) && (await stat(file)).isDirectory())
-          throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
-        if (stale && existsSync(file))
-          throw new RaftError(
-            'RAFT_VALIDATION',
-            `${file} exists, and may be newer than a stale backup: name another file`,
-          );
-        if (invocation.options.dryRun) await source.check();
-        if (invocation.isDry(`${existsSync(file) ? 'overwrite' : 'write'} ${file}`)) return ExitCode.healthy;
-        const [key] = keys;
-        const partial = `${file}.part`;
-        try {
-          const plain = withProgress(source.chunks, io);
-          const stream = key === undefined ? plain : encryptBackup(plain, key);
-          await pipeline(stream, createWriteStream(partial, { mode: 0o600, flush: true }));
-          const info = await RaftNode.verifyBackup(decryptBackup(createReadStream(partial), keys));
-          await rename(partial, file);
-          if (stale && source.status) io.noteLine(whatIsMissing(info, source.status));
-          if (key === undefined && (await source.isEncrypted()))
-            io.noteLine(
-              'the storage of the node is encrypted, but this backup is not: pass --backup-key to encrypt it',
-            );
-          const keyId = key && encryptionKeyId(key);
-          const text = `${file} is intact${keyId ? `, and encrypted with key ${keyId}` : ''}`;
-          invocation.print.one('backup', { file, ...info, keyId }, text);
-        } finally {
-          await rm(partial, { force: true });
-        }
-        return ExitCode.healthy;
-      }),
-    );
+    .action(act((file: string, { stale }: { stale: boolean }, command: Command) => backUp(file, stale, command, io)));
   backups
     .command('verify')
-    .argument('<file>')
+    .argument('<file>', '- is standard input')
     .addOption(backupKeyOption())
     .description('verify a whole backup file; needs no cluster')
     .action(
       act(async (file: string, _, command: Command) => {
         const info = await RaftNode.verifyBackup(readBackup(file, await backupKeysOf(command, io.env), io));
         const made = new Date(info.created).toISOString();
-        const text = `${file} is intact: cluster ${info.clusterId}, entry ${info.index}, made ${made}`;
+        const text = `${nameOfInput(file)} is intact: cluster ${info.clusterId}, entry ${info.index}, made ${made}`;
         Invocation.of(command, io).print.one('backup', info, text);
         return ExitCode.healthy;
       }),
     );
+}
+
+async function backUp(file: string, stale: boolean, command: Command, io: Shell['io']): Promise<ExitCode> {
+  const invocation = Invocation.of(command, io);
+  const keys = await backupKeysOf(command, io.env);
+  const source = await sourceOf(invocation, stale);
+  const isPiped = await isStream(file);
+  const name = isStandardOutput(file) ? 'the backup on standard output' : file;
+  if (isStandardOutput(file) && io.isTerminal)
+    throw new RaftError('RAFT_VALIDATION', 'a backup is binary: redirect standard output, or name a file');
+  if (!isPiped) await checkTarget(file, stale);
+  if (invocation.options.dryRun) await source.check();
+  if (invocation.isDry(`${!isPiped && existsSync(file) ? 'overwrite' : 'write'} ${name}`)) return ExitCode.healthy;
+  const [key] = keys;
+  const plain = withProgress(source.chunks, io);
+  const stream = key === undefined ? plain : encryptBackup(plain, key);
+  const verify: Verify = (written) => RaftNode.verifyBackup(decryptBackup(written, keys));
+  const info = await (isPiped ? verify(tee(stream, file, io)) : replaceFile(file, stream, verify));
+  if (stale && source.status) io.noteLine(whatIsMissing(info, source.status));
+  if (key === undefined && (await source.isEncrypted()))
+    io.noteLine('the storage of the node is encrypted, but this backup is not: pass --backup-key to encrypt it');
+  const keyId = key && encryptionKeyId(key);
+  const text = `${name} is intact${keyId ? `, and encrypted with key ${keyId}` : ''}`;
+  if (isStandardOutput(file)) io.noteLine(text);
+  else invocation.print.one('backup', { file, ...info, keyId }, text);
+  return ExitCode.healthy;
+}
+
+async function checkTarget(file: string, stale: boolean): Promise<void> {
+  await checkWritable(dirname(file));
+  if (!existsSync(file)) return;
+  if ((await stat(file)).isDirectory()) throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
+  if (stale)
+    throw new RaftError('RAFT_VALIDATION', `${file} exists, and may be newer than a stale backup: name another file`);
+}
+
+type Verify = (written: AsyncIterable<Uint8Array>) => Promise<BackupInfo>;
+
+/** An earlier backup of that name stays until the new one is verified. */
+async function replaceFile(file: string, stream: AsyncIterable<Uint8Array>, verify: Verify): Promise<BackupInfo> {
+  const partial = `${file}.part`;
+  try {
+    await pipeline(stream, createWriteStream(partial, { mode: 0o600, flush: true }));
+    const info = await verify(createReadStream(partial));
+    await rename(partial, file);
+    return info;
+  } finally {
+    await rm(partial, { force: true });
+  }
 }
 
 interface Source {

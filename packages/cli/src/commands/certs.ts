@@ -19,6 +19,7 @@ import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
 import { Invocation } from '../invocation.js';
 import type { Io } from '../io.js';
+import { regularFile } from '../pipes.js';
 import type { Shell } from '../shell.js';
 
 interface Folder {
@@ -123,11 +124,12 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
     );
   certs
     .command('inspect')
-    .argument('<file>')
+    .argument('<file>', '- is standard input')
     .description('show the names and validity of the certificates in a file')
     .action(
       act(async (file: string, _, command: Command) => {
-        const found = inspectCertificates(await readCertificateFile(file));
+        await using input = await regularFile(file, io);
+        const found = inspectCertificates(await readCertificateFile(input.path));
         Invocation.of(command, io).print.rows('certificates', found, {
           columns: {
             subject: ({ subject }) => subject || null,

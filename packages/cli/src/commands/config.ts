@@ -3,9 +3,11 @@ import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { unlessNoRoute } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
+import { nameOfInput } from '../input.js';
 import { Invocation } from '../invocation.js';
 import { sourcesOf } from '../node-config.js';
 import type { Terminal } from '../output/terminal.js';
+import { regularFile } from '../pipes.js';
 import type { Shell } from '../shell.js';
 
 function printWarnings(warnings: readonly ConfigProblem[], io: Terminal): void {
@@ -17,29 +19,33 @@ export function addConfigCommands(program: Command, { io, act }: Shell): void {
   const config = program.command('config').description('check and show configuration files');
   config
     .command('validate')
-    .argument('<file>')
+    .argument('<file>', '- is standard input')
     .option('--strict', 'treat notes as warnings, such as a certificate that is missing on this machine')
     .description('report every problem in a configuration file; exit code 1 for errors, 2 for warnings')
     .action(
       act(async (file: string, { strict = false }: { strict?: boolean }, command: Command) => {
         const { print } = Invocation.of(command, io);
-        const { warnings } = await loadConfig(file, { env: io.env, checkFiles: 'note' }).catch((error: unknown) => {
-          const { message, details } = RaftError.from(error);
-          print.data('validation', { file, valid: false, problems: details.problems ?? [{ message }] });
-          throw error;
-        });
+        await using input = await regularFile(file, io);
+        const { warnings } = await loadConfig(input.path, { env: io.env, checkFiles: 'note' }).catch(
+          (error: unknown) => {
+            const { message, details } = RaftError.from(error);
+            print.data('validation', { file, valid: false, problems: details.problems ?? [{ message }] });
+            throw error;
+          },
+        );
         printWarnings(warnings, io);
-        print.one('validation', { file, valid: true, warnings }, `${file} is valid`);
+        print.one('validation', { file, valid: true, warnings }, `${nameOfInput(file)} is valid`);
         return warnings.some(({ severity }) => strict || severity !== 'note') ? ExitCode.degraded : ExitCode.healthy;
       }),
     );
   config
     .command('show')
-    .argument('<file>')
+    .argument('<file>', '- is standard input')
     .description('show the effective configuration (file, environment and defaults), with secrets masked')
     .action(
       act(async (file: string, _, command: Command) => {
-        const loaded = await loadConfig(await sourcesOf(file, io.env), { env: io.env });
+        await using input = await regularFile(file, io);
+        const loaded = await loadConfig(await sourcesOf(input.path, io.env), { env: io.env });
         printWarnings(loaded.warnings, io);
         Invocation.of(command, io).print.bare(describeConfig(loaded.config), 'yaml');
         return ExitCode.healthy;

@@ -3,6 +3,7 @@ import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { type MapUse, withMap } from '../map.js';
 import { date, span } from '../output/times.js';
+import { listedName, locate, namespacesWith } from '../recipe-names.js';
 import type { Shell } from '../shell.js';
 
 interface Found {
@@ -26,9 +27,13 @@ function runText(run: CronRun | null): string | null {
   return error === undefined ? text : `${text}: ${error}`;
 }
 
-async function list({ kv, call, invocation }: MapUse): Promise<undefined> {
+async function list(use: MapUse): Promise<undefined> {
   const { listSchedules } = await import('@raft/coordination');
-  invocation.print.rows('schedules', await listSchedules(kv, call), {
+  const all: CronStatus[] = [];
+  for await (const kv of namespacesWith(use, 'cron'))
+    for (const status of await listSchedules(kv, use.call))
+      all.push({ ...status, name: listedName(use.kv, 'cron', status.name, kv.prefix) });
+  use.invocation.print.rows('schedules', all, {
     columns: {
       name: ({ name }) => name,
       expression: ({ expression }) => expression,
@@ -47,10 +52,11 @@ async function list({ kv, call, invocation }: MapUse): Promise<undefined> {
   });
 }
 
-async function find({ kv, call }: MapUse, name: string): Promise<Found> {
-  const schedule = (await import('@raft/coordination')).cronSchedule(kv, name);
-  const status = await schedule.status(call);
-  if (status !== null) return { schedule, status };
+async function find(use: MapUse, name: string): Promise<Found> {
+  const found = await locate(use, 'cron', name);
+  const schedule = (await import('@raft/coordination')).cronSchedule(found.kv, found.name);
+  const status = await schedule.status(use.call);
+  if (status !== null) return { schedule, status: { ...status, name } };
   throw new RaftError('RAFT_VALIDATION', `there is no schedule '${name}'. raft cron list shows the names`);
 }
 

@@ -7,7 +7,7 @@ import { keys, type MapUse, withMap } from '../map.js';
 import { barOf } from '../output/progress.js';
 import type { Shell } from '../shell.js';
 import { firstLine, lastLine, type Pair, pairLine } from '../values/export-file.js';
-import { isExpiringQueueKey, unitsOf, withOwnDueTimes } from '../values/imported-jobs.js';
+import { isExpiringQueueKey, unitsOf, withOwnTimes } from '../values/imported-jobs.js';
 
 /** A transaction holds this many keys, or about this many characters, unless one key is larger. */
 export const batchKeys = 500;
@@ -76,7 +76,7 @@ export async function importPairs(use: MapUse, exported: readonly Pair[], source
   const existing = pairs.length === 0 ? 0 : await kv.count(commonPrefix(pairs), call);
   const overwrite = `${what} into a map that has ${keys(existing)} there, and replace those of the same name`;
   if (existing > 0 && !(await invocation.confirms(overwrite))) return;
-  const units = unitsOf(await withOwnDueTimes(use, pairs));
+  const units = unitsOf(await withOwnTimes(use, pairs));
   let copied = 0;
   try {
     for (const batch of batchesOf(units)) {

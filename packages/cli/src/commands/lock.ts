@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Held } from '@raft/coordination';
+import type { Held as Lock } from '@raft/coordination';
 import { RaftError } from '@raft/core';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { wholeMilliseconds } from '../arguments.js';
@@ -7,6 +7,7 @@ import { ExitCode } from '../exit-codes.js';
 import { type Exit, runGuarded } from '../guarded-process.js';
 import { type MapUse, withMap } from '../map.js';
 import type { Terminal } from '../output/terminal.js';
+import { nullIfForbidden, usualReading } from '../recipe-names.js';
 import type { Shell } from '../shell.js';
 
 interface LockFlags {
@@ -14,6 +15,8 @@ interface LockFlags {
   readonly wait?: number;
   readonly killAfter: number;
 }
+
+type Held = Pick<Lock, 'signal' | 'token' | 'release'>;
 
 const noteAfterMs = 1_000;
 
@@ -48,10 +51,33 @@ async function acquire({ kv, call, invocation: { io } }: MapUse, name: string, f
   }
 }
 
+/**
+ * `NAME@NAMESPACE` is also a valid name of its own, which programs and earlier releases lock literally. To exclude them
+ * too, this takes both locks, as far as the user may.
+ */
+async function acquireNamed(use: MapUse, name: string, flags: LockFlags): Promise<Held> {
+  const inner = usualReading(use.kv, name);
+  if (inner === undefined) return acquire(use, name, flags);
+  const started = performance.now();
+  const literal = await acquire(use, name, flags).catch(nullIfForbidden);
+  const left = flags.wait && { wait: Math.max(1, Math.round(started + flags.wait - performance.now())) };
+  const acquiring = acquire({ ...use, kv: inner.kv }, inner.name, { ...flags, ...left });
+  if (literal === null) return acquiring;
+  try {
+    const held = await acquiring.catch(nullIfForbidden);
+    if (held === null) return literal;
+    const signal = AbortSignal.any([literal.signal, held.signal]);
+    return { signal, token: held.token, release: () => held.release().finally(() => literal.release()) };
+  } catch (error) {
+    await release(literal, use.invocation.io, name, flags);
+    throw error;
+  }
+}
+
 async function runLocked(use: MapUse, name: string, words: readonly string[], flags: LockFlags): Promise<ExitCode> {
   const { io } = use.invocation;
   if (await use.isDryWrite(`take the lock '${name}', and run ${words.join(' ')}`)) return ExitCode.healthy;
-  const held = await acquire(use, name, flags);
+  const held = await acquireNamed(use, name, flags);
   let exit: Exit | undefined;
   try {
     exit = await runWith(held, io, name, words, flags);

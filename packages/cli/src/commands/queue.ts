@@ -1,34 +1,28 @@
-import type { JobInfo, JobState, Queue, QueueStatus } from '@raft/coordination';
-import { RaftError } from '@raft/core';
+import type { CompletedJob, JobInfo, JobPage, JobState, QueueStatus } from '@raft/coordination';
+import { isJobId, mayBeTooOld } from '@raft/kv/internal';
 import { type Command, Option } from 'commander';
 import { wholeNumber } from '../arguments.js';
-import { type MapUse, withMap } from '../map.js';
+import { type MapUse, untilInterrupted, withMap } from '../map.js';
 import type { View } from '../output/printer.js';
 import { date, span } from '../output/times.js';
+import { listedName } from '../recipe-names.js';
 import type { Shell } from '../shell.js';
+import { addPushCommands } from './queue-push.js';
+import { addSettingsCommands } from './queue-settings.js';
+import { clipped, printed, type QueueUse, subcommandsOf, withQueue, wrong } from './queue-use.js';
 
-interface QueueUse extends MapUse {
-  readonly name: string;
-  readonly queue: Queue<unknown>;
+type State = JobState | 'completed';
+type AnyJob = JobInfo<unknown> | CompletedJob<unknown>;
+
+interface QueuePage {
+  readonly queues: readonly (QueueStatus & { readonly namespace?: string })[];
+  readonly next: string | null;
 }
 
 const states = ['waiting', 'delayed', 'active', 'dead'] as const satisfies readonly JobState[];
 const jobsPerPage = 1_000;
 
 const jobs = (count: number): string => `${count} ${count === 1 ? 'job' : 'jobs'}`;
-const wrong = (problem: string): RaftError => new RaftError('RAFT_VALIDATION', problem);
-
-function clipped(text: string | undefined): string | undefined {
-  return text !== undefined && text.length > 60 ? `${text.slice(0, 59)}…` : text;
-}
-
-/** Bytes are printed as `raft kv` prints them. */
-function printed(job: JobInfo<unknown>): JobInfo<unknown> & { readonly encoding?: 'base64' } {
-  const { value } = job;
-  return value instanceof Uint8Array
-    ? { ...job, value: Buffer.from(value).toString('base64'), encoding: 'base64' }
-    : job;
-}
 
 const queueView: View<QueueStatus> = {
   columns: {
@@ -42,6 +36,8 @@ const queueView: View<QueueStatus> = {
     'idle workers': ({ idleWorkers }) => idleWorkers,
     concurrency: ({ limits }) => limits.concurrency,
     rate: ({ limits: { rate } }) => rate && `${rate.limit} per ${rate.windowMs}ms`,
+    completed: ({ completed }) => completed,
+    schedules: ({ schedules }) => schedules,
   },
 };
 
@@ -59,43 +55,83 @@ const jobView: View<JobInfo<unknown>> = {
     due: ({ dueAt }) => date(dueAt),
     failed: ({ failedAt }) => date(failedAt),
     worker: ({ worker }) => worker,
+    stalls: ({ stalls }) => stalls,
+    progress: ({ progress }) => clipped(JSON.stringify(progress)),
+    schedule: ({ schedule }) => schedule?.id,
   },
 };
 
-async function listAll({ kv, call, invocation }: MapUse): Promise<undefined> {
-  const { listQueues } = await import('@raft/coordination');
-  invocation.print.rows('queues', await listQueues(kv, call), queueView);
+const completedView: View<CompletedJob<unknown>> = {
+  columns: {
+    id: ({ id }) => id,
+    attempts: ({ attempt }) => attempt,
+    finished: ({ finishedAt }) => date(finishedAt),
+    value: ({ value }) => clipped(JSON.stringify(value)),
+    result: ({ result, dropped }) => clipped(dropped ?? JSON.stringify(result)),
+  },
+};
+
+async function queuesOf({ kv, call }: MapUse): Promise<QueueStatus[]> {
+  const all: QueueStatus[] = [];
+  for (let after: string | null = ''; after !== null; ) {
+    const page: QueuePage = (
+      await kv.commands.readQueue<QueuePage>({ read: 'queues', nested: true, now: Date.now(), after }, call)
+    ).value;
+    all.push(...page.queues.map((one) => ({ ...one, name: listedName(kv, 'queue', one.name, one.namespace) })));
+    after = page.next;
+  }
+  return all.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-async function listJobs({ queue, call, invocation }: QueueUse, state: JobState, limit: number): Promise<undefined> {
-  const found: JobInfo<unknown>[] = [];
+async function listAll(use: MapUse): Promise<undefined> {
+  const queues = await queuesOf(use).catch(async (error: unknown) => {
+    if (!mayBeTooOld(error)) throw error;
+    return (await import('@raft/coordination')).listQueues(use.kv, use.call);
+  });
+  use.invocation.print.rows('queues', queues, queueView);
+}
+
+async function listJobs(use: QueueUse, state: State, limit: number): Promise<undefined> {
+  await statusOf(use);
+  if (state === 'completed') return printPages(use, limit, completedView, (place) => use.queue.list(state, place));
+  return printPages(use, limit, jobView, (place) => use.queue.list(state, place));
+}
+
+async function printPages<J extends AnyJob>(
+  { call, invocation }: QueueUse,
+  limit: number,
+  view: View<J>,
+  pageAt: (place: { limit: number; after: string | undefined }) => Promise<JobPage<J>>,
+): Promise<undefined> {
+  const found: J[] = [];
   let next: string | null = null;
   do {
-    const place = { limit: Math.min(jobsPerPage, limit - found.length), ...(next !== null && { after: next }) };
-    const page: Awaited<ReturnType<typeof queue.list>> = await queue.list(state, { ...place, ...call });
+    const page: JobPage<J> = await pageAt({
+      limit: Math.min(jobsPerPage, limit - found.length),
+      after: next ?? undefined,
+      ...call,
+    });
     found.push(...page.jobs.map(printed));
     next = page.next;
   } while (next !== null && found.length < limit);
-  invocation.print.rows('jobs', found, jobView);
+  invocation.print.rows('jobs', found, view);
   if (next !== null) invocation.io.noteLine(`these are the first ${jobs(limit)}; --limit shows more`);
 }
 
 /** A queue needs no creating, so a mistyped name would otherwise pass for an empty queue. */
 async function statusOf({ name, queue, call, invocation }: QueueUse): Promise<QueueStatus> {
   const status = await queue.status(call);
-  const { paused, idleWorkers, failures, limits } = status;
-  if (
-    ![paused, idleWorkers, failures, limits.concurrency, limits.rate, ...states.map((state) => status[state])].some(
-      Boolean,
-    )
-  )
+  const { paused, idleWorkers, failures, limits, completed, schedules } = status;
+  const signs = [paused, idleWorkers, failures, limits.concurrency, limits.rate, completed, schedules];
+  if (!signs.some(Boolean) && states.every((state) => status[state] === 0))
     invocation.io.noteLine(`queue '${name}' has no jobs and no workers; raft queue list shows the names in use`);
-  return status;
+  return { ...status, name };
 }
 
-async function jobOf({ name, queue, call }: QueueUse, id: string): Promise<JobInfo<unknown>> {
-  const job = await queue.get(id, call);
-  if (job === null) throw wrong(`queue '${name}' has no job ${id}: it is finished, was removed, or never existed`);
+async function jobOf({ name, queue, call }: QueueUse, id: string): Promise<AnyJob> {
+  const job = await queue.get(id, { ...call, includeCompleted: true });
+  if (job === null)
+    throw wrong(`queue '${name}' has no job ${id}: its record has expired, or it was removed, or never existed`);
   return job;
 }
 
@@ -112,9 +148,12 @@ async function show(use: QueueUse, id: string | undefined): Promise<undefined> {
   }
   const job = printed(await jobOf(use, id));
   if (print.data('job', job)) return;
-  const { error, ...fields } = job;
-  const dates = { pushedAt: date(job.pushedAt), dueAt: date(job.dueAt), failedAt: date(job.failedAt) };
-  print.one('job', { ...fields, value: JSON.stringify(job.value), ...dates });
+  const { error, ...fields } = { error: undefined, ...job };
+  const cells = Object.entries(fields).map(([name, value]) => {
+    if (name.endsWith('At')) return [name, date(Number(value))];
+    return [name, ['value', 'result', 'progress', 'schedule'].includes(name) ? JSON.stringify(value) : value];
+  });
+  print.one('job', Object.fromEntries(cells));
   if (error !== undefined) print.one('job', {}, ['', 'LAST ERROR', ...error.split('\n')]);
 }
 
@@ -133,7 +172,7 @@ async function changeEach(ids: readonly string[], change: (id: string) => Promis
   return count;
 }
 
-async function retry(use: QueueUse, ids: readonly string[], all: boolean): Promise<undefined> {
+async function retry(use: QueueUse, ids: readonly string[], { all }: { all: boolean }): Promise<undefined> {
   const { name, queue, call } = use;
   if (all === ids.length > 0) throw wrong('give either the ids of jobs, or --all for all dead jobs');
   for (const id of ids) {
@@ -144,13 +183,43 @@ async function retry(use: QueueUse, ids: readonly string[], all: boolean): Promi
   if (await use.isDryWrite(`retry ${jobs(all ? (await statusOf(use)).dead : ids.length)} of queue '${name}'`)) return;
   const count = await (all ? queue.retryAll(call) : changeEach(ids, (id) => queue.retry(id, call)));
   use.invocation.print.one('jobs-retried', { name, count }, `retried ${jobs(count)}`);
+  const reason = 'a dead letter is not retried while another job has its dedupeKey';
+  const left = all ? (await queue.counts(call)).dead : 0;
+  if (left > 0) use.invocation.io.noteLine(`dead letters left: ${left}; ${reason}`);
+  if (count >= new Set(ids).size) return;
+  for (const id of ids) {
+    const job = await queue.get(id, call);
+    if (job?.state === 'dead' && job.dedupeKey !== undefined)
+      throw wrong(`job ${id} is still dead: ${reason} '${job.dedupeKey}'. Retry it after that job, or remove it`);
+  }
 }
 
-async function remove(use: QueueUse, ids: readonly string[], state: JobState | undefined): Promise<undefined> {
+async function cancel(use: QueueUse, ids: readonly string[]): Promise<undefined> {
+  const { name, queue, call, invocation } = use;
+  for (const id of ids) {
+    const { state } = await jobOf(use, id);
+    if (state === 'dead' || state === 'completed')
+      throw wrong(`job ${id} is ${state}; only a waiting, delayed or active one can be cancelled`);
+  }
+  const what = `cancel ${jobs(ids.length)} of queue '${name}'`;
+  if ((await use.isDryWrite(what)) || !(await invocation.confirms(what))) return;
+  const count = await changeEach(ids, (id) => queue.cancel(id, call));
+  invocation.print.one('jobs-cancelled', { name, count }, `cancelled ${jobs(count)}`);
+}
+
+function follow({ queue, call, invocation }: QueueUse, { from }: { from?: number }): Promise<undefined> {
+  return untilInterrupted(invocation.io, async () => {
+    for await (const event of queue.events({ ...call, from })) invocation.print.item(printed(event));
+  });
+}
+
+async function remove(use: QueueUse, ids: readonly string[], { state }: { state?: State }): Promise<undefined> {
   const { name, queue, call, invocation } = use;
   if ((state !== undefined) === ids.length > 0)
     throw wrong('give either the ids of jobs, or --state for all jobs in one');
-  for (const id of ids) await jobOf(use, id);
+  for (const id of ids)
+    if ((await jobOf(use, id)).state === 'completed' && isJobId(id))
+      throw wrong(`job ${id} is completed. Records without an id of your own are removed by --state completed`);
   const which = state === undefined ? jobs(ids.length) : `all ${state} jobs (now ${(await statusOf(use))[state]})`;
   const what = `remove ${which} of queue '${name}' for good`;
   if ((await use.isDryWrite(what)) || !(await invocation.confirms(what))) return;
@@ -162,14 +231,10 @@ async function remove(use: QueueUse, ids: readonly string[], state: JobState | u
 
 /** Commands for the queues of `@raft/coordination`. */
 export function addQueueCommands(program: Command, { io, act }: Shell): void {
-  const withQueue = (command: Command, name: string, work: (use: QueueUse) => Promise<undefined>) =>
-    withMap(command, io, async (use) =>
-      work({ ...use, name, queue: (await import('@raft/coordination')).queue<unknown>(use.kv, name) }),
-    );
-  const stateOption = (description: string): Option => new Option('--state <state>', description).choices(states);
+  const stateOption = (description: string): Option =>
+    new Option('--state <state>', description).choices([...states, 'completed']);
   const parent = program.command('queue').description('inspect and control job queues');
-  const add = (verb: string, description: string): Command =>
-    parent.command(verb).argument('<name>').description(description);
+  const add = subcommandsOf(parent, { io, act });
   parent
     .command('list')
     .argument('[name]')
@@ -177,43 +242,26 @@ export function addQueueCommands(program: Command, { io, act }: Shell): void {
     .option('--limit <count>', 'the most jobs (else 100)', wholeNumber)
     .description('list the queues, or the jobs of one')
     .action(
-      act((name: string | undefined, { state, limit }: { state?: JobState; limit?: number }, command: Command) => {
+      act((name: string | undefined, { state, limit }: { state?: State; limit?: number }, command: Command) => {
         if (name === undefined && (state ?? limit) !== undefined)
           throw wrong('--state and --limit need the name of a queue');
         if (name === undefined) return withMap(command, io, listAll);
-        return withQueue(command, name, (use) =>
-          statusOf(use).then(() => listJobs(use, state ?? 'waiting', limit ?? 100)),
-        );
+        return withQueue(command, io, name, (use) => listJobs(use, state ?? 'waiting', limit ?? 100));
       }),
     );
-  add('show', 'show a queue, or one job with its value and its last error')
-    .argument('[id]')
-    .action(
-      act((name: string, id: string | undefined, _, command: Command) =>
-        withQueue(command, name, (use) => show(use, id)),
-      ),
-    );
-  for (const [verb, description] of Object.entries({
-    pause: 'hand out no jobs until it is resumed',
-    resume: 'hand out jobs again',
-  }))
-    add(verb, description).action(
-      act((name: string, _, command: Command) => withQueue(command, name, (use) => setPaused(use, verb === 'pause'))),
-    );
-  add('retry', 'give dead jobs their attempts again, or make delayed ones due')
+  add('show', 'show a queue, or one job with its value, progress, result and last error', show).argument('[id]');
+  add('pause', 'hand out no jobs until it is resumed', (use) => setPaused(use, true));
+  add('resume', 'hand out jobs again', (use) => setPaused(use, false));
+  add('retry', 'give dead jobs their attempts again, or make delayed ones due', retry)
     .argument('[ids...]')
-    .option('--all', 'all dead jobs', false)
-    .action(
-      act((name: string, ids: string[], { all }: { all: boolean }, command: Command) =>
-        withQueue(command, name, (use) => retry(use, ids, all)),
-      ),
-    );
-  add('remove', 'delete jobs')
-    .argument('[ids...]')
-    .addOption(stateOption('all jobs in this state'))
-    .action(
-      act((name: string, ids: string[], { state }: { state?: JobState }, command: Command) =>
-        withQueue(command, name, (use) => remove(use, ids, state)),
-      ),
-    );
+    .option('--all', 'all dead jobs', false);
+  add('cancel', 'end jobs, and abort the signals of their handlers', cancel).argument('<ids...>');
+  add('remove', 'delete jobs', remove).argument('[ids...]').addOption(stateOption('all jobs in this state'));
+  add('events', 'print what happens to the jobs, one line of JSON each, until Ctrl-C', follow).option(
+    '--from <revision>',
+    'begin at this past revision',
+    wholeNumber,
+  );
+  addPushCommands(add);
+  addSettingsCommands(add);
 }

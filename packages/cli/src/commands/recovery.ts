@@ -6,8 +6,10 @@ import { type Command, Option } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkStoragePlace } from '../files.js';
+import { nameOfInput } from '../input.js';
 import { Invocation } from '../invocation.js';
 import { storageOf } from '../node-config.js';
+import { regularFile } from '../pipes.js';
 import type { Shell } from '../shell.js';
 import { storageFor, storageIn } from '../stopped-member.js';
 import { addBackupCommands } from './backup.js';
@@ -25,7 +27,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
   addBackupCommands(program, { io, act });
   program
     .command('restore')
-    .argument('<file>')
+    .argument('<file>', '- is standard input')
     .option(configFlag, configHelp)
     .addOption(
       new Option(
@@ -36,8 +38,10 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .addOption(backupKeyOption())
     .description('restore a backup into empty storage; nodes restored from the same backup form one cluster')
     .action(
-      act(async (file: string, { config: path, id }: WithConfig, command: Command) => {
+      act(async (name: string, { config: path, id }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
+        await using input = await regularFile(name, io);
+        const file = input.path;
         await stat(file);
         const given = await backupKeysOf(command, io.env);
         const configured =
@@ -58,7 +62,8 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
             dryRun: true,
           });
         }
-        if (!(await invocation.confirms(`restore ${file} into the storage of ${nodeId}`))) return ExitCode.healthy;
+        if (!(await invocation.confirms(`restore ${nameOfInput(name)} into the storage of ${nodeId}`)))
+          return ExitCode.healthy;
         const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
         invocation.print.one(
           'restore',

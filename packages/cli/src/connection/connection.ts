@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { type AdminClient, adminClient, type NodeStatus } from '@raft/admin-http';
 import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
@@ -6,6 +7,9 @@ import { directoryUrl, fetchIn } from './directory.js';
 import { hintFor, type Reached, reach } from './endpoint.js';
 import { type Target, type TargetFlags, targetOf } from './target.js';
 import { fetchWith, readTlsFiles } from './tls.js';
+
+/** For how long a command waits for a node that may be starting. */
+const startWaitMs = 3_000;
 
 /** Access to the admin APIs of one cluster. */
 export class Connection {
@@ -64,40 +68,53 @@ export class Connection {
     return status?.node.nodeId === id ? status : null;
   }
 
+  /** Waits briefly for a node that does not listen yet, or has just started and knows no leader. */
+  async anyNode(): Promise<Reached> {
+    const deadline = performance.now() + Math.min(startWaitMs, this.timeoutMs);
+    for (;;) {
+      const notes: string[] = [];
+      const outcome = await this.#bestNode(notes).catch((error: unknown) => RaftError.from(error));
+      if (!mayBeStarting(outcome) || this.io.signal.aborted || performance.now() >= deadline) {
+        for (const note of notes) this.io.noteLine(note);
+        if (outcome instanceof RaftError) throw outcome;
+        return outcome;
+      }
+      await delay(150);
+    }
+  }
+
   /**
    * The first endpoint whose node is part of a quorum. If there is none, the node with the most up-to-date log: one with empty
    * storage responds too, but knows nothing about the cluster.
    */
-  async anyNode(): Promise<Reached> {
+  async #bestNode(notes: string[]): Promise<Reached> {
     const { endpoint: urls } = this.target;
     const withoutQuorum: Reached[] = [];
     for (const [i, url] of urls.entries()) {
       try {
         const reached = await reach(url, (at) => this.client(at));
-        if (reached.status.cluster.hasQuorum) return this.#instead(reached, withoutQuorum);
+        if (reached.status.cluster.hasQuorum) return this.#instead(reached, withoutQuorum, notes);
         withoutQuorum.push(reached);
       } catch (cause) {
         const error = RaftError.from(cause);
         if (i === urls.length - 1 && withoutQuorum.length === 0) throw this.#withHint(error);
-        this.io.noteLine(`${url}: ${error.message}`);
+        notes.push(`${url}: ${error.message}`);
       }
     }
     const [best] = withoutQuorum.toSorted(byLog);
     if (best === undefined) throw new RaftError('RAFT_VALIDATION', 'no endpoint was given: see --endpoint');
     const { node, stats } = best.status;
     if (stats.lastLogIndex === 0)
-      this.io.noteLine(
+      notes.push(
         `${node.nodeId} has no data, and does not know the state of the cluster: if a member runs, add it to --endpoint`,
       );
-    return this.#instead(best, withoutQuorum.slice(0, withoutQuorum.indexOf(best)));
+    return this.#instead(best, withoutQuorum.slice(0, withoutQuorum.indexOf(best)), notes);
   }
 
   /** Says why the endpoints before the chosen one were passed over. */
-  #instead(chosen: Reached, earlier: readonly Reached[]): Reached {
+  #instead(chosen: Reached, earlier: readonly Reached[], notes: string[]): Reached {
     for (const { client, status } of earlier) {
-      this.io.noteLine(
-        `${client.url}: ${status.node.nodeId} is not part of a quorum; using ${chosen.status.node.nodeId}`,
-      );
+      notes.push(`${client.url}: ${status.node.nodeId} is not part of a quorum; using ${chosen.status.node.nodeId}`);
     }
     return chosen;
   }
@@ -114,3 +131,12 @@ export class Connection {
 /** The most up-to-date log first (§5.4.1). */
 const byLog = ({ status: { stats: a } }: Reached, { status: { stats: b } }: Reached): number =>
   b.lastLogTerm - a.lastLogTerm || b.lastLogIndex - a.lastLogIndex;
+
+function mayBeStarting(outcome: Reached | RaftError): boolean {
+  if (outcome instanceof RaftError)
+    return (
+      outcome.code === 'RAFT_NOT_STARTED' || /ECONNREFUSED/.test(Object(outcome.cause).cause?.code ?? outcome.message)
+    );
+  const { node, cluster, stats } = outcome.status;
+  return node.state === 'starting' || (!cluster.hasQuorum && stats.uptimeMs < startWaitMs);
+}

@@ -53,19 +53,24 @@ export async function pairsOf(lines: AsyncIterable<Buffer>, name: string): Promi
 /** Undefined for a blank line. */
 async function fieldsOf(line: Buffer, name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
   if (!isUtf8(line)) throw new RaftError('RAFT_VALIDATION', `nothing was sent: ${name} is not UTF-8`);
-  const text = line.toString();
+  const text = line.toString().replace(/^\ufeff/, '');
   return text.trim() === '' ? undefined : Object(await jsonOf(text, name));
 }
 
-/** What `JSON.stringify` wrote loses nothing, which saves most lines the slower check. */
-function jsonOf(text: string, name: string): unknown {
+async function jsonOf(text: string, name: string): Promise<unknown> {
+  let value: unknown;
   try {
-    const value: unknown = JSON.parse(text);
-    if (JSON.stringify(value) === text) return value;
-  } catch {
-    // The slower check words the error.
+    value = JSON.parse(text);
+  } catch (cause) {
+    const problem = `${name} is not valid JSON: ${(cause as Error).message}`;
+    throw new RaftError(
+      'RAFT_VALIDATION',
+      `nothing was sent: ${problem}. Each line must be one whole object, as raft kv export writes it`,
+      { cause },
+    );
   }
-  return jsonArgument(name, text);
+  // What `JSON.stringify` wrote loses nothing, which saves most lines the slower check.
+  return JSON.stringify(value) === text ? value : jsonArgument(`JSON in ${name}`, text);
 }
 
 function pairProblem({ key, value, encoding, ...rest }: Readonly<Record<string, unknown>>): string | undefined {

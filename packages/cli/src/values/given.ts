@@ -71,7 +71,7 @@ async function ofContent(content: Buffer, name: string, flags: ValueFlags): Prom
   }
   const text = content.toString();
   if (flags.json) {
-    await jsonArgument('value', text);
+    await jsonArgument('value', text, { isFromFile: name !== 'the value' });
     if (isJsonText(text)) return ofJson(text);
     throw refused(`${name} is not JSON of at most 100 levels. Use --string for text`);
   }

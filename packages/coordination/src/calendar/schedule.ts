@@ -75,3 +75,8 @@ export class Schedule {
     return ticks;
   }
 }
+
+/** A cron expression as the map stores it for a queue's schedule. */
+export function scheduleRuleOf(id: string, expression: string, timeZone: string, now: number): KvScheduleRule {
+  return new Schedule(expression, timeZone, id, now).toRule(now);
+}

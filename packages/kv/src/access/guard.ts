@@ -103,6 +103,17 @@ export class Guard {
     this.keys(need, withPrefix(prefix));
   }
 
+  /** For lists, which leave out what the user may not read. */
+  mayRead(prefix: string): boolean {
+    return this.#allows('read', withPrefix(prefix));
+  }
+
+  /** The prefixes that the user was granted for reading. */
+  readablePrefixes(): string[] {
+    const starts = this.grants.read.starts.map((bytes) => Buffer.from(bytes, 'latin1').toString());
+    return starts.filter((start) => this.mayRead(start));
+  }
+
   lease(need: Need, id: string): void {
     if (this.#leases.has(`${need} ${id}`)) return;
     // Counted beforehand, because the order of a lease's keys differs between members.

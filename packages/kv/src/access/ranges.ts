@@ -34,8 +34,11 @@ export function byteRangeOf(keys: Keys): KeyRange | null {
 export class RangeSet {
   /** Sorted. No two overlap or touch. */
   readonly #ranges: { readonly start: string; end: string | null }[] = [];
+  /** Where the ranges began before they were merged. */
+  readonly starts: readonly string[];
 
   constructor(ranges: readonly KeyRange[]) {
+    this.starts = [...new Set(ranges.map(({ start }) => start))].sort();
     for (const { start, end } of ranges.toSorted(byStart)) {
       const last = this.#ranges.at(-1);
       if (last === undefined || (last.end !== null && last.end < start)) this.#ranges.push({ start, end });

@@ -29,7 +29,7 @@ export function recipeName(prefix: string): string {
   return prefix.slice(prefix.lastIndexOf('/', prefix.length - 2) + 1, -1).replace(/%2[5F]/g, decodeURIComponent);
 }
 
-/** The same for metrics, which show all namespaces together. */
+/** The same where namespaces are shown together: in metrics, the CLI and the console. */
 export function qualifiedName(prefix: string): string {
   const namespace = prefix.slice(0, namespaceLength(prefix));
   return namespace === '' ? recipeName(prefix) : `${recipeName(prefix)}@${namespace}`;

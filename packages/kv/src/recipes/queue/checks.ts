@@ -12,6 +12,7 @@ import {
   valueProblem,
   wireValueProblem,
 } from '../../checks/fields.js';
+import { listedKinds } from '../directories.js';
 import { namespaceProblem } from '../layout.js';
 import { scheduleRuleProblem } from './schedule-rule.js';
 import { isJobId, queueVersionOf } from './version.js';
@@ -196,7 +197,16 @@ export function queueQueryProblem(query: Fields): Problem {
   switch (read) {
     case 'version':
     case 'time':
+    case 'prefixes':
       return undefined;
+    case 'recipes':
+      if (!listedKinds.some((kind) => kind === query.kind)) return `kind must be one of ${listedKinds.join(', ')}`;
+      return (
+        namespaceProblem(namespace) ??
+        integerProblem('limit', limit, 1, maxJobsPerStep) ??
+        optionalTextProblem('name', query.name) ??
+        optionalTextProblem('after', after)
+      );
     case 'queues':
       return date ?? namespaceProblem(namespace) ?? optionalTextProblem('after', after);
     case 'status':

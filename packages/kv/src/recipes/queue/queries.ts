@@ -2,7 +2,8 @@ import type { Guard } from '../../access/guard.js';
 import { keyAfter } from '../../store/key-range.js';
 import type { KvRecord } from '../../store/record.js';
 import type { ReadableStore } from '../../store/store.js';
-import { recipeName } from '../layout.js';
+import type { RecipeDirectories } from '../directories.js';
+import { namespaceLength, recipeName } from '../layout.js';
 import type { Job } from './job-index.js';
 import { queuePrefix, queuesPrefix } from './layout.js';
 import { completedName } from './outcomes.js';
@@ -23,7 +24,11 @@ const queuesPerPage = 1_000;
 const bytesPerPage = 2 * 1024 * 1024;
 
 /** Each answer is bounded, and is made in one slice, because the indexes have no immutable views. */
-export function answerQueue(map: QueriedMap, query: KvQueueQuery & InNamespace, guard: Guard | undefined): unknown {
+export function answerQueue(
+  map: QueriedMap & { readonly directories: Pick<RecipeDirectories, 'entries'> },
+  query: KvQueueQuery & InNamespace,
+  guard: Guard | undefined,
+): unknown {
   const named = (asked: InNamespace & { readonly queue: string }): QueueIndex => {
     const prefix = queuePrefix(asked);
     guard?.prefix('read', prefix);
@@ -34,11 +39,18 @@ export function answerQueue(map: QueriedMap, query: KvQueueQuery & InNamespace, 
       return map.store.level;
     case 'time':
       return map.store.level < 4 ? null : map.store.clock.at(map.store.clock.clusterTime);
-    case 'queues': {
-      const prefix = (query.namespace ?? '') + queuesPrefix;
-      guard?.prefix('read', prefix);
-      return statusPage(map, prefix, query.now, query.after);
+    case 'prefixes':
+      return guard?.readablePrefixes() ?? [''];
+    case 'recipes': {
+      const pairs = map.directories.entries(map.store.tree.peek(), query, guard);
+      const { items, next } = pageOf(pairs, query.limit, ([key, record]) => [
+        withValue({ key, version: record.version, ...(record.lease && { lease: record.lease }) }, record),
+        record.bytes,
+      ]);
+      return { entries: items, next };
     }
+    case 'queues':
+      return statusPage(map, query, guard);
     case 'status':
       return statusOf(map, named(query), query.now);
     case 'jobs':
@@ -87,14 +99,17 @@ export function statusOf({ queues }: QueriedMap, queue: QueueIndex, now: number)
 
 function statusPage(
   map: QueriedMap,
-  all: string,
-  now: number,
-  after = '',
+  { namespace = '', nested, now, after = '' }: KvQueueQuery & InNamespace & { readonly read: 'queues' },
+  guard: Guard | undefined,
 ): { queues: KvQueueStatus[]; next: string | null } {
+  const all = nested ? namespace : namespace + queuesPrefix;
+  if (!nested) guard?.prefix('read', all);
   const queues: KvQueueStatus[] = [];
   for (const [prefix, queue] of map.queues.byPrefix.entries(after < all ? all : keyAfter(after))) {
     if (!prefix.startsWith(all)) break;
-    if (queues.push(statusOf(map, queue, now)) === queuesPerPage) return { queues, next: prefix };
+    if (guard?.mayRead(prefix) === false) continue;
+    const place = nested && { namespace: prefix.slice(0, namespaceLength(prefix)) };
+    if (queues.push({ ...statusOf(map, queue, now), ...place }) === queuesPerPage) return { queues, next: prefix };
   }
   return { queues, next: null };
 }

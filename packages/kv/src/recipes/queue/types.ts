@@ -1,6 +1,7 @@
 /** What `@raft/coordination` and the map exchange about queues, as JSON. `version.ts` says what needs which version. */
 import type { JsonValue } from '../../json.js';
 import type { CronFields } from '../cron-types.js';
+import type { RecipeKind } from '../layout.js';
 
 /** The delay before the next attempt: `delayMs` after the first failure, and `factor` times the previous delay after each other. */
 export interface KvBackoff {
@@ -236,7 +237,18 @@ export type KvQueueQuery =
   | { readonly read: 'version' }
   /** The elapsed time at the last entry, on which due times are based. Null below application version 4. */
   | { readonly read: 'time' }
-  | { readonly read: 'queues'; readonly now: number; readonly after?: string | undefined }
+  /** The prefixes that the caller may read. */
+  | { readonly read: 'prefixes' }
+  /** A page of the whole keys of one kind of recipe that the caller may read, also in nested namespaces. */
+  | {
+      readonly read: 'recipes';
+      readonly kind: RecipeKind;
+      readonly limit: number;
+      readonly name?: string;
+      readonly after?: string | undefined;
+    }
+  /** `nested` lists what the caller may read, also in nested namespaces, and gives each queue's whole `namespace`. */
+  | { readonly read: 'queues'; readonly nested?: boolean; readonly now: number; readonly after?: string | undefined }
   | { readonly read: 'status'; readonly queue: string; readonly now: number }
   | { readonly read: 'job' | 'trace' | 'completed' | 'schedule'; readonly queue: string; readonly id: string }
   | { readonly read: 'schedules'; readonly queue: string; readonly limit: number; readonly after?: string | undefined }

@@ -1,0 +1,7 @@
+/**
+ * What the CLI and the console need beyond the public API. All of it must run in a browser.
+ * @internal
+ * @module
+ */
+export { scheduleRuleOf } from './calendar/schedule.js';
+export { queueEventsIn } from './queue/changes.js';

@@ -1,0 +1,45 @@
+/** Finds the locks and cron schedules of all namespaces, without a scan of the keys between them. */
+import type { Guard } from '../access/guard.js';
+import { keyAfter } from '../store/key-range.js';
+import type { KvRecord } from '../store/record.js';
+import type { TreeView } from '../tree/view.js';
+import { kindPrefix, type RecipeKind } from './layout.js';
+
+export const listedKinds: readonly RecipeKind[] = ['lock', 'read-write-lock', 'semaphore', 'election', 'cron'];
+
+const listedPrefixes = listedKinds.map(kindPrefix);
+
+/** A directory is a namespace followed by a `kindPrefix`. */
+export class RecipeDirectories {
+  readonly #keyCounts = new Map<string, number>();
+
+  /** `at` is the length of the key's namespace. */
+  count(key: string, at: number, change: 1 | -1): void {
+    const kind = listedPrefixes.find((prefix) => key.startsWith(prefix, at));
+    if (kind === undefined) return;
+    const directory = key.slice(0, at) + kind;
+    const count = (this.#keyCounts.get(directory) ?? 0) + change;
+    if (count === 0) this.#keyCounts.delete(directory);
+    else this.#keyCounts.set(directory, count);
+  }
+
+  /** The keys that the caller may read, in order. `name` is how the escaped names of their recipes begin. */
+  *entries(
+    view: TreeView<KvRecord>,
+    query: { readonly kind: RecipeKind } & Partial<Record<'namespace' | 'name' | 'after', string | undefined>>,
+    guard: Guard | undefined,
+  ): Generator<readonly [key: string, pair: readonly [string, KvRecord]]> {
+    const { kind, namespace = '', name = '', after = '' } = query;
+    const [suffix, granted] = [kindPrefix(kind), guard?.readablePrefixes() ?? ['']];
+    const directories = [...this.#keyCounts.keys()].filter((one) => one.startsWith(namespace) && one.endsWith(suffix));
+    for (const directory of directories.sort()) {
+      const prefix = directory + name;
+      const readsAll = guard?.mayRead(prefix) ?? true;
+      if (!readsAll && !granted.some((one) => one.startsWith(prefix))) continue;
+      for (const [key, record] of view.entries(after < prefix ? prefix : keyAfter(after))) {
+        if (!key.startsWith(prefix)) break;
+        if (readsAll || guard?.mayRead(key)) yield [key, [key, record]];
+      }
+    }
+  }
+}
