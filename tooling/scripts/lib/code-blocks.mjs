@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import ts from 'typescript';
 
@@ -23,7 +23,7 @@ export function readPage(root, path) {
 }
 
 /**
- * Returns the type errors. Each block is a module. It imports what the package of its page has, and then what the tooling has.
+ * Returns the type errors. Each block is a module. It imports what the package of its page has, and then what any other has.
  * @param {string} root
  * @param {{ path: string, place: string, code: string, context: string }[]} blocks
  */
@@ -50,13 +50,15 @@ export function compileBlocks(root, blocks) {
     return block === undefined ? readFile(name) : `${block.code}\n${block.context}\nexport {};`;
   };
   const cache = ts.createModuleResolutionCache(root, (name) => name, options);
+  const folders = ['tooling', ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}`)];
+  const fallbacks = folders.map((folder) => join(root, folder, 'block.mts'));
   host.resolveModuleNameLiterals = (literals, from, _redirect, _options, source) =>
     literals.map((literal) => {
       const mode = ts.getModeForUsageLocation(source, literal, options);
       const resolve = (/** @type {string} */ file) =>
         ts.resolveModuleName(literal.text, file, options, host, cache, undefined, mode);
-      const found = resolve(from);
-      return found.resolvedModule === undefined && files.has(from) ? resolve(join(root, 'tooling/block.mts')) : found;
+      const places = [from, ...(files.has(from) ? fallbacks : [])];
+      return resolve(places.find((place) => resolve(place).resolvedModule !== undefined) ?? from);
     });
   const program = ts.createProgram([...files.keys()], options, host);
   return [...files].flatMap(([name, { place }]) => {

@@ -1,4 +1,4 @@
-// The application of @raft/nestjs's README, compiled as Nest's template is, on three processes.
+// The application of docs/guides/nestjs.md, compiled as Nest's template is, on three processes.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
@@ -15,7 +15,7 @@ export const nestLibraries = [
 /** Each instance in turn is restarted under load. @param {import('../install/project.mjs').Project} project */
 export async function nest(project) {
   await checkImportsAndTypes(project, needLibraries);
-  project.write('main.ts', printedProgram('main.ts', '../../packages/nestjs/README.md', 'ts'));
+  project.write('main.ts', printedProgram('main.ts', 'nestjs.md', 'ts'));
   const flags = '--strict --experimentalDecorators --emitDecoratorMetadata --module nodenext --target es2023';
   await project.run(`npx --no tsc -- main.ts --ignoreConfig ${flags} --types node --skipLibCheck`);
   const ports = await freePorts(6);
