@@ -51,4 +51,14 @@ const server = app.listen(Number(port), '127.0.0.1', (error) => {
   if (error) throw error;
   console.log(`${id} serves http://127.0.0.1:${port} as process ${process.pid}`);
 });
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => server.close(() => stop()));
+
+// Windows has no SIGTERM. A console sends SIGINT or SIGBREAK there, and a parent process such as pm2 sends a message.
+function shutDown() {
+  server.close(async () => {
+    await stop();
+    console.log(`${id} has stopped`);
+    process.exit();
+  });
+}
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(signal, shutDown);
+process.on('message', (message) => message === 'shutdown' && shutDown());

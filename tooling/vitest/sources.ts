@@ -4,7 +4,7 @@ import ts from 'typescript';
 import { root } from '../scripts/lib/workspace.mjs';
 
 export interface Source {
-  /** From the root of the workspace. */
+  /** From the root of the workspace, with `/` on every system. */
   readonly path: string;
   readonly text: string;
 }
@@ -20,7 +20,7 @@ function filesBelow(folder: string): Source[] {
 }
 
 export function readSource(path: string): Source {
-  return { path, text: readFileSync(join(root, path), 'utf8') };
+  return { path: path.replaceAll('\\', '/'), text: readFileSync(join(root, path), 'utf8') };
 }
 
 /** Calls `see` with every node of the file's syntax tree. */

@@ -2,12 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, beforeEach, expect, it } from 'vitest';
+import { needs } from '../../../tooling/vitest/platform.ts';
 import { raft } from './support/shell.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-cli-'));
 mkdirSync(join(folder, 'nodes'));
 writeFileSync(join(folder, 'node 1.yaml'), '');
+beforeEach(needs('a POSIX shell'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 // The words are split as bash splits them; the last is the one being completed.

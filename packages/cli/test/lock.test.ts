@@ -6,7 +6,8 @@ import { join } from 'node:path';
 import { connect, type RemoteNode } from '@raft/client';
 import { lock, tryLock } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
-import { afterAll, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
+import { needs } from '../../../tooling/vitest/platform.ts';
 import { Cluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
@@ -20,6 +21,7 @@ beforeAll(async () => {
   remote = await connect({ endpoints: cluster.leader.server.url });
   kv = new KvClient(remote);
 });
+beforeEach(needs('a POSIX shell'));
 afterAll(async () => {
   await remote.close();
   await cluster[Symbol.asyncDispose]();

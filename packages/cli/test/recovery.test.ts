@@ -1,10 +1,11 @@
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { adminServer } from '@raft/admin-http';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { expectMode } from '../../../tooling/vitest/platform.ts';
 import { Cluster, freePort } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
@@ -29,7 +30,7 @@ it('a backup of a cluster is restored into the storage of a new one', async () =
   await expect.poll(async () => (await raft(['apply', 'set', '{"key":"x","value":7}'], env)).code).toBe(0);
   expect(await raft(['backup', backup], env)).toMatchObject({ code: 0, out: `${backup} is intact\n` });
   expect(readdirSync(folder)).toEqual(['cluster.backup']);
-  expect(statSync(backup).mode & 0o077, 'others cannot read it').toBe(0);
+  expectMode(backup, 0o600);
 
   const config = ['-c', configuration('d')];
   const missing = await raft(['restore', join(folder, 'none'), ...config, '-y']);

@@ -5,6 +5,7 @@ import { KvStateMachine } from '@raft/kv';
 import { createAuthority, issueCertificate } from '@raft/security';
 import { Etcd3 } from 'etcd3';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { otherLoopback } from '../../../tooling/vitest/platform.ts';
 import { createNode } from '../src/index.js';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -36,8 +37,8 @@ function clientOf(hosts: string, options = {}): Etcd3 {
 it("etcd's protocol is served only when enabled, at the configured address and with the configured limits", async () => {
   expect(await start({})).toBeUndefined();
   const limits = { max_request_size: '1KiB', max_txn_ops: 1, progress_notify_interval: '20ms' };
-  const url = await start({ enabled: true, bind_addr: '127.0.0.2', advertise_url: 'http://a.example:1', ...limits });
-  expect(url).toMatch(/^http:\/\/127\.0\.0\.2:(?!2379$)/);
+  const url = await start({ enabled: true, bind_addr: otherLoopback, advertise_url: 'http://a.example:1', ...limits });
+  expect(url).toMatch(new RegExp(`^http://${otherLoopback}:(?!2379$)`));
   const client = clientOf(url);
   await expect(client.put('a').value('x'.repeat(1_024)).exec()).rejects.toThrow('request is too large');
   const get = { request_range: { key: Buffer.from('a') } };

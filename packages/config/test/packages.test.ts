@@ -18,7 +18,7 @@ async function project(): Promise<string> {
     await cp(join(packageDirectory, part), join(modules, '@raft/config', part), { recursive: true });
   }
   for (const name of ['@raft/core', 'leven', 'yaml', 'zod']) {
-    await symlink(await realpath(join(packageDirectory, 'node_modules', name)), join(modules, name));
+    await symlink(await realpath(join(packageDirectory, 'node_modules', name)), join(modules, name), 'junction');
   }
   return directory;
 }

@@ -1,10 +1,12 @@
 import { cpSync, mkdtempSync, readdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it } from 'vitest';
+import { needs } from '../../../tooling/vitest/platform.ts';
 import { createStorage } from '../src/index.js';
 
 const root = mkdtempSync(join(tmpdir(), 'raft-removed-'));
+beforeEach(needs('the removal of open files'));
 afterAll(() => rmSync(root, { recursive: true }));
 const newDirectory = () => mkdtempSync(join(root, 'data-'));
 const [key, value] = [Buffer.from('key'), Buffer.from('value')];

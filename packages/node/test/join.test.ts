@@ -1,7 +1,8 @@
-import { existsSync, statSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { lock, tryLock } from '@raft/coordination';
 import { describe, expect, it } from 'vitest';
+import { expectMode } from '../../../tooling/vitest/platform.ts';
 import { joinCluster } from '../src/index.ts';
 import { newFolder, quiet } from './support/setting.ts';
 
@@ -9,7 +10,7 @@ it('shares the member of a folder, however long its path, and passes it on with 
   const dir = join(newFolder(), 'deep'.repeat(40));
   const first = await joinCluster({ dir });
   await using second = await joinCluster({ dir });
-  expect(statSync(join(dir, 'local')).mode & 0o777).toBe(0o700);
+  expectMode(join(dir, 'local'), 0o700);
   const [own, other] = [await lock(first.kv, 'own'), await lock(second.kv, 'other', { ttlMs: 600_000 })];
   const large = 'é'.repeat(400_000);
   await second.kv.set('large', large);

@@ -224,8 +224,8 @@ it('has the getters with a member of version 0.2.0, and asks for an upgrade at a
     members: 1,
     urls: [],
   };
-  const server = createServer((socket) => new FramedSocket(socket).send(JSON.stringify([['status', status]])));
-  await listenIn(dir, server);
+  const server = createServer();
+  await listenIn(dir, server, (socket) => new FramedSocket(socket).send(JSON.stringify([['status', status]])));
   const cluster = await joinCluster({ dir });
   expect(cluster.role).toBe('leader');
   await expect(cluster.stats()).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });

@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, renameSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TlsCredentials } from '@raft/core';
 import {
@@ -10,6 +10,7 @@ import {
   writeCertificateFiles,
 } from '@raft/security';
 import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { expectMode, needs } from '../../../tooling/vitest/platform.ts';
 import { issuerFrom } from '../src/certificates/issuer.js';
 import { nameFields } from '../src/certificates/name-fields.js';
 import { makeCertificate } from '../src/certificates/sign.js';
@@ -61,7 +62,7 @@ const eventually = (check: () => void): Promise<void> => vi.waitFor(check, { tim
 describe('certificate files', () => {
   it('are written with the key readable by its owner only', async () => {
     const files = await place();
-    expect(statSync(files.keyFile).mode & 0o777).toBe(0o600);
+    expectMode(files.keyFile, 0o600);
     expect(readFileSync(files.caFile, 'utf8')).toBe(first.ca);
   });
 
@@ -74,7 +75,7 @@ describe('certificate files', () => {
     expect(readFileSync(files.keyFile, 'utf8')).toBe(first.key);
     await writeCertificateFiles(files, second, replace);
     expect(readFileSync(files.keyFile, 'utf8')).toBe(second.key);
-    expect(statSync(files.keyFile).mode & 0o777).toBe(0o600);
+    expectMode(files.keyFile, 0o600);
   });
 });
 
@@ -99,7 +100,8 @@ describe('credentials from files', () => {
     expect(told).toHaveBeenCalledTimes(1);
   });
 
-  it('follow a link that is switched, as Kubernetes does with secrets', async () => {
+  it('follow a link that is switched, as Kubernetes does with secrets', async ({ skip }) => {
+    needs('symbolic links without a privilege')({ skip });
     const directory = temporaryDirectory();
     for (const [name, credentials] of Object.entries({ old: first, new: second })) {
       mkdirSync(join(directory, name));

@@ -3,6 +3,7 @@ import { dirname, join } from 'node:path';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
+import { expectMode, needs } from '../../../tooling/vitest/platform.ts';
 import { newPath, openStore, temporaryDirectory, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 
@@ -10,7 +11,7 @@ describe('the file', () => {
   it('is created with its directories, for its owner alone', async () => {
     const path = join(temporaryDirectory(), 'a', 'b', 'raft.db');
     const store = await openStore({ path });
-    expect(statSync(path).mode & 0o777).toBe(0o600);
+    expectMode(path, 0o600);
     expect(readdirSync(dirname(path))).toEqual(['raft.db', 'raft.db-owner', 'raft.db-synced', 'raft.db-wal']);
     await store.close();
     expect(readdirSync(dirname(path))).toEqual(['raft.db', 'raft.db-synced']);
@@ -24,7 +25,8 @@ describe('the file', () => {
     await store.close();
   });
 
-  it('may be a link: the log is next to its target', async () => {
+  it('may be a link: the log is next to its target', async ({ skip }) => {
+    needs('symbolic links without a privilege')({ skip });
     const [real, link] = [newPath(), newPath()];
     writeFileSync(real, '');
     symlinkSync(real, link);

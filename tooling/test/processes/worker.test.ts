@@ -4,15 +4,17 @@ import { Cluster } from '../../processes/cluster.mjs';
 import { isAlive, statusOf } from '../../processes/family.mjs';
 import { Program } from '../../processes/program.mjs';
 import { until } from '../../processes/until.mjs';
+import { needs } from '../../vitest/platform.ts';
 
 test('a program that fails, or cannot start, is reported with its output', async () => {
-  const failing = new Program('sh', ['-c', 'echo broken >&2; exit 3']);
+  const failing = new Program(process.execPath, ['-e', 'console.error("broken"); process.exitCode = 3']);
   await expect(failing.succeeds()).rejects.toThrow(/ended with code 3:\nbroken/);
   await expect(failing.prints(/ready/)).rejects.toThrow(/without printing \/ready\/:\nbroken/);
   await expect(new Program('/no/such/program', []).succeeds()).rejects.toThrow('ENOENT');
 });
 
-test('killing a detached program also ends what it has started', async () => {
+test('killing a detached program also ends what it has started', async ({ skip }) => {
+  needs('/proc')({ skip });
   const shell = new Program('sh', ['-c', 'sleep 60 & echo $!; wait'], { detached: true });
   const child = statusOf(Number((await shell.prints(/\d+/))[0]));
   expect(isAlive(child)).toBe(true);

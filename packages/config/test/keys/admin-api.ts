@@ -3,6 +3,7 @@ import { text } from 'node:stream/consumers';
 import { connect as connectClient } from '@raft/client';
 import type { AdminAPIConfig } from '@raft/config';
 import { expect } from 'vitest';
+import { otherLoopback } from '../../../../tooling/vitest/platform.ts';
 import { listener, secureStatusOf, serving, statusOf } from '../support/admin.js';
 import { authorityCertificate, certificateFiles, operatorCertificate } from '../support/certificates.js';
 import { outcomeOf } from '../support/outcome.js';
@@ -32,8 +33,8 @@ export const adminApi: Observations<Omit<AdminAPIConfig, 'tls'>> = {
   bind_addr: [
     'it is served there',
     async () => {
-      const { url } = await serving({ bind_addr: '127.0.0.2' });
-      expect(url).toContain('//127.0.0.2:');
+      const { url } = await serving({ bind_addr: otherLoopback });
+      expect(url).toContain(`//${otherLoopback}:`);
       expect(await statusOf(`${url}/status`)).toBe(200);
     },
   ],

@@ -37,6 +37,7 @@ const layers = [
 function filesOf(name) {
   return readdirSync(join(root, 'packages', name, 'src'), { recursive: true })
     .map((file) => file.replaceAll('\\', '/'))
+    .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => file.endsWith('.ts'));
 }
 

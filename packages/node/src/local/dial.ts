@@ -48,11 +48,15 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
   return (_url, _settings, events) => {
     const port = own.connect();
     if (port !== undefined) return portWire(port, events);
-    const framed = new FramedSocket(connectTo(dir));
+    const { socket, established } = connectTo(dir);
+    const framed = new FramedSocket(socket, { established });
     framed.notify({ ...hello, type: 'hello', wasServed, canTakeOver: own.prepare !== undefined });
-    framed.socket.once('connect', () => own.waitsFor?.(unresponsive));
-    framed.socket.once('data', () => {
-      wasServed = true;
+    void established.then((isMember) => {
+      if (!isMember) return;
+      own.waitsFor?.(unresponsive);
+      socket.once('data', () => {
+        wasServed = true;
+      });
     });
     framed.onNotice = (notice) => {
       const { type } = notice;

@@ -11,8 +11,8 @@ const hello = { id: null, hasStateMachine: false, resultsInCodec: false } as con
 /** A socket on which the member speaks the HTTP of its admin API. */
 export function adminSocket(dir: string, timeoutMs: number): Promise<Socket> {
   return new Promise((resolve, reject) => {
-    const framed = new FramedSocket(connectTo(dir));
-    const { socket } = framed;
+    const { socket, established } = connectTo(dir);
+    const framed = new FramedSocket(socket, { established });
     const fail = (why: string): void => void socket.destroy(new Error(why));
     const timer = setTimeout(fail, timeoutMs, 'does not respond. If its process is suspended, resume it');
     socket.on('close', () => {

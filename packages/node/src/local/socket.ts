@@ -44,6 +44,13 @@ export type Notice =
   /** The member stops now, and another process has agreed to run the next. */
   | { readonly type: 'moving' };
 
+/** A client's socket, which can be written to at once. */
+export interface Dialed {
+  readonly socket: Socket;
+  /** Whether the member was reached. What the socket receives before that is not a frame. */
+  readonly established: Promise<boolean>;
+}
+
 export class FramedSocket {
   onFrame: (frame: string) => void = () => {};
   onBytes: (frame: Buffer) => void = () => void this.socket.destroy(new Error('a binary frame was not expected'));
@@ -51,13 +58,15 @@ export class FramedSocket {
 
   constructor(
     readonly socket: Socket,
-    maxBytes = Number.POSITIVE_INFINITY,
+    { maxBytes = Number.POSITIVE_INFINITY, established }: { maxBytes?: number; established?: Promise<boolean> } = {},
   ) {
     const reader = new GrpcReader((bytes) => {
       if (bytes > maxBytes) socket.destroy(new Error(`a frame of ${bytes} bytes is too large`));
       return bytes <= maxBytes;
     });
-    socket.on('data', (chunk: Buffer) => reader.push(chunk, (message) => this.#receive(message)));
+    const read = (chunk: Buffer): void => void reader.push(chunk, (message) => this.#receive(message));
+    if (established === undefined) socket.on('data', read);
+    else void established.then((isMember) => isMember && socket.on('data', read));
     // Every error is followed by `close`.
     socket.on('error', () => {});
   }

@@ -19,7 +19,7 @@ const prepareWithinMs = 3_000;
 export class LocalServer {
   readonly #clients: ClientServer;
   readonly #admin: LocalAdmin;
-  readonly #listener = createServer((socket) => this.#greet(socket));
+  readonly #listener = createServer();
   /** In the order of their arrival. */
   readonly #sharers = new Map<FramedSocket, Hello>();
   /** Connections that wait until the member is current; null once it is. */
@@ -40,7 +40,7 @@ export class LocalServer {
 
   /** The node must be running. */
   async listen(): Promise<void> {
-    this.#removeFile = await listenIn(this.plan.dir, this.#listener);
+    this.#removeFile = await listenIn(this.plan.dir, this.#listener, (socket) => this.#greet(socket));
     // A failed `accept`, as when descriptors run out, only makes that client dial again.
     this.#listener.on('error', () => {});
   }
@@ -90,7 +90,7 @@ export class LocalServer {
   }
 
   #greet(socket: Socket): void {
-    const framed = new FramedSocket(socket, this.maxFrameBytes);
+    const framed = new FramedSocket(socket, { maxBytes: this.maxFrameBytes });
     socket.on('close', () => this.#sharers.delete(framed));
     framed.onNotice = (hello) => {
       if (hello.type !== 'hello' || this.#sharers.has(framed)) return;
