@@ -109,6 +109,18 @@ describe('a job loses nothing', () => {
     expect(await one.jobs.finished(await one.jobs.push(1))).toBe(4);
   });
 
+  it('in an outage that is longer than its claim', async () => {
+    await using cluster = await KvCluster.start();
+    const jobs = queue(cluster.kv('a'), 'q', { attempts: 1, ackWithinMs: 4_000 });
+    await using _ = jobs.work((job) => after(20_000).then(() => job.signal.aborted), quiet);
+    const id = await jobs.push(1);
+    await after(100);
+    await Promise.all(['b', 'c'].map((member) => cluster.crash(member)));
+    await after(6_000);
+    await cluster.start('b');
+    expect(await jobs.finished(id)).toBe(true);
+  });
+
   it('by a snooze', async () => {
     await using one = await alone({ attempts: 1 });
     const start = clock.now();

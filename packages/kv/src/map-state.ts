@@ -164,7 +164,8 @@ export class MapState implements StoreObserver {
     else {
       this.account[accountOf(key, at)] += growth;
       this.schedules.replace(key, at, record);
-      if ((previous === undefined) !== (record === undefined)) this.directories.count(key, at, record ? 1 : -1);
+      if ((previous === undefined) !== (record === undefined))
+        this.account.locks += this.directories.count(key, at, record ? 1 : -1);
     }
   }
 

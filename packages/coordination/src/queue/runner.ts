@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
 import type { Renewal, RenewalOrder } from '@raft/kv';
+import { persist } from '../waiting.js';
 import type { Claim, Ending } from './consumer.js';
 import type { Source } from './delivery.js';
 import { jobFailed } from './errors.js';
@@ -24,7 +25,8 @@ export class Runner<T> {
   readonly #owner: RunnerOwner<T>;
   /** The handlers that have not returned, by the id of their job. Some have lost their claim or their slot. */
   readonly #handlers = new Map<string, Promise<void>>();
-  readonly #renewals = new Set<Renewal>();
+  /** By the id of their lease. */
+  readonly #renewals = new Map<string, Renewal>();
   readonly #closed = new AbortController();
   #renew: ((order: RenewalOrder) => Renewal) | undefined;
   #removals: Removals | undefined;
@@ -44,16 +46,15 @@ export class Runner<T> {
   async start(claim: Claim, isAlone: boolean): Promise<void> {
     const sentAt = await this.#trustedSince(claim);
     const open = new Set<JobExecution<T>>();
-    let renewal: Renewal | undefined;
     const ended = (execution: JobExecution<T>): void => {
-      if (!open.delete(execution) || open.size > 0 || renewal === undefined) return;
-      renewal.stop();
-      this.#renewals.delete(renewal);
+      if (!open.delete(execution) || open.size > 0) return;
+      this.#renewals.get(claim.lease)?.stop();
+      this.#renewals.delete(claim.lease);
     };
     const owner = { ...this.#owner, ended };
     const executions = claim.jobs.map((job) => new JobExecution(this.#source, job, claim, owner));
     for (const execution of executions) open.add(execution);
-    if (!owner.draining.aborted) renewal = this.#keep(claim.lease, sentAt, open);
+    if (!owner.draining.aborted) this.#keep(claim.lease, sentAt, open);
     const { stalls } = claim.jobs[0]!;
     for (const execution of executions) {
       if (owner.draining.aborted || owner.isPaused()) {
@@ -73,7 +74,7 @@ export class Runner<T> {
   /** Stops all renewals, timers and watches. Handlers that still run lose their claims. */
   close(): void {
     this.#closed.abort(null);
-    for (const renewal of this.#renewals) renewal.stop();
+    for (const renewal of this.#renewals.values()) renewal.stop();
     for (const execution of this.running) {
       execution.cancelTimers();
       this.isolation.end(execution);
@@ -89,18 +90,36 @@ export class Runner<T> {
     return renewed.catch(() => sentAt);
   }
 
-  #keep(id: string, sentAt: number, open: ReadonlySet<JobExecution<T>>): Renewal {
+  #keep(id: string, sentAt: number, open: ReadonlySet<JobExecution<T>>): void {
     const { api, settings } = this.#source;
     const lost = (why: string, cause: unknown): void => {
       const message = `the claim of the job may be lost: its lease ${why}`;
       for (const execution of open) execution.abort(new RaftError('RAFT_LEASE_EXPIRED', message, { cause }), 'lost');
+      renewal.stop();
+      this.#regain(id, open).catch(() => {});
     };
     const renewal = this.#renew!({ id, ttlMs: settings.ackWithinMs, ageMs: api.kv.clock.now() - sentAt, lost });
-    this.#renewals.add(renewal);
+    this.#renewals.set(id, renewal);
     this.#removals ??= new Removals(api, this.#closed.signal, () => {
       for (const execution of this.running) this.#abortIfRemoved(execution);
     });
-    return renewal;
+  }
+
+  /** A lease does not age while the cluster has no leader. Renewing it again keeps an outage from counting as a stall. */
+  async #regain(id: string, open: ReadonlySet<JobExecution<T>>): Promise<void> {
+    const { kv } = this.#source.api;
+    const { signal } = this.#closed;
+    const sentAt = await persist(kv, { signal }, 'the claim was not renewed', async (limit) => {
+      const now = kv.clock.now();
+      try {
+        if (open.size > 0) await kv.keepAlive(id, { signal: limit });
+        return now;
+      } catch (error) {
+        if (RaftError.from(error).code === 'RAFT_LEASE_EXPIRED') return undefined;
+        throw error;
+      }
+    });
+    if (sentAt !== undefined && open.size > 0 && !signal.aborted) this.#keep(id, sentAt, open);
   }
 
   #abortIfRemoved(execution: JobExecution<T>): void {

@@ -1,11 +1,17 @@
 /** Finds the locks and cron schedules of all namespaces, without a scan of the keys between them. */
+
 import type { Guard } from '../access/guard.js';
 import { keyAfter } from '../store/key-range.js';
 import type { KvRecord } from '../store/record.js';
+import { sizeOfText } from '../store/value.js';
+import { flatCopy } from '../tree/flat-key.js';
 import type { TreeView } from '../tree/view.js';
 import { kindPrefix, type RecipeKind } from './layout.js';
 
 export const listedKinds: readonly RecipeKind[] = ['lock', 'read-write-lock', 'semaphore', 'election', 'cron'];
+
+/** It decides what fits the quota, so it must be equal in every release that has application version 4. */
+const entryBytes = 80;
 
 const listedPrefixes = listedKinds.map(kindPrefix);
 
@@ -13,14 +19,17 @@ const listedPrefixes = listedKinds.map(kindPrefix);
 export class RecipeDirectories {
   readonly #keyCounts = new Map<string, number>();
 
-  /** `at` is the length of the key's namespace. */
-  count(key: string, at: number, change: 1 | -1): void {
+  /** `at` is the length of the key's namespace. Returns by how many bytes this index has grown. */
+  count(key: string, at: number, change: 1 | -1): number {
     const kind = listedPrefixes.find((prefix) => key.startsWith(prefix, at));
-    if (kind === undefined) return;
-    const directory = key.slice(0, at) + kind;
+    if (kind === undefined) return 0;
+    const directory = flatCopy(key.slice(0, at + kind.length));
     const count = (this.#keyCounts.get(directory) ?? 0) + change;
     if (count === 0) this.#keyCounts.delete(directory);
     else this.#keyCounts.set(directory, count);
+    // The few directories outside of namespaces are not worth counting.
+    const isFirstOrLast = at > 0 && count === (change === 1 ? 1 : 0);
+    return isFirstOrLast ? change * (entryBytes + sizeOfText(directory)) : 0;
   }
 
   /** The keys that the caller may read, in order. `name` is how the escaped names of their recipes begin. */
