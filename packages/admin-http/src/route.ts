@@ -47,7 +47,7 @@ export interface Route {
   readonly path: string;
   readonly aliases?: readonly string[];
   /** The required role; null for a public route. */
-  readonly role: Role | null;
+  readonly role: Role | 'monitor' | null;
   /** Users of the map may call it too, so it must show and change nothing outside their keys. Default false. */
   readonly allowsUsers?: boolean;
   readonly summary: string;

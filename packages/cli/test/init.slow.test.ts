@@ -48,6 +48,10 @@ it('the cluster of `raft init` starts without a warning, and is closed to anybod
   expect((await raft(['kv', 'get', 'a'], { ...env, RAFT_TOKEN: undefined })).notes).toContain('set RAFT_TOKEN');
   const certificate = ['--cert', join(dir, 'certs/admin.crt'), '--key', join(dir, 'certs/admin.key')];
   expect((await raft(['kv', 'get', 'a', ...certificate], { ...env, RAFT_TOKEN: undefined })).out).toBe('hunter2\n');
+  const monitoring = { ...env, RAFT_TOKEN: readFileSync(join(dir, 'n1/metrics-token'), 'utf8').trim() };
+  expect(await raft(['metrics'], monitoring)).toMatchObject({ code: 0 });
+  for (const command of ['status', 'health']) expect((await raft([command], monitoring)).out, command).toContain('n1');
+  expect((await raft(['kv', 'get', 'a'], monitoring)).notes).toContain('has the role monitor');
   const backup = join(dir, 'cluster.backup');
   expect(await raft(['backup', backup], env)).toMatchObject({ code: 0, notes: '' });
   const plain = await raft(['backup', join(folder, 'plain.backup')], { ...env, RAFT_BACKUP_KEY: undefined });

@@ -68,9 +68,7 @@ export function settingsOf(options: EtcdServerOptions): Settings {
     within('progressIntervalMs', progressIntervalMs, 1, 2 ** 31 - 1),
     ...Object.entries(counts).map(([name, value]) => within(name, value, 1, 2 ** 31 - 1)),
     advertiseUrl !== undefined && !/^https?:\/\/\S{1,2000}$/.test(advertiseUrl) && 'advertiseUrl must be an HTTP URL',
-    defaultRole !== undefined &&
-      !(roles as readonly Role[]).includes(defaultRole) &&
-      `defaultRole must be one of ${roles.join(', ')}`,
+    defaultRole !== undefined && !roles.includes(defaultRole) && `defaultRole must be one of ${roles.join(', ')}`,
     defaultRole !== undefined && !authenticates && 'defaultRole needs client certificates: give tls a ca',
     isOpen &&
       options.allowUnauthenticated !== true &&

@@ -6,8 +6,8 @@ export {
   type UserAccessRequest,
 } from './access/access-control.js';
 export type { AuditRecord } from './access/audit.js';
-export { roleOfCertificate } from './access/certificate-role.js';
-export { type CredentialRole, includesRole, type Role, roles } from './access/roles.js';
+export { credentialRoleOf, roleOfCertificate } from './access/certificate-role.js';
+export { type CredentialRole, type GrantedRole, includesRole, type Role, roles } from './access/roles.js';
 export {
   type AccessToken,
   type Principal,

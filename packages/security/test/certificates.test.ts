@@ -249,3 +249,10 @@ describe('inspecting', () => {
     expect(() => inspectCertificates(text)).toThrow(message);
   });
 });
+
+it('a renewed certificate keeps the role monitor', async () => {
+  const options = { authority: await createAuthority({ keyBits: 2048 }), keyBits: 2048 } as const;
+  const { cert } = await issueClientCertificate({ ...options, name: 'prometheus', role: 'monitor' });
+  const renewed = await renewCertificate({ ...options, cert });
+  expect(inspectCertificates(renewed.cert)[0]).toMatchObject({ role: undefined, isMonitor: true });
+}, 60_000);

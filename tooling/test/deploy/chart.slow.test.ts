@@ -151,6 +151,11 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     expect((await loaded(configIn(objects), pod)).admin_api.tokens.map(({ name }) => name)).toEqual(names);
   });
 
+  it("gives the ServiceMonitor's token the role monitor", async () => {
+    const { admin_api } = await loaded(configIn(await render({})), pod);
+    expect(admin_api.tokens).toMatchObject([{ name: 'metrics', role: 'monitor' }]);
+  });
+
   it('passes on volumes, labels, a priority class and a Service type, and keeps numbers as they were typed', async () => {
     const [volume, mount] = [
       { name: 'backups', emptyDir: {} },

@@ -86,7 +86,7 @@ export class Release {
       host: ip,
       port: 8_080,
       path: `/consensus/${route}`,
-      token: await this.token(body === undefined ? 'metrics-token' : 'admin-token'),
+      token: await this.token(['status', 'why'].includes(route) ? 'metrics-token' : 'admin-token'),
       isSecure: this.isSecure,
       ...(body && { method: 'POST', body: JSON.stringify(body) }),
     });

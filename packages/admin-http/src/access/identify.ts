@@ -1,4 +1,4 @@
-import type { AccessControl, AccessRequest, CredentialRole, Role, UserAccessRequest } from '@raft/security';
+import type { AccessControl, AccessRequest, GrantedRole, Role, UserAccessRequest } from '@raft/security';
 import type { AnyNode } from '../node.js';
 
 export type Credentials = Pick<AccessRequest, 'token' | 'address' | 'certificate'>;
@@ -6,9 +6,10 @@ export type Credentials = Pick<AccessRequest, 'token' | 'address' | 'certificate
 /** Who has made a request, and what is needed to ask about it again. */
 export interface Identity {
   readonly name: string;
-  readonly role: CredentialRole;
+  readonly role: GrantedRole;
   /** It is confined to the keys that its roles in the map allow. */
   readonly isUser: boolean;
+  readonly credentials: Credentials;
   readonly request: UserAccessRequest;
 }
 
@@ -25,19 +26,22 @@ export class Identities {
   ) {}
 
   /** Throws what `AccessControl.authorize` does. */
-  authorize(credentials: Credentials, action: string, role: Role, allowsUsers: boolean): Identity {
+  authorize(credentials: Credentials, action: string, needed: Role | 'monitor', allowsUsers: boolean): Identity {
+    const allowsMonitor = needed === 'monitor';
+    const role = allowsMonitor ? 'read' : needed;
     const map = this.node.access;
     const users = {
       has: (name: string) => map?.hasUser(name) === true,
       nameOfToken: (token: string) => map?.principalOf(token)?.user,
     };
     const request = { action, role, ...credentials, allowsUsers: allowsUsers && map !== undefined, users };
-    const caller = this.access.authorize({ ...request, wasAccepted: this.#accepted.has(credentials) });
+    const caller = this.access.authorize({ ...request, allowsMonitor, wasAccepted: this.#accepted.has(credentials) });
     this.#accepted.add(credentials);
     return {
       name: caller.name,
       role: caller.role,
       isUser: caller.role === 'user',
+      credentials,
       request: { ...request, wasAccepted: true },
     };
   }

@@ -101,14 +101,14 @@ export class StateCalls {
   #named(request: unknown): never {
     const { identities, identity } = this;
     const map = identities.node.access;
-    const { token, address, certificate } = identity.request;
+    const { token } = identity.credentials;
     if (identity.isUser) {
       const replicated = token === undefined ? undefined : map!.principalOf(token);
       if (replicated === null) throw new RaftError('RAFT_FORBIDDEN', 'the token was revoked');
       return map!.as(replicated ?? { user: identity.name }, request) as never;
     }
     if (map?.needsAdmin(request) === true)
-      identities.authorize({ token, address, certificate }, 'users and roles', 'admin', false);
+      identities.authorize(identity.credentials, 'users and roles', 'admin', false);
     return request as never;
   }
 

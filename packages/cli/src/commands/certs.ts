@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { RaftError } from '@raft/core';
 import {
   type CertificateAndKey,
-  type CredentialRole,
   createAuthority,
+  type GrantedRole,
   inspectCertificates,
   issueCertificate,
   issueClientCertificate,
@@ -82,28 +82,26 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
     )
     .description('issue the certificate of a node, or with --role of a client')
     .action(
-      act(
-        async (name: string, hosts: string[], { dir, role }: Folder & { role?: CredentialRole }, command: Command) => {
-          const invocation = Invocation.of(command, io);
-          if (role !== undefined && hosts.length > 0) {
-            throw new RaftError(
-              'RAFT_VALIDATION',
-              'a client certificate has no hosts: leave them out, or leave out --role',
-            );
-          }
-          const files = fileNames(dir, name);
-          const authority = readAuthority(dir, io.env);
-          const issued = await (role === undefined
-            ? issueCertificate({ authority, nodeId: name, hosts })
-            : issueClientCertificate({ authority, name, role }));
-          await checkNew(dir, name);
-          if (invocation.isDry(`issue the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
-          await writeCertificateFiles(files, issued);
-          const details = { ...files, ...inspectCertificates(issued.cert)[0] };
-          invocation.print.one('certificate', details, `${dir}/${name}.crt and ${dir}/${name}.key`);
-          return ExitCode.healthy;
-        },
-      ),
+      act(async (name: string, hosts: string[], { dir, role }: Folder & { role?: GrantedRole }, command: Command) => {
+        const invocation = Invocation.of(command, io);
+        if (role !== undefined && hosts.length > 0) {
+          throw new RaftError(
+            'RAFT_VALIDATION',
+            'a client certificate has no hosts: leave them out, or leave out --role',
+          );
+        }
+        const files = fileNames(dir, name);
+        const authority = readAuthority(dir, io.env);
+        const issued = await (role === undefined
+          ? issueCertificate({ authority, nodeId: name, hosts })
+          : issueClientCertificate({ authority, name, role }));
+        await checkNew(dir, name);
+        if (invocation.isDry(`issue the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
+        await writeCertificateFiles(files, issued);
+        const details = { ...files, ...inspectCertificates(issued.cert)[0] };
+        invocation.print.one('certificate', details, `${dir}/${name}.crt and ${dir}/${name}.key`);
+        return ExitCode.healthy;
+      }),
     );
   withDir(certs.command('renew'))
     .argument('<name>', 'the id of a node, or the name of a client')
@@ -136,7 +134,10 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
             'days left': ({ daysLeft }) => daysLeft,
             names: ({ hosts, uris = [] }) => [...hosts, ...uris].join(',') || null,
           },
-          wide: { role: ({ role, user }) => (user === undefined ? role : 'user'), issuer: ({ issuer }) => issuer },
+          wide: {
+            role: ({ role, user, isMonitor }) => (isMonitor ? 'monitor' : user === undefined ? role : 'user'),
+            issuer: ({ issuer }) => issuer,
+          },
         });
         const early = found.filter(({ notBefore }) => notBefore.getTime() > Date.now());
         for (const { subject, notBefore } of early) {

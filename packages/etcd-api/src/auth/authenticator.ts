@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import type { PeerCertificate, TLSSocket } from 'node:tls';
 import { silentLogger } from '@raft/core';
 import type { KvPrincipal } from '@raft/kv/etcd';
-import { accessControl, type Role, roleOfCertificate } from '@raft/security';
+import { accessControl, credentialRoleOf, type Role } from '@raft/security';
 import type { Backend } from '../backend.js';
 import { currentOf, type Settings } from '../options.js';
 import { Caller } from './caller.js';
@@ -48,8 +48,11 @@ export class Authenticator {
   }
 
   /** Throws unless the certificate has the role, or is that of a user. */
-  authorize({ address, certificate }: Peer, action: string, role: Role): void {
-    if (certificate !== undefined) this.#access.authorize({ action, role, address, certificate, allowsUsers: true });
+  authorize({ address, certificate }: Peer, action: string, needed: Role | 'monitor'): void {
+    if (certificate === undefined) return;
+    const allowsMonitor = needed === 'monitor';
+    const role = allowsMonitor ? 'read' : needed;
+    this.#access.authorize({ action, role, address, certificate, allowsUsers: true, allowsMonitor });
   }
 
   /** It is a promise only if this member has to catch up first. */
@@ -78,10 +81,11 @@ export class Authenticator {
     return backend.status('linearizable').then(() => caller(judge()));
   }
 
-  /** Undefined for a certificate with a role, which covers all keys. */
+  /** Undefined for a certificate with a role, which `authorize` alone limits. */
   #principalOf({ certificate }: Peer): KvPrincipal | undefined {
     if (certificate === undefined) return { user: null };
-    if (roleOfCertificate(certificate) !== undefined) return undefined;
+    const role = credentialRoleOf(certificate);
+    if (role !== undefined && role !== 'user') return undefined;
     // As in etcd, the common name of any other certificate is its user while Auth is on.
     const named = this.backend.users?.enabled === true && certificate.subject?.CN ? nameOf(certificate) : null;
     return { user: this.#access.userOf({ certificate }) ?? named };

@@ -14,11 +14,15 @@ export function healthMethods(context: Context): Methods {
     return node.state === 'running' ? Serving.yes : Serving.no;
   };
   return {
-    'grpc.health.v1.Health/Check': unary(context, ['read', 'HealthRequest', 'HealthResponse'], async ({ service }) => {
-      if (service !== '') throw new GrpcError(Status.notFound, 'unknown service');
-      return { status: statusOf(service) };
-    }),
-    'grpc.health.v1.Health/Watch': streamed(context, ['read', 'HealthRequest'], async ({ service }, call) => {
+    'grpc.health.v1.Health/Check': unary(
+      context,
+      ['monitor', 'HealthRequest', 'HealthResponse'],
+      async ({ service }) => {
+        if (service !== '') throw new GrpcError(Status.notFound, 'unknown service');
+        return { status: statusOf(service) };
+      },
+    ),
+    'grpc.health.v1.Health/Watch': streamed(context, ['monitor', 'HealthRequest'], async ({ service }, call) => {
       for (let last = 0; call.isOpen; await sleep(pollMs, undefined, { ref: false })) {
         const status = statusOf(service);
         if (status !== last) call.send({ parts: [encode({ status })] });

@@ -42,7 +42,7 @@ export function maintenanceMethods(context: Context): Methods {
   };
 
   return {
-    'Maintenance/Status': unary(context, ['read', 'Empty', 'StatusResponse'], async (_, { caller }) => {
+    'Maintenance/Status': unary(context, ['monitor', 'Empty', 'StatusResponse'], async (_, { caller }) => {
       const { revision, index, bytes, isFull } = await backend.status('local');
       const { leader, term, commitIndex } = node.clusterInfo();
       // Tools divide by it. A caller that may read only some keys does not learn the size of the others.

@@ -9,6 +9,8 @@ import type { Settings } from '../options.js';
 import { etcdError } from '../protocol/errors.js';
 import type { Messages, Requests } from '../protocol/messages.js';
 
+type NeededRole = Role | 'monitor';
+
 /** What a unary method knows of its call. */
 export interface CallInfo {
   /** The size of the request. */
@@ -21,7 +23,7 @@ export interface CallInfo {
 
 export interface UnaryMethod {
   /** What a certificate needs. `admin` also needs the role `root` of a user. Keys are checked through the `Caller`. */
-  readonly role: Role;
+  readonly role: NeededRole;
   /** What the decoded request takes on the heap, besides its keys and values. */
   overheadOf?(request: Buffer): number;
   /** Its requests are decoded over several event-loop iterations if they come in a burst, in the order of their arrival. */
@@ -32,7 +34,7 @@ export interface UnaryMethod {
 
 /** A method whose calls can last. They count as watchers, and end when the server stops. */
 export interface StreamMethod {
-  readonly role: Role;
+  readonly role: NeededRole;
   /** As gRPC's metrics name it. Default `bidi_stream`. */
   readonly type?: 'unary' | 'server_stream';
   /** A call ends if its client stops reading. */
@@ -63,7 +65,7 @@ export interface Context {
 /** For a method that encodes its response itself. */
 export function unaryBody<Name extends keyof Requests>(
   { messages }: Context,
-  [role, requestType]: readonly [Role, Name],
+  [role, requestType]: readonly [NeededRole, Name],
   handle: (request: Requests[Name], call: CallInfo) => Promise<Body>,
 ): UnaryMethod {
   const decode = messages.decoder(requestType);
@@ -72,7 +74,7 @@ export function unaryBody<Name extends keyof Requests>(
 
 export function unary<Name extends keyof Requests>(
   context: Context,
-  [role, requestType, responseType]: readonly [Role, Name, string],
+  [role, requestType, responseType]: readonly [NeededRole, Name, string],
   handle: (request: Requests[Name], call: CallInfo) => Promise<object>,
 ): UnaryMethod {
   const encode = context.messages.encoder(responseType);
@@ -84,7 +86,7 @@ export function unary<Name extends keyof Requests>(
 /** For a method with one request that sends its responses itself. The request counts against the budget until `handle` settles. */
 export function streamed<Name extends keyof Requests>(
   { messages }: Context,
-  [role, requestType]: readonly [Role, Name],
+  [role, requestType]: readonly [NeededRole, Name],
   handle: (request: Requests[Name], call: Call, caller: Caller) => Promise<void>,
 ): StreamMethod {
   const decode = messages.decoder(requestType);

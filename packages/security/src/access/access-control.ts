@@ -1,7 +1,7 @@
 import type { PeerCertificate } from 'node:tls';
 import { type Clock, type LoggerLike, RaftError, silentLogger, systemClock } from '@raft/core';
 import { Audit, type AuditRecord, type Entry } from './audit.js';
-import { roleOfCertificate, userOfCertificate } from './certificate-role.js';
+import { credentialRoleOf, userOfCertificate } from './certificate-role.js';
 import { FailureLimiter } from './failure-limiter.js';
 import { includesRole, type Role } from './roles.js';
 import type { Principal, TokenAuthenticator, UserPrincipal } from './token-authenticator.js';
@@ -54,8 +54,17 @@ export interface UserAccessRequest extends AccessRequest {
   readonly users?: { has(name: string): boolean; nameOfToken(token: string): string | undefined };
 }
 
+interface MonitorAccessRequest extends UserAccessRequest {
+  /** Accepts the role `monitor`, whatever `role` is. */
+  readonly allowsMonitor: boolean;
+}
+
+type AnyPrincipal = Principal | UserPrincipal | { readonly name: string; readonly role: 'monitor' };
+
 /** Authorizes requests and audits them. */
 export interface AccessControl {
+  /** @internal */
+  authorize(request: MonitorAccessRequest): AnyPrincipal;
   /** @internal */
   authorize(request: UserAccessRequest): Principal | UserPrincipal;
   /**
@@ -78,10 +87,10 @@ const rateLimited = (retryAfterMs: number): RaftError => {
   return new RaftError('RAFT_RATE_LIMITED', message, { details: { retryAfterMs: Math.ceil(retryAfterMs) } });
 };
 
-/** The form of the tokens that the map generates for its users. Their 256 random bits cannot be guessed. */
-const generatedToken = /^raft-user\.[\w-]{43}$/;
+/** A random token of this length has 128 bits even in hexadecimal, so no rate of guesses finds it. */
+const unguessableLength = 32;
 
-type Request = AccessRequest & Partial<UserAccessRequest>;
+type Request = AccessRequest & Partial<MonitorAccessRequest>;
 
 function checkedUser(user: UserPrincipal, { action, role, allowsUsers, users }: Request): UserPrincipal {
   if (allowsUsers !== true) {
@@ -112,16 +121,17 @@ class Access implements AccessControl {
     this.#audit = new Audit({ listener, logger, clock });
   }
 
+  authorize(request: MonitorAccessRequest): AnyPrincipal;
   authorize(request: UserAccessRequest): Principal | UserPrincipal;
   authorize(request: AccessRequest): Principal;
-  authorize(request: Request): Principal | UserPrincipal {
+  authorize(request: Request): AnyPrincipal {
     const { action: what, address: from, role } = request;
     let who: string | null = null;
     try {
       const principal = this.#identify(request);
       who = principal.name;
       if (principal.role === 'user') return checkedUser(principal, request);
-      if (includesRole(principal.role, role)) return principal;
+      if (principal.role === 'monitor' ? request.allowsMonitor : includesRole(principal.role, role)) return principal;
       throw new RaftError('RAFT_FORBIDDEN', `'${who}' has the role ${principal.role}, and '${what}' requires ${role}`);
     } catch (error) {
       this.#audit.rejected({ who, what, from }, error);
@@ -154,12 +164,12 @@ class Access implements AccessControl {
     else this.#audit.record(entry, error);
   }
 
-  #identify(request: Request): Principal | UserPrincipal {
+  #identify(request: Request): AnyPrincipal {
     const { token, certificate, action, role } = request;
     if (token !== undefined) return this.#byToken(token, request);
     const user = this.userOf({ certificate });
     if (user !== undefined) return { name: user, role: 'user' };
-    const certified = certificate && roleOfCertificate(certificate);
+    const certified = certificate && credentialRoleOf(certificate);
     const name = certificate?.subject?.CN ?? certificate?.subjectaltname ?? 'certificate without a name';
     if (certified !== undefined) return { name: String(name), role: certified };
     const { anonymousRole } = this.#options;
@@ -168,14 +178,21 @@ class Access implements AccessControl {
     throw new RaftError('RAFT_UNAUTHENTICATED', message);
   }
 
-  #byToken(token: string, { address, users, wasAccepted }: Request): Principal | UserPrincipal {
-    const mayBeGuess = wasAccepted !== true && !generatedToken.test(token);
-    const blockedMs = mayBeGuess ? this.#limiter.blockedMs(address) : 0;
-    if (blockedMs > 0) throw rateLimited(blockedMs);
-    const principal = this.#options.authenticator?.authenticate(token);
+  #ownerOf(token: string, users: Request['users']): AnyPrincipal | undefined {
+    const { authenticator } = this.#options;
+    const principal = authenticator?.authenticate(token);
     if (principal !== undefined) return principal;
     const user = this.userOf({ token }) ?? users?.nameOfToken(token);
     if (user !== undefined) return { name: user, role: 'user' };
+    const monitor = authenticator?.monitorOf?.(token);
+    return monitor === undefined ? undefined : { name: monitor, role: 'monitor' };
+  }
+
+  #byToken(token: string, { address, users, wasAccepted }: Request): AnyPrincipal {
+    const mayBeGuess = wasAccepted !== true && token.length < unguessableLength;
+    const owner = this.#ownerOf(token, users);
+    if (owner !== undefined && (!mayBeGuess || this.#limiter.admits(address, owner.name))) return owner;
+    // A blocked token fails exactly as a wrong one does, or a correct guess would stand out.
     const waitMs = this.#limiter.failed(address, mayBeGuess ? token : undefined);
     if (waitMs > 0) throw rateLimited(waitMs);
     throw new RaftError('RAFT_UNAUTHENTICATED', 'the token is not valid on this node; check whether it was replaced');

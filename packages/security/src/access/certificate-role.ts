@@ -1,20 +1,20 @@
 import type { PeerCertificate } from 'node:tls';
 import { clientPrefix } from '../certificates/subject.js';
-import { type CredentialRole, isCredentialRole, type Role } from './roles.js';
+import { type GrantedRole, isCredentialRole, isRole, type Role } from './roles.js';
 
 /** The prefix of the role in the organizational unit, so that a department named `admin` grants no rights. */
 const unitPrefix = 'raft-';
 
 /** The organizational unit that gives a certificate's holder `role`. */
-export const unitOf = (role: CredentialRole): string => unitPrefix + role;
+export const unitOf = (role: GrantedRole): string => unitPrefix + role;
 
 /**
- * The role in a client certificate: its organizational unit is `raft-` and the role, as in `raft-read`. `undefined`
+ * The role in a client certificate: its organizational unit is `raft-read`, `raft-write` or `raft-admin`. `undefined`
  * if there is none, or more than one. Call it only for a certificate that TLS has verified.
  */
 export function roleOfCertificate(certificate: Pick<PeerCertificate, 'subject'>): Role | undefined {
   const role = credentialRoleOf(certificate);
-  return role === 'user' ? undefined : role;
+  return isRole(role) ? role : undefined;
 }
 
 /** The user that a certificate with the unit `raft-user` stands for: its common name. */
@@ -24,7 +24,8 @@ export function userOfCertificate(certificate: Pick<PeerCertificate, 'subject'>)
   return name.startsWith(clientPrefix) ? name.slice(clientPrefix.length) : name;
 }
 
-function credentialRoleOf({ subject }: Pick<PeerCertificate, 'subject'>): CredentialRole | undefined {
+/** @internal Like `roleOfCertificate`, but also gives `user` and `monitor`. */
+export function credentialRoleOf({ subject }: Pick<PeerCertificate, 'subject'>): GrantedRole | undefined {
   // The typings declare one unit, but a certificate can have several.
   const units = [subject?.OU ?? []].flat() as readonly string[];
   const found = units.filter((unit) => unit.startsWith(unitPrefix)).map((unit) => unit.slice(unitPrefix.length));

@@ -1,6 +1,6 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { invalid } from '../errors.js';
-import { type CredentialRole, credentialRoles, isCredentialRole, type Role } from './roles.js';
+import { credentialRoles, type GrantedRole, isCredentialRole, isRole, type Role } from './roles.js';
 
 /** An authenticated caller. */
 export interface Principal {
@@ -18,7 +18,7 @@ export interface UserPrincipal {
 export interface AccessToken {
   /** The name in the audit log. With the role `user`, also the name of that user. */
   readonly name: string;
-  readonly role: CredentialRole;
+  readonly role: GrantedRole;
   /** The secret. Make it long and random: `openssl rand -base64 32`. */
   readonly token: string;
 }
@@ -32,10 +32,12 @@ export interface TokenOptions {
 
 /** Authenticates callers by token. */
 export interface TokenAuthenticator {
-  /** The token's owner; `undefined` for an unknown token, and for a user's. Compares in constant time. */
+  /** The token's owner; `undefined` for an unknown token, a user's and a monitor's. Compares in constant time. */
   authenticate(token: string): Principal | undefined;
   /** @internal The name in a token with the role `user`. */
   userOf?(token: string): string | undefined;
+  /** @internal The name in a token with the role `monitor`. */
+  monitorOf?(token: string): string | undefined;
   /**
    * Replaces all tokens atomically.
    *
@@ -73,12 +75,17 @@ class Tokens implements TokenAuthenticator {
 
   authenticate(token: string): Principal | undefined {
     const found = this.#find(token);
-    return found === undefined || found.role === 'user' ? undefined : { name: found.name, role: found.role };
+    return found === undefined || !isRole(found.role) ? undefined : { name: found.name, role: found.role };
   }
 
   userOf(token: string): string | undefined {
     const found = this.#hasUsers ? this.#find(token) : undefined;
     return found?.role === 'user' ? found.name : undefined;
+  }
+
+  monitorOf(token: string): string | undefined {
+    const found = this.#find(token);
+    return found?.role === 'monitor' ? found.name : undefined;
   }
 
   replace({ apiKey, tokens = [] }: TokenOptions): void {

@@ -1,5 +1,5 @@
 import type { X509Certificate } from 'node:crypto';
-import { roleOfCertificate, userOfCertificate } from '../access/certificate-role.js';
+import { credentialRoleOf, roleOfCertificate, userOfCertificate } from '../access/certificate-role.js';
 import type { Role } from '../access/roles.js';
 import { invalid, reasonOf } from '../errors.js';
 import { certificatesIn } from './pem.js';
@@ -17,6 +17,8 @@ export interface CertificateDetails {
   readonly role: Role | undefined;
   /** Instead of a role: the user of the map that the holder is. */
   readonly user?: string;
+  /** Instead of `role`: the holder has the role `monitor`. */
+  readonly isMonitor?: true;
   /** DNS names and IP addresses. */
   readonly hosts: readonly string[];
   /** URIs among the alternative names, such as a SPIFFE id. Absent if there are none. */
@@ -64,6 +66,7 @@ function detailsOf(certificate: X509Certificate): CertificateDetails {
     nodeId: !certificate.ca && isNodeId(commonName) ? commonName : undefined,
     role: roleOfCertificate({ subject }),
     ...(user !== undefined && { user }),
+    ...(credentialRoleOf({ subject }) === 'monitor' && { isMonitor: true }),
     hosts: alternativeNames(certificate, 'DNS', 'IP Address'),
     ...(uris.length > 0 && { uris }),
     isAuthority: certificate.ca,

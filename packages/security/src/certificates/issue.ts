@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import type { TlsCredentials } from '@raft/core';
-import { type CredentialRole, credentialRoles, isCredentialRole } from '../access/roles.js';
+import { credentialRoles, type GrantedRole, isCredentialRole } from '../access/roles.js';
 import { invalid } from '../errors.js';
 import { keyProblems, type RsaKeyBits } from './authority.js';
 import type { CertificateAndKey } from './certificate-and-key.js';
@@ -32,7 +32,7 @@ export interface ClientCertificateOptions extends IssueOptions {
   /** The client's name in the audit log. */
   readonly name: string;
   /** The client's role at the admin API. With `user`, `name` is that of a user of the map. */
-  readonly role: CredentialRole;
+  readonly role: GrantedRole;
 }
 
 function alternativeNames({ commonName, hosts, uris = [] }: CertificateSubject): object[] {

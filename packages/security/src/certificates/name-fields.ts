@@ -1,6 +1,6 @@
 import forge from 'node-forge';
 import { unitOf } from '../access/certificate-role.js';
-import type { CredentialRole } from '../access/roles.js';
+import type { GrantedRole } from '../access/roles.js';
 
 /** Encodes as UTF8String: forge's default, PrintableString, has no underscore. */
 function field(name: string, value: string): forge.pki.CertificateField {
@@ -9,7 +9,7 @@ function field(name: string, value: string): forge.pki.CertificateField {
 }
 
 /** A distinguished name. An empty common name is left out. */
-export function nameFields(commonName: string, role?: CredentialRole): forge.pki.CertificateField[] {
+export function nameFields(commonName: string, role?: GrantedRole): forge.pki.CertificateField[] {
   const fields = commonName === '' ? [] : [field('commonName', commonName)];
   if (role !== undefined) fields.push(field('organizationalUnitName', unitOf(role)));
   return fields;

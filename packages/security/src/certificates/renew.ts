@@ -28,7 +28,7 @@ export async function renewCertificate(options: RenewOptions): Promise<TlsCreden
     );
   }
   if (old === undefined || problems.length > 0) throw invalid('renewCertificate', problems);
-  const role = old.user === undefined ? old.role : 'user';
+  const role = old.isMonitor ? 'monitor' : old.user === undefined ? old.role : 'user';
   const isNode = old.nodeId !== undefined && role === undefined;
   const hosts = isNode ? [...new Set([old.nodeId, ...old.hosts])] : old.hosts;
   // A node may be named by a URI alone. A client with a URI must not become a server.

@@ -1,11 +1,11 @@
 import { isIP } from 'node:net';
-import type { CredentialRole } from '../access/roles.js';
+import type { GrantedRole } from '../access/roles.js';
 
 /** The identity in a certificate. */
 export interface CertificateSubject {
   readonly commonName: string;
   /** The role at the admin API; `undefined` for a node. */
-  readonly role?: CredentialRole | undefined;
+  readonly role?: GrantedRole | undefined;
   /** DNS names and IP addresses; none for a client. */
   readonly hosts: readonly string[];
   readonly uris?: readonly string[];

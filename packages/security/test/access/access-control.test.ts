@@ -43,7 +43,8 @@ describe('access', () => {
   it('to data is denied to the role monitor', () => {
     const { outcome } = setUp();
     const certificate = named('prometheus', 'raft-monitor');
-    expect(outcome({ certificate, role: 'monitor' })).toBe('prometheus');
+    const scrape = { certificate, allowsMonitor: true };
+    expect(outcome(scrape)).toBe('prometheus');
     for (const role of roles) expect(outcome({ certificate, role })).toBe('RAFT_FORBIDDEN');
   });
 
@@ -87,6 +88,27 @@ describe('an address that sends wrong tokens', () => {
     const { outcome } = setUp();
     for (let n = 0; n < 20; n++) outcome({ token: `raft-user.${String(n).padStart(43, 'a')}` });
     expect(outcome({ token: 'admin token' })).toBe('adminer');
+  });
+
+  it('never blocks a token that is too long to guess', () => {
+    const [long, short] = ['x'.repeat(32), 'x'.repeat(31)];
+    const authenticator = tokenAuthenticator({ apiKey: long, tokens: [{ token: short, role: 'read', name: 'short' }] });
+    const { outcome } = setUp({ authenticator });
+    for (let n = 0; n < 200; n++) outcome(guess(n));
+    expect(outcome({ token: long })).toBe('api-key');
+    expect(outcome({ token: short })).toBe('RAFT_RATE_LIMITED');
+    expect(outcome({ token: 'y'.repeat(32) })).toBe('RAFT_RATE_LIMITED');
+  });
+
+  it('blocks a short token that it has used before only after a hundred', () => {
+    const { outcome } = setUp();
+    outcome({ token: 'read token' });
+    outcome({ token: 'admin token', address: '10.0.0.2' });
+    for (let n = 0; n < 98; n++) outcome(guess(n));
+    expect(outcome({ token: 'admin token' })).toBe('RAFT_RATE_LIMITED');
+    expect(outcome({ token: 'read token' })).toBe('reader');
+    outcome(guess('last'));
+    expect(outcome({ token: 'read token' })).toBe('RAFT_RATE_LIMITED');
   });
 
   it('keeps the connections that were accepted before', () => {
