@@ -132,7 +132,10 @@ export class Router {
     if (state !== 'running' && state !== 'created' && state !== 'starting') this.#endStreams();
     for (const call of this.#finiteCalls) call.checkProgress(stalledSeconds);
     this.#leaderless = this.context.backend.node.leader === null ? this.#leaderless + 1 : 0;
-    for (const call of this.#streams) if (this.#lacksLeader(call)) call.finish(etcdError('noLeader'));
+    for (const call of this.#streams) {
+      call.onTick();
+      if (this.#lacksLeader(call)) call.finish(etcdError('noLeader'));
+    }
     this.#metrics.poll();
   }
 
@@ -144,7 +147,7 @@ export class Router {
 
   #endStreams(): void {
     for (const call of this.#streams) {
-      call.onStopping();
+      call.onTick();
       call.finish(etcdError('stopped'));
     }
   }

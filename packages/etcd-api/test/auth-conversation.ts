@@ -110,6 +110,8 @@ export async function* authConversation(url: string) {
   yield* asApp(['kv/range', range('see')]);
   yield* steps(
     ...['päss', 'new'].map((password) => ['auth/authenticate', { name: 'äpp', password }]),
+    ['auth/user/changepw', { name: 'äpp', passwort: 'misspelled' }],
+    ...['', 'new'].map((password) => ['auth/authenticate', { name: 'äpp', password }]),
     ['auth/user/delete', { name: 'äpp' }],
     ['auth/disable'],
   );

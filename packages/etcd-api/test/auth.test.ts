@@ -29,7 +29,6 @@ const logIn = async (name: string) => {
 };
 const spyOnProposals = () => vi.spyOn(Object.getPrototypeOf(node.session()), 'apply');
 await post(url, 'lease/grant', { ID: 1, TTL: 600 });
-await post(url, 'lease/grant', { ID: 2, TTL: 600 });
 const { leader } = (await post(url, 'election/campaign', { name: bytes('theirs'), lease: 1, value: bytes('secret') }))
   .body;
 for (const name of ['root', 'app']) await post(url, 'auth/user/add', { name, password: `${name}'s password` });
@@ -44,6 +43,7 @@ const earlyWatch = open(url, 'watch', { create_request: prefix('theirs') });
 await earlyWatch.messages(1);
 await post(url, 'auth/enable');
 const [root, app] = [await logIn('root'), await logIn('app')];
+await post(url, 'lease/grant', { ID: 2, TTL: 600 }, root);
 
 describe('a credential that is confined to one prefix', () => {
   const [denied, harmless] = ['is denied', 'learns nothing'];
@@ -213,10 +213,11 @@ it('a server that has started serves a user only once its member has caught up',
 
 it('a certificate limits its user, stands for one, or keeps its role', async () => {
   const authority = await createAuthority({ keyBits: 2048 });
-  const [tls, user, writer] = await Promise.all([
+  const [tls, user, writer, monitor] = await Promise.all([
     issueCertificate({ authority, nodeId: 'app', hosts: ['127.0.0.1'] }),
     issueClientCertificate({ authority, name: 'app', role: 'user' }),
     issueClientCertificate({ authority, name: 'writer', role: 'write' }),
+    issueClientCertificate({ authority, name: 'root', role: 'monitor' }),
   ]);
   const [strict, lenient] = [
     await another(members[0], { tls }),
@@ -238,6 +239,9 @@ it('a certificate limits its user, stands for one, or keeps its role', async () 
   expect(await puts(strict, writer, app)).toEqual([200, 403]);
   expect(await statusOf(strict, writer, '/v3/auth/status', {}, root)).toBe(403);
   expect(await statusOf(strict, writer, '/v3/auth/user/get', {})).toBe(403);
+  expect(await statusOf(strict, monitor, '/metrics')).toBe(200);
+  for (const path of routes.keys())
+    expect(await statusOf(lenient, monitor, `/v3/${path}`, {}), path).toBe(path === 'maintenance/status' ? 200 : 403);
   // A certificate without a role is the user of its common name, once the port accepts it at all.
   expect(await puts(strict, tls, root)).toEqual([403, 403]);
   expect(await puts(lenient, tls)).toEqual([200, 403]);
@@ -263,4 +267,15 @@ it('addresses take turns at hashing, equal passwords share a hash, and one that 
     check(right, 'a'),
   ]);
   expect(order).toEqual(['1 false', '2 false', `${right} true`, `${right} true`, '3 skipped']);
+});
+
+it('wrong passwords for one user do not hold up another user at the same address', async () => {
+  const passwords = new Passwords();
+  const { users } = await readAccess(node);
+  const asker = { address: 'shared', isWaiting: () => true };
+  const order = [];
+  const check = (user: string, password: string) =>
+    passwords.check(password, users.get(user).passwordHash, asker).then(() => order.push(user));
+  await Promise.all([...['1', '2', '3', '4'].map((guess) => check('app', guess)), check('root', "root's password")]);
+  expect(order).toEqual(['app', 'app', 'root', 'app', 'app']);
 });

@@ -2,6 +2,15 @@ import { connect } from 'node:http2';
 import { createConnection } from 'node:net';
 import { onTestFinished } from 'vitest';
 import { etcdServer } from '../src/index.ts';
+import { startCluster } from './cluster.ts';
+
+/** The only member of a new cluster, until the test ends. */
+export async function loneMember() {
+  const { members, stop } = await startCluster(1);
+  onTestFinished(stop);
+  await members[0].client.get('started');
+  return members[0];
+}
 
 /** A second server of a member, until the test ends. */
 export async function another({ node, url }, options = {}) {

@@ -3,6 +3,8 @@ import { Program } from '../../../tooling/processes/program.mjs';
 import { runProgram, whyNoService } from '../../../tooling/services/index.mjs';
 import { locate } from '../../../tooling/services/install.mjs';
 import { startCluster } from './cluster.ts';
+import { loneMember } from './connections.ts';
+import { addUsers, loggedIn, post } from './gateway.ts';
 
 const noEtcdctl = await whyNoService('etcdctl');
 const cluster = await startCluster(3);
@@ -12,16 +14,16 @@ afterAll(cluster.stop);
 
 describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
   let turn = 0;
-  const argsOf = (line: string) => [
-    `--endpoints=${members[turn++ % 3].url}`,
+  const argsOf = (line: string, url = members[turn++ % 3].url) => [
+    `--endpoints=${url}`,
     '--command-timeout=30s',
     ...line.split(' '),
   ];
   const ctl = (line: string, input?: string) => runProgram('etcdctl', argsOf(line), input);
   const json = async (line: string) => JSON.parse(await ctl(`${line} -w json`));
 
-  function background(line: string) {
-    const running = new Program(locate('etcdctl').file, argsOf(line));
+  function background(line: string, url?: string) {
+    const running = new Program(locate('etcdctl').file, argsOf(line, url));
     onTestFinished(() => running.signal('SIGKILL'));
     return running;
   }
@@ -62,6 +64,26 @@ describe.skipIf(noEtcdctl)('etcdctl', { timeout: 60_000 }, () => {
     expect(second.stdout).toBe('');
     first.signal('SIGINT');
     await eventually(() => expect(second.stdout).toContain(prefix));
+  });
+
+  it('keeps watching and renewing when Auth is enabled, and when its password changes', async () => {
+    const { url, kv } = await loneMember();
+    await addUsers(url);
+    await post(url, 'lease/grant', { ID: 1, TTL: 9 });
+    const [watch, renewal] = ['watch app/config --rev 1', 'lease keep-alive 1'].map((line) =>
+      background(`--user=app:app --dial-timeout=30s ${line}`, url),
+    );
+    const expectBothToWork = async (value: string) => {
+      const before = renewal.stdout.length;
+      await kv.set('app/config', value);
+      await eventually(() => expect(watch.stdout, watch.stderr).toContain(value));
+      await eventually(() => expect(renewal.stdout.slice(before), renewal.stderr).toContain('keepalived'));
+    };
+    await expectBothToWork('open');
+    await post(url, 'auth/enable');
+    await expectBothToWork('enabled');
+    await post(url, 'auth/user/changepw', { name: 'app', password: 'new' }, await loggedIn(url, 'root'));
+    await expectBothToWork('changed');
   });
 
   it('lists the members, and reports their status and health', async () => {

@@ -38,3 +38,20 @@ export const post = (url: string, path: string, body: unknown = {}, options = {}
   open(url, path, body, options).done;
 export const get = (url: string, path: string, options = {}) => post(url, path, '', { method: 'GET', ...options });
 export const decoded = (base64: string): string => Buffer.from(base64, 'base64').toString('latin1');
+
+/** Adds `root`, and `app` with the prefix `app/`. Each one's password is its name. */
+export async function addUsers(url: string) {
+  for (const name of ['root', 'app']) {
+    await post(url, 'auth/user/add', { name, password: name });
+    await post(url, 'auth/role/add', { name });
+    await post(url, 'auth/user/grant', { user: name, role: name });
+  }
+  const perm = { permType: 'READWRITE', key: Buffer.from('app/'), range_end: Buffer.from('app0') };
+  await post(url, 'auth/role/grant', { name: 'app', perm });
+}
+
+/** The options of requests by a user of `addUsers`. */
+export async function loggedIn(url: string, name: string) {
+  const { body } = await post(url, 'auth/authenticate', { name, password: name });
+  return { headers: { authorization: body.token } };
+}

@@ -1,5 +1,5 @@
 import type { EntryContext } from '@raft/core';
-import { guardOf } from './access/guard.js';
+import { guardOf, leaseOwnerOf } from './access/guard.js';
 import { AccessModel } from './access/model.js';
 import { earlierRules } from './compat/rules.js';
 import type { Moment } from './engine/lease-times.js';
@@ -99,7 +99,8 @@ export class MapState implements StoreObserver {
     caller?.step(program.root);
     rules.quota.begin();
     try {
-      const outcome = new Writing(store, program, { moment, meter, rules, caller }).run();
+      const leaseOwner = leaseOwnerOf(this, caller);
+      const outcome = new Writing(store, program, { moment, meter, rules, caller, leaseOwner }).run();
       rules.quota.admit();
       settleQueues(this, moment, sequence);
       store.commit();

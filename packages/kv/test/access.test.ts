@@ -162,6 +162,38 @@ describe('a lease', () => {
     expect((await a.txn({ then: [{ type: 'timeToLive', prefix: 'a/' }] })).results[0].keys).toBe(1);
   });
 
+  describe('of no user', () => {
+    async function withAuth(map = new LoneMap()) {
+      const { id } = await map.kv.grant({ ttlMs: 1_000 });
+      await changeAccess(map, [...userWith('a', ['a/']), ...userWith('r', ['a/', 'read']), ...root, { op: 'enable' }]);
+      return { map, id, a: clientOf(map, 'a') };
+    }
+
+    it('from before Auth can be renewed while it has no keys, but not revoked or captured', async () => {
+      const { map, id, a } = await withAuth();
+      map.time = 900;
+      await a.keepAlive(id);
+      expect(await map.kv.timeToLive(id)).toMatchObject({ remainingMs: 1_000 });
+      await expect(a.revoke(id)).rejects.toMatchObject(forbidden);
+      await expect(a.set('a/x', 1, { lease: id })).rejects.toMatchObject(forbidden);
+      await expect(clientOf(map, 'r').keepAlive(id)).rejects.toMatchObject(forbidden);
+      await map.kv.set('b/x', 1, { lease: id });
+      await expect(a.keepAlive(id)).rejects.toMatchObject(forbidden);
+    });
+
+    it('cannot be renewed if root granted it later, also after a snapshot', async () => {
+      const { map, a } = await withAuth();
+      const { id } = await clientOf(map, 'root').grant({ ttlMs: 1_000 });
+      await map.restart();
+      await expect(a.keepAlive(id)).rejects.toMatchObject(forbidden);
+    });
+
+    it('cannot be renewed at application version 3', async () => {
+      const { id, a } = await withAuth(new LoneMap({ version: 3 }));
+      await expect(a.keepAlive(id)).rejects.toMatchObject(forbidden);
+    });
+  });
+
   it('is not granted to a user who may write nothing', async () => {
     const map = new LoneMap();
     await changeAccess(map, userWith('r', ['a/', 'read']));

@@ -53,6 +53,10 @@ const corrected = {
     'the file must have a part named consensus',
     '{ endpoints: "http://me:hunter2@host" }',
   ],
+  "Enabling etcd's Auth no longer cancels a watch, or keeps a lease without keys from being renewed.": [
+    'an open watch or observer ends when Auth is enabled',
+    'reads, counts and changes nothing else: a user',
+  ],
   'A dry run fails where the real command would.': ['--dry-run changes nothing, whatever the command'],
   'An asynchronous query no longer overlaps apply.': [
     'an answer comes with the index of the state that it was read from',

@@ -49,6 +49,12 @@ export class Caller {
     return this.#isRoot(this.backend.users);
   }
 
+  /** For the rest of a call that was authenticated: it outlasts a change of password, but not the user's permissions. */
+  established(): Caller {
+    const user = this.principal?.user;
+    return user ? new Caller(this.backend, { user }, this.origin) : this;
+  }
+
   read<R extends EtcdRead>(
     request: R,
     consistency: 'linearizable' | 'local',

@@ -37,8 +37,9 @@ function partsOf(hash: string | null): { readonly salt: string; readonly publicP
 }
 
 /**
- * Hashes one password at a time, because storage shares Node's thread pool. Addresses take turns, so one that guesses does not keep
- * the others from logging in. What waits is bounded by the budget, which counts each call until its hash is done or skipped.
+ * Hashes one password at a time, because storage shares Node's thread pool. Each pair of address and user takes its
+ * turn, so a client that guesses does not keep others from logging in. What waits is bounded by the budget, which
+ * counts each call until its hash is done or skipped.
  */
 export class Passwords {
   readonly #queues = new Map<string, Job[]>();
@@ -48,17 +49,17 @@ export class Passwords {
 
   async hash(password: string, asker: Asker): Promise<string> {
     const salt = randomBytes(16).toString('base64url');
-    return [scheme, salt, publicPartOf(await this.#keyOf(password, salt, asker))].join('$');
+    return [scheme, salt, publicPartOf(await this.#keyOf(password, salt, asker, asker.address))].join('$');
   }
 
   /** The user's signing key; undefined if the password is wrong. */
   async check(password: string, hash: string, asker: Asker): Promise<KeyObject | undefined> {
     const parts = partsOf(hash);
-    const key = parts && (await this.#keyOf(password, parts.salt, asker));
+    const key = parts && (await this.#keyOf(password, parts.salt, asker, `${asker.address} ${parts.salt}`));
     return key !== undefined && publicPartOf(key) === parts?.publicPart ? key : undefined;
   }
 
-  #keyOf(password: string, salt: string, asker: Asker): Promise<KeyObject> {
+  #keyOf(password: string, salt: string, asker: Asker, queue: string): Promise<KeyObject> {
     const id = `${salt}$${password}`;
     const known = this.#pending.get(id);
     known?.askers.push(asker);
@@ -77,8 +78,8 @@ export class Passwords {
       });
     const job = { askers, key, start };
     this.#pending.set(id, job);
-    if (!this.#queues.has(asker.address)) this.#queues.set(asker.address, []);
-    this.#queues.get(asker.address)!.push(job);
+    if (!this.#queues.has(queue)) this.#queues.set(queue, []);
+    this.#queues.get(queue)!.push(job);
     if (!this.#isRunning) this.#startNext();
     return key;
   }
@@ -87,10 +88,10 @@ export class Passwords {
     const [first] = this.#queues;
     this.#isRunning = first !== undefined;
     if (first === undefined) return;
-    const [address, jobs] = first;
+    const [queue, jobs] = first;
     jobs.shift()!.start();
-    this.#queues.delete(address);
-    if (jobs.length > 0) this.#queues.set(address, jobs);
+    this.#queues.delete(queue);
+    if (jobs.length > 0) this.#queues.set(queue, jobs);
   }
 }
 

@@ -26,8 +26,8 @@ export interface Metadata {
 export class Call {
   /** Is called when every response so far has been given to the socket, and there is room for more. */
   onIdle = (): void => {};
-  /** The last chance to send before the server ends a stream because it stops. */
-  onStopping = (): void => {};
+  /** Is called for a stream every second, and before the server ends it because it stops. */
+  onTick = (): void => {};
   readonly #responses: Response[] = [];
   /** What the budget counts of a request that is not complete. */
   #partialBytes = 0;

@@ -59,12 +59,27 @@ export class JsonSplitter {
 /** A string, or a number. */
 const token = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
 
+/** Ignoring unknown fields also ignores unknown enum names, which would turn a misspelled `NOT_EQUAL` into `EQUAL`. */
+function checkEnumNames(type: Type, message: Readonly<Record<string, unknown>>): void {
+  for (const { name, jsonName, resolvedType } of type.fieldsArray) {
+    if (resolvedType === null) continue;
+    for (const value of [message[name] ?? message[jsonName] ?? []].flat()) {
+      // The parser has checked that a message is an object.
+      if ('fieldsArray' in resolvedType) checkEnumNames(resolvedType, value as typeof message);
+      else if (typeof value === 'string' && !Object.hasOwn(resolvedType.values, value))
+        throw new Error(`${name} must be one of ${Object.keys(resolvedType.values).join(', ')}`);
+    }
+  }
+}
+
 /** Translates a request by protobuf's JSON mapping. Like etcd, it ignores unknown fields. */
 export function protobufOf(type: Type, json: Buffer): Buffer {
   try {
     // Clients send lease ids as numbers, which would lose digits as doubles.
     const exact = json.toString().replace(token, (found) => (/^-?\d{16,}$/.test(found) ? `"${found}"` : found));
-    const bytes = type.encode(protojson.fromJson(type, JSON.parse(exact), { ignoreUnknownFields: true })).finish();
+    const request = JSON.parse(exact);
+    const bytes = type.encode(protojson.fromJson(type, request, { ignoreUnknownFields: true })).finish();
+    checkEnumNames(type, request);
     return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   } catch (error) {
     throw malformed(`the request is not valid: ${(error as Error).message}`);

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { type AccessChange, type AccessView, etcdKeysOf, type Permission, permissionRange } from '@raft/kv/etcd';
 import type { Caller } from '../auth/caller.js';
 import { Passwords } from '../auth/passwords.js';
@@ -101,7 +102,11 @@ export function authMethods(context: Context): Methods {
     'Auth/UserChangePassword': change('AuthPasswordRequest', async (request, call) => ({
       op: 'setPassword',
       user: user(request.name),
-      passwordHash: await hashOf(request, call),
+      // As in etcd, an absent password lets nobody log in. It must not let everybody in with an empty one.
+      passwordHash: await hashOf(
+        { hashedPassword: request.hashedPassword, password: request.password || randomUUID() },
+        call,
+      ),
     })),
     'Auth/UserDelete': change('AuthUserRequest', ({ name }) => ({ op: 'removeUser', user: user(name) })),
     'Auth/UserGrantRole': change('AuthUserGrantRequest', (request) => ({

@@ -59,31 +59,34 @@ async function withdrawUnlessFirst(caller: Caller, name: string, own: Omit<Conte
 }
 
 /**
- * Joins the line, and waits until no older key is left. Returns undefined if its own key goes first, as when its lease ends. A
- * contender whose call ends or fails meanwhile leaves the line, unless it has become the first with a lease of its client.
+ * Joins the line, and waits until no older key is left. Returns undefined if its own key goes first, as when its lease
+ * ends. A contender whose call ends or fails meanwhile leaves the line, unless it has become the first with a lease of
+ * its client.
  */
 export async function contend(
-  caller: Caller,
+  client: Caller,
   call: Call,
   wanted: { readonly name: string; readonly lease: string; readonly text: string },
 ): Promise<(Contender & { readonly revision: number }) | undefined> {
   const { name, text } = wanted;
-  const lease = wanted.lease || (await caller.write({ op: 'grant', lease: '', ttlMs: defaultTtlMs })).lease;
+  const lease = wanted.lease || (await client.write({ op: 'grant', lease: '', ttlMs: defaultTtlMs })).lease;
   const key = `${name}/${BigInt(lease).toString(16)}`;
   const own = { ...plainRange({ key, end: '' }), keysOnly: true };
   const put = { op: 'put', key, text, lease, previous: false } as const;
   const hasText = { key, end: '', field: 'text', is: '=', operand: text } as const;
-  const joined = await caller.write({ op: 'txn', compare: [hasText], success: [own], failure: [put, own] });
+  const joined = await client.write({ op: 'txn', compare: [hasText], success: [own], failure: [put, own] });
+  const caller = client.established();
   const isNew = joined.op === 'txn' && !joined.succeeded;
   const { created } = pairOf(joined, Number(isNew))!;
   const ahead = { ...oldestOf(name), order: 'descending', maxCreated: created - 1, keysOnly: true } as const;
   const line = { op: 'txn', compare: [], success: [own, ahead], failure: [] } as const;
+  const isRetry = !isNew || created !== joined.revision;
   // A call that only repeats an earlier one must not give up what that has won.
-  let mustWithdraw = created === joined.revision && isNew;
+  let mustWithdraw = !isRetry;
   try {
     for (;;) {
       const outcome = await caller.read(line, 'linearizable');
-      if (pairOf(outcome, 0)?.created !== created) return undefined;
+      if (pairOf(outcome, 0)?.created !== created) break;
       const previous = pairOf(outcome, 1);
       mustWithdraw ||= previous !== undefined;
       if (!call.isOpen) throw etcdError('stopped');
@@ -97,6 +100,12 @@ export async function contend(
     else if (mustWithdraw) await withdrawUnlessFirst(caller, name, { key, created }).catch(() => {});
     throw error;
   }
+  if (!isRetry || !call.isOpen) return undefined;
+  // The call that this one repeats may have withdrawn their common key, so join again if the lease is alive.
+  return contend(caller, call, wanted).catch((error: unknown) => {
+    if (error instanceof GrpcError && error.status === Status.notFound) return undefined;
+    throw error;
+  });
 }
 
 /**

@@ -53,7 +53,9 @@ export function electionMethods(context: Context): Methods {
       type: 'unary',
     },
     'v3electionpb.Election/Proclaim': asLeader(async (caller, { key, lease, created }, { value }) => {
-      const success = [{ op: 'put', key, text: textOfBytes(bufferOf(value)), lease, previous: false }] as const;
+      const text = textOfBytes(bufferOf(value));
+      // The key keeps its lease if the request names none. Otherwise the leadership would never expire.
+      const success = [{ op: 'put', key, text, lease: lease || null, previous: false }] as const;
       // No key was created at revision 0, which stands for an absent one.
       const compare = [createdAt(key, created || -1)];
       const outcome = await caller.write({ op: 'txn', compare, success, failure: [] });
@@ -79,8 +81,8 @@ export function electionMethods(context: Context): Methods {
           call.send(leaderResponse(pair, revision));
         announced = pair;
       };
-      while (call.isOpen) {
-        const outcome = await caller.read(oldestOf(name), 'linearizable', call.account);
+      for (let reader = caller; call.isOpen; reader = caller.established()) {
+        const outcome = await reader.read(oldestOf(name), 'linearizable', call.account);
         const leader = pairOf(outcome);
         let key = leader?.key;
         if (leader !== undefined) announce(leader, outcome.revision);

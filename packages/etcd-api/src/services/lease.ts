@@ -61,6 +61,7 @@ export function leaseMethods(context: Context): Methods {
       role: 'write',
       stream: (call, caller) =>
         new Promise((resolve, reject) => {
+          const holder = caller.established();
           const renewAll = async (): Promise<void> => {
             let sent: Promise<unknown> = Promise.resolve();
             let count = 0;
@@ -68,7 +69,7 @@ export function leaseMethods(context: Context): Methods {
               // Without room in the budget, the stream goes on with one renewal at a time.
               const counted = call.account.receive(renewalBytes) ? renewalBytes : 0;
               if (counted === 0) await sent;
-              const renewed = keepAlive(message, caller).finally(() => call.account.answered(counted));
+              const renewed = keepAlive(message, holder).finally(() => call.account.answered(counted));
               // Responses keep the order of the requests.
               sent = Promise.all([renewed, sent]).then(([response]) => call.send({ parts: [response] }));
               sent.catch(reject);

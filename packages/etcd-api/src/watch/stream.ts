@@ -55,10 +55,7 @@ class WatchStream {
     private readonly encode: (response: object) => Uint8Array,
   ) {
     call.onIdle = this.#schedule;
-    // A client resumes after the last revision that it was told. For a quiet key, that may have left the history.
-    call.onStopping = () => {
-      for (const watcher of this.#watchers.values()) if (watcher.isCurrent) this.#send({ watch_id: watcher.id });
-    };
+    call.onTick = () => this.#keepResumable();
   }
 
   handle({ create_request, cancel_request, progress_request }: Requests['WatchRequest']): void {
@@ -72,13 +69,31 @@ class WatchStream {
   notifyIdle(): void {
     if (!this.call.isIdle) return;
     for (const watcher of this.#watchers.values()) {
-      if (watcher.wantsProgress && watcher.isCurrent && !watcher.hasSentEvents) this.#send({ watch_id: watcher.id });
+      if (watcher.wantsProgress && watcher.isCurrent && !watcher.hasSentEvents) this.#tellRevision(watcher);
       watcher.hasSentEvents = false;
     }
   }
 
   close(): void {
     for (const watcher of this.#watchers.values()) this.#remove(watcher);
+  }
+
+  /**
+   * A client resumes after the last revision that it was told. The history is bounded, unlike etcd's, so the watcher of
+   * a quiet key is told a newer revision before that one is dropped, even if it has not asked for progress.
+   */
+  #keepResumable(): void {
+    const { agingRevision = 0 } = this.source;
+    for (const watcher of this.#watchers.values()) {
+      if (watcher.told >= agingRevision || !watcher.isCurrent) continue;
+      if (!this.call.isIdle) return;
+      this.#tellRevision(watcher);
+    }
+  }
+
+  #tellRevision(watcher: Watcher): void {
+    watcher.told = this.source.revision;
+    this.#send({ watch_id: watcher.id });
   }
 
   #headed(response: object, revision: number): Uint8Array {
@@ -120,8 +135,8 @@ class WatchStream {
     if ('failure' in taken) {
       this.#remove(watcher);
       const reason = this.#denied(taken);
-      // Clients give up a cancelled watch, but log in again and resume when its stream is unavailable.
-      if (taken.failure === 'userEmpty' || taken.failure === 'invalidAuthToken')
+      // Auth was enabled. Clients give up a cancelled watch, but log in and resume when its stream is unavailable.
+      if (taken.failure === 'userEmpty')
         this.call.finish(new GrpcError(Status.unavailable, etcdError(taken.failure).message));
       else this.#send({ watch_id: watcher.id, canceled: true, cancel_reason: reason });
       return;
@@ -156,7 +171,9 @@ class WatchStream {
     const denial = this.source.denial(keys);
     if (denial !== undefined) return reject(this.#denied(denial));
     if (count.open + weight > settings.maxWatchers) {
-      return reject(`etcdserver: the limit of ${settings.maxWatchers} watchers is reached: see docs/reference/limits.md`);
+      return reject(
+        `etcdserver: the limit of ${settings.maxWatchers} watchers is reached: see docs/reference/limits.md`,
+      );
     }
     if (id === '0') {
       do id = String(this.#nextId++);

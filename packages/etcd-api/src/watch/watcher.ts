@@ -20,6 +20,8 @@ export class Watcher {
   /** Since the last progress notification was due. */
   hasSentEvents = false;
   hasEnded = false;
+  /** The revision after which its client would resume. */
+  told: number;
   private readonly from: number;
   readonly #cursor: EtcdCursor;
   readonly #omits: { readonly puts: boolean; readonly deletes: boolean };
@@ -36,6 +38,7 @@ export class Watcher {
     this.withPrevious = request.prev_kv;
     this.wantsProgress = request.progress_notify;
     this.from = from;
+    this.told = from - 1;
     this.#allowsFragments = request.fragment;
     this.#omits = { puts: request.filters.includes(Filter.noPut), deletes: request.filters.includes(Filter.noDelete) };
     this.#cursor = source.open(keys, from, request.prev_kv, () => notify(this));
@@ -71,6 +74,7 @@ export class Watcher {
       portions.push({ events: wanted.slice(first, i + 1), bytes, isFragment });
       [first, bytes] = [i + 1, 0];
     }
+    this.told = wanted.at(-1)?.revision ?? this.told;
     this.hasSentEvents ||= portions.length > 0;
     return portions;
   }

@@ -39,6 +39,13 @@ export function guardOf(map: GuardedMap, principal: KvPrincipal | undefined): Gu
   return user.roles.includes(rootRole) ? undefined : new Guard(map, name, access.grantsOf(user));
 }
 
+/** Whether every lease that is granted now gets an owner. */
+const marksOwners = ({ access, store }: GuardedMap): boolean => access.enabled && store.level >= 4;
+
+/** The owner of the leases that a request grants. No user has the empty name. */
+export const leaseOwnerOf = (map: GuardedMap, guard: Guard | undefined): string | undefined =>
+  guard?.user ?? (marksOwners(map) ? '' : undefined);
+
 /** For a command that is no program of the engine, and concerns the whole map. `what` continues "may not". */
 export function checkUnconfined(map: GuardedMap, principal: KvPrincipal | undefined, what: string): void {
   const guard = guardOf(map, principal);
@@ -86,6 +93,7 @@ export class Guard {
         if (this.grants.write.isEmpty) throw this.denial('grant a lease, since it may write no key');
         return;
       case 'renew':
+        return this.#mayRenewUnowned(step.lease) ? undefined : this.lease('write', step.lease);
       case 'revoke':
         return this.lease('write', step.lease);
       case 'timeLeft':
@@ -134,6 +142,16 @@ export class Guard {
     if (keys.length > 0) return keys.every((key) => this.#allows(need, one(key)));
     const lease = leases.get(id);
     return lease === undefined || lease.owner === this.user;
+  }
+
+  /**
+   * Nobody knows who holds a lease from before Auth was enabled. While it has no keys, renewing it harms nobody.
+   * Attaching a key stays forbidden, since that would let the user revoke the lease and shut its holder out.
+   */
+  #mayRenewUnowned(id: string): boolean {
+    const { leases } = this.map.store;
+    if (!marksOwners(this.map) || this.grants.write.isEmpty) return false;
+    return leases.countKeys(id) === 0 && leases.get(id)?.owner === undefined;
   }
 
   /** How many keys of a lease the user may read. */

@@ -29,7 +29,8 @@ export interface CommandContext {
   readonly meter: Meter;
   readonly rules: { byteOrder(store: Store): ByteOrder };
   /** Set if the caller is confined to some keys. `countKeys` tells how many keys of a lease it may read. */
-  readonly caller: { readonly user: string; countKeys(lease: string): number } | undefined;
+  readonly caller: { countKeys(lease: string): number } | undefined;
+  readonly leaseOwner: string | undefined;
 }
 
 /** One command. Each step sees the writes of those before it. The caller commits them, or rolls them back. */
@@ -224,7 +225,7 @@ export class Writing extends Reading {
     const { moment } = this.#context;
     if (store.leases.get(lease) !== undefined) throw new Refusal({ kind: 'leaseExists' });
     const id = lease || newLeaseId(store, moment);
-    store.grant({ id, ttlMs, kind: 'granted', owner: this.#context.caller?.user }, moment.clusterTime);
+    store.grant({ id, ttlMs, kind: 'granted', owner: this.#context.leaseOwner }, moment.clusterTime);
     return this.outcome({ name: id });
   }
 

@@ -104,6 +104,8 @@ export interface EtcdEvent {
 
 /** The changes on one member. */
 export interface EtcdWatchSource {
+  /** Changes up to this revision are the next to leave the part of the history that survives a restart. */
+  readonly agingRevision?: number;
   readonly revision: number;
   /** Why the source's principal may not watch these keys; undefined if it may. */
   denial(keys: EtcdKeys): EtcdFailed | undefined;

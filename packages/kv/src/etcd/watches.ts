@@ -23,6 +23,12 @@ export class EtcdWatches implements EtcdWatchSource {
     return this.#watches.map.store.changeNumber;
   }
 
+  get agingRevision(): number {
+    const { history, compactedNumber } = this.#watches.map.store;
+    // What a client has compacted is gone in etcd too.
+    return history.agingNumber < compactedNumber ? 0 : history.agingNumber;
+  }
+
   denial(keys: EtcdKeys): EtcdFailed | undefined {
     try {
       guardOf(this.#watches.map, this.#principal)?.keys('read', keysOf(keys));
@@ -34,7 +40,9 @@ export class EtcdWatches implements EtcdWatchSource {
 
   open(keys: EtcdKeys, from: number, needsPrevious: boolean, notify: () => void): EtcdCursor {
     const options = { scope: storedScopeOf(keys), scale: 'number', from, needsPrevious, notify } as const;
-    const cursor = this.#watches.open(options, keysOf(keys), this.#principal);
+    // As in etcd, an open watch outlasts a change of its user's password. `denial` checks the login of a new one.
+    const principal = this.#principal?.login === undefined ? this.#principal : { user: this.#principal.user };
+    const cursor = this.#watches.open(options, keysOf(keys), principal);
     return {
       get isCurrent() {
         return cursor.isCurrent;

@@ -29,7 +29,17 @@ export interface HistoryStart {
 
 export type ReadableHistory = Pick<
   History,
-  'first' | 'end' | 'length' | 'at' | 'find' | 'reach' | 'complete' | 'pagedReads' | 'bytes' | 'heapBytes'
+  | 'first'
+  | 'end'
+  | 'length'
+  | 'at'
+  | 'find'
+  | 'reach'
+  | 'complete'
+  | 'pagedReads'
+  | 'bytes'
+  | 'heapBytes'
+  | 'agingNumber'
 >;
 
 /** The bytes are in every snapshot, and take about four times as much disk with the log, however small the map is. */
@@ -114,6 +124,14 @@ export class History {
   /** What the changes and their replaced values take of the heap. */
   get heapBytes(): number {
     return this.#changeBytes + this.bytes + (this.end - this.#firstShared) * recordOverheadBytes;
+  }
+
+  /** The change number in the middle of the shared changes, once they fill half of a limit. Until then, their start. */
+  get agingNumber(): number {
+    const count = this.end - this.#firstShared;
+    const isHalfFull = 2 * count > this.limits.maxChanges || 2 * this.#sharedBytes > this.limits.maxBytes;
+    if (isHalfFull) return this.at(this.#firstShared + Math.floor(count / 2)).number;
+    return this.shared.number - 1;
   }
 
   /** Frees the memory of the changes before the shared ones. */

@@ -10,7 +10,7 @@ export interface Lease {
   /** When it ends: in elapsed time for the kind `ttl`, and otherwise in cluster time. */
   readonly deadline: number;
   readonly kind: LeaseKind;
-  /** The user that granted it, if that was confined to some keys. */
+  /** The user that granted it, if that was confined to some keys. Empty for any other caller while Auth was on. */
   readonly owner?: string;
 }
 
