@@ -107,5 +107,5 @@ it('the role monitor is confined to metrics and health', async () => {
     await response.body?.cancel();
     if (response.status !== 403) allowed.push(path);
   }
-  expect(allowed.sort()).toEqual(['/health/detailed', '/metrics', '/status', '/why']);
+  expect(allowed.sort()).toEqual(['/cluster', '/health/detailed', '/metrics', '/status', '/why']);
 });

@@ -25,7 +25,7 @@ export const clusterRoutes: readonly Route[] = [
   route({
     method: 'GET',
     path: '/cluster',
-    role: 'read',
+    role: 'monitor',
     summary: 'The whole cluster from the reports of its members, with a headline and its problems. Needs no leader.',
     handle: ({ collector }) => collector.view(),
   }),
@@ -73,7 +73,7 @@ export const clusterRoutes: readonly Route[] = [
     path: '/access',
     role: null,
     summary:
-      "The caller's name and role. The role is null, with the reason, for wrong credentials and for a user of the map, who has `isUser`.",
+      "The caller's name and role. The role is null, with the reason, for wrong credentials and for a user of the map, who is marked as such.",
     handle: async ({ identities, request, caller }) => {
       if (identities === undefined) return { name: null, role: 'admin', reason: null };
       try {

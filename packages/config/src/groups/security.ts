@@ -36,7 +36,7 @@ export const security = group('Peer authentication, and encryption in transit an
     false,
   ),
   peer_names: optionalKey(
-    'The names that make a certificate valid for a node; `{id}` stands for its `node_id`. The holder of a name without `{id}` can act as any node. See [Security](security.md#names-in-certificates).',
+    'The names that make a certificate valid for a node; `{id}` stands for its `node_id`. The holder of a name without `{id}` can act as any node. See [Security](../guides/security.md#names-in-certificates).',
     list(peerName()),
     { otherwise: '`["{id}"]`' },
   ),
