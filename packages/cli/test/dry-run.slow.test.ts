@@ -104,6 +104,9 @@ beforeAll(async () => {
   spare = await StartedCluster.of(['c']);
   spare.configure(spare.nodes[0]!, { peers: [] });
   spareRun = raft(['start', '-c', spare.nodes[0]!.file], {}, [], stopSpare.signal);
+  // The commands share an event loop with the nodes. Their stalls must not cause an election, which would count as a change.
+  const patient = { heartbeat_interval: '100ms', election_timeout_min: '8s', election_timeout_max: '10s' };
+  for (const node of cluster.nodes) cluster.configure(node, { raft: patient });
   await cluster.start();
   for (const name of ['empty', 'stopped']) {
     const security = { enable_encryption: true, encryption_key: 'ab'.repeat(32) };
