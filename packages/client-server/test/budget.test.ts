@@ -115,7 +115,8 @@ it('serves a client that reads beside others that do not', async () => {
   const prompt = client(true);
   prompt.send([get(1)]);
   await until(() => expect(prompt.of('result')).toHaveLength(1));
-  expect([prompt.isTerminated, stalled.some(({ isTerminated }) => isTerminated)]).toEqual([false, true]);
+  expect(prompt.isTerminated).toBe(false);
+  expect(stalled.some(({ isTerminated }) => isTerminated)).toBe(true);
 });
 
 it('stops reading from a client whose requests have used its share, and refuses what has arrived beyond it', async () => {
@@ -137,7 +138,8 @@ it('reads on in a large frame only when there is room for it', async () => {
   const { client } = await start();
   const [first, second] = [client(true), client(true)];
   for (const { connection } of [first, second]) connection.arriving(100_000);
-  expect([first.isPaused, second.isPaused]).toEqual([false, true]);
+  expect(first.isPaused).toBe(false);
+  expect(second.isPaused).toBe(true);
   first.send([['ping']]);
   await until(() => expect(second.isPaused).toBe(false));
 });

@@ -43,7 +43,8 @@ it('a frame above 64 KiB waits for room, and is refused after ten seconds', () =
   expect(pause).not.toHaveBeenCalled();
   connection.arriving(1);
   vi.advanceTimersByTime(9_999);
-  expect([pause.mock.calls.length, messages]).toEqual([1, []]);
+  expect(pause.mock.calls).toHaveLength(1);
+  expect(messages).toEqual([]);
   vi.advanceTimersByTime(1);
   expect(messages).toMatchObject([['closing', { code: 'RAFT_OVERLOADED' }]]);
   first.connection.ended();

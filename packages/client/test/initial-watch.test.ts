@@ -25,7 +25,8 @@ describe.each(['a member', 'a remote client'])('a watch with initial on %s', (wh
     await writer.set('config/b', 2);
     await writer.setMany(range(50).map((value) => ({ key: 'other', value })));
     await writer.set('config/c', 3);
-    expect([(await watch.next()).value.key, (await watch.next()).value.key]).toEqual(['config/b', 'config/c']);
+    expect((await watch.next()).value.key).toBe('config/b');
+    expect((await watch.next()).value.key).toBe('config/c');
     await watch.return();
   });
 

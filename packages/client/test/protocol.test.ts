@@ -96,7 +96,8 @@ describe('a command', () => {
     await sent('apply', 2);
     node.send(errorFor(a, 'RAFT_SESSION_EXPIRED'));
     expect((await sent('apply', 5)).map(([, , sequence]) => sequence)).toEqual([1, 2, 1, 2, 3]);
-    expect([node.commands.join(''), new Set(node.got('session').map(([, id]) => id)).size]).toEqual(['ababc', 2]);
+    expect(node.commands.join('')).toBe('ababc');
+    expect(new Set(node.got('session').map(([, id]) => id)).size).toBe(2);
   });
 
   it('carries its options, and those of a read carry theirs', async () => {
@@ -277,7 +278,8 @@ describe('a pending call', () => {
     const [first, second, watch] = [remote.read(0), remote.read(0), remote.watch(0).next()].map(outcomeOf);
     const [reads, unstarted] = [await sent('read', 2), remote.watch(0)];
     const closed = remote.close({ timeoutMs: 600_000 });
-    expect([await watch, await outcomeOf(unstarted.next())]).toMatchObject(Array(2).fill({ code: 'RAFT_STOPPED' }));
+    expect(await watch).toMatchObject({ code: 'RAFT_STOPPED' });
+    expect(await outcomeOf(unstarted.next())).toMatchObject({ code: 'RAFT_STOPPED' });
     for (const [i, call] of [first, second].entries()) {
       node.send(resultFor(reads[i]));
       expect(await call).toEqual({ value: 0, index: 1 });
@@ -399,7 +401,8 @@ describe('the choice of a node', () => {
     node.send(closing);
     await until(() => expect(givesUp ? ended.mock.calls.length : dialled).toBe(givesUp ? 1 : 2));
     await sleep(givesUp ? 120 : 0);
-    expect([ended.mock.calls.flat(), dialled]).toMatchObject(givesUp ? [[{ code: `RAFT_${code}` }], 1] : [[], 2]);
+    expect(ended.mock.calls.flat()).toMatchObject(givesUp ? [{ code: `RAFT_${code}` }] : []);
+    expect(dialled).toBe(givesUp ? 1 : 2);
   });
 
   it('waits for its node to return, although another endpoint has always rejected it', async () => {
@@ -411,7 +414,10 @@ describe('the choice of a node', () => {
     node.cut();
     const failed = vi.fn();
     remote.read(0).catch(failed);
-    await until(() => expect([node.got('read').length, failed.mock.calls]).toEqual([1, []]));
+    await until(() => {
+      expect(node.got('read')).toHaveLength(1);
+      expect(failed.mock.calls).toEqual([]);
+    });
   });
 
   it('ends when connect is aborted', async () => {
@@ -438,7 +444,8 @@ describe('a connection', () => {
       vi.advanceTimersByTime(1_000);
       await remote.read(0);
     }
-    expect([node.pings, node.server.clients.size]).toEqual([4, 1]);
+    expect(node.pings).toBe(4);
+    expect(node.server.clients.size).toBe(1);
     node.answersPings = false;
     // No other connection answers either.
     node.server.removeAllListeners('connection');

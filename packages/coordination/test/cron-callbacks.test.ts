@@ -34,12 +34,10 @@ describe('a job', () => {
     for (const id of [1, 2]) start(id);
     await after(8_000);
     const message = expect.stringMatching(/has not ended, and holds up .* timeoutMs/);
-    expect([started.mock.calls.length, errors.sort()]).toEqual([
-      1,
-      [
-        [1, message],
-        [2, message],
-      ],
+    expect(started.mock.calls).toHaveLength(1);
+    expect(errors.sort()).toEqual([
+      [1, message],
+      [2, message],
     ]);
   });
 
@@ -60,11 +58,9 @@ describe('a job', () => {
     });
     await until(() => started.mock.calls.length === 2);
     const { lastFailure, failures } = await job.status();
-    expect([errors, failures, started.mock.calls[0][0].signal.reason.code]).toEqual([
-      ['RAFT_TIMEOUT'],
-      1,
-      'RAFT_TIMEOUT',
-    ]);
+    expect(errors).toEqual(['RAFT_TIMEOUT']);
+    expect(failures).toBe(1);
+    expect(started.mock.calls[0][0].signal.reason.code).toBe('RAFT_TIMEOUT');
     expect(Date.parse(lastFailure.finishedAt) - Date.parse(lastFailure.startedAt)).toBe(endsAfterMs);
   });
 
@@ -141,7 +137,8 @@ describe('a schedule', () => {
     await machine.set('01-01T04:30');
     await job.resume();
     await machine.start('@hourly', { missed: 'all' });
-    expect([machine.ticks, (await job.status()).missedTicks]).toEqual([['01-01T04:00'], 0]);
+    expect((await job.status()).missedTicks).toBe(0);
+    expect(machine.ticks).toEqual(['01-01T04:00']);
   });
 
   it('runs now on one instance, also while paused, and keeps its ticks', async () => {
@@ -165,7 +162,9 @@ describe('a schedule', () => {
     await (await machine.start('@hourly')).stop();
     await machine.set('01-01T03:30');
     const [{ name, overdueMs, nextTicks }] = await listSchedules(machine.kv);
-    expect([name, Math.floor(overdueMs / 60_000), short(nextTicks[4])]).toEqual(['job', 150, '01-01T08:00']);
+    expect(name).toBe('job');
+    expect(Math.floor(overdueMs / 60_000)).toBe(150);
+    expect(short(nextTicks[4])).toBe('01-01T08:00');
     const jobs = [await machine.start('@hourly'), await machine.start('@hourly')];
     const schedule = cronSchedule(machine.kv, 'job');
     expect(await schedule.status()).toMatchObject({ overdueMs: 0, missedTicks: 3, runs: 0 });
@@ -175,7 +174,9 @@ describe('a schedule', () => {
     await machine.kv.set(keyOf('running'), 'elsewhere');
     await expect(schedule.remove()).rejects.toThrow('run in progress');
     await machine.kv.delete(keyOf('running'));
-    expect([await schedule.remove(), await schedule.remove(), await schedule.status()]).toEqual([true, false, null]);
+    expect(await schedule.remove()).toBe(true);
+    expect(await schedule.remove()).toBe(false);
+    expect(await schedule.status()).toBeNull();
     for (const method of ['pause', 'resume', 'runNow']) await expect(schedule[method]()).rejects.toThrow('no schedule');
     expect(await machine.kv.count('')).toBe(0);
   });
@@ -186,6 +187,7 @@ describe('a schedule', () => {
     await machine.start('@hourly');
     const calls = ['read', 'apply', 'watch'].map((method) => vi.spyOn(node, method));
     await machine.set('01-01T00:20', '01-01T00:59');
-    expect([...calls.map(({ mock }) => mock.calls), machine.ticks]).toEqual([[], [], [], []]);
+    expect(calls.map(({ mock }) => mock.calls)).toEqual([[], [], []]);
+    expect(machine.ticks).toEqual([]);
   });
 });

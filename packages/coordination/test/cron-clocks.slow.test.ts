@@ -54,7 +54,8 @@ describe('after an earlier release', () => {
     await right.actAsRelease(hourly);
     await behind.set('01-02T07:00');
     await right.set('01-02T07:00').then(() => right.actAsRelease(hourly));
-    expect([right.ticks, behind.ticks]).toEqual([['01-02T06:00'], ['01-01T07:00', '01-02T07:00']]);
+    expect(right.ticks).toEqual(['01-02T06:00']);
+    expect(behind.ticks).toEqual(['01-01T07:00', '01-02T07:00']);
   });
 });
 
@@ -77,7 +78,8 @@ describe('a clock', () => {
         '2028-01-01T00:00',
         '2028-01-01T02:00',
       ]);
-      expect([isGrowing(machine.tokens), machine.errors]).toEqual([true, [expect.stringContaining('continues')]]);
+      expect(isGrowing(machine.tokens)).toBe(true);
+      expect(machine.errors).toEqual([expect.stringContaining('continues')]);
     },
   );
 
@@ -96,7 +98,9 @@ describe('a clock', () => {
     const machine = new Machine(cluster, '01-01T00:30');
     const job = await machine.start(hourly, all);
     await machine.set('01-01T05:00', '01-01T00:40', '01-01T01:00', '01-01T02:00');
-    expect([machine.ticks.length, machine.errors.length, short(job.nextTick())]).toEqual([5, 2, '01-01T06:00']);
+    expect(machine.ticks).toHaveLength(5);
+    expect(machine.errors).toHaveLength(2);
+    expect(short(job.nextTick())).toBe('01-01T06:00');
     await machine.kv.delete(/delete (\S+)$/.exec(machine.errors[0])[1]);
     await after(10);
     await machine.set('01-01T03:00');
@@ -110,8 +114,10 @@ describe('a clock', () => {
     await behind.start(hourly);
     await behind.set('01-01T05:40', '01-01T06:00');
     await right.set('01-02T06:00');
-    expect([right.ticks, right.errors]).toEqual([['01-02T06:00'], []]);
-    expect([behind.ticks, behind.errors]).toEqual([[], [expect.stringContaining('in the future')]]);
+    expect(right.ticks).toEqual(['01-02T06:00']);
+    expect(right.errors).toEqual([]);
+    expect(behind.ticks).toEqual([]);
+    expect(behind.errors).toEqual([expect.stringContaining('in the future')]);
   });
 
   it('that was unset at the start does not make decades of ticks due', async () => {
@@ -134,6 +140,7 @@ describe('a clock', () => {
       await Machine.set(machines.slice(round % 3 === 0 ? 1 : 0), date);
     }
     expect(new Set(runs.map(({ tick }) => +tick)).size).toBe(runs.length);
-    expect([runs.length > 2, isGrowing(runs.map(({ token }) => token))]).toEqual([true, true]);
+    expect(runs.length > 2).toBe(true);
+    expect(isGrowing(runs.map(({ token }) => token))).toBe(true);
   });
 });

@@ -18,7 +18,8 @@ describe('a changed schedule', () => {
     await (await machine.start(expression, options)).stop();
     await machine.set('01-20T16:30');
     await machine.start(expression, options);
-    expect([machine.ticks, machine.errors]).toEqual([['01-01T06:00', ...expected], []]);
+    expect(machine.ticks).toEqual(['01-01T06:00', ...expected]);
+    expect(machine.errors).toEqual([]);
   });
 
   it('is not changed by another spelling', async () => {

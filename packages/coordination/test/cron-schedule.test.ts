@@ -57,6 +57,8 @@ describe('a schedule', () => {
   ])('reads %s as %s', (expression, plain) => {
     const schedule = new Schedule(expression, 'Etc/UTC', 'job', 0);
     const equals = (other, zone) => schedule.equals(new Schedule(other, zone, 'job', 0));
-    expect([equals(plain, 'utc'), equals(plain, 'Asia/Tokyo'), equals('@hourly', 'UTC')]).toEqual([true, false, false]);
+    expect(equals(plain, 'utc')).toBe(true);
+    expect(equals(plain, 'Asia/Tokyo')).toBe(false);
+    expect(equals('@hourly', 'UTC')).toBe(false);
   });
 });

@@ -61,10 +61,12 @@ describe('cron', () => {
     const next = cron(cluster.kv(other), 'job', everySecond, (run) => runs.push(run));
     await after(3_000);
     await next.stop();
-    expect([runs.length, (await yearly.lastRun()).state]).toEqual([1, 'running']);
+    expect(runs).toHaveLength(1);
+    expect((await yearly.lastRun()).state).toBe('running');
     await cluster.crash(dying);
     await after(1_100);
-    expect([runs[0].signal.aborted, (await yearly.lastRun()).state]).toEqual([true, 'interrupted']);
+    expect(runs[0].signal.aborted).toBe(true);
+    expect((await yearly.lastRun()).state).toBe('interrupted');
     await using _ = cron(cluster.kv(other), 'job', everySecond, (run) => runs.push(run));
     await until(() => runs.length === 2);
     expect(runs[1].token).toBeGreaterThan(runs[0].token);
@@ -78,10 +80,8 @@ describe('cron', () => {
     expect(await job.lastRun()).toBeNull();
     await until(() => errors.length === 2);
     await job.stop();
-    expect([errors, await job.lastRun()]).toMatchObject([
-      ['no paper', 'no paper'],
-      { state: 'failed', error: 'no paper' },
-    ]);
+    expect(await job.lastRun()).toMatchObject({ state: 'failed', error: 'no paper' });
+    expect(errors).toMatchObject(['no paper', 'no paper']);
   });
 
   it.each([

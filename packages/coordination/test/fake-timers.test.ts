@@ -37,7 +37,8 @@ it.each([
   cron(kv, 'report', '* * * * *', () => runs++);
   await kv.set('a', 1, { ttlMs: 100_000 });
   await advance(99);
-  expect([runs, await kv.count('a')]).toEqual([2, 1]);
+  expect(runs).toBe(2);
+  expect(await kv.count('a')).toBe(1);
   await advance(2);
   expect(await kv.count('a')).toBe(0);
   await node.stop({ graceful: false });

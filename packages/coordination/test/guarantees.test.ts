@@ -45,7 +45,8 @@ describe.each([
     const held = await acquire(cluster.kv(cut), { ttlMs: 1_000 });
     cluster.network.isolate(cut);
     await acquire(cluster.kv(other));
-    expect([held.signal.aborted, (await cluster.kv(other).txn({ if: [held.guard] })).ok]).toEqual([true, false]);
+    expect(held.signal.aborted).toBe(true);
+    expect((await cluster.kv(other).txn({ if: [held.guard] })).ok).toBe(false);
   });
 });
 
@@ -102,7 +103,8 @@ describe('a queue', () => {
     await after(2_000);
     for (const value of [1, 2, 3]) {
       const job = await second.take();
-      expect([job.value, await job.ack()]).toEqual([value, true]);
+      expect(job.value).toEqual(value);
+      expect(await job.ack()).toBe(true);
     }
     await expect(second.take({ timeoutMs: 1_000 })).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
   });
@@ -121,7 +123,10 @@ describe('a queue', () => {
     await jobs.push(1);
     const job = await jobs.take();
     await after(200);
-    expect([await job.extend(), await job.nack(), await job.ack(), await jobs.size()]).toEqual([false, false, true, 0]);
+    expect(await job.extend()).toBe(false);
+    expect(await job.nack()).toBe(false);
+    expect(await job.ack()).toBe(true);
+    expect(await jobs.size()).toBe(0);
   });
 });
 

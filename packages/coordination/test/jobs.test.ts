@@ -14,10 +14,8 @@ describe('push', () => {
     await jobs.pushMany(['low', 'plain', 'high', 'plain too', 'highest'], {
       each: (_, i) => ({ priority: [-3, 0, 2, 0, 10][i] }),
     });
-    expect([await jobs.counts(), await jobs.size()]).toEqual([
-      { waiting: 5, delayed: 1, active: 0, dead: 0, completed: 0 },
-      6,
-    ]);
+    expect(await jobs.counts()).toEqual({ waiting: 5, delayed: 1, active: 0, dead: 0, completed: 0 });
+    expect(await jobs.size()).toBe(6);
     expect(await drain(jobs, 6)).toEqual(['highest', 'high', 'plain', 'plain too', 'low', 'late']);
     expect(Math.floor((clock.now() - start) / 100)).toBe(50);
     await after(300);
@@ -30,7 +28,9 @@ describe('push', () => {
     const push = (value) => one.jobs.push(value, { dedupeKey: 'k', attempts: 1 });
     const first = await push(1);
     const job = await one.jobs.take();
-    expect([await push(2), await job.ack(), await one.jobs.size()]).toEqual([first, true, 0]);
+    expect(await push(2)).toEqual(first);
+    expect(await job.ack()).toBe(true);
+    expect(await one.jobs.size()).toBe(0);
     const second = await push(3);
     await (await one.jobs.take()).nack();
     expect(new Set([first, second, await push(4)]).size).toBe(3);
@@ -43,11 +43,9 @@ describe('push', () => {
     expect((await drain(one.jobs, 5)).every((value, i) => value.equals(large[i]))).toBe(true);
     await one.kv.setLimits({ quotaBytes: 2_500_000 });
     const error = await outcomeOf(one.jobs.pushMany(times(2_500, (i) => i)));
-    expect([error.code, error.details.ids.length, await one.jobs.size()]).toEqual([
-      'RAFT_QUOTA_EXCEEDED',
-      1_000,
-      1_000,
-    ]);
+    expect(error.code).toBe('RAFT_QUOTA_EXCEEDED');
+    expect(error.details.ids).toHaveLength(1_000);
+    expect(await one.jobs.size()).toBe(1_000);
   });
 });
 
@@ -59,11 +57,16 @@ describe('attempts', () => {
     for (let i = 0; i < 5; i++) await jobs.take();
     await expect(jobs.take({ timeoutMs: 2_000 })).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
     const dead = { id, state: 'dead', value: 'poison', attempt: 5, error: expect.stringContaining('in time') };
-    expect([await jobs.list('dead'), await jobs.size()]).toMatchObject([{ jobs: [dead], next: null }, 0]);
-    expect([await jobs.retry(id), await jobs.retry(id), (await jobs.take()).attempt]).toEqual([true, false, 6]);
+    expect(await jobs.list('dead')).toMatchObject({ jobs: [dead], next: null });
+    expect(await jobs.size()).toBe(0);
+    expect(await jobs.retry(id)).toBe(true);
+    expect(await jobs.retry(id)).toBe(false);
+    expect((await jobs.take()).attempt).toBe(6);
     await after(300);
     expect(await jobs.get(id)).toMatchObject({ state: 'waiting', failures: 0, stalls: 1 });
-    expect([await jobs.remove(id), await jobs.remove(id), await jobs.get(id)]).toEqual([true, false, null]);
+    expect(await jobs.remove(id)).toBe(true);
+    expect(await jobs.remove(id)).toBe(false);
+    expect(await jobs.get(id)).toBeNull();
   });
 
   it('are used up by nack only if the job has a number of them', async () => {
@@ -72,7 +75,8 @@ describe('attempts', () => {
     const id = await jobs.push('counted', { attempts: 2 });
     await jobs.push('for ever');
     for (let i = 0; i < 10; i++) await (await jobs.take()).nack({ error: `no ${i}` });
-    expect([await jobs.get(id), await jobs.take()]).toMatchObject([{ state: 'dead', error: 'no 1' }, { attempt: 9 }]);
+    expect(await jobs.get(id)).toMatchObject({ state: 'dead', error: 'no 1' });
+    expect(await jobs.take()).toMatchObject({ attempt: 9 });
   });
 
   it.each([
@@ -108,7 +112,8 @@ describe('a late acknowledgement', () => {
       await after(job.value);
       if (seen.push([job.attempt, await job.ack()]) === 3) break;
     }
-    expect([seen, await one.jobs.size()]).toEqual([times(3, () => [1, true]), 0]);
+    expect(await one.jobs.size()).toBe(0);
+    expect(seen).toEqual(times(3, () => [1, true]));
   });
 
   it('counts once, also for a dead letter, but not after its group has gone on', async () => {
@@ -118,12 +123,11 @@ describe('a late acknowledgement', () => {
     const [free, grouped] = [await jobs.take(), await jobs.take()];
     await after(200);
     const then = [{ type: 'increment', key: 'n' }];
-    expect([await free.ack({ then }), await free.ack({ then }), await grouped.ack({ then })]).toEqual([
-      true,
-      false,
-      false,
-    ]);
-    expect([(await kv.get('n')).value, (await jobs.counts()).dead]).toEqual([1, 1]);
+    expect(await free.ack({ then })).toBe(true);
+    expect(await free.ack({ then })).toBe(false);
+    expect(await grouped.ack({ then })).toBe(false);
+    expect((await kv.get('n')).value).toBe(1);
+    expect((await jobs.counts()).dead).toBe(1);
   });
 });
 
@@ -138,14 +142,15 @@ describe('a transaction', () => {
     await expect(current.ack({ then: [...then, { type: 'increment', key: 'text' }] })).rejects.toThrow(
       'not an integer',
     );
-    expect([await late.ack({ then }), await kv.get('n'), await next.size(), await jobs.size()]).toEqual([
-      false,
-      null,
-      0,
-      1,
-    ]);
-    expect([await current.ack({ then }), await current.ack({ then })]).toEqual([true, false]);
-    expect([(await kv.get('n')).value, await next.size(), await drain(next, 1)]).toEqual([1, 1, [Buffer.of(7)]]);
+    expect(await late.ack({ then })).toBe(false);
+    expect(await kv.get('n')).toBeNull();
+    expect(await next.size()).toBe(0);
+    expect(await jobs.size()).toBe(1);
+    expect(await current.ack({ then })).toBe(true);
+    expect(await current.ack({ then })).toBe(false);
+    expect((await kv.get('n')).value).toBe(1);
+    expect(await next.size()).toBe(1);
+    expect(await drain(next, 1)).toEqual([Buffer.of(7)]);
   });
 
   it('pushes only in the branch that runs', async () => {
@@ -157,7 +162,8 @@ describe('a transaction', () => {
       else: [step('b'), step('b')],
     });
     expect(results).toEqual([false, true].map((duplicate) => ({ id: results[0].id, duplicate })));
-    expect([await one.jobs.size(), await drain(one.jobs, 1)]).toEqual([1, ['b']]);
+    expect(await one.jobs.size()).toBe(1);
+    expect(await drain(one.jobs, 1)).toEqual(['b']);
   });
 });
 
@@ -176,7 +182,8 @@ describe('work', () => {
     const ids = await one.jobs.pushMany([0, 1, 2, 3, 4]);
     await after(1_500);
     await worker.stop();
-    expect([log, await one.jobs.finished(ids[3])]).toEqual([times(4, (i) => [i, 1]), [true, false]]);
+    expect(await one.jobs.finished(ids[3])).toEqual([true, false]);
+    expect(log).toEqual(times(4, (i) => [i, 1]));
     expect(await one.jobs.status()).toMatchObject({ waiting: 1, active: 0, failures: 0, idleWorkers: 0 });
   });
 
@@ -206,10 +213,8 @@ describe('work', () => {
     await one.jobs.push(1);
     await until(() => running.length > 0);
     await worker.stop({ timeoutMs: 1_000 });
-    expect([running[0].signal.reason.code, (await one.jobs.take({ timeoutMs: 500 })).attempt]).toEqual([
-      'RAFT_STOPPED',
-      2,
-    ]);
+    expect(running[0].signal.reason.code).toBe('RAFT_STOPPED');
+    expect((await one.jobs.take({ timeoutMs: 500 })).attempt).toBe(2);
   });
 
   it('aborts the signal of a worker that is cut off before another gets the job', async () => {
@@ -239,7 +244,8 @@ describe('work', () => {
     old.work(handler, { concurrency: 2, onError: (error) => errors.push(error) });
     await after(100);
     await cluster.nodes.get(cluster.followers[0]).stop({ releaseAfterMs: 500 });
-    expect([await next.finished(ids[1]), errors]).toEqual(['finishes', []]);
+    expect(await next.finished(ids[1])).toBe('finishes');
+    expect(errors).toEqual([]);
     expect(await next.status()).toMatchObject({ waiting: 3, active: 0, dead: 0, failures: 0, idleWorkers: 0 });
   });
 });
@@ -278,7 +284,8 @@ describe('control', () => {
     const workers = times(3, () => queue(one.cluster.kv(), 'q').work(handler, { concurrency: 4 }));
     await one.jobs.pushMany(times(30, (i) => i));
     await after(2_900);
-    expect([most, starts.length]).toEqual([2, 15]);
+    expect(most).toBe(2);
+    expect(starts).toHaveLength(15);
     expect(Math.min(...starts.slice(5).map((at, i) => at - starts[i]))).toBeGreaterThanOrEqual(999);
     await one.jobs.setLimits({ concurrency: null, rate: null });
     await after(50);
@@ -307,7 +314,8 @@ describe('control', () => {
     await jobs.pushMany([1, 2, 3], { group: 'g' });
     await (await jobs.take()).nack();
     const running = await jobs.take();
-    expect([await jobs.retryAll(), (await outcomeOf(jobs.take({ timeoutMs: 100 }))).code]).toEqual([1, 'RAFT_TIMEOUT']);
+    expect(await jobs.retryAll()).toBe(1);
+    expect((await outcomeOf(jobs.take({ timeoutMs: 100 }))).code).toBe('RAFT_TIMEOUT');
     await running.ack();
     expect(await drain(jobs, 2)).toEqual([1, 3]);
   });
@@ -321,13 +329,13 @@ describe('control', () => {
     );
     const first = await jobs.list('delayed', { limit: 10 });
     const second = await jobs.list('delayed', { after: first.next });
-    expect([[...first.jobs, ...second.jobs].map(({ value }) => value), second.next]).toEqual([
-      times(15, (i) => 14 - i),
-      null,
-    ]);
+    expect([...first.jobs, ...second.jobs].map(({ value }) => value)).toEqual(times(15, (i) => 14 - i));
+    expect(second.next).toBeNull();
     await jobs.retry(first.jobs[3].id);
     await kv.setLimits({ maxKeysVisited: 100 });
-    expect([await jobs.removeAll('delayed'), await jobs.size(), await drain(jobs, 1)]).toEqual([14, 1, [11]]);
+    expect(await jobs.removeAll('delayed')).toBe(14);
+    expect(await jobs.size()).toBe(1);
+    expect(await drain(jobs, 1)).toEqual([11]);
   });
 });
 
@@ -348,7 +356,8 @@ describe('finished', () => {
     await Promise.all([worker.stop(), after(7_900)]);
     expect(await all()).toEqual(expected);
     await after(1_200);
-    expect([await all(), await kv.count()]).toEqual([times(6, () => 'unknown'), 0]);
+    expect(await all()).toEqual(times(6, () => 'unknown'));
+    expect(await kv.count()).toBe(0);
   });
 
   it('tells an acknowledgement without a result from a removal', async () => {
@@ -357,12 +366,11 @@ describe('finished', () => {
     const ids = await jobs.pushMany([1, 2]);
     const outcomes = Promise.all(ids.map((id) => reasonOf(jobs.finished(id))));
     await drain(jobs, 1);
-    expect([await jobs.finished(ids[0]), await reasonOf(jobs.finished('9'.repeat(16)))]).toEqual([
-      undefined,
-      'unknown',
-    ]);
+    expect(await jobs.finished(ids[0])).toBeUndefined();
+    expect(await reasonOf(jobs.finished('9'.repeat(16)))).toBe('unknown');
     await jobs.remove(ids[1]);
-    expect([await outcomes, await reasonOf(jobs.finished(ids[1]))]).toEqual([[undefined, 'removed'], 'removed']);
+    expect(await outcomes).toEqual([undefined, 'removed']);
+    expect(await reasonOf(jobs.finished(ids[1]))).toBe('removed');
   });
 });
 
@@ -381,6 +389,9 @@ it('above the quota, pushes are refused, and jobs are still worked off, failed, 
   );
   await outcomeOf(jobs.finished(ids[2]));
   await worker.stop();
-  expect([(await first).details.reason, (await jobs.get(ids[1])).error.length]).toEqual(['dropped', 100]);
-  expect([await jobs.retry(ids[1]), await jobs.removeAll('dead'), await drain(jobs, 1)]).toEqual([true, 1, ['fails']]);
+  expect((await first).details.reason).toBe('dropped');
+  expect((await jobs.get(ids[1])).error).toHaveLength(100);
+  expect(await jobs.retry(ids[1])).toBe(true);
+  expect(await jobs.removeAll('dead')).toBe(1);
+  expect(await drain(jobs, 1)).toEqual(['fails']);
 });

@@ -34,7 +34,8 @@ describe('a lock', () => {
   it('has one holder at a time, in the order of arrival, with growing tokens, and leaves nothing behind', async () => {
     await using cluster = await KvCluster.start();
     const { order, tokens, most } = await contend(cluster, 9, (kv) => lock(kv, 'job'));
-    expect([order, most]).toEqual([[...Array(9).keys()], 1]);
+    expect(order).toEqual([...Array(9).keys()]);
+    expect(most).toBe(1);
     expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
     expect(await leftovers(cluster.kv())).toEqual([]);
   });
@@ -46,9 +47,11 @@ describe('a lock', () => {
     const next = lock(other, 'job', { ttlMs: 2_000 });
     await cluster.crash(cluster.leader);
     expect(await Promise.race([next, after(5_000)])).toBeUndefined();
-    expect([held.signal.aborted, await tryLock(other, 'job')]).toEqual([false, null]);
+    expect(held.signal.aborted).toBe(false);
+    expect(await tryLock(other, 'job')).toBeNull();
     await Promise.all([held.release(), held.release()]);
-    expect([held.signal.aborted, (await next).token > held.token]).toEqual([true, true]);
+    expect(held.signal.aborted).toBe(true);
+    expect((await next).token > held.token).toBe(true);
   });
 
   it('goes to the next when its holder is cut off, who is told first and refused afterwards', async () => {
@@ -63,7 +66,8 @@ describe('a lock', () => {
     expect(held.signal.reason).toMatchObject({ code: 'RAFT_LEASE_EXPIRED' });
     await held.release();
     cluster.network.heal();
-    expect([await write(cluster.kv(cut), held), await write(cluster.kv(other), next)]).toEqual([false, true]);
+    expect(await write(cluster.kv(cut), held)).toBe(false);
+    expect(await write(cluster.kv(other), next)).toBe(true);
   });
 
   it('is not given to a waiter whose predecessor gives up', async () => {
@@ -91,7 +95,8 @@ describe('a lock', () => {
     const held = await lock(cluster.kv(), 'job', { signal: abort.signal, timeoutMs: 50 });
     abort.abort();
     await after(100);
-    expect([held.signal.aborted, await tryLock(cluster.kv(), 'job')]).toEqual([false, null]);
+    expect(held.signal.aborted).toBe(false);
+    expect(await tryLock(cluster.kv(), 'job')).toBeNull();
   });
 
   it('tells its holder at once when an operator removes it, and a removed waiter queues again', async () => {
@@ -160,7 +165,8 @@ describe('a semaphore', () => {
   it('has as many holders as permits, in the order of arrival', async () => {
     await using cluster = await KvCluster.start();
     const { order, most } = await contend(cluster, 12, (kv) => semaphore(kv, 'pool', { permits: 3 }));
-    expect([order, most]).toEqual([[...Array(12).keys()], 3]);
+    expect(order).toEqual([...Array(12).keys()]);
+    expect(most).toBe(3);
   });
 
   it('admits a waiter when any holder releases, and rejects another number of permits', async () => {
@@ -171,7 +177,8 @@ describe('a semaphore', () => {
     await expect(acquire(5)).rejects.toThrow('in use with 2 permits, not 5');
     await second.release();
     await (await third).release();
-    expect([(await fourth).signal.aborted, first.signal.aborted]).toEqual([false, false]);
+    expect((await fourth).signal.aborted).toBe(false);
+    expect(first.signal.aborted).toBe(false);
   });
 });
 
@@ -188,5 +195,6 @@ it('an election shows each leader to its watchers', async () => {
   const second = await waiting;
   expect(await changed).toEqual([{ value: { url: 'two' }, token: second.token }]);
   await second.release();
-  expect([await take(leaders, 1), await leaderOf(cluster.kv('a'), 'web')]).toEqual([[null], null]);
+  expect(await take(leaders, 1)).toEqual([null]);
+  expect(await leaderOf(cluster.kv('a'), 'web')).toBeNull();
 });

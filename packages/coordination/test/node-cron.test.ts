@@ -14,7 +14,8 @@ it('node-cron runs each tick of a distributed task on one of three instances', a
   });
   await vi.waitUntil(() => runs.length >= 2 && skips.length >= 4, { timeout: 30_000 });
   await Promise.all(tasks.map((task) => task.destroy()));
-  expect([runs, new Set(skips)]).toEqual([[...new Set(runs)], new Set(['not-elected'])]);
+  expect(runs).toEqual([...new Set(runs)]);
+  expect(new Set(skips)).toEqual(new Set(['not-elected']));
   const late = nodeCronCoordinator(cluster.kv('a'));
   expect(await late.shouldRun(`report:${new Date(runs[0]).toISOString()}`, 1)).toBe(false);
 });

@@ -67,7 +67,8 @@ it('a job gets past 200 dead workers within three seconds, with its first attemp
   await after(100);
   const start = clock.now();
   await jobs.push(1);
-  expect([(await taking).attempt, Math.floor((clock.now() - start) / 1_000)]).toEqual([1, 2]);
+  expect((await taking).attempt).toBe(1);
+  expect(Math.floor((clock.now() - start) / 1_000)).toBe(2);
   await after(600);
   expect(await cluster.kv(other).count('_coordination/queue/q/waiters/')).toBe(0);
 });

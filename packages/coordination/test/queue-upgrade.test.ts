@@ -51,7 +51,8 @@ it('workers of the release and new ones share a queue, and nothing stays behind'
   expect(seen.map(([, value]) => value).sort((a, b) => a - b)).toEqual(times(20, (i) => i));
   expect(await jobs.removeAll('completed')).toBe(seen.filter(([who]) => who === 'old').length);
   await after(1_100);
-  expect([new Set(seen.map(([who]) => who)).size, await kv.count()]).toEqual([2, 0]);
+  expect(new Set(seen.map(([who]) => who)).size).toBe(2);
+  expect(await kv.count()).toBe(0);
 });
 
 it('a worker of the release sees a delayed job when it is due, and never a grouped or dead one', async () => {
@@ -71,7 +72,8 @@ it('the timeouts of a worker of the release end only a job that has a number of 
   await using one = await alone();
   await one.jobs.pushMany([2, 0], { each: (attempts) => attempts > 0 && { attempts } });
   for (let i = 0; i < 9; i++) await takeAsRelease(one.kv, 10).then(() => after(50));
-  expect([(await one.jobs.counts()).dead, await one.jobs.take()]).toMatchObject([1, { value: 0, attempt: 5 }]);
+  expect((await one.jobs.counts()).dead).toBe(1);
+  expect(await one.jobs.take()).toMatchObject({ value: 0, attempt: 5 });
 });
 
 it('a cluster at version 2 works off jobs and rejects new options, and its workers go on when it rises', async () => {
@@ -91,7 +93,9 @@ it('a cluster at version 2 works off jobs and rejects new options, and its worke
   await jobs.pushMany(['slow', 'fails', 'plain']);
   await other.pushMany([1, 2]);
   const [held, taken] = [await other.take(), await other.take()];
-  expect([await taken.extend(), await taken.nack({ delayMs: 10 }), await drain(other, 1)]).toEqual([true, true, [2]]);
+  expect(await taken.extend()).toBe(true);
+  expect(await taken.nack({ delayMs: 10 })).toBe(true);
+  expect(await drain(other, 1)).toEqual([2]);
   const calls = [
     jobs.push(1, { delayMs: 1 }),
     jobs.pause(),
@@ -103,7 +107,9 @@ it('a cluster at version 2 works off jobs and rejects new options, and its worke
   }
   expect(await held.ack({ then: [{ type: 'set', key: 'k', value: 1 }] })).toBe(true);
   await after(3_500);
-  expect([seen, await jobs.size(), await other.size()]).toEqual([['slow1', 'fails1', 'plain1', 'fails2'], 0, 0]);
+  expect(await jobs.size()).toBe(0);
+  expect(await other.size()).toBe(0);
+  expect(seen).toEqual(['slow1', 'fails1', 'plain1', 'fails2']);
 
   const pushedAt = clock.now();
   await other.push('waits');
@@ -124,7 +130,8 @@ it('after a restore, jobs keep their states and ages', async () => {
   const third = await jobs.push(3);
   await after(1_000);
   const ages = await Promise.all([first, third].map(async (id) => clock.wallNow() - (await jobs.get(id)).pushedAt));
-  expect([ages[0] >= 3_000 && ages[0] < 5_000, Math.round(ages[1] / 1_000)]).toEqual([true, 1]);
+  expect(ages[0] >= 3_000 && ages[0] < 5_000).toBe(true);
+  expect(Math.round(ages[1] / 1_000)).toBe(1);
   expect((await Promise.all([drain(jobs, 3), after(100).then(() => jobs.resume())]))[0]).toEqual([1, 2, 3]);
 });
 

@@ -21,7 +21,8 @@ describe('a queue', () => {
     await until(() => done.length === 30);
     abort.abort('done');
     expect(await Promise.allSettled(workers)).toEqual(Array(6).fill({ status: 'rejected', reason: 'done' }));
-    expect([done.sort((a, b) => a - b), new Set(await Promise.all(pushed)).size]).toEqual([[...Array(30).keys()], 30]);
+    expect(done.sort((a, b) => a - b)).toEqual([...Array(30).keys()]);
+    expect(new Set(await Promise.all(pushed)).size).toBe(30);
     expect(await queues[0].removeAll('completed')).toBe(30);
     expect(await cluster.kv(cluster.leader).count()).toBe(0);
   });
@@ -37,13 +38,13 @@ describe('a queue', () => {
     const second = await jobs.take();
     expect(clock.now() - extendedAt).toBeGreaterThanOrEqual(500);
     expect(second).toMatchObject({ id, value: Buffer.from('bytes'), attempt: 2 });
-    expect([await first.ack(), await first.nack(), await first.extend(), await jobs.size()]).toEqual([
-      false,
-      false,
-      false,
-      1,
-    ]);
-    expect([await second.ack(), await second.ack(), await jobs.size()]).toEqual([true, false, 0]);
+    expect(await first.ack()).toBe(false);
+    expect(await first.nack()).toBe(false);
+    expect(await first.extend()).toBe(false);
+    expect(await jobs.size()).toBe(1);
+    expect(await second.ack()).toBe(true);
+    expect(await second.ack()).toBe(false);
+    expect(await jobs.size()).toBe(0);
     await expect(jobs.take({ timeoutMs: 100 })).rejects.toThrow("no job came from the queue 'mail' within 100 ms");
   });
 
@@ -55,11 +56,9 @@ describe('a queue', () => {
     const again = await jobs.take();
     await again.nack({ delayMs: 300 });
     expect(await again.ack()).toBe(false);
-    expect([again, await jobs.take(), await jobs.take()]).toMatchObject([
-      { value: 'one', attempt: 2 },
-      { value: 'two', attempt: 1 },
-      { value: 'one', attempt: 3 },
-    ]);
+    expect(again).toMatchObject({ value: 'one', attempt: 2 });
+    expect(await jobs.take()).toMatchObject({ value: 'two', attempt: 1 });
+    expect(await jobs.take()).toMatchObject({ value: 'one', attempt: 3 });
   });
 });
 
@@ -70,7 +69,10 @@ it('a counter gives each caller another value', async () => {
   expect(values.sort()).toEqual([1, 2, 3, 4, 5, 6]);
   const [one] = counters;
   await expect(one.add(0.5)).rejects.toThrow('by must be an integer');
-  expect([await one.add(-2), await one.get(), await one.reset(), await one.get()]).toEqual([4, 4, 4, 0]);
+  expect(await one.add(-2)).toBe(4);
+  expect(await one.get()).toBe(4);
+  expect(await one.reset()).toBe(4);
+  expect(await one.get()).toBe(0);
 });
 
 it('a rate limit allows no more than its limit in any window, over all nodes', async () => {
@@ -82,7 +84,9 @@ it('a rate limit allows no more than its limit in any window, over all nodes', a
     (await Promise.all(cluster.ids.map((id) => call(id)))).filter(({ allowed }) => allowed).length;
   expect(await burst()).toBe(2);
   const { allowed, retryAfterMs } = await call('b');
-  expect([allowed, Math.round(retryAfterMs / 10), (await call('b', 'bob')).allowed]).toEqual([false, 10, true]);
+  expect(allowed).toBe(false);
+  expect(Math.round(retryAfterMs / 10)).toBe(10);
+  expect((await call('b', 'bob')).allowed).toBe(true);
   await after(retryAfterMs + 5);
   expect(await burst()).toBe(1);
   await after(1_100);

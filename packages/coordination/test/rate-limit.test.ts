@@ -24,16 +24,15 @@ describe.each([
       remaining: 4 * tenth,
       retryAfterMs: expect.closeTo(700, -1),
     });
-    expect([await call(0), await call(4 * tenth), await call(0)]).toMatchObject([
-      { allowed: true, remaining: 4 * tenth },
-      { allowed: true, remaining: 0 },
-      { allowed: false, remaining: 0 },
-    ]);
+    expect(await call(0)).toMatchObject({ allowed: true, remaining: 4 * tenth });
+    expect(await call(4 * tenth)).toMatchObject({ allowed: true, remaining: 0 });
+    expect(await call(0)).toMatchObject({ allowed: false, remaining: 0 });
     await after(710);
     expect((await call(1)).remaining).toBe(6 * tenth - 1);
     await call(1, 'ann/b');
     await rateLimit.reset(cluster.kv(), 'ann');
-    expect([(await call(0)).remaining, (await call(0, 'ann/b')).remaining]).toEqual([limit, limit - 1]);
+    expect((await call(0)).remaining).toEqual(limit);
+    expect((await call(0, 'ann/b')).remaining).toEqual(limit - 1);
   });
 });
 
@@ -52,7 +51,8 @@ describe('a large rate limit', () => {
     const kv = cluster.kv();
     await kv.txn({ then: [{ type: 'append', prefix, value: 1, ttlMs: 1_000 }] });
     const { remaining } = await rateLimit(kv, 'ann', { limit: 100, windowMs: 1_000, cost: 3 });
-    expect([remaining, await kv.count(prefix)]).toEqual([96, 4]);
+    expect(remaining).toBe(96);
+    expect(await kv.count(prefix)).toBe(4);
   });
 
   it('keeps its count through an upgrade, and does not wait for a member that is down for it', async () => {
@@ -66,7 +66,9 @@ describe('a large rate limit', () => {
     await cluster.start('c');
     await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion >= 3);
     unaware.commands.version = async () => 2;
-    expect([await remaining(kv, 600), await remaining(unaware, 1), await kv.count(prefix)]).toEqual([390, 389, 11]);
+    expect(await remaining(kv, 600)).toBe(390);
+    expect(await remaining(unaware, 1)).toBe(389);
+    expect(await kv.count(prefix)).toBe(11);
   });
 
   it('is not disturbed by another value in its key', async () => {

@@ -37,8 +37,10 @@ describe('after a restore', () => {
     const lost = await jobs.take();
     await cluster.restore(backup);
     const current = await jobs.take();
-    expect([current.id, current.attempt]).toEqual([lost.id, lost.attempt]);
-    expect([await lost.ack(), await current.ack()]).toEqual([false, true]);
+    expect(current.id).toEqual(lost.id);
+    expect(current.attempt).toEqual(lost.attempt);
+    expect(await lost.ack()).toBe(false);
+    expect(await current.ack()).toBe(true);
   });
 
   it.each(['skip', 'once', 'all'])('cron with missed: %s repeats no tick of the lost cluster', async (missed) => {
@@ -76,6 +78,7 @@ describe('after a restore', () => {
     await using job = cron(cluster.kv(), 'job', '@yearly', (run) => runs.push(run));
     await cluster.kv().revision();
     await after(600);
-    expect([runs, (await job.status()).runRequested]).toEqual([[], false]);
+    expect((await job.status()).runRequested).toBe(false);
+    expect(runs).toEqual([]);
   });
 });

@@ -99,7 +99,8 @@ describe('a graceful stop', () => {
       expect(await timed(Promise.all(successors))).toBeLessThan(500);
       expect(await Promise.all(successors)).toEqual([true, true, true]);
       await stopped;
-      expect([await cluster.next.get('instances/old'), (await cluster.next.get('cache')).value]).toEqual([null, 1]);
+      expect(await cluster.next.get('instances/old')).toBeNull();
+      expect((await cluster.next.get('cache')).value).toBe(1);
       await Promise.all([held[0].release(), lease.revoke()]);
     },
   );
@@ -150,7 +151,8 @@ describe('a graceful stop', () => {
     handlers[kind](cluster.next, () => new Promise(() => log.push('successor')));
     expect(await timed(cluster.stop())).toBeLessThan(4_500);
     await until(() => log.length === 3, { withinMs: 1_100 });
-    expect([log, await done]).toEqual([['started', 'finished', 'successor'], undefined]);
+    expect(await done).toBeUndefined();
+    expect(log).toEqual(['started', 'finished', 'successor']);
   });
 
   it.each(Object.keys(handlers))(
@@ -201,10 +203,8 @@ describe('a graceful stop', () => {
     await until(() => log.length > 0);
     await Promise.all([cluster.stop({ releaseAfterMs: 500 }), loop]);
     const rest = [await next.take({ timeoutMs: 500 }), await next.take({ timeoutMs: 500 })];
-    expect([log, rest.map((job) => job.value)]).toEqual([
-      ['in the loop', true],
-      ['taken', 'waiting'],
-    ]);
+    expect(log).toEqual(['in the loop', true]);
+    expect(rest.map((job) => job.value)).toEqual(['taken', 'waiting']);
   });
 
   const loops = (kv) => [
@@ -273,7 +273,9 @@ it('isHeld is right after a pause, before any timer has fired', async () => {
   pausedMs = 500;
   expect(held.isHeld()).toBe(true);
   pausedMs = 1_000;
-  expect([held.signal.aborted, held.isHeld(), held.signal.aborted]).toEqual([false, false, true]);
+  expect(held.signal.aborted).toBe(false);
+  expect(held.isHeld()).toBe(false);
+  expect(held.signal.aborted).toBe(true);
 });
 
 describe('withLock', () => {

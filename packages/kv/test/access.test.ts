@@ -102,12 +102,16 @@ describe('permissions', () => {
     const { watches } = (await readEtcd(map, { op: 'watches' }, undefined, { user: 'a' })).value;
     const keys = { key: 'a/', end: 'a0' };
     const cursor = watches.open(keys, 2, false, notifyEtcd);
-    expect([watcher.take().events, cursor.take().events, watches.denial(keys)]).toEqual([[], [], undefined]);
+    expect(watcher.take().events).toEqual([]);
+    expect(cursor.take().events).toEqual([]);
+    expect(watches.denial(keys)).toBeUndefined();
     await changeAccess(map, [{ op: 'revokeRole', user: 'a', role: 'a' }]);
-    expect([notify.mock.calls.length, notifyEtcd.mock.calls.length]).toEqual([1, 1]);
+    expect(notify.mock.calls).toHaveLength(1);
+    expect(notifyEtcd.mock.calls).toHaveLength(1);
     await map.kv.set('a/x', 1);
     expect(() => watcher.take()).toThrow('may not read the prefix "a/"');
-    expect([cursor.take(), watches.denial(keys)]).toEqual(times(2, () => ({ failure: 'permissionDenied' })));
+    expect(cursor.take()).toEqual({ failure: 'permissionDenied' });
+    expect(watches.denial(keys)).toEqual({ failure: 'permissionDenied' });
   });
 
   it('cannot be had by naming another principal inside a request', async () => {
@@ -154,7 +158,8 @@ describe('a lease', () => {
     await a.keepAlive(id);
     await map.restart();
     await expect(mate.revoke(id)).rejects.toMatchObject(forbidden);
-    expect([await all(mate.leases()), (await all(a.leases())).length]).toEqual([[], 1]);
+    expect(await all(mate.leases())).toEqual([]);
+    expect(await all(a.leases())).toHaveLength(1);
     await a.set('a/x', 1, { lease: id });
     await mate.keepAlive(id);
     await map.kv.set('b/x', 1, { lease: id });
@@ -208,7 +213,9 @@ describe('users and roles', () => {
     await changeAccess(map, [{ op: 'removeUser', user: 'a' }]);
     expect(map.machine.digest()).not.toBe(digest);
     await map.machine.restore(snapshot, { index: map.index });
-    expect([map.machine.digest(), await readAccess(map), await map.keys()]).toEqual([digest, view, []]);
+    expect(map.machine.digest()).toEqual(digest);
+    expect(await readAccess(map)).toEqual(view);
+    expect(await map.keys()).toEqual([]);
     await map.kv.deleteRange({ prefix: '' });
     await clientOf(map, 'a').set('a/x', 1);
   });
@@ -273,10 +280,8 @@ describe('users and roles', () => {
       { op: 'removeToken', user: 'a', id },
       { op: 'setPassword', user: 'a', passwordHash: 'other' },
     ]);
-    expect([await attempts(), map.machine.access.principalOf(token)]).toEqual([
-      times(2, () => 'invalidAuthToken'),
-      null,
-    ]);
+    expect(await attempts()).toEqual(times(2, () => 'invalidAuthToken'));
+    expect(map.machine.access.principalOf(token)).toBeNull();
   });
 
   it('let a caller without a name do everything until authentication is enabled, and root afterwards', async () => {
@@ -287,11 +292,9 @@ describe('users and roles', () => {
     expect(await writeEtcd(map, put('x'), undefined, { user: null })).toEqual({ failure: 'userEmpty' });
     await clientOf(map, 'root').setLimits({ quotaBytes: 1e6 });
     const disable = { op: 'disable' };
-    expect([await change(null, disable), await change('a', disable), await change('root', disable)]).toEqual([
-      'userEmpty',
-      'permissionDenied',
-      undefined,
-    ]);
+    expect(await change(null, disable)).toBe('userEmpty');
+    expect(await change('a', disable)).toBe('permissionDenied');
+    expect(await change('root', disable)).toBeUndefined();
   });
 });
 
@@ -359,10 +362,8 @@ describe('a namespace', () => {
     const kv = clientOf(map, 'a').namespace('a/').namespace('in/');
     await kv.setMany(['1', '2', '3'].map((key) => ({ key, value: key })));
     await kv.set('bytes', Uint8Array.of(1), { ttlMs: 1_000 });
-    expect([kv.prefix, await map.keys({ prefix: 'a/in/' })]).toEqual([
-      'a/in/',
-      ['a/in/1', 'a/in/2', 'a/in/3', 'a/in/bytes'],
-    ]);
+    expect(kv.prefix).toBe('a/in/');
+    expect(await map.keys({ prefix: 'a/in/' })).toEqual(['a/in/1', 'a/in/2', 'a/in/3', 'a/in/bytes']);
     expect(await kv.get('bytes')).toMatchObject({ key: 'bytes', value: Buffer.of(1) });
     expect(await kv.cas('1', { version: 0 }, 0)).toMatchObject({ ok: false, current: { key: '1' } });
     expect(await kv.range({ start: '2', limit: 1 })).toMatchObject({ entries: [{ key: '2' }], next: '2' });
@@ -384,7 +385,8 @@ describe('a namespace', () => {
       { keys: 1 },
     ]);
     expect(await kv.timeToLive(results[2].id)).toMatchObject({ keys: 1 });
-    expect([await kv.count(), await kv.revision()]).toEqual([5, map.index]);
+    expect(await kv.count()).toBe(5);
+    expect(await kv.revision()).toEqual(map.index);
     expect(await kv.deleteRange({ start: '' })).toMatchObject({ deleted: 5 });
     expect(await map.keys()).toEqual(['a/0', 'a/in0', 'b/x']);
   });

@@ -42,10 +42,8 @@ it('reads at each revision what was there then, and its events rebuild the state
       machine = new KvStateMachine();
       await machine.restore(cut(bytes, [7]), { version: 2, index });
     }
-    expect([machine.digest(), await bytesOf(machine.snapshot())]).toEqual([
-      straight.digest(),
-      await bytesOf(straight.snapshot()),
-    ]);
+    expect(machine.digest()).toEqual(straight.digest());
+    expect(await bytesOf(machine.snapshot())).toEqual(await bytesOf(straight.snapshot()));
     const { events } = machine.openWatch({ prefix: '' }, { from: 0, notify() {} }).take();
     for (const [revision, entries] of states) {
       expect(machine.query({ type: 'range', ...asked, revision }).entries).toEqual(select(entries, asked));

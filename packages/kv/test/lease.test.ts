@@ -23,10 +23,12 @@ describe('a lease', () => {
     const [x, y] = await take(kv.watch({ prefix: '' }), 2);
     expect(clock.now() - renewedAt).toBeGreaterThanOrEqual(1_000);
     expect(clock.now() - renewedAt).toBeLessThan(1_010);
-    expect([x.key, y]).toEqual(['x', { type: 'delete', key: 'y', version: x.version }]);
+    expect(x.key).toBe('x');
+    expect(y).toEqual({ type: 'delete', key: 'y', version: x.version });
     await expect(lease.keepAlive()).rejects.toMatchObject({ code: 'RAFT_LEASE_EXPIRED' });
     await expect(kv.set('z', 1, { lease: lease.id })).rejects.toMatchObject({ code: 'RAFT_LEASE_EXPIRED' });
-    expect([await kv.timeToLive(lease.id), await kv.revoke(lease.id)]).toEqual([null, { existed: false, deleted: 0 }]);
+    expect(await kv.timeToLive(lease.id)).toBeNull();
+    expect(await kv.revoke(lease.id)).toEqual({ existed: false, deleted: 0 });
   });
 
   it('is late by no more than the election when the leader fails, and survives a snapshot', async () => {
@@ -82,7 +84,8 @@ describe('a lease', () => {
     }
     expect(await leaseIds(kv)).toHaveLength(2_700);
     await after(110);
-    expect([await kv.count(), await leaseIds(kv)]).toEqual([0, []]);
+    expect(await kv.count()).toBe(0);
+    expect(await leaseIds(kv)).toEqual([]);
   });
 });
 
@@ -94,9 +97,11 @@ describe('a lease that renews itself', () => {
     await kv.set('k', 1, { lease: lease.id });
     await cluster.crash(cluster.leader);
     await after(5_000);
-    expect([lease.signal.aborted, await kv.count()]).toEqual([false, 1]);
+    expect(lease.signal.aborted).toBe(false);
+    expect(await kv.count()).toBe(1);
     await lease[Symbol.asyncDispose]();
-    expect([lease.signal.reason.code, await kv.count()]).toEqual(['RAFT_LEASE_EXPIRED', 0]);
+    expect(lease.signal.reason.code).toBe('RAFT_LEASE_EXPIRED');
+    expect(await kv.count()).toBe(0);
   });
 
   it('aborts its signal before the others see it end, when its node is cut off', async () => {

@@ -119,7 +119,8 @@ describe('the meter', () => {
     const { kv } = await smallMap();
     const parse = vi.spyOn(JSON, 'parse');
     const { ok } = await kv.txn({ if: times(900, () => ({ key: 'doc', op: '!=', value: 0 })) });
-    expect([ok, parse.mock.calls.length]).toEqual([true, 0]);
+    expect(ok).toBe(true);
+    expect(parse.mock.calls).toHaveLength(0);
     parse.mockRestore();
   });
 });
@@ -176,10 +177,8 @@ describe('the quota', () => {
     const { kv } = new LoneMap();
     const sizeWith = async (value) => kv.set('k', value).then(async () => (await kv.usage()).bytes);
     const empty = await sizeWith(Buffer.of());
-    expect([
-      (await sizeWith(Buffer.alloc(3_000, 255))) - empty,
-      (await sizeWith(`€${'x'.repeat(997)}`)) - empty,
-    ]).toEqual([3_000, 2_000]);
+    expect((await sizeWith(Buffer.alloc(3_000, 255))) - empty).toBe(3_000);
+    expect((await sizeWith(`€${'x'.repeat(997)}`)) - empty).toBe(2_000);
   });
 
   it("is the smallest member's, for as long as that is a member", async () => {

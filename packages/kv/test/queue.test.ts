@@ -124,7 +124,8 @@ it('a member that restores a snapshot before every entry agrees with one that ne
     }
     expect(commands.deliveries.length).toBeGreaterThan(10);
     await maps[0].kv.deleteRange({ prefix: '' });
-    expect([maps[0].machine.queueFigures(0), maps[0].machine.nextWakeTime()]).toEqual([[], undefined]);
+    expect(maps[0].machine.queueFigures(0)).toEqual([]);
+    expect(maps[0].machine.nextWakeTime()).toBeUndefined();
     expect(maps[0].machine.quotaUsage().bytes).toBe(0);
   }
 });
@@ -135,7 +136,8 @@ it('a queue keeps results of a bounded size, and a wake-up does a bounded part o
   const step = (action, fields) => ({ type: 'queue', queue: 'q', action, ...fields });
   for (let i = 0; i < 6; i++) await run(Array(1_000).fill({ type: 'push', queue: 'q', value: 1, delayMs: 10 }));
   map.wakeAt(10);
-  expect([map.machine.queueFigures(0)[0].delayed > 0, map.machine.nextWakeTime()]).toEqual([true, 10]);
+  expect(map.machine.queueFigures(0)[0].delayed > 0).toBe(true);
+  expect(map.machine.nextWakeTime()).toBe(10);
   map.wakeAt(10);
   expect(map.machine.queueFigures(0)).toMatchObject([{ waiting: 6_000, delayed: 0 }]);
   await map.kv.setLimits({ quotaBytes: 16_000_000 });

@@ -26,5 +26,6 @@ it('a node reports the quota from 80 % on, and logs a full map once until it has
 
   vi.spyOn(cluster.machines.get('a'), 'quotaUsage').mockImplementation(() => JSON.parse('broken'));
   await after(500);
-  expect([node.state, node.stats().quotaBytes]).toEqual(['running', undefined]);
+  expect(node.state).toBe('running');
+  expect(node.stats().quotaBytes).toBeUndefined();
 });

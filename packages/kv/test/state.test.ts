@@ -37,9 +37,12 @@ describe.each([
     expect(await map.kv.timeToLive(id)).toMatchObject({ remainingMs: 1 });
     await map.kv.keepAlive(id);
     map.wakeAt(200);
-    expect([await map.keys(), map.machine.nextWakeTime()]).toEqual([['a', 'b', 'c'], 201]);
+    expect(await map.keys()).toEqual(['a', 'b', 'c']);
+    expect(map.machine.nextWakeTime()).toBe(201);
     map.wakeAt(201);
-    expect([await map.keys(), await all(map.kv.leases()), map.machine.nextWakeTime()]).toEqual([[], [], undefined]);
+    expect(await map.keys()).toEqual([]);
+    expect(await all(map.kv.leases())).toEqual([]);
+    expect(map.machine.nextWakeTime()).toBeUndefined();
     expect(map.batchesFrom(map.index)[0].events.map(({ key }) => key)).toEqual(['a', 'b', 'c']);
   });
 
@@ -54,15 +57,19 @@ describe.each([
       await expect(kv.txn({ then: [{ ...step, lease }] })).rejects.toMatchObject({ ...expired, details: { lease } });
     }
     const { results } = await kv.txn({ then: [{ type: 'timeToLive', prefix: 'k' }] });
-    expect([await kv.timeToLive(lease), results, map.machine.nextWakeTime()]).toEqual([null, [null], 100]);
-    expect([await kv.revoke(lease), await map.keys()]).toEqual([{ existed: false, deleted: 1 }, []]);
+    expect(await kv.timeToLive(lease)).toBeNull();
+    expect(results).toEqual([null]);
+    expect(map.machine.nextWakeTime()).toBe(100);
+    expect(await kv.revoke(lease)).toEqual({ existed: false, deleted: 1 });
+    expect(await map.keys()).toEqual([]);
   });
 
   it('ends leases in the order of their deadlines, whatever their ids and digits', async () => {
     const map = new Member();
     await map.kv.txn({ then: [1_000, 20, 9, 100].map((ttlMs) => set(`k${ttlMs}`, 1, { ttlMs })) });
     for (const [i, time] of [9, 20, 100, 1_000].entries()) {
-      expect([await map.kv.count(), map.machine.nextWakeTime()]).toEqual([4 - i, time]);
+      expect(await map.kv.count()).toEqual(4 - i);
+      expect(map.machine.nextWakeTime()).toEqual(time);
       map.wakeAt(time);
     }
   });
@@ -94,8 +101,10 @@ describe.each([
     expect(leases).toEqual({ a: one.id, b: two.id, c: one.id, new: two.id, permanent: undefined });
     const { results } = await kv.txn({ then: ['b', '', 'p', 'z'].map((prefix) => ({ type: 'timeToLive', prefix })) });
     expect(results).toMatchObject([{ id: two.id, keys: 2 }, { id: one.id, keys: 2 }, null, null]);
-    expect([await kv.timeToLive(two.id), await kv.timeToLive('9')]).toMatchObject([{ ttlMs: 200 }, null]);
-    expect([await kv.revoke(one.id), await kv.count()]).toEqual([{ existed: true, deleted: 2 }, 3]);
+    expect(await kv.timeToLive(two.id)).toMatchObject({ ttlMs: 200 });
+    expect(await kv.timeToLive('9')).toBeNull();
+    expect(await kv.revoke(one.id)).toEqual({ existed: true, deleted: 2 });
+    expect(await kv.count()).toBe(3);
   });
 
   it('never repeats a sequence number, also after its key was deleted, and follows the cluster time', async () => {
@@ -199,7 +208,8 @@ describe.each([
     const digest = map.machine.digest();
     await map.kv.delete('absent');
     await map.kv.txn({ then: [set('brief'), { type: 'delete', key: 'brief' }] });
-    expect([map.machine.digest(), (await map.kv.history()).changes]).toEqual([digest, 0]);
+    expect(map.machine.digest()).toEqual(digest);
+    expect((await map.kv.history()).changes).toBe(0);
   });
 
   it.each([true, false])(
@@ -228,7 +238,8 @@ describe.each([
     map.upgrade();
     expect(await etcd(put)).toMatchObject({ revision: 44, pairs: [{ created: 41, modified: 43, writes: 2 }] });
     const compaction = { op: 'compact', revision: 43 };
-    expect([await etcd(compaction), await etcd(compaction)]).toEqual([{ revision: 44 }, { failure: 'compacted' }]);
+    expect(await etcd(compaction)).toEqual({ revision: 44 });
+    expect(await etcd(compaction)).toEqual({ failure: 'compacted' });
   });
 
   it('has the keys of application version 1 after the upgrade', async () => {
@@ -238,7 +249,8 @@ describe.each([
     const { version } = await map.kv.cas('old', { version: 0 }, 1);
     map.upgrade();
     const { ok, index } = await map.kv.txn({ if: [{ key: 'old', version }], then: [set('old', 2)] });
-    expect([ok, await map.kv.get('old', { revision: index - 1 })]).toEqual([true, { key: 'old', value: 1, version }]);
+    expect(ok).toBe(true);
+    expect(await map.kv.get('old', { revision: index - 1 })).toEqual({ key: 'old', value: 1, version });
   });
 });
 
@@ -275,7 +287,8 @@ it('after the restore of a backup, sequence numbers and the history start at its
   const digest = map.machine.digest();
   await map.restart({ restoredIndex });
   expect(await map.kv.history()).toMatchObject({ restoredRevision: restoredIndex, changes: 1 });
-  expect([map.machine.digest(), await map.kv.count('', { revision: restoredIndex })]).toEqual([digest, 1]);
+  expect(map.machine.digest()).toEqual(digest);
+  expect(await map.kv.count('', { revision: restoredIndex })).toBe(1);
 });
 
 it('a wake-up ends about a thousand leases, but all of one deadline, under application version 3', async () => {
@@ -283,7 +296,8 @@ it('a wake-up ends about a thousand leases, but all of one deadline, under appli
   await map.kv.txn({ then: times(999, (i) => set(`a${i}`, 1, { ttlMs: 1 + i })) });
   await map.kv.txn({ then: [1_000, 1_000, 1_001].map((ttlMs, i) => set(`b${i}`, 1, { ttlMs })) });
   map.wakeAt(5_000);
-  expect([await map.keys(), map.machine.nextWakeTime()]).toEqual([['b2'], 1_001]);
+  expect(await map.keys()).toEqual(['b2']);
+  expect(map.machine.nextWakeTime()).toBe(1_001);
 });
 
 it.each([
@@ -296,7 +310,8 @@ it.each([
   await map.restart(context);
   if ('index' in context) await map.kv.set('k', 3);
   await expect(map.kv.get('k', { revision: 1 })).rejects.toMatchObject(compacted(2));
-  expect([(await map.kv.get('k', { revision: 2 })).value, (await map.kv.history()).oldestRevision]).toEqual([2, 3]);
+  expect((await map.kv.get('k', { revision: 2 })).value).toBe(2);
+  expect((await map.kv.history()).oldestRevision).toBe(3);
 });
 
 it('live watches continue after a snapshot from the leader, without a gap or a repeat', async () => {

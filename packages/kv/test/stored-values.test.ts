@@ -51,7 +51,9 @@ describe('a large value', () => {
     const served = await parses(() => {
       texts = [page, events].map((answer) => jsonTextOf({ value: answer }));
     });
-    expect([written, served, await parses(() => kv.get('k'))]).toEqual([0, 0, 1]);
+    expect(written).toBe(0);
+    expect(served).toBe(0);
+    expect(await parses(() => kv.get('k'))).toBe(1);
     expect(texts.map((text) => JSON.parse(text))).toEqual([page, events]);
     expect(page.entries.map(({ value }) => value)).toEqual([document, document]);
   });
@@ -77,7 +79,8 @@ describe('a large value', () => {
     const { index } = await node.apply(command);
     expect((await take(changes, 1))[0]).toMatchObject({ command });
     const { data } = (await node.readLog({ from: index }))[0];
-    expect([data[0], jsonCodec().decode(data)]).toEqual([form, command]);
+    expect(data[0]).toEqual(form);
+    expect(jsonCodec().decode(data)).toEqual(command);
     await changes.return();
   });
 

@@ -43,7 +43,7 @@ describe('a transaction', () => {
       [{ prefix: 'x', op: '<', count: 1 }, true],
     ];
     for (const [condition, ok] of cases)
-      expect([condition, (await kv.txn({ if: [condition] })).ok]).toEqual([condition, ok]);
+      expect((await kv.txn({ if: [condition] })).ok, JSON.stringify(condition)).toBe(ok);
   });
 
   it.each([
@@ -54,10 +54,12 @@ describe('a transaction', () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     await kv.txn({ then: [set('text', '1'), set('kept', 1, { ttlMs: 60_000 })] });
-    const before = [cluster.machines.get('a').digest(), await kv.range(), await kv.history()];
+    const before = { digest: cluster.machines.get('a').digest(), range: await kv.range(), history: await kv.history() };
     const then = [set('new', 1, { ttlMs: 5 }), { type: 'delete', key: 'kept' }, step];
     await expect(kv.txn({ then })).rejects.toMatchObject({ code, indeterminate: false });
-    expect([cluster.machines.get('a').digest(), await kv.range(), await kv.history()]).toEqual(before);
+    expect(cluster.machines.get('a').digest()).toEqual(before.digest);
+    expect(await kv.range()).toEqual(before.range);
+    expect(await kv.history()).toEqual(before.history);
   });
 
   it('is rejected when it reads too much', async () => {
@@ -169,7 +171,8 @@ it('reads past revisions until they are compacted', async () => {
   const { index: revision } = await kv.txn({ then: [set('a', 1), set('c', 1)] });
   const { index } = await kv.txn({ then: [set('a', 2), set('b', 2), { type: 'delete', key: 'c' }] });
   expect(await kv.get('a', { revision })).toEqual({ key: 'a', value: 1, version: revision });
-  expect([await keysOf(kv, {}, { revision }), await kv.count('b', { revision })]).toEqual([['a', 'c'], 0]);
+  expect(await keysOf(kv, {}, { revision })).toEqual(['a', 'c']);
+  expect(await kv.count('b', { revision })).toBe(0);
   await expect(kv.get('a', { revision: index + 100 })).rejects.toThrow('in the future');
   await expect(kv.compact(index + 100)).rejects.toThrow('in the future');
   await kv.compact(index);

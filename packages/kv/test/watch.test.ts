@@ -45,7 +45,8 @@ describe('a watch', () => {
     expect(await valuesOf(all, 1_001)).toEqual([...Array(1_001).keys()]);
     expect(await valuesOf(one, 1)).toEqual([0]);
     await kv.set('k/100', 'new');
-    expect([await valuesOf(all, 1), await valuesOf(none, 1)]).toEqual([['new'], ['new']]);
+    expect(await valuesOf(all, 1)).toEqual(['new']);
+    expect(await valuesOf(none, 1)).toEqual(['new']);
   });
 
   it('has no gap when its node catches up from a snapshot, or restarts from one', async () => {
@@ -62,7 +63,8 @@ describe('a watch', () => {
     cluster.nodes.get(behind).on('snapshot.restored', () => installs++);
     cluster.network.heal();
     await cluster.kv(behind).set('k', 'last');
-    expect([await values, installs]).toEqual([['first', ...Array(50).keys(), 'last'], 1]);
+    expect(await values).toEqual(['first', ...Array(50).keys(), 'last']);
+    expect(installs).toBe(1);
     await cluster.crash(behind);
     await cluster.start(behind);
     expect(await valuesOf(cluster.kv(behind).watch({ key: 'k', from: 1 }), 52)).toEqual(await values);
@@ -87,7 +89,8 @@ describe('a watch', () => {
       const { oldestRevision, changes } = await kv.history();
       await expect(slow.next()).rejects.toMatchObject({ code: 'RAFT_COMPACTED', details: { oldestRevision } });
       await kv.set('other', 'seen');
-      expect([await other, changes]).toEqual([['seen'], 10]);
+      expect(await other).toEqual(['seen']);
+      expect(changes).toBe(10);
       expect(await valuesOf(kv.watch({ key: 'k', from: oldestRevision + 1 }), 1)).toEqual([991]);
     },
   );

@@ -35,10 +35,12 @@ describe.each(forms)('as a %s', (form) => {
     await using cluster = await joinCluster({ ...options, maxStallMs: 6_000 });
     const held = await lock(cluster.kv, 'stall', { ttlMs: 2_000 });
     block(4_000);
-    expect([held.isHeld(), (await cluster.kv.txn({ if: [held.guard], then: [] })).ok]).toEqual([true, true]);
+    expect(held.isHeld()).toBe(true);
+    expect((await cluster.kv.txn({ if: [held.guard], then: [] })).ok).toBe(true);
     await sleep(500);
     block(8_000);
-    expect([held.isHeld(), held.signal.aborted]).toEqual([false, true]);
+    expect(held.isHeld()).toBe(false);
+    expect(held.signal.aborted).toBe(true);
     await (await until('the lock is free', () => tryLock(cluster.kv, 'stall'), { timeoutMs: 5_000 })).release();
   });
 
@@ -81,13 +83,13 @@ describe.each(forms)('as a %s', (form) => {
       console.log('the loops have ended');`,
     );
     await service.prints(/working/);
-    expect([await service.kill('SIGTERM'), service.output]).toEqual([
-      { code: 0, signal: null },
-      'working\nthe loops have ended\n',
-    ]);
+    expect(await service.kill('SIGTERM')).toEqual({ code: 0, signal: null });
+    expect(service.output).toBe('working\nthe loops have ended\n');
     await using next = form === 'member' ? await joinCluster(options) : await observing();
     const job = await queue(next.kv, 'mails').take({ timeoutMs: 10_000 });
-    expect([job.value, await job.ack(), (await next.kv.get('last words')).value]).toEqual(['taken', true, 1]);
+    expect(job.value).toBe('taken');
+    expect(await job.ack()).toBe(true);
+    expect((await next.kv.get('last words')).value).toBe(1);
     expect(await next.kv.leases().next()).toEqual({ done: true });
   });
 });
@@ -114,7 +116,8 @@ describe('processes that share a folder', () => {
     await using cluster = await joinCluster(options);
     for (const one of writers) {
       const extra = (await cluster.kv.get(String(one.child.pid))).value - acknowledged(one);
-      expect([extra >= 0, extra <= 20]).toEqual([true, true]);
+      expect(extra >= 0).toBe(true);
+      expect(extra <= 20).toBe(true);
     }
   }, 120_000);
 
@@ -164,7 +167,8 @@ describe('a failure', () => {
       setInterval(() => {}, 1_000);
       await cluster.apply({ type: 'set', key: '${key}', value: 1 }).catch(() => {});`,
     );
-    expect([(await service.exited).code, service.stderr]).toEqual([1, expect.stringContaining(message)]);
+    expect((await service.exited).code).toBe(1);
+    expect(service.stderr).toEqual(expect.stringContaining(message));
   });
 
   it('reaches closed, calls, watches, signals and the logger, and a process that handles it lives on', async () => {
@@ -286,7 +290,8 @@ it('renews a lock through endpoints with a token and TLS, while the event loop i
   await using replica = await joinCluster({ endpoints: `https://127.0.0.1:${adminPort}`, token: () => token, tls });
   const held = await lock(replica.kv, 'stall', { ttlMs: 4_000 });
   block(5_000);
-  expect([held.isHeld(), (await replica.kv.txn({ if: [held.guard], then: [] })).ok]).toEqual([true, true]);
+  expect(held.isHeld()).toBe(true);
+  expect((await replica.kv.txn({ if: [held.guard], then: [] })).ok).toBe(true);
 });
 
 it('finds its peers by discovery', async () => {

@@ -30,7 +30,9 @@ it('shares the member of a folder, however long its path, and passes it on with 
   isStopped = true;
   await Promise.all([load, first.closed]);
   expect((await second.kv.get('count')).value).toBe(written);
-  expect([own.isHeld(), other.isHeld(), await tryLock(second.kv, 'other')]).toEqual([false, true, null]);
+  expect(own.isHeld()).toBe(false);
+  expect(other.isHeld()).toBe(true);
+  expect(await tryLock(second.kv, 'other')).toBeNull();
   await (await tryLock(second.kv, 'own')).release();
   await expect(first.kv.get('count')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   const third = await joinCluster({ dir });

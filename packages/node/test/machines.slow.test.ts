@@ -51,8 +51,10 @@ it('adds a state machine by a rolling deploy, under writes', async () => {
       members[i] = await joinCluster({ ...options, machines: { bank } });
     }
     await load;
-    for (const { kv, machines } of members)
-      expect([(await kv.get('count')).value, (await machines.bank.read('balance')).value]).toEqual([counted, 20n]);
+    for (const { kv, machines } of members) {
+      expect((await kv.get('count')).value).toEqual(counted);
+      expect((await machines.bank.read('balance')).value).toEqual(20n);
+    }
   } finally {
     await Promise.all([replica, ...members].map(({ stop }) => stop()));
   }

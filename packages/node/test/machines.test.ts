@@ -41,7 +41,8 @@ describe('in a test cluster', () => {
     await alarm.apply({ name: 'tea', afterMs: 60_000 });
     await cluster.kv.set('key', 1, { ttlMs: 30_000 });
     await cluster.advance(59_000);
-    expect([(await alarm.read()).value, await cluster.kv.get('key')]).toEqual([[], null]);
+    expect((await alarm.read()).value).toEqual([]);
+    expect(await cluster.kv.get('key')).toBeNull();
     await cluster.advance(2_000);
     expect((await alarm.watch().next()).value.events).toEqual(['tea']);
   });

@@ -26,7 +26,8 @@ it('forms a cluster on loopback, and has its data after a restart', async () => 
     startNode({ id, peers, dir: join(folder, id), secret: 's'.repeat(32), config: quiet, ...rest });
   const [a, b] = await Promise.all([start('a', { adminPort }), start('b')]);
   await a.kv.set('greeting', 'hello', { ttlMs: 600_000 });
-  expect([b.node.config.bind_addr, b.node.config.admin_api.enabled]).toEqual(['127.0.0.1', false]);
+  expect(b.node.config.bind_addr).toBe('127.0.0.1');
+  expect(b.node.config.admin_api.enabled).toBe(false);
   expect((await fetch(`http://127.0.0.1:${adminPort}/consensus/metrics`)).status).toBe(200);
   await b.stop();
   await using again = await start('b', {

@@ -99,7 +99,8 @@ describe('advance', () => {
     const before = await cluster.kv.revision();
     await cluster.advance(day);
     expect((await cluster.kv.revision()) - before).toBeLessThan(50);
-    expect([held.isHeld(), await tryLock(cluster.addProcess().kv, 'a')]).toEqual([true, null]);
+    expect(held.isHeld()).toBe(true);
+    expect(await tryLock(cluster.addProcess().kv, 'a')).toBeNull();
   });
 
   it('lets the holder notice that its lease was revoked, and keeps one that was renewed by hand', async () => {
@@ -134,7 +135,8 @@ describe.each([0, hour])('a process that has held a lock for %d ms', (heldMs) =>
     await using test = await contended();
     test.other[fault]();
     await test.cluster.advance(9_999);
-    expect([test.next.state, test.held.signal.aborted]).toEqual(['pending', notices]);
+    expect(test.next.state).toBe('pending');
+    expect(test.held.signal.aborted).toEqual(notices);
     await test.cluster.advance(1);
     expect(test.next.state).toBe('resolved');
   });
@@ -156,7 +158,8 @@ describe.each([0, hour])('a process that has held a lock for %d ms', (heldMs) =>
     await test.cluster.advance(5_000);
     await test.other[reverse]();
     await test.cluster.advance(hour);
-    expect([test.held.isHeld(), test.next.state]).toEqual([true, 'pending']);
+    expect(test.held.isHeld()).toBe(true);
+    expect(test.next.state).toBe('pending');
   });
 
   it('leaves it to expire when it stops', async () => {
@@ -171,7 +174,8 @@ describe.each([0, hour])('a process that has held a lock for %d ms', (heldMs) =>
     await using test = await contended();
     const start = test.cluster.now().getTime();
     await test.other.stop({ releaseAfterMs: 500 });
-    expect([test.held.signal.aborted, test.next.state]).toEqual([true, 'resolved']);
+    expect(test.held.signal.aborted).toBe(true);
+    expect(test.next.state).toBe('resolved');
     expect(test.cluster.now().getTime() - start).toBeLessThan(1_000);
     await expect(test.other.kv.get('a')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   });
@@ -190,7 +194,9 @@ describe('during a partition', () => {
     await cluster.kv.set('seen', true);
     abort.abort('enough');
     await cluster.advance(1_000);
-    expect([late.value.code, aborted.value, event.state]).toEqual(['RAFT_CONNECTION_FAILED', 'enough', 'pending']);
+    expect(late.value.code).toBe('RAFT_CONNECTION_FAILED');
+    expect(aborted.value).toBe('enough');
+    expect(event.state).toBe('pending');
     await other.heal();
     await writes;
     expect(event.value.value).toMatchObject({ key: 'seen' });
@@ -208,7 +214,8 @@ describe('during a partition', () => {
     await watches[0].return();
     abort.abort('enough');
     await cluster.advance(0);
-    expect([closed.value.done, aborted.value]).toEqual([true, 'enough']);
+    expect(closed.value.done).toBe(true);
+    expect(aborted.value).toBe('enough');
   });
 });
 

@@ -1,0 +1,51 @@
+import { expect, it, vi } from 'vitest';
+import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { counter, cron, elect, leaderOf, queue, tryLock, watchLeader } from '../src/index.ts';
+import { alone } from './calendar.ts';
+import { everyMinute } from './helpers.ts';
+
+it('a member that is behind gives a stale answer only to a caller that allows it', async () => {
+  await using cluster = await KvCluster.start();
+  const [current, [behind]] = [cluster.kv(cluster.leader), cluster.followers];
+  const kv = cluster.kv(behind);
+  const job = cron(kv, 'it', '@yearly', () => {});
+  await job.stop();
+  cluster.network.isolate(behind);
+  await counter(current, 'it').add();
+  await queue(current, 'it').push(1);
+  await current.set('_coordination/cron/it/last', { state: 'succeeded' });
+  await using held = await elect(current, 'it', { value: 'new' });
+  const reads = (options) => [
+    counter(kv, 'it').get(options),
+    queue(kv, 'it').size(options),
+    leaderOf(kv, 'it', options),
+    job.lastRun(options),
+  ];
+  const fresh = Promise.all([
+    ...reads(),
+    take(watchLeader(kv, 'it'), 1),
+    tryLock(kv, 'other').then((one) => one.release()),
+  ]);
+  expect(await Promise.all(reads({ consistency: 'local' }))).toEqual([0, 0, null, null]);
+  await after(100);
+  cluster.network.heal();
+  const leader = { value: 'new', token: held.token };
+  expect(await fresh).toEqual([1, 1, leader, { state: 'succeeded' }, [leader], undefined]);
+});
+
+/** As a remote client that has moved to another node, whose state is old unless the read says what it needs. */
+it('every local read of a recipe names the revision that it has seen', async () => {
+  await using cluster = await alone();
+  const [kv, node] = [cluster.kv(), cluster.nodes.get('a')];
+  const read = vi.spyOn(node, 'read');
+  const [held, leaders] = [await elect(kv, 'it'), watchLeader(kv, 'it')];
+  await take(leaders, 1);
+  await using _ = cron(kv, 'it', everyMinute, () => {});
+  const waiting = [elect(kv, 'it'), queue(kv, 'it').take(), take(leaders, 1)];
+  await after(10);
+  await Promise.all([held.release(), queue(kv, 'it').push(1), ...waiting]);
+  const local = read.mock.calls.flatMap(([, options]) => (options?.consistency === 'local' ? [options.minIndex] : []));
+  expect(local.length).toBeGreaterThan(5);
+  expect(Math.min(...local)).toBeGreaterThanOrEqual(held.guard.version);
+});

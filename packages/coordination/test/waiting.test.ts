@@ -1,0 +1,89 @@
+import { getEventListeners } from 'node:events';
+import { describe, expect, it, vi } from 'vitest';
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
+import { lock, queue, tryLock } from '../src/index.ts';
+import { alone } from './calendar.ts';
+import { failure, outcomeOf } from './helpers.ts';
+
+describe('a call that waits', () => {
+  it.each([
+    ...['TIMEOUT', 'COMPACTED', 'LEASE_EXPIRED', 'NOT_STARTED'].map((code) => [
+      code,
+      { retryable: false, indeterminate: false },
+      true,
+    ]),
+    ['NO_LEADER', { retryable: true }, true],
+    ['LEADERSHIP_LOST', { retryable: false, indeterminate: true }, true],
+    ['STOPPED', { indeterminate: true }, false],
+    ['FORBIDDEN', {}, false],
+  ])('tries again after %s %j, with a pause: %s', async (code, options, triesAgain) => {
+    await using cluster = await alone();
+    const [kv, error, { signal }, start] = [
+      cluster.kv(),
+      failure(`RAFT_${code}`, options),
+      new AbortController(),
+      clock.now(),
+    ];
+    vi.spyOn(kv, 'grant').mockRejectedValueOnce(error);
+    const held = await outcomeOf(lock(kv, 'it', { signal, timeoutMs: 1_000 }));
+    expect(held !== error).toEqual(triesAgain);
+    expect(clock.now() - start >= 100).toEqual(triesAgain);
+    expect(getEventListeners(signal, 'abort')).toEqual([]);
+    if (!triesAgain) return;
+    vi.spyOn(kv, 'revoke').mockRejectedValueOnce(error);
+    await held.release();
+  });
+
+  it('ends with a lasting error of its watch, and with an error that is not one of the cluster', async () => {
+    await using cluster = await alone();
+    const [kv, forbidden, foreign] = [cluster.kv(), failure('RAFT_FORBIDDEN'), { code: 'RAFT_TIMEOUT' }];
+    await using _ = await lock(kv, 'it');
+    for (const error of [forbidden, foreign]) {
+      const failing = { [Symbol.asyncIterator]: () => ({ next: () => Promise.reject(error) }) };
+      vi.spyOn(kv, 'watchBatches').mockReturnValueOnce(failing);
+      expect(await outcomeOf(lock(kv, 'it', { timeoutMs: 1_000 }))).toBe(error);
+    }
+  });
+
+  it('reads nothing while nothing that concerns it happens', async () => {
+    await using cluster = await alone();
+    const [kv, jobs] = [cluster.kv(), queue(cluster.kv(), 'it')];
+    await jobs.push(1);
+    const [held, job] = [await lock(kv, 'it'), await jobs.take()];
+    const stop = new AbortController();
+    const waiting = [lock(kv, 'it', stop.signal && { signal: stop.signal }), jobs.take({ signal: stop.signal })].map(
+      outcomeOf,
+    );
+    await after(50);
+    const [read, later] = [vi.spyOn(cluster.nodes.get('a'), 'read'), await tryLock(kv, 'it')];
+    await job.extend();
+    await after(1_000);
+    expect(read.mock.calls).toEqual([]);
+    expect(later).toBeNull();
+    expect(held.signal.aborted).toBe(false);
+    stop.abort('enough');
+    expect(await Promise.all(waiting)).toEqual(['enough', 'enough']);
+  });
+
+  it('ends at its timeoutMs, also while its place in the line is being written', async () => {
+    await using cluster = await KvCluster.start();
+    const [behind] = cluster.followers;
+    const kv = cluster.kv(behind);
+    const [grant, start] = [kv.grant.bind(kv), clock.now()];
+    kv.grant = (options) => grant(options).finally(() => cluster.network.isolate(behind));
+    await expect(lock(kv, 'it', { timeoutMs: 100 })).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
+    // It spends up to a second on leaving.
+    expect(clock.now() - start).toBeLessThanOrEqual(1_100);
+  });
+
+  it('a release reports an error that will last, but not that the node has stopped', async () => {
+    await using cluster = await alone();
+    const kv = cluster.kv();
+    const [one, two] = [await lock(kv, 'one'), await lock(kv, 'two')];
+    vi.spyOn(kv, 'revoke').mockRejectedValueOnce(failure('RAFT_FORBIDDEN'));
+    await expect(one.release()).rejects.toMatchObject({ code: 'RAFT_FORBIDDEN' });
+    await cluster.crash('a');
+    await two.release();
+  });
+});

@@ -1,0 +1,63 @@
+import { describe, expect, it } from 'vitest';
+import { writeEtcd } from '../src/etcd/index.ts';
+import { LoneMap, set, times } from './lone-map.ts';
+import { limitedTo, put, range, txn } from './requests.ts';
+
+describe('the limits', () => {
+  it('let a lease be renewed, and a value keep its size, when even the reserve is used up', async () => {
+    const { kv } = new LoneMap();
+    for (const name of 'ab') await kv.set(`_coordination/lock/${name}`, 'x'.repeat(600_000));
+    const lease = await kv.grant({ ttlMs: 1_000 });
+    await kv.set('k', 1);
+    await kv.setLimits({ quotaBytes: 5_000 });
+    await lease.keepAlive();
+    await kv.set('k', 2);
+    await expect(kv.grant({ ttlMs: 1_000 })).rejects.toMatchObject({ code: 'RAFT_QUOTA_EXCEEDED' });
+  });
+
+  it('count nothing for a key with a ttlMs that is gone', async () => {
+    const { kv } = new LoneMap();
+    await kv.set('k', 1, { ttlMs: 1_000 });
+    await kv.delete('k');
+    expect(await kv.usage()).toMatchObject({ leases: 0, bytes: 0 });
+  });
+
+  it('end a page of leases at a thousand', async () => {
+    const { kv, machine } = new LoneMap();
+    for (const _ of times(1_001, String)) await kv.grant({ ttlMs: 1_000 });
+    expect(machine.query({ type: 'leases' })).toHaveLength(1_000);
+  });
+
+  it('say what was too much', async () => {
+    const { kv } = await limitedTo({ maxKeysVisited: 100, maxBytesTouched: 70_000 });
+    await kv.set('k', 'x'.repeat(50_000));
+    const gets = (count, key) => kv.txn({ then: times(count, () => ({ type: 'get', key })) });
+    await expect(gets(101, 'absent')).rejects.toThrow('visit more than 100 keys');
+    await expect(gets(3, 'k')).rejects.toThrow('return more than 70000 bytes');
+  });
+
+  it('count neither the characters of a string as items, nor ASCII keys that a range passes over', async () => {
+    const map = await limitedTo({ maxBytesTouched: 70_000 });
+    await map.kv.txn({ then: [set('doc', ['x'.repeat(5_000)]), ...times(90, (i) => set(`k${i}`.padEnd(1_000)))] });
+    expect((await map.kv.txn({ if: times(4, () => ({ key: 'doc', op: '!=', value: [] })) })).ok).toBe(true);
+    expect((await writeEtcd(map, txn([put('x'), range({ minModified: 1e9 })]))).succeeded).toBe(true);
+  });
+
+  it('let a wake-up end no further lease after 50,000 keys, under application version 3', async () => {
+    const map = new LoneMap({ version: 3 });
+    const [large, small] = [await map.kv.grant({ ttlMs: 10 }), await map.kv.grant({ ttlMs: 11 })];
+    for (let i = 0; i < 50; i++)
+      await map.kv.txn({ then: times(1_000, (j) => set(`${i}/${j}`, 1, { lease: large.id })) });
+    await map.kv.set('last', 1, { lease: small.id });
+    for (const size of [1, 0]) {
+      map.wakeAt(20);
+      expect(map.machine.size).toBe(size);
+    }
+  });
+
+  it('stay when a wrapper of the map changes its own version', async () => {
+    const map = await limitedTo({ historyMaxChanges: 50_000 });
+    map.upgrade();
+    expect((await map.kv.history()).maxChanges).toBe(50_000);
+  });
+});
