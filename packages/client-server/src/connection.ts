@@ -22,67 +22,77 @@ const pingFrame = '[["ping"]]';
 
 /** Serves one remote client. */
 export class Connection {
-  private readonly account: ByteAccount;
-  private readonly outbox: Outbox;
-  private readonly watches: Watches;
+  readonly #account: ByteAccount;
+  readonly #outbox: Outbox;
+  readonly #watches: Watches;
   /** Ends the calls that are pending when the connection closes. */
-  private readonly closed = new AbortController();
-  private readonly context: CallContext;
-  private readonly responses: Responses;
+  readonly #closed = new AbortController();
+  readonly #context: CallContext;
+  readonly #responses: Responses;
   /** Frames that wait to be parsed. */
-  private unparsed = 0;
-  private readonly incoming: IncomingFrame;
-  private silentChecks = 0;
-  private isPaused = false;
-  private queuedStatus: string | null = null;
-  private service: Service | undefined;
+  #unparsed = 0;
+  readonly #incoming: IncomingFrame;
+  #silentChecks = 0;
+  #isPaused = false;
+  #queuedStatus: string | null = null;
+  #service: Service | undefined;
+  readonly #host: Host;
+  readonly #carrier: Carrier;
+  readonly #permit: Permit;
+  /** Set if results are to be encoded by the node's codec. */
+  readonly #resultCodec: Codec<unknown> | undefined;
+  readonly #carriesBytes: boolean;
 
   constructor(
-    private readonly host: Host,
-    private readonly carrier: Carrier,
-    private readonly permit: Permit,
-    /** Set if results are to be encoded by the node's codec. */
-    private readonly resultCodec: Codec<unknown> | undefined,
-    private readonly carriesBytes: boolean,
+    host: Host,
+    carrier: Carrier,
+    permit: Permit,
+    resultCodec: Codec<unknown> | undefined,
+    carriesBytes: boolean,
   ) {
+    this.#host = host;
+    this.#carrier = carrier;
+    this.#permit = permit;
+    this.#resultCodec = resultCodec;
+    this.#carriesBytes = carriesBytes;
     const { codec, node: unchecked } = host;
     const node = permit.calls ?? unchecked;
-    this.account = host.budget.open(() => carrier.terminate(), maxUnsentBytes);
-    this.incoming = new IncomingFrame(this.account, host.maxFrameBytes, {
-      changed: () => this.regulate(),
+    this.#account = host.budget.open(() => carrier.terminate(), maxUnsentBytes);
+    this.#incoming = new IncomingFrame(this.#account, host.maxFrameBytes, {
+      changed: () => this.#regulate(),
       refused: () => this.close(host.budget.refusal()),
     });
-    this.context = { node, codec, account: this.account, signal: this.closed.signal };
-    this.outbox = new Outbox(carrier, this.account, () => this.regulate());
-    this.responses = new Responses({
-      account: this.account,
+    this.#context = { node, codec, account: this.#account, signal: this.#closed.signal };
+    this.#outbox = new Outbox(carrier, this.#account, () => this.#regulate());
+    this.#responses = new Responses({
+      account: this.#account,
       resultCodec,
-      send: (encode) => this.send(encode),
-      hasUnsent: () => this.outbox.length > 0,
+      send: (encode) => this.#send(encode),
+      hasUnsent: () => this.#outbox.length > 0,
       describe: host.describe,
       closeIfStopped: () => {
         if (host.node.state !== 'running') this.close(notRunning(host.node));
-        return this.closed.signal.aborted;
+        return this.#closed.signal.aborted;
       },
     });
-    this.watches = new Watches(node, host.watches, {
-      gate: this.account,
-      batch: (id, batch, sent) => this.send(() => this.batchText(id, batch, sent)),
-      error: (id, error) => this.responses.failed(id, 0, error),
+    this.#watches = new Watches(node, host.watches, {
+      gate: this.#account,
+      batch: (id, batch, sent) => this.#send(() => this.#batchText(id, batch, sent)),
+      error: (id, error) => this.#responses.failed(id, 0, error),
     });
     this.sendStatus();
   }
 
   sendStatus(): void {
-    const isQueued = this.queuedStatus !== null;
-    this.queuedStatus = JSON.stringify([
+    const isQueued = this.#queuedStatus !== null;
+    this.#queuedStatus = JSON.stringify([
       'status',
-      { ...this.host.status(), ...(this.carriesBytes && { takesBytes: true }) },
+      { ...this.#host.status(), ...(this.#carriesBytes && { takesBytes: true }) },
     ]);
     if (isQueued) return;
-    this.send(() => {
-      const text = this.queuedStatus!;
-      this.queuedStatus = null;
+    this.#send(() => {
+      const text = this.#queuedStatus!;
+      this.#queuedStatus = null;
       return text;
     });
   }
@@ -90,14 +100,14 @@ export class Connection {
   /** Call every second: ends the connection if the client is gone, does not read, or has lost its access. */
   check(): void {
     // Its pings are not read meanwhile. If it reads the status that it gets instead, it is there.
-    if (this.isPaused && this.outbox.length === 0) {
-      this.silentChecks = 0;
+    if (this.#isPaused && this.#outbox.length === 0) {
+      this.#silentChecks = 0;
       this.sendStatus();
     }
-    if (++this.silentChecks > maxSilentChecks) this.carrier.terminate();
-    if (this.closed.signal.aborted) return;
+    if (++this.#silentChecks > maxSilentChecks) this.#carrier.terminate();
+    if (this.#closed.signal.aborted) return;
     try {
-      this.permit.checkRead();
+      this.#permit.checkRead();
     } catch (error) {
       this.close(error);
     }
@@ -105,137 +115,138 @@ export class Connection {
 
   /** Sends the responses that are ready, and the reason. The client retries its other calls elsewhere. */
   close(reason: unknown): void {
-    if (this.closed.signal.aborted) return;
-    this.outbox.end(`["closing",${this.host.describe(reason)}]`);
-    this.carrier.resume();
-    this.carrier.close();
-    this.stop();
+    if (this.#closed.signal.aborted) return;
+    this.#outbox.end(`["closing",${this.#host.describe(reason)}]`);
+    this.#carrier.resume();
+    this.#carrier.close();
+    this.#stop();
   }
 
   ended(): void {
-    this.stop();
-    this.outbox.clear();
-    this.account.close();
+    this.#stop();
+    this.#outbox.clear();
+    this.#account.close();
   }
 
   arriving(bytes: number): void {
-    if (!this.closed.signal.aborted) this.incoming.grow(bytes);
+    if (!this.#closed.signal.aborted) this.#incoming.grow(bytes);
   }
 
   receive(frame: string | Uint8Array): void {
-    const { account } = this;
-    if (this.closed.signal.aborted) return;
-    this.silentChecks = 0;
-    const reserved = this.incoming.complete();
-    if (frame === pingFrame || (frame.length <= smallLength && this.unparsed === 0)) {
+    const account = this.#account;
+    if (this.#closed.signal.aborted) return;
+    this.#silentChecks = 0;
+    const reserved = this.#incoming.complete();
+    if (frame === pingFrame || (frame.length <= smallLength && this.#unparsed === 0)) {
       account.answered(reserved);
-      return this.parse(frame);
+      return this.#parse(frame);
     }
     // Only what the frame has turned out to need stays counted.
     const kept = Math.min(reserved, frame.length);
     const held = frame.length - kept;
     account.answered(reserved - kept);
-    this.unparsed++;
+    this.#unparsed++;
     account.hold(held);
-    this.host.frames.run(() => {
-      this.unparsed--;
+    this.#host.frames.run(() => {
+      this.#unparsed--;
       account.release(held);
       account.answered(kept);
-      this.parse(frame);
+      this.#parse(frame);
     });
-    this.regulate();
+    this.#regulate();
   }
 
-  private stop(): void {
-    this.closed.abort(new RaftError('RAFT_CONNECTION_FAILED', 'the connection of the client has closed'));
-    this.watches.cancelAll();
-    this.service?.close();
-    this.incoming.complete();
+  #stop(): void {
+    this.#closed.abort(new RaftError('RAFT_CONNECTION_FAILED', 'the connection of the client has closed'));
+    this.#watches.cancelAll();
+    this.#service?.close();
+    this.#incoming.complete();
   }
 
   /** Reads nothing more while the client's requests have used their share, or it does not read the responses. */
-  private regulate(): void {
-    const { account, incoming } = this;
+  #regulate(): void {
+    const account = this.#account;
+    const incoming = this.#incoming;
     // A frame that has its room is read to its end, since only that gives the room back.
     const isFull =
-      !incoming.hasRoom && (incoming.waits || account.isFull || (this.unparsed > 0 && account.isOverdrawn));
-    const isPaused = isFull || this.outbox.length > 2 * maxOutstanding;
-    if (isPaused === this.isPaused || this.closed.signal.aborted) return;
-    this.isPaused = isPaused;
-    if (isPaused) this.carrier.pause();
-    else this.carrier.resume();
+      !incoming.hasRoom && (incoming.waits || account.isFull || (this.#unparsed > 0 && account.isOverdrawn));
+    const isPaused = isFull || this.#outbox.length > 2 * maxOutstanding;
+    if (isPaused === this.#isPaused || this.#closed.signal.aborted) return;
+    this.#isPaused = isPaused;
+    if (isPaused) this.#carrier.pause();
+    else this.#carrier.resume();
   }
 
-  private send(encode: () => string): void {
-    this.responses.endGathering();
-    if (!this.closed.signal.aborted) this.outbox.add(encode);
+  #send(encode: () => string): void {
+    this.#responses.endGathering();
+    if (!this.#closed.signal.aborted) this.#outbox.add(encode);
   }
 
-  private parse(frame: string | Uint8Array): void {
-    if (this.closed.signal.aborted) return;
+  #parse(frame: string | Uint8Array): void {
+    if (this.#closed.signal.aborted) return;
     try {
-      this.dispatch(parseFrame(frame));
-      this.regulate();
+      this.#dispatch(parseFrame(frame));
+      this.#regulate();
     } catch (error) {
       this.close(error);
     }
   }
 
-  private dispatch(frame: Frame): void {
+  #dispatch(frame: Frame): void {
     const { messages } = frame;
-    if (messages.some(needsRead)) this.permit.checkRead();
-    const batches = batchesOf(frame, this.context, this.responses);
+    if (messages.some(needsRead)) this.#permit.checkRead();
+    const batches = batchesOf(frame, this.#context, this.#responses);
     const sizes = messages.map(sizeOfRead);
     const batchBytes = batches.reduce((sum, { count, bytesEach }) => sum + count * bytesEach, 0);
     // The calls of a frame are taken or refused together, so that the one which crosses the limit does not cut the rest off.
-    const hasRoom = this.account.receive(sizes.reduce((sum, size) => sum + size, batchBytes));
+    const hasRoom = this.#account.receive(sizes.reduce((sum, size) => sum + size, batchBytes));
     for (const [i, message] of messages.entries()) {
-      if (message[0] !== 'read') this.handle(message);
-      else if (this.admit(message[1], 1, hasRoom ? sizes[i]! : 0)) void this.read(message, sizes[i]!);
+      if (message[0] !== 'read') this.#handle(message);
+      else if (this.#admit(message[1], 1, hasRoom ? sizes[i]! : 0)) void this.#read(message, sizes[i]!);
     }
     const [urgent, others]: [Batch[], Batch[]] = [[], []];
     for (const batch of batches) {
-      if (this.admit(batch.id, batch.count, hasRoom ? batch.bytesEach : 0))
+      if (this.#admit(batch.id, batch.count, hasRoom ? batch.bytesEach : 0))
         (batch.options.urgent ? urgent : others).push(batch);
     }
-    if (urgent.length > 0) this.applyAll(urgent);
-    if (others.length > 0) this.host.commands.run(() => this.applyAll(others));
+    if (urgent.length > 0) this.#applyAll(urgent);
+    if (others.length > 0) this.#host.commands.run(() => this.#applyAll(others));
   }
 
   /** Counts calls with consecutive ids, or rejects them. `bytesEach` is 0 if the budget had no room for them. */
-  private admit(id: number, count: number, bytesEach: number): boolean {
-    const { responses } = this;
+  #admit(id: number, count: number, bytesEach: number): boolean {
+    const responses = this.#responses;
     if (bytesEach > 0) responses.outstanding += count;
     if (bytesEach > 0 && responses.outstanding <= maxOutstanding) return true;
-    const error = bytesEach === 0 ? this.host.budget.refusal() : tooManyCalls();
+    const error = bytesEach === 0 ? this.#host.budget.refusal() : tooManyCalls();
     for (let i = 0; i < count; i++) responses.failed(id + i, bytesEach, error);
     return false;
   }
 
-  private handle(message: ClientMessage): void {
+  #handle(message: ClientMessage): void {
     switch (message[0]) {
       case 'watch':
-        return this.watch(message);
+        return this.#watch(message);
       case 'credit':
-        return this.watches.credit(message[1], message[2]);
+        return this.#watches.credit(message[1], message[2]);
       case 'call':
-        this.service ??= new Service(this.host, this.permit, {
-          send: (encode) => this.send(encode),
+        this.#service ??= new Service(this.#host, this.#permit, {
+          send: (encode) => this.#send(encode),
           sendStatus: () => this.sendStatus(),
-          failed: (id, error) => this.responses.failed(id, 0, error),
-          unsent: () => this.outbox.length,
+          failed: (id, error) => this.#responses.failed(id, 0, error),
+          unsent: () => this.#outbox.length,
         });
-        return this.service.call(message);
+        return this.#service.call(message);
       case 'next':
-        return this.service?.next(message[1]);
+        return this.#service?.next(message[1]);
       case 'cancel':
-        this.service?.cancel(message[1]);
-        return this.watches.cancel(message[1]);
+        this.#service?.cancel(message[1]);
+        return this.#watches.cancel(message[1]);
       case 'index': {
         // A restored cluster that has not jumped yet has no events below that index.
-        const { lastApplied, restoredIndex = 0 } = this.host.node.clusterInfo();
+        const { lastApplied, restoredIndex = 0 } = this.#host.node.clusterInfo();
         const text = `["index",${message[1]},${Math.max(lastApplied, restoredIndex)}]`;
-        return this.send(() => text);
+        return this.#send(() => text);
       }
       case 'ping':
         return this.sendStatus();
@@ -244,10 +255,10 @@ export class Connection {
     }
   }
 
-  private applyAll(batches: readonly Batch[]): void {
-    if (this.closed.signal.aborted) return;
+  #applyAll(batches: readonly Batch[]): void {
+    if (this.#closed.signal.aborted) return;
     try {
-      this.permit.write(
+      this.#permit.write(
         batches.reduce((sum, { count }) => sum + count, 0),
         () => batches.map((batch) => batch.propose()),
         (error) => {
@@ -260,30 +271,30 @@ export class Connection {
     }
   }
 
-  private watch([, id, query, fields]: Message<'watch'>): void {
+  #watch([, id, query, fields]: Message<'watch'>): void {
     try {
-      this.watches.open(id, decodeValue(query, this.host.codec), fields);
+      this.#watches.open(id, decodeValue(query, this.#host.codec), fields);
     } catch (error) {
-      this.responses.failed(id, 0, error);
+      this.#responses.failed(id, 0, error);
     }
   }
 
-  private async read(message: Message<'read'>, bytes: number): Promise<void> {
+  async #read(message: Message<'read'>, bytes: number): Promise<void> {
     try {
-      this.responses.read(message[1], bytes, await read(this.context, message));
+      this.#responses.read(message[1], bytes, await read(this.#context, message));
     } catch (error) {
-      this.responses.failed(message[1], bytes, error);
+      this.#responses.failed(message[1], bytes, error);
     }
   }
 
-  private batchText(id: number, { index, events }: WatchBatch<unknown>, sent: () => void): string {
+  #batchText(id: number, { index, events }: WatchBatch<unknown>, sent: () => void): string {
     try {
-      const text = `["batch",${id},${index},${encodeValue('events', events, this.resultCodec)}]`;
+      const text = `["batch",${id},${index},${encodeValue('events', events, this.#resultCodec)}]`;
       sent();
       return text;
     } catch (error) {
-      this.watches.cancel(id);
-      return this.responses.errorText(id, RaftError.from(error, 'RAFT_INVALID_COMMAND'));
+      this.#watches.cancel(id);
+      return this.#responses.errorText(id, RaftError.from(error, 'RAFT_INVALID_COMMAND'));
     }
   }
 }

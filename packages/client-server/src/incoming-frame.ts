@@ -8,38 +8,41 @@ const maxWaitMs = 10_000;
 /** The frame that a connection is receiving. A large one is read on only when the budget has room for the largest that it can be. */
 export class IncomingFrame {
   hasRoom = false;
-  private bytes = 0;
-  private timer: NodeJS.Timeout | undefined;
+  #bytes = 0;
+  #timer: NodeJS.Timeout | undefined;
+  readonly #account: ByteAccount;
+  readonly #maxBytes: number;
+  readonly #on: { changed(): void; refused(): void };
 
-  constructor(
-    private readonly account: ByteAccount,
-    private readonly maxBytes: number,
-    private readonly on: { changed(): void; refused(): void },
-  ) {}
+  constructor(account: ByteAccount, maxBytes: number, on: { changed(): void; refused(): void }) {
+    this.#account = account;
+    this.#maxBytes = maxBytes;
+    this.#on = on;
+  }
 
   get waits(): boolean {
-    return this.timer !== undefined;
+    return this.#timer !== undefined;
   }
 
   grow(bytes: number): void {
-    this.bytes += bytes;
-    if (this.bytes > freeBytes && !this.hasRoom && !this.waits) this.reserve(0);
+    this.#bytes += bytes;
+    if (this.#bytes > freeBytes && !this.hasRoom && !this.waits) this.#reserve(0);
   }
 
   /** Returns the bytes that the budget counts for it, which the caller must release. */
   complete(): number {
-    const reserved = this.hasRoom ? this.maxBytes : 0;
-    clearTimeout(this.timer);
-    this.timer = undefined;
+    const reserved = this.hasRoom ? this.#maxBytes : 0;
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
     this.hasRoom = false;
-    this.bytes = 0;
+    this.#bytes = 0;
     return reserved;
   }
 
-  private reserve(waitedMs: number): void {
-    this.hasRoom = !this.account.isFull && this.account.receive(this.maxBytes);
-    this.timer = this.hasRoom ? undefined : setTimeout(() => this.reserve(waitedMs + retryMs), retryMs).unref();
-    if (!this.hasRoom && waitedMs >= maxWaitMs) this.on.refused();
-    else this.on.changed();
+  #reserve(waitedMs: number): void {
+    this.hasRoom = !this.#account.isFull && this.#account.receive(this.#maxBytes);
+    this.#timer = this.hasRoom ? undefined : setTimeout(() => this.#reserve(waitedMs + retryMs), retryMs).unref();
+    if (!this.hasRoom && waitedMs >= maxWaitMs) this.#on.refused();
+    else this.#on.changed();
   }
 }

@@ -9,69 +9,72 @@ const frameLength = 256 * 1024;
  * then it shares its values with the state machine and with other clients.
  */
 export class Outbox {
-  private queue: (() => string)[] = [];
+  #queue: (() => string)[] = [];
   /** The messages before this position were sent. */
-  private head = 0;
-  private isScheduled = false;
+  #head = 0;
+  #isScheduled = false;
+  readonly #carrier: Carrier;
+  readonly #account: ByteAccount;
+  readonly #onSent: () => void;
 
-  constructor(
-    private readonly carrier: Carrier,
-    private readonly account: ByteAccount,
-    private readonly onSent: () => void,
-  ) {}
+  constructor(carrier: Carrier, account: ByteAccount, onSent: () => void) {
+    this.#carrier = carrier;
+    this.#account = account;
+    this.#onSent = onSent;
+  }
 
   get length(): number {
-    return this.queue.length - this.head;
+    return this.#queue.length - this.#head;
   }
 
   /** `encode` returns the JSON text of the message, and must not throw. */
   add(encode: () => string): void {
-    this.queue.push(encode);
-    if (this.isScheduled) return;
-    this.isScheduled = true;
-    process.nextTick(this.flush);
+    this.#queue.push(encode);
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    process.nextTick(this.#flush);
   }
 
   /** Sends what there is room for, and `last` in any case. The other messages are dropped. */
   end(last: string): void {
-    this.flush();
+    this.#flush();
     this.clear();
-    this.send(`[${last}]`);
+    this.#send(`[${last}]`);
   }
 
   clear(): void {
-    this.queue = [];
-    this.head = 0;
+    this.#queue = [];
+    this.#head = 0;
   }
 
-  private readonly flush = (): void => {
-    const { sending } = this.account;
+  readonly #flush = (): void => {
+    const { sending } = this.#account;
     while (this.length > 0 && sending.admits()) {
-      let frame = `[${this.next()}`;
-      while (this.length > 0 && frame.length < frameLength) frame += `,${this.next()}`;
-      this.send(`${frame}]`);
+      let frame = `[${this.#next()}`;
+      while (this.length > 0 && frame.length < frameLength) frame += `,${this.#next()}`;
+      this.#send(`${frame}]`);
     }
-    if (this.head >= this.length) {
-      this.queue = this.queue.slice(this.head);
-      this.head = 0;
+    if (this.#head >= this.length) {
+      this.#queue = this.#queue.slice(this.#head);
+      this.#head = 0;
     }
-    this.isScheduled = this.length > 0;
-    if (this.isScheduled) sending.wait(this.flush);
+    this.#isScheduled = this.length > 0;
+    if (this.#isScheduled) sending.wait(this.#flush);
   };
 
-  private next(): string {
-    const encode = this.queue[this.head]!;
+  #next(): string {
+    const encode = this.#queue[this.#head]!;
     // Releases what the function refers to.
-    this.queue[this.head++] = String;
+    this.#queue[this.#head++] = String;
     return encode();
   }
 
-  private send(frame: string): void {
+  #send(frame: string): void {
     const { length } = frame;
-    this.account.queue(length);
-    this.carrier.send(frame, () => {
-      this.account.sent(length);
-      this.onSent();
+    this.#account.queue(length);
+    this.#carrier.send(frame, () => {
+      this.#account.sent(length);
+      this.#onSent();
     });
   }
 }

@@ -28,12 +28,15 @@ const maxCallLength = 16 * 1024;
 export class Service {
   readonly #open = new Map<number, OpenCall>();
   #stopEvents = (): void => {};
+  readonly #host: Host;
+  readonly #permit: Permit;
+  readonly #output: Output;
 
-  constructor(
-    private readonly host: Host,
-    private readonly permit: Permit,
-    private readonly output: Output,
-  ) {}
+  constructor(host: Host, permit: Permit, output: Output) {
+    this.#host = host;
+    this.#permit = permit;
+    this.#output = output;
+  }
 
   call(message: Message<'call'>): void {
     const [, id] = message;
@@ -66,13 +69,13 @@ export class Service {
     try {
       const value = await result;
       const text = JSON.stringify(['return', id, value]);
-      this.output.send(() => {
+      this.#output.send(() => {
         call.isBusy = false;
         if (call.chunks === undefined || value === null) this.#open.delete(id);
         return text;
       });
     } catch (error) {
-      if (this.#open.delete(id)) this.output.failed(id, error);
+      if (this.#open.delete(id)) this.#output.failed(id, error);
     }
   }
 
@@ -85,14 +88,14 @@ export class Service {
       throw new RaftError('RAFT_VALIDATION', `the arguments of ${name} exceed ${maxCallLength} characters`, {
         fatal: false,
       });
-    if (this.permit.perform === undefined) throw new RaftError('RAFT_FORBIDDEN', `this server does not allow ${name}`);
+    if (this.#permit.perform === undefined) throw new RaftError('RAFT_FORBIDDEN', `this server does not allow ${name}`);
     const { route, arity = 0, options: known = {} } = serviceCalls[name as ServiceCallName];
     const args = Array.from({ length: arity }, (_, i) => given[i] ?? undefined);
     const allowed = Object.entries(fields).filter(([key]) => key === 'timeoutMs' || Object.hasOwn(known, key));
     const options = { ...Object.fromEntries(allowed), signal: call.abort.signal };
     const [first = ''] = args;
     const subject = `${typeof first === 'string' ? first : JSON.stringify(first)}${fields.dryRun === true ? ' (dry run)' : ''}`;
-    const value = await this.permit.perform(route, subject, () =>
+    const value = await this.#permit.perform(route, subject, () =>
       this.#run(name as ServiceCallName, args, options, call),
     );
     if (route.startsWith('POST')) this.#sendStatus();
@@ -100,7 +103,7 @@ export class Service {
   }
 
   async #run(name: ServiceCallName, args: readonly unknown[], options: object, call: OpenCall): Promise<unknown> {
-    const { node, metrics } = this.host;
+    const { node, metrics } = this.#host;
     call.abort.signal.throwIfAborted();
     if (name === 'events') return this.#listen(args[0]);
     if (name === 'backup') {
@@ -116,7 +119,7 @@ export class Service {
 
   /** Listens only for the wanted types, because the node creates no event that nobody listens for. */
   #listen(wanted: unknown): void {
-    const { node } = this.host;
+    const { node } = this.#host;
     this.#stopEvents();
     if (Array.isArray(wanted)) {
       const types: readonly RaftEventType[] = wanted;
@@ -134,14 +137,14 @@ export class Service {
   }
 
   readonly #sendEvent = (event: RaftEvent): void => {
-    if (this.output.unsent() >= maxBacklog) return;
+    if (this.#output.unsent() >= maxBacklog) return;
     if (!event.type.startsWith('log.')) this.#sendStatus();
-    this.output.send(() => JSON.stringify(['event', event]));
+    this.#output.send(() => JSON.stringify(['event', event]));
   };
 
   /** The status goes ahead of a result or event, so that the client's getters agree with it. */
   #sendStatus(): void {
-    if (this.host.node.state === 'running') this.output.sendStatus();
+    if (this.#host.node.state === 'running') this.#output.sendStatus();
   }
 }
 

@@ -36,70 +36,73 @@ function progressIntervalOf(openWatches: number): number {
 
 /** The watches of one connection. Each asks the node for one batch at a time, while it has credit and the budget has room. */
 export class Watches {
-  private readonly byId = new Map<number, Watch>();
+  readonly #byId = new Map<number, Watch>();
+  readonly #node: StateCalls;
+  readonly #count: WatchCount;
+  readonly #output: WatchOutput;
 
-  constructor(
-    private readonly node: StateCalls,
-    private readonly count: WatchCount,
-    private readonly output: WatchOutput,
-  ) {}
+  constructor(node: StateCalls, count: WatchCount, output: WatchOutput) {
+    this.#node = node;
+    this.#count = count;
+    this.#output = output;
+  }
 
   open(id: number, query: unknown, { from, progressIntervalMs, credit }: WatchFields): void {
-    const { limit, open } = this.count;
+    const { limit, open } = this.#count;
     const weight = 1 + Math.floor(heapSizeOf(query) / bytesPerWatch);
-    if (this.byId.has(id)) throw malformed(`the id ${id} of an open watch`);
+    if (this.#byId.has(id)) throw malformed(`the id ${id} of an open watch`);
     if (open + weight > limit) {
       const message = `the limit of ${limit} watches of remote clients is reached; close some, or raise maxClientWatches`;
       throw new RaftError('RAFT_OVERLOADED', message, { details: { limit, retryAfterMs: 5_000 } });
     }
-    const { gate } = this.output;
-    const batches = this.node.watch(query, {
+    const { gate } = this.#output;
+    const batches = this.#node.watch(query, {
       from,
       progressIntervalMs: progressIntervalMs || progressIntervalOf(open),
       gate,
     });
-    this.byId.set(id, { batches, weight, credit: 0, isBusy: false });
-    this.count.open += weight;
+    this.#byId.set(id, { batches, weight, credit: 0, isBusy: false });
+    this.#count.open += weight;
     this.credit(id, credit);
   }
 
   credit(id: number, batches: number): void {
-    const watch = this.byId.get(id);
+    const watch = this.#byId.get(id);
     if (watch === undefined) return;
     watch.credit = Math.min(clientWindows.batches, watch.credit + batches);
-    this.pull(id, watch);
+    this.#pull(id, watch);
   }
 
   cancel(id: number): void {
-    const watch = this.byId.get(id);
+    const watch = this.#byId.get(id);
     if (watch === undefined) return;
-    this.byId.delete(id);
-    this.count.open -= watch.weight;
+    this.#byId.delete(id);
+    this.#count.open -= watch.weight;
     watch.batches.return(undefined).catch(() => {});
   }
 
   cancelAll(): void {
-    for (const id of this.byId.keys()) this.cancel(id);
+    for (const id of this.#byId.keys()) this.cancel(id);
   }
 
-  private pull(id: number, watch: Watch): void {
-    if (watch.isBusy || watch.credit === 0 || this.byId.get(id) !== watch) return;
+  #pull(id: number, watch: Watch): void {
+    if (watch.isBusy || watch.credit === 0 || this.#byId.get(id) !== watch) return;
     watch.isBusy = true;
     watch.credit--;
     watch.batches.next().then(
       (next) => {
         if (next.done === true) return;
-        this.output.batch(id, next.value, () => {
+        this.#output.batch(id, next.value, () => {
           // The generator keeps its last batch for as long as the client gives no credit.
           Object.assign(next.value, { events: [] });
           watch.isBusy = false;
-          this.pull(id, watch);
+          this.#pull(id, watch);
         });
       },
       (error: unknown) => {
-        if (this.byId.get(id) !== watch) return;
+        if (this.#byId.get(id) !== watch) return;
         this.cancel(id);
-        this.output.error(id, error);
+        this.#output.error(id, error);
       },
     );
   }

@@ -5,43 +5,45 @@ import type { Settings } from './options.js';
 
 /** The cluster that a client belongs to: the first one that responds. */
 export class ClusterIdentity {
-  private clusterId: string | undefined;
-  private clusterUuid = '';
-  private restoredIndex = 0;
+  #clusterId: string | undefined;
+  #clusterUuid = '';
+  #restoredIndex = 0;
+  readonly #settings: Pick<Settings, 'clusterId' | 'followRestores'>;
 
-  constructor(private readonly settings: Pick<Settings, 'clusterId' | 'followRestores'>) {
-    this.clusterId = settings.clusterId;
+  constructor(settings: Pick<Settings, 'clusterId' | 'followRestores'>) {
+    this.#settings = settings;
+    this.#clusterId = settings.clusterId;
   }
 
   get isKnown(): boolean {
-    return this.clusterUuid !== '';
+    return this.#clusterUuid !== '';
   }
 
   /** Whether a node is of this cluster, of a successor that the client belongs to from now on, or of neither. */
   check(status: NodeStatus): 'same' | 'restored' | RaftError {
     const { nodeId, clusterId, clusterUuid, restoredIndex = 0 } = status;
-    this.clusterId ??= clusterId;
+    this.#clusterId ??= clusterId;
     const mismatch = (whose: string): RaftError =>
       new RaftError('RAFT_CLUSTER_MISMATCH', `node ${nodeId} belongs to ${whose}`, { fatal: false });
-    if (clusterId !== this.clusterId) {
-      return mismatch(`the cluster '${clusterId}', not '${this.clusterId}'; check the endpoints`);
+    if (clusterId !== this.#clusterId) {
+      return mismatch(`the cluster '${clusterId}', not '${this.#clusterId}'; check the endpoints`);
     }
-    if (clusterUuid === this.clusterUuid || clusterUuid === '') return 'same';
+    if (clusterUuid === this.#clusterUuid || clusterUuid === '') return 'same';
     const { isKnown } = this;
     // Every restore has a higher index, so the client never returns to a cluster that it has left.
-    const isSuccessor = restoredIndex > this.restoredIndex && birthOf(clusterUuid) === birthOf(this.clusterUuid);
+    const isSuccessor = restoredIndex > this.#restoredIndex && birthOf(clusterUuid) === birthOf(this.#clusterUuid);
     if (isKnown && !isSuccessor) {
       return mismatch(
         `another cluster named '${clusterId}'; check the endpoints. If the cluster was recreated, connect again`,
       );
     }
-    if (isKnown && !this.settings.followRestores) {
+    if (isKnown && !this.#settings.followRestores) {
       return mismatch(
         `a cluster that was restored or recovered from '${clusterId}'; connect again, or set followRestores`,
       );
     }
-    this.clusterUuid = clusterUuid;
-    this.restoredIndex = restoredIndex;
+    this.#clusterUuid = clusterUuid;
+    this.#restoredIndex = restoredIndex;
     return isKnown ? 'restored' : 'same';
   }
 }

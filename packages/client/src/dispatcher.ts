@@ -18,9 +18,9 @@ export class Dispatcher implements Channel, RouterListener {
   readonly keepAlive = new KeepAlive();
   readonly pending: PendingCalls;
   readonly router: Router;
-  private readonly writes = new Writes(this);
+  readonly #writes = new Writes(this);
   /** They overtake the others, so they have a session of their own. */
-  private readonly urgentWrites = new Writes(this);
+  readonly #urgentWrites = new Writes(this);
   readonly reads = new Reads(this);
   readonly watches = new Watches(this);
   readonly service: Service = new Service(this);
@@ -31,14 +31,14 @@ export class Dispatcher implements Channel, RouterListener {
   onStatus: (() => void) | undefined;
   /** Called when no node accepts this client any longer. */
   onRejected: ((error: RaftError) => void) | undefined;
-  private lastId = 0;
-  private isAwake = false;
+  #lastId = 0;
+  #isAwake = false;
 
   constructor(
     readonly settings: Settings,
     dial: Dial,
   ) {
-    this.pending = new PendingCalls(settings, this.keepAlive, (call) => this.late(call));
+    this.pending = new PendingCalls(settings, this.keepAlive, (call) => this.#late(call));
     this.router = new Router(settings, dial, this);
   }
 
@@ -51,19 +51,19 @@ export class Dispatcher implements Channel, RouterListener {
   }
 
   writesOf({ isUrgent }: WriteCall): Writes {
-    return isUrgent ? this.urgentWrites : this.writes;
+    return isUrgent ? this.#urgentWrites : this.#writes;
   }
 
   nextId(): number {
-    return ++this.lastId;
+    return ++this.#lastId;
   }
 
   wake(): void {
-    if (this.isAwake) return;
-    this.isAwake = true;
+    if (this.#isAwake) return;
+    this.#isAwake = true;
     // A lone call leaves at once. Under load, the calls of a whole event-loop iteration share a frame.
-    if (this.writes.isBusy || this.reads.isBusy) setImmediate(this.send);
-    else process.nextTick(this.send);
+    if (this.#writes.isBusy || this.reads.isBusy) setImmediate(this.#send);
+    else process.nextTick(this.#send);
   }
 
   close(reason = closedError()): void {
@@ -75,17 +75,17 @@ export class Dispatcher implements Channel, RouterListener {
   }
 
   moved(): void {
-    this.writes.rewind();
-    this.urgentWrites.rewind();
+    this.#writes.rewind();
+    this.#urgentWrites.rewind();
     this.reads.rewind();
     this.watches.rewind();
     this.service.rewind();
   }
 
   status(status: NodeStatus): void {
-    this.see(status.index);
+    this.#see(status.index);
     const { link } = this.router;
-    if (link !== null) for (const writes of [this.writes, this.urgentWrites]) writes.status(link, status);
+    if (link !== null) for (const writes of [this.#writes, this.#urgentWrites]) writes.status(link, status);
     this.wake();
     this.service.received(status);
     this.onProgress?.(false);
@@ -95,7 +95,7 @@ export class Dispatcher implements Channel, RouterListener {
   restored(): void {
     const what = 'the cluster was restored or recovered while the command was in flight, so it is not sent again';
     const error = new RaftError('RAFT_CLUSTER_MISMATCH', what, { fatal: false });
-    for (const writes of [this.writes, this.urgentWrites]) writes.restored(error);
+    for (const writes of [this.#writes, this.#urgentWrites]) writes.restored(error);
   }
 
   searched(): void {
@@ -109,20 +109,20 @@ export class Dispatcher implements Channel, RouterListener {
   }
 
   response(response: Response): void {
-    if (response[0] === 'error') return this.failed(response[1], RaftError.fromJSON(response[2]));
-    if (response[0] === 'result') this.result(response[1], response[2], response[3], response[4]);
-    else if (response[0] === 'batch') this.batch(response[1], response[2], response[3]);
+    if (response[0] === 'error') return this.#failed(response[1], RaftError.fromJSON(response[2]));
+    if (response[0] === 'result') this.#result(response[1], response[2], response[3], response[4]);
+    else if (response[0] === 'batch') this.#batch(response[1], response[2], response[3]);
     else if (response[0] === 'return') this.service.returned(response[1], response[2]);
     else if (response[0] === 'event') this.service.onEvent?.(response[1]);
     else if (response[0] === 'index') this.watches.started(response[1], response[2]);
   }
 
-  private see(index: unknown): void {
+  #see(index: unknown): void {
     if (typeof index === 'number' && index > this.seen) this.seen = index;
   }
 
-  private readonly send = (): void => {
-    this.isAwake = false;
+  readonly #send = (): void => {
+    this.#isAwake = false;
     const { link } = this.router;
     if (link?.status == null) return this.router.resume();
     this.service.send(link, link.status);
@@ -130,20 +130,20 @@ export class Dispatcher implements Channel, RouterListener {
     const isMember = link.status.clusterUuid !== '';
     if (isMember) {
       this.watches.send(link, link.status);
-      this.urgentWrites.send(link, link.status);
-      this.writes.send(link, link.status);
+      this.#urgentWrites.send(link, link.status);
+      this.#writes.send(link, link.status);
     }
     if (isMember || !this.router.knowsCluster) this.reads.send(link, link.status);
     link.flush();
   };
 
-  private takeWrite(id: number): WriteCall | undefined {
-    return this.writes.take(id) ?? this.urgentWrites.take(id);
+  #takeWrite(id: number): WriteCall | undefined {
+    return this.#writes.take(id) ?? this.#urgentWrites.take(id);
   }
 
-  private result(id: number, index: number, term: number, encoded: WireValue): void {
-    this.see(index);
-    const call = term === 0 ? this.reads.take(id) : this.takeWrite(id);
+  #result(id: number, index: number, term: number, encoded: WireValue): void {
+    this.#see(index);
+    const call = term === 0 ? this.reads.take(id) : this.#takeWrite(id);
     if (call === undefined) return;
     try {
       const value = decodeValue(encoded, this.settings.codec);
@@ -155,29 +155,29 @@ export class Dispatcher implements Channel, RouterListener {
     }
   }
 
-  private batch(id: number, index: number, encoded: WireValue): void {
+  #batch(id: number, index: number, encoded: WireValue): void {
     const watch = this.watches.get(id);
     try {
       const events = decodeValue(encoded, this.settings.codec) as readonly unknown[];
       // Without events, the index may be that of a `from` in the future.
-      if (events.length > 0) this.see(index);
+      if (events.length > 0) this.#see(index);
       watch?.receive({ events, index });
     } catch (error) {
       watch?.fail(error);
     }
   }
 
-  private failed(id: number, error: RaftError): void {
+  #failed(id: number, error: RaftError): void {
     // A rejection is an observation of the state too.
-    if (error.code === 'RAFT_COMMAND_REJECTED') this.see(error.details.index);
-    const call = this.takeWrite(id) ?? this.reads.take(id);
+    if (error.code === 'RAFT_COMMAND_REJECTED') this.#see(error.details.index);
+    const call = this.#takeWrite(id) ?? this.reads.take(id);
     if (call instanceof WriteCall) this.writesOf(call).fail(call, error);
     else if (call !== undefined) this.pending.reject(call, error);
     else this.watches.get(id)?.fail(error);
     this.service.failed(id, error);
   }
 
-  private late(call: Call): RaftError {
+  #late(call: Call): RaftError {
     const status = this.router.link?.status ?? null;
     const where = status === null ? this.router.unreachable().message : `node ${status.nodeId} has not responded`;
     const timeout = (): RaftError => new TimeoutError(`the deadline passed, and ${where}`, { retryable: true });

@@ -43,24 +43,28 @@ export const frameOverhead = 320;
 export class Link {
   /** Null until the node has introduced itself. */
   status: NodeStatus | null = null;
-  private readonly wire: Wire;
-  private readonly timer = setInterval(() => this.tick(), tickMs).unref();
-  private ticks = 0;
-  private bytesRead = 0;
+  readonly #wire: Wire;
+  readonly #timer = setInterval(() => this.#tick(), tickMs).unref();
+  #ticks = 0;
+  #bytesRead = 0;
   /** Ticks since the first ping after which nothing has arrived, or since the start of the handshake. Else null. */
-  private waited: number | null = 0;
-  private isClosed = false;
-  private frame = '';
-  private bytes = 0;
-  private commands: Uint8Array[] = [];
+  #waited: number | null = 0;
+  #isClosed = false;
+  #frame = '';
+  #bytes = 0;
+  #commands: Uint8Array[] = [];
+  readonly #settings: Settings;
+  readonly #listener: LinkListener;
 
   constructor(
     readonly url: string,
-    private readonly settings: Settings,
+    settings: Settings,
     dial: Dial,
-    private readonly listener: LinkListener,
+    listener: LinkListener,
   ) {
-    this.wire = dial(url, settings, { frame: (text) => this.receive(text), failed: (error) => this.fail(error) });
+    this.#settings = settings;
+    this.#listener = listener;
+    this.#wire = dial(url, settings, { frame: (text) => this.#receive(text), failed: (error) => this.#fail(error) });
   }
 
   get isLeader(): boolean {
@@ -68,12 +72,12 @@ export class Link {
   }
 
   get takesBytes(): boolean {
-    return this.status?.takesBytes === true && this.wire.sendBytes !== undefined;
+    return this.status?.takesBytes === true && this.#wire.sendBytes !== undefined;
   }
 
   /** It has been open for a second. */
   get isEstablished(): boolean {
-    return this.ticks >= pingTicks;
+    return this.#ticks >= pingTicks;
   }
 
   get isSilent(): boolean {
@@ -82,12 +86,12 @@ export class Link {
 
   /** For how long nothing has arrived since a ping. */
   get silentMs(): number {
-    return this.wire.bytesRead > this.bytesRead ? 0 : (this.waited ?? 0) * tickMs;
+    return this.#wire.bytesRead > this.#bytesRead ? 0 : (this.#waited ?? 0) * tickMs;
   }
 
   /** Whether a message of this size fits into the frame that is being filled. */
   fits(bytes: number): boolean {
-    return this.bytes + bytes + frameOverhead <= Math.min(frameBytes, this.status?.maxFrameBytes ?? frameBytes);
+    return this.#bytes + bytes + frameOverhead <= Math.min(frameBytes, this.status?.maxFrameBytes ?? frameBytes);
   }
 
   /** Adds the JSON text of a message to the frame, after sending that if it is full. */
@@ -98,68 +102,68 @@ export class Link {
 
   /** Adds a message to the frame, whatever its size. */
   append(message: string, bytes = message.length): void {
-    this.frame += this.frame === '' ? `[${message}` : `,${message}`;
-    this.bytes += bytes + 1;
+    this.#frame += this.#frame === '' ? `[${message}` : `,${message}`;
+    this.#bytes += bytes + 1;
   }
 
   /** Adds a command for a `commands` message of this frame. */
   attach(command: Uint8Array): void {
-    this.commands.push(command);
+    this.#commands.push(command);
   }
 
   flush(): void {
-    if (this.frame === '') return;
-    if (this.isClosed) this.commands = [];
-    else if (this.commands.length === 0) this.wire.send(`${this.frame}]`);
-    else this.wire.sendBytes!(encodeBinaryFrame(`${this.frame}]`, this.commands.splice(0)));
-    this.frame = '';
-    this.bytes = 0;
+    if (this.#frame === '') return;
+    if (this.#isClosed) this.#commands = [];
+    else if (this.#commands.length === 0) this.#wire.send(`${this.#frame}]`);
+    else this.#wire.sendBytes!(encodeBinaryFrame(`${this.#frame}]`, this.#commands.splice(0)));
+    this.#frame = '';
+    this.#bytes = 0;
   }
 
   close(): void {
-    this.isClosed = true;
-    clearInterval(this.timer);
-    this.wire.terminate();
+    this.#isClosed = true;
+    clearInterval(this.#timer);
+    this.#wire.terminate();
   }
 
-  private fail(error: RaftError): void {
-    if (this.isClosed) return;
+  #fail(error: RaftError): void {
+    if (this.#isClosed) return;
     this.close();
-    this.listener.failed(this, error);
+    this.#listener.failed(this, error);
   }
 
-  private receive(text: string): void {
+  #receive(text: string): void {
     try {
       for (const message of JSON.parse(text) as readonly NodeMessage[]) {
-        if (this.isClosed) return;
-        if (message[0] === 'closing') this.fail(RaftError.fromJSON(message[1]));
-        else if (message[0] !== 'status') this.listener.response(this, message);
+        if (this.#isClosed) return;
+        if (message[0] === 'closing') this.#fail(RaftError.fromJSON(message[1]));
+        else if (message[0] !== 'status') this.#listener.response(this, message);
         else {
           this.status = message[1];
-          this.waited = null;
-          this.listener.status(this, message[1]);
+          this.#waited = null;
+          this.#listener.status(this, message[1]);
         }
       }
     } catch (cause) {
       const message = `the node sent an invalid frame: ${RaftError.from(cause).message}`;
-      this.fail(new RaftError('RAFT_CONNECTION_FAILED', message, { cause }));
+      this.#fail(new RaftError('RAFT_CONNECTION_FAILED', message, { cause }));
     }
   }
 
-  private tick(): void {
-    const { pingTimeoutMs } = this.settings;
-    const { bytesRead } = this.wire;
+  #tick(): void {
+    const { pingTimeoutMs } = this.#settings;
+    const { bytesRead } = this.#wire;
     // Any bytes count, because the response to a ping may wait behind a large result.
-    if (bytesRead > this.bytesRead) this.waited = null;
-    this.bytesRead = bytesRead;
-    if (this.waited !== null && ++this.waited * tickMs >= pingTimeoutMs) {
-      this.fail(new RaftError('RAFT_CONNECTION_FAILED', `no response within ${pingTimeoutMs} ms`));
+    if (bytesRead > this.#bytesRead) this.#waited = null;
+    this.#bytesRead = bytesRead;
+    if (this.#waited !== null && ++this.#waited * tickMs >= pingTimeoutMs) {
+      this.#fail(new RaftError('RAFT_CONNECTION_FAILED', `no response within ${pingTimeoutMs} ms`));
       return;
     }
-    if (this.status === null) this.waited ??= 0;
-    else if (this.waited === 2) this.listener.silent(this);
-    if (++this.ticks % pingTicks !== 0 || this.status === null) return;
-    this.waited ??= 0;
+    if (this.status === null) this.#waited ??= 0;
+    else if (this.#waited === 2) this.#listener.silent(this);
+    if (++this.#ticks % pingTicks !== 0 || this.status === null) return;
+    this.#waited ??= 0;
     this.write('["ping"]');
     this.flush();
   }

@@ -49,23 +49,30 @@ export const longestTimerMs = 2 ** 31 - 1;
 
 /** The pending calls: their limits, deadlines and signals. They share one timer, and one listener per signal. */
 export class PendingCalls {
-  private readonly calls = new Set<Call>();
-  private readonly signals = new SignalGroups<Call>((call, reason) => this.reject(call, reason, true));
-  private bytes = 0;
-  private timer: NodeJS.Timeout | undefined;
-  private checkAt = Number.POSITIVE_INFINITY;
+  readonly #calls = new Set<Call>();
+  readonly #signals = new SignalGroups<Call>((call, reason) => this.reject(call, reason, true));
+  #bytes = 0;
+  #timer: NodeJS.Timeout | undefined;
+  #checkAt = Number.POSITIVE_INFINITY;
   /** Called when the last call has settled. */
   onIdle: (() => void) | undefined;
+  readonly #limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>;
+  readonly #keepAlive: KeepAlive;
+  /** Why a call has missed its deadline. */
+  readonly #late: (call: Call) => RaftError;
 
   constructor(
-    private readonly limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>,
-    private readonly keepAlive: KeepAlive,
-    /** Why a call has missed its deadline. */
-    private readonly late: (call: Call) => RaftError,
-  ) {}
+    limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>,
+    keepAlive: KeepAlive,
+    late: (call: Call) => RaftError,
+  ) {
+    this.#limits = limits;
+    this.#keepAlive = keepAlive;
+    this.#late = late;
+  }
 
   get size(): number {
-    return this.calls.size;
+    return this.#calls.size;
   }
 
   /** Throws if the call cannot start. */
@@ -74,80 +81,80 @@ export class PendingCalls {
     const signal = options?.signal ?? undefined;
     checkTimeout(timeoutMs);
     signal?.throwIfAborted();
-    this.checkRoom(call);
-    if (signal !== undefined) this.signals.add(call, signal);
+    this.#checkRoom(call);
+    if (signal !== undefined) this.#signals.add(call, signal);
     call.signal = signal;
     call.timeoutMs = Math.min(Math.ceil(timeoutMs), longestTimerMs);
     call.deadline = performance.now() + timeoutMs;
-    this.calls.add(call);
-    this.bytes += call.bytes;
-    this.keepAlive.hold();
-    if (call.deadline < this.checkAt) this.checkIn(timeoutMs);
+    this.#calls.add(call);
+    this.#bytes += call.bytes;
+    this.#keepAlive.hold();
+    if (call.deadline < this.#checkAt) this.#checkIn(timeoutMs);
   }
 
   resolve<T>(call: Call<T>, value: T): void {
-    if (this.settle(call, true)) call.resolve(value);
+    if (this.#settle(call, true)) call.resolve(value);
   }
 
   reject(call: Call, reason: unknown, isAbort = false): void {
     if (call.isSettled) return;
     const error = call.errorFor(reason, isAbort);
-    this.settle(call, false);
+    this.#settle(call, false);
     call.reject(error);
   }
 
   rejectAll(reason: RaftError): void {
-    for (const call of this.calls) this.reject(call, reason);
-    clearTimeout(this.timer);
-    this.checkAt = Number.POSITIVE_INFINITY;
+    for (const call of this.#calls) this.reject(call, reason);
+    clearTimeout(this.#timer);
+    this.#checkAt = Number.POSITIVE_INFINITY;
   }
 
-  private checkRoom(call: Call): void {
-    const { maxPendingCalls, maxPendingBytes } = this.limits;
-    const isFull = this.calls.size >= maxPendingCalls + (call.isUrgent ? urgentReserve : 0);
-    if (!isFull && (this.bytes + call.bytes <= maxPendingBytes || this.calls.size === 0 || call.isUrgent)) return;
+  #checkRoom(call: Call): void {
+    const { maxPendingCalls, maxPendingBytes } = this.#limits;
+    const isFull = this.#calls.size >= maxPendingCalls + (call.isUrgent ? urgentReserve : 0);
+    if (!isFull && (this.#bytes + call.bytes <= maxPendingBytes || this.#calls.size === 0 || call.isUrgent)) return;
     const limit = isFull ? `maxPendingCalls (${maxPendingCalls})` : `maxPendingBytes (${maxPendingBytes})`;
     const message = `the client has reached ${limit}; nothing happened, try again when earlier calls have settled`;
     throw new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
   }
 
-  private settle(call: Call, isResolved: boolean): boolean {
+  #settle(call: Call, isResolved: boolean): boolean {
     if (call.isSettled) return false;
     call.isSettled = true;
     call.text = '';
     call.release(isResolved);
-    this.calls.delete(call);
-    this.bytes -= call.bytes;
-    this.keepAlive.release();
-    if (call.signal !== undefined) this.signals.delete(call, call.signal);
-    if (this.calls.size === 0) this.onIdle?.();
+    this.#calls.delete(call);
+    this.#bytes -= call.bytes;
+    this.#keepAlive.release();
+    if (call.signal !== undefined) this.#signals.delete(call, call.signal);
+    if (this.#calls.size === 0) this.onIdle?.();
     return true;
   }
 
-  private checkIn(delayMs: number): void {
-    clearTimeout(this.timer);
-    this.checkAt = performance.now() + delayMs;
+  #checkIn(delayMs: number): void {
+    clearTimeout(this.#timer);
+    this.#checkAt = performance.now() + delayMs;
     const check = (): void => {
       const now = performance.now();
-      const hasStalled = now - this.checkAt >= stallMs;
+      const hasStalled = now - this.#checkAt >= stallMs;
       // Node runs timers before I/O, so responses that have arrived in time may still be unread.
-      setImmediate(() => this.expire(now, hasStalled));
+      setImmediate(() => this.#expire(now, hasStalled));
     };
-    this.timer = setTimeout(check, Math.min(delayMs, longestTimerMs)).unref();
+    this.#timer = setTimeout(check, Math.min(delayMs, longestTimerMs)).unref();
   }
 
-  private expire(now: number, hasStalled: boolean): void {
+  #expire(now: number, hasStalled: boolean): void {
     let next = Number.POSITIVE_INFINITY;
-    for (const call of this.calls) {
+    for (const call of this.#calls) {
       if (hasStalled && call.deadline <= now && !call.isExtended) {
         call.isExtended = true;
         call.deadline = performance.now() + Math.min(call.timeoutMs, afterStallMs);
       }
-      if (call.deadline <= now) this.reject(call, this.late(call));
+      if (call.deadline <= now) this.reject(call, this.#late(call));
       else next = Math.min(next, call.deadline);
     }
-    this.checkAt = next;
-    if (this.calls.size > 0) this.checkIn(Math.max(leastCheckMs, next - performance.now()));
+    this.#checkAt = next;
+    if (this.#calls.size > 0) this.#checkIn(Math.max(leastCheckMs, next - performance.now()));
   }
 }
 

@@ -12,42 +12,45 @@ export class ReadCall extends Call<ReadResult<unknown>> {
 
 /** Sends queries. They change nothing, so those without a response are sent again on the next connection. */
 export class Reads {
-  private readonly queue = new CallQueue<ReadCall>();
-  private readonly inFlight = new Map<number, ReadCall>();
+  readonly #queue = new CallQueue<ReadCall>();
+  readonly #inFlight = new Map<number, ReadCall>();
+  readonly #channel: Channel;
 
-  constructor(private readonly channel: Channel) {}
+  constructor(channel: Channel) {
+    this.#channel = channel;
+  }
 
   get isBusy(): boolean {
-    return this.inFlight.size > 0;
+    return this.#inFlight.size > 0;
   }
 
   add(call: ReadCall): void {
-    this.queue.push(call);
+    this.#queue.push(call);
   }
 
   send(link: Link, { maxFrameBytes }: NodeStatus): void {
-    for (let call = this.queue.first; call !== undefined; call = this.queue.first) {
-      if (this.inFlight.size >= clientWindows.reads) return;
-      this.queue.dropFirst();
+    for (let call = this.#queue.first; call !== undefined; call = this.#queue.first) {
+      if (this.#inFlight.size >= clientWindows.reads) return;
+      this.#queue.dropFirst();
       if (call.bytes + frameOverhead > maxFrameBytes) {
-        this.channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, maxFrameBytes));
+        this.#channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, maxFrameBytes));
         continue;
       }
-      const id = this.channel.nextId();
+      const id = this.#channel.nextId();
       link.write(`["read",${id},${call.timeoutMs},${call.text}]`, call.bytes);
-      this.inFlight.set(id, call);
+      this.#inFlight.set(id, call);
     }
   }
 
   rewind(): void {
-    this.queue.putBack([...this.inFlight.values()]);
-    this.inFlight.clear();
+    this.#queue.putBack([...this.#inFlight.values()]);
+    this.#inFlight.clear();
   }
 
   /** Ends an attempt; undefined if `id` is not one that is awaited. */
   take(id: number): ReadCall | undefined {
-    const call = this.inFlight.get(id);
-    if (this.inFlight.delete(id) && this.queue.first !== undefined) this.channel.wake();
+    const call = this.#inFlight.get(id);
+    if (this.#inFlight.delete(id) && this.#queue.first !== undefined) this.#channel.wake();
     return call;
   }
 }

@@ -42,85 +42,87 @@ function rankOf({ status, isLeader }: Link): number {
 export class Router implements LinkListener {
   link: Link | null = null;
   /** By URL: connections that are being opened, to compare their node with the current one. */
-  private readonly probes = new Map<string, Link>();
+  readonly #probes = new Map<string, Link>();
   /** By URL: why it was last unusable. */
   readonly problems = new Map<string, RaftError>();
   /** The URLs that have led to this cluster. */
-  private readonly proven = new Set<string>();
-  private advertised: readonly string[] = [];
-  private readonly cluster: ClusterIdentity;
+  readonly #proven = new Set<string>();
+  #advertised: readonly string[] = [];
+  readonly #cluster: ClusterIdentity;
   /** The rank of `link` at its previous status. */
-  private rank = 0;
-  private timer: NodeJS.Timeout | undefined;
+  #rank = 0;
+  #timer: NodeJS.Timeout | undefined;
   /** After a rejection, nothing is dialled until there is a new call: wrong tokens are rate-limited. */
-  private isSuspended = false;
-  private isClosed = false;
-  private pauseMs = pauseMs.first;
+  #isSuspended = false;
+  #isClosed = false;
+  #pauseMs = pauseMs.first;
   /** How long `link` may be silent before one that answers replaces it, and when that last happened. */
-  private patience = { ms: leastPatienceMs, since: Number.NEGATIVE_INFINITY };
+  #patience = { ms: leastPatienceMs, since: Number.NEGATIVE_INFINITY };
+  readonly #settings: Settings;
+  readonly #dial: Dial;
+  readonly #listener: RouterListener;
 
-  constructor(
-    private readonly settings: Settings,
-    private readonly dial: Dial,
-    private readonly listener: RouterListener,
-  ) {
-    this.cluster = new ClusterIdentity(settings);
+  constructor(settings: Settings, dial: Dial, listener: RouterListener) {
+    this.#settings = settings;
+    this.#dial = dial;
+    this.#listener = listener;
+    this.#cluster = new ClusterIdentity(settings);
   }
 
   get knowsCluster(): boolean {
-    return this.cluster.isKnown;
+    return this.#cluster.isKnown;
   }
 
   /** The configured and the advertised URLs, without those that lead to another cluster. */
   get endpoints(): readonly string[] {
-    return this.urls.filter((url) => this.problems.get(url)?.code !== 'RAFT_CLUSTER_MISMATCH');
+    return this.#urls.filter((url) => this.problems.get(url)?.code !== 'RAFT_CLUSTER_MISMATCH');
   }
 
   /** Dials all known URLs, now and repeatedly until the leader is connected. The current one too: it may be a proxy. */
   search(): void {
-    clearTimeout(this.timer);
-    for (const url of this.urls) this.probe(url);
-    const isServed = this.rank > 0 && this.link?.isSilent === false;
-    const limit = this.settings.isLocal ? pauseMs.local : isServed ? pauseMs.throughFollower : pauseMs.withoutLeader;
-    this.pauseMs = Math.min(limit, 2 * this.pauseMs);
-    this.timer = setTimeout(
+    clearTimeout(this.#timer);
+    for (const url of this.#urls) this.#probe(url);
+    const isServed = this.#rank > 0 && this.link?.isSilent === false;
+    const limit = this.#settings.isLocal ? pauseMs.local : isServed ? pauseMs.throughFollower : pauseMs.withoutLeader;
+    this.#pauseMs = Math.min(limit, 2 * this.#pauseMs);
+    this.#timer = setTimeout(
       () => {
-        this.timer = undefined;
-        if (this.link === null || this.link.isSilent || !(this.link.isLeader || this.settings.isLocal)) this.search();
+        this.#timer = undefined;
+        if (this.link === null || this.link.isSilent || !(this.link.isLeader || this.#settings.isLocal)) this.search();
       },
-      this.pauseMs * (0.5 + Math.random() / 2),
+      this.#pauseMs * (0.5 + Math.random() / 2),
     ).unref();
   }
 
   /** A node may have become reachable. */
   redial(): void {
-    if (this.link === null && !this.isClosed) this.searchAgain();
+    if (this.link === null && !this.#isClosed) this.#searchAgain();
   }
 
   /** There is something to send. */
   resume(): void {
-    if (!this.isSuspended) return;
-    this.isSuspended = false;
-    this.searchAgain();
+    if (!this.#isSuspended) return;
+    this.#isSuspended = false;
+    this.#searchAgain();
   }
 
   close(): void {
-    this.isClosed = true;
-    this.isSuspended = false;
-    clearTimeout(this.timer);
-    for (const link of [this.link, ...this.probes.values()]) link?.close();
-    this.probes.clear();
+    this.#isClosed = true;
+    this.#isSuspended = false;
+    clearTimeout(this.#timer);
+    for (const link of [this.link, ...this.#probes.values()]) link?.close();
+    this.#probes.clear();
     this.link = null;
   }
 
   /** Lists the problem of each URL. */
   unreachable(): RaftError {
-    const reasons = this.urls.map((url) => `${url}: ${this.problems.get(url)?.message ?? 'no response'}`);
+    const reasons = this.#urls.map((url) => `${url}: ${this.problems.get(url)?.message ?? 'no response'}`);
     return new RaftError('RAFT_CONNECTION_FAILED', `no node of the cluster can be reached (${reasons.join('; ')})`);
   }
 
   /** The first problem that needs an operator, among those of `urls`. */
-  rejection(urls: readonly string[] = this.urls): RaftError | null {
+  rejection(urls: readonly string[] = this.#urls): RaftError | null {
     for (const url of urls) {
       const problem = this.problems.get(url);
       if (problem === undefined || !permanent.includes(problem.code)) continue;
@@ -130,31 +132,31 @@ export class Router implements LinkListener {
   }
 
   status(link: Link, status: NodeStatus): void {
-    const cluster = this.cluster.check(status);
+    const cluster = this.#cluster.check(status);
     if (cluster instanceof RaftError) {
       link.close();
       this.failed(link, cluster);
       return;
     }
-    if (cluster === 'restored') this.listener.restored();
+    if (cluster === 'restored') this.#listener.restored();
     this.problems.delete(link.url);
-    this.proven.add(link.url);
+    this.#proven.add(link.url);
     const isProbe = link !== this.link;
     if (isProbe) {
-      this.probes.delete(link.url);
-      if (cluster === 'restored' || this.isBetter(link)) this.use(link);
+      this.#probes.delete(link.url);
+      if (cluster === 'restored' || this.#isBetter(link)) this.#use(link);
       else link.close();
     }
-    if (link === this.link) this.follow(link, status);
-    if (isProbe) this.probeEnded();
+    if (link === this.link) this.#follow(link, status);
+    if (isProbe) this.#probeEnded();
   }
 
   response(_: Link, response: Response): void {
-    this.listener.response(response);
+    this.#listener.response(response);
   }
 
   silent(): void {
-    this.searchAgain();
+    this.#searchAgain();
   }
 
   failed(link: Link, error: RaftError): void {
@@ -162,78 +164,81 @@ export class Router implements LinkListener {
     const isEcho = error.code === 'RAFT_RATE_LIMITED' && this.problems.get(link.url)?.code === 'RAFT_UNAUTHENTICATED';
     if (!isEcho) this.problems.set(link.url, error);
     if (link === this.link) {
-      this.use(null);
+      this.#use(null);
       // A node that accepts connections and drops them must not be dialled in a tight loop.
-      if (link.isEstablished) this.searchAgain();
-      else this.searchLater();
+      if (link.isEstablished) this.#searchAgain();
+      else this.#searchLater();
     } else {
-      this.probes.delete(link.url);
-      this.probeEnded();
+      this.#probes.delete(link.url);
+      this.#probeEnded();
     }
   }
 
-  private get urls(): readonly string[] {
-    return [...new Set([...this.settings.endpoints, ...this.advertised])];
+  get #urls(): readonly string[] {
+    return [...new Set([...this.#settings.endpoints, ...this.#advertised])];
   }
 
   /** Whether a connection that has just answered should replace the current one. */
-  private isBetter(probe: Link): boolean {
-    if (this.link === null || (!this.settings.isLocal && rankOf(probe) > rankOf(this.link) && !this.listener.needsLink))
+  #isBetter(probe: Link): boolean {
+    if (
+      this.link === null ||
+      (!this.#settings.isLocal && rankOf(probe) > rankOf(this.link) && !this.#listener.needsLink)
+    )
       return true;
     const now = performance.now();
-    if (now - this.patience.since > 2 * this.settings.pingTimeoutMs) this.patience.ms = leastPatienceMs;
-    if (this.link.silentMs < this.patience.ms) return false;
+    if (now - this.#patience.since > 2 * this.#settings.pingTimeoutMs) this.#patience.ms = leastPatienceMs;
+    if (this.link.silentMs < this.#patience.ms) return false;
     // On a slow network the ping waits behind a large command, and so it will on the next connection, which gets more time.
-    this.patience = { ms: 2 * this.patience.ms, since: now };
+    this.#patience = { ms: 2 * this.#patience.ms, since: now };
     return true;
   }
 
-  private probe(url: string): void {
-    if (!this.probes.has(url)) this.probes.set(url, new Link(url, this.settings, this.dial, this));
+  #probe(url: string): void {
+    if (!this.#probes.has(url)) this.#probes.set(url, new Link(url, this.#settings, this.#dial, this));
   }
 
-  private searchAgain(): void {
-    this.pauseMs = pauseMs.first;
+  #searchAgain(): void {
+    this.#pauseMs = pauseMs.first;
     this.search();
   }
 
-  private searchLater(): void {
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.search(), Math.min(this.pauseMs, pauseMs.withoutLeader)).unref();
+  #searchLater(): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.search(), Math.min(this.#pauseMs, pauseMs.withoutLeader)).unref();
   }
 
-  private use(link: Link | null): void {
+  #use(link: Link | null): void {
     this.link?.close();
     this.link = link;
-    this.rank = link === null ? 0 : rankOf(link);
-    this.listener.moved();
+    this.#rank = link === null ? 0 : rankOf(link);
+    this.#listener.moved();
   }
 
   /** Acts on a status of the current node. */
-  private follow(link: Link, status: NodeStatus): void {
-    if (this.settings.isLocal) return this.listener.status(status);
-    const known = this.urls;
+  #follow(link: Link, status: NodeStatus): void {
+    if (this.#settings.isLocal) return this.#listener.status(status);
+    const known = this.#urls;
     // A URL from a TLS connection must not lead the token, or the data, to a plain one.
     const scheme = link.url.startsWith('https:') ? 'https:' : 'http';
     const urls = status.urls.flatMap((url) => normalUrl(url) ?? []).filter((url) => url.startsWith(scheme));
     // A node knows the URLs only of members that it has reached, so older ones are kept for a while.
-    this.advertised = [...new Set([...urls, ...this.advertised])].slice(0, Math.max(urls.length, status.members));
-    const hasChanged = rankOf(link) !== this.rank;
-    this.rank = rankOf(link);
-    if (!link.isLeader && (hasChanged || this.timer === undefined)) this.searchAgain();
-    else if (!link.isLeader) for (const url of urls) if (!known.includes(url)) this.probe(url);
-    this.listener.status(status);
+    this.#advertised = [...new Set([...urls, ...this.#advertised])].slice(0, Math.max(urls.length, status.members));
+    const hasChanged = rankOf(link) !== this.#rank;
+    this.#rank = rankOf(link);
+    if (!link.isLeader && (hasChanged || this.#timer === undefined)) this.#searchAgain();
+    else if (!link.isLeader) for (const url of urls) if (!known.includes(url)) this.#probe(url);
+    this.#listener.status(status);
   }
 
-  private probeEnded(): void {
-    if (this.probes.size > 0) return;
-    this.listener.searched();
+  #probeEnded(): void {
+    if (this.#probes.size > 0) return;
+    this.#listener.searched();
     if (this.link !== null) return;
     // An endpoint that was always wrong is no reason to give up while the others restart.
-    const rejection = this.rejection(this.urls.filter((url) => this.proven.has(url)));
+    const rejection = this.rejection(this.#urls.filter((url) => this.#proven.has(url)));
     if (rejection === null) return;
-    clearTimeout(this.timer);
-    this.isSuspended = true;
-    this.listener.rejected(rejection);
+    clearTimeout(this.#timer);
+    this.#isSuspended = true;
+    this.#listener.rejected(rejection);
   }
 }

@@ -11,31 +11,31 @@ export class Session {
   /** One of its commands has reached the state machine. */
   isOpen = false;
   isExpired = false;
-  private next = 1;
+  #next = 1;
   /** The commands whose results the cluster must keep, in order, each with the last number at which it is needed. */
-  private readonly needed = new Map<number, number>();
+  readonly #needed = new Map<number, number>();
 
   /** False while the cluster may not know the session, and a further number could not open it. */
   get hasNumbers(): boolean {
-    return this.isOpen || this.next <= openingNumbers;
+    return this.isOpen || this.#next <= openingNumbers;
   }
 
   take(): number {
-    this.needed.set(this.next, Number.POSITIVE_INFINITY);
-    return this.next++;
+    this.#needed.set(this.#next, Number.POSITIVE_INFINITY);
+    return this.#next++;
   }
 
   settle(sequence: number, isKnown: boolean): void {
-    if (isKnown) this.needed.delete(sequence);
-    else this.needed.set(sequence, this.next + retriableNumbers);
+    if (isKnown) this.#needed.delete(sequence);
+    else this.#needed.set(sequence, this.#next + retriableNumbers);
   }
 
   /** No command up to this number will be sent again. */
   get acknowledged(): number {
-    for (const [sequence, neededUntil] of this.needed) {
-      if (this.next <= neededUntil) return sequence - 1;
-      this.needed.delete(sequence);
+    for (const [sequence, neededUntil] of this.#needed) {
+      if (this.#next <= neededUntil) return sequence - 1;
+      this.#needed.delete(sequence);
     }
-    return this.next - 1;
+    return this.#next - 1;
   }
 }

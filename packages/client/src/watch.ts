@@ -4,6 +4,11 @@ import type { KeepAlive } from './keep-alive.js';
 
 type Batch = WatchBatch<unknown>;
 
+interface Reader {
+  resolve(next: IteratorResult<Batch, undefined>): void;
+  reject(error: unknown): void;
+}
+
 export interface WatchOwner {
   readonly keepAlive: KeepAlive;
   /** The watch has something to send: its request, or credit. */
@@ -27,50 +32,54 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
   /** Batches that the node may still send. */
   credit = 0;
   state: 'new' | 'active' | 'ended' = 'new';
-  private batches: Batch[] = [];
-  private readonly readers: { resolve(next: IteratorResult<Batch, undefined>): void; reject(error: unknown): void }[] =
-    [];
+  #batches: Batch[] = [];
+  readonly #readers: Reader[] = [];
   /** Thrown once, after the batches that came before it. */
-  private failure: { readonly error: unknown } | null = null;
-  private yieldedAt = 0;
+  #failure: { readonly error: unknown } | null = null;
+  #yieldedAt = 0;
+  readonly #owner: WatchOwner;
+  readonly #options: WatchOptions;
 
   constructor(
-    private readonly owner: WatchOwner,
+    owner: WatchOwner,
     /** The JSON text of the query. */
     readonly query: string,
-    private readonly options: WatchOptions,
-  ) {}
+    options: WatchOptions,
+  ) {
+    this.#owner = owner;
+    this.#options = options;
+  }
 
   /** 0 leaves it to the node. */
   get progressIntervalMs(): number {
-    return Math.ceil(Math.min(this.options.progressIntervalMs ?? 0, longestProgressMs));
+    return Math.ceil(Math.min(this.#options.progressIntervalMs ?? 0, longestProgressMs));
   }
 
   /** How much credit the node can be given. */
   get room(): number {
-    return clientWindows.batches - this.batches.length - this.credit;
+    return clientWindows.batches - this.#batches.length - this.credit;
   }
 
   next(): Promise<IteratorResult<Batch, undefined>> {
-    if (this.state === 'new') this.start();
-    const value = this.batches.shift();
+    if (this.state === 'new') this.#start();
+    const value = this.#batches.shift();
     if (value !== undefined) {
-      this.replenish();
+      this.#replenish();
       return Promise.resolve({ done: false, value });
     }
     if (this.state === 'ended') {
-      const { failure } = this;
-      this.failure = null;
+      const failure = this.#failure;
+      this.#failure = null;
       return failure === null ? Promise.resolve(done) : Promise.reject(failure.error);
     }
-    this.owner.keepAlive.hold();
-    return new Promise((resolve, reject) => this.readers.push({ resolve, reject }));
+    this.#owner.keepAlive.hold();
+    return new Promise((resolve, reject) => this.#readers.push({ resolve, reject }));
   }
 
   async return(): Promise<IteratorResult<Batch, undefined>> {
-    this.batches = [];
-    this.end(null);
-    this.failure = null;
+    this.#batches = [];
+    this.#end(null);
+    this.#failure = null;
     return done;
   }
 
@@ -90,59 +99,59 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
   receive(batch: Batch): void {
     this.credit--;
     this.from = Math.max(this.from ?? 0, batch.index + 1);
-    if (batch.events.length > 0 || this.wantsProgress()) {
+    if (batch.events.length > 0 || this.#wantsProgress()) {
       const value = batch.events.length > 0 ? batch : { events: batch.events, index: this.from - 1 };
-      const reader = this.takeReader();
-      if (reader === undefined) this.batches.push(value);
+      const reader = this.#takeReader();
+      if (reader === undefined) this.#batches.push(value);
       else reader.resolve({ done: false, value });
-      if (this.options.progressIntervalMs !== undefined) this.yieldedAt = performance.now();
+      if (this.#options.progressIntervalMs !== undefined) this.#yieldedAt = performance.now();
     }
-    this.replenish();
+    this.#replenish();
   }
 
   fail(error: unknown): void {
-    this.end({ error });
+    this.#end({ error });
   }
 
-  private start(): void {
-    const { signal } = this.options;
+  #start(): void {
+    const { signal } = this.#options;
     if (signal?.aborted === true) return this.abort();
     this.state = 'active';
-    this.yieldedAt = performance.now();
-    this.owner.changed(this);
+    this.#yieldedAt = performance.now();
+    this.#owner.changed(this);
   }
 
   get signal(): AbortSignal | undefined {
-    return this.options.signal ?? undefined;
+    return this.#options.signal ?? undefined;
   }
 
   abort(): void {
-    this.batches = [];
-    this.fail(this.options.signal?.reason);
+    this.#batches = [];
+    this.fail(this.#options.signal?.reason);
   }
 
-  private wantsProgress(): boolean {
-    const { progressIntervalMs: wanted } = this.options;
+  #wantsProgress(): boolean {
+    const { progressIntervalMs: wanted } = this.#options;
     if (wanted === undefined) return false;
-    return wanted <= longestProgressMs || performance.now() - this.yieldedAt >= wanted;
+    return wanted <= longestProgressMs || performance.now() - this.#yieldedAt >= wanted;
   }
 
   /** Credit is returned in halves of the window, which saves messages. */
-  private replenish(): void {
-    if (this.state === 'active' && this.room >= clientWindows.batches / 2) this.owner.changed(this);
+  #replenish(): void {
+    if (this.state === 'active' && this.room >= clientWindows.batches / 2) this.#owner.changed(this);
   }
 
-  private takeReader(): (typeof this.readers)[number] | undefined {
-    if (this.readers.length > 0) this.owner.keepAlive.release();
-    return this.readers.shift();
+  #takeReader(): Reader | undefined {
+    if (this.#readers.length > 0) this.#owner.keepAlive.release();
+    return this.#readers.shift();
   }
 
-  private end(failure: { readonly error: unknown } | null): void {
+  #end(failure: { readonly error: unknown } | null): void {
     if (this.state === 'ended') return;
     this.state = 'ended';
-    this.owner.ended(this);
-    if (failure !== null && this.readers.length > 0) this.takeReader()?.reject(failure.error);
-    else this.failure = failure;
-    while (this.readers.length > 0) this.takeReader()?.resolve(done);
+    this.#owner.ended(this);
+    if (failure !== null && this.#readers.length > 0) this.#takeReader()?.reject(failure.error);
+    else this.#failure = failure;
+    while (this.#readers.length > 0) this.#takeReader()?.resolve(done);
   }
 }

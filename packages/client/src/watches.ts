@@ -17,112 +17,119 @@ interface Start {
 /** Keeps the watches of a client open on whichever node it is connected to. */
 export class Watches implements WatchOwner {
   readonly keepAlive: KeepAlive;
-  private readonly active = new Set<Watch>();
-  private readonly byId = new Map<number, Watch>();
-  private readonly signals = new SignalGroups<Watch>((watch) => watch.abort());
+  readonly #active = new Set<Watch>();
+  readonly #byId = new Map<number, Watch>();
+  readonly #signals = new SignalGroups<Watch>((watch) => watch.abort());
   /** The watches that have something to send. */
-  private readonly due = new Set<Watch>();
-  private cancelled: number[] = [];
-  private unasked: Start[] = [];
+  readonly #due = new Set<Watch>();
+  #cancelled: number[] = [];
+  #unasked: Start[] = [];
   /** By the id of their `index` message. */
-  private readonly asked = new Map<number, readonly Start[]>();
-  private closedBy: RaftError | undefined;
+  readonly #asked = new Map<number, readonly Start[]>();
+  #closedBy: RaftError | undefined;
+  readonly #channel: Channel;
 
-  constructor(private readonly channel: Channel) {
+  constructor(channel: Channel) {
+    this.#channel = channel;
     this.keepAlive = channel.keepAlive;
   }
 
   create(query: string, options: WatchOptions): Watch {
-    const { seen, isConnected } = this.channel;
+    const { seen, isConnected } = this.#channel;
     const watch = new Watch(this, query, options);
     watch.from = options.from ?? (isConnected ? null : seen + 1);
     if (watch.from === null) {
-      this.unasked.push({ watch, seen });
-      this.channel.wake();
+      this.#unasked.push({ watch, seen });
+      this.#channel.wake();
     }
     return watch;
   }
 
   changed(watch: Watch): void {
-    if (this.closedBy !== undefined) return watch.fail(this.closedBy);
-    if (watch.signal !== undefined) this.signals.add(watch, watch.signal);
-    this.active.add(watch);
-    this.due.add(watch);
-    this.channel.wake();
+    if (this.#closedBy !== undefined) return watch.fail(this.#closedBy);
+    if (watch.signal !== undefined) this.#signals.add(watch, watch.signal);
+    this.#active.add(watch);
+    this.#due.add(watch);
+    this.#channel.wake();
   }
 
   ended(watch: Watch): void {
-    if (watch.signal !== undefined) this.signals.delete(watch, watch.signal);
-    this.active.delete(watch);
-    this.due.delete(watch);
-    if (!this.byId.delete(watch.id)) return;
-    this.cancelled.push(watch.id);
-    this.channel.wake();
+    if (watch.signal !== undefined) this.#signals.delete(watch, watch.signal);
+    this.#active.delete(watch);
+    this.#due.delete(watch);
+    if (!this.#byId.delete(watch.id)) return;
+    this.#cancelled.push(watch.id);
+    this.#channel.wake();
   }
 
   get(id: number): Watch | undefined {
-    return this.byId.get(id);
+    return this.#byId.get(id);
   }
 
   /** Must precede the commands that are sent with it, so that a new watch starts before them. */
   send(link: Link, { maxFrameBytes }: NodeStatus): void {
-    if (this.unasked.length > 0) {
-      const id = this.channel.nextId();
-      this.asked.set(id, this.unasked);
-      this.unasked = [];
+    if (this.#unasked.length > 0) {
+      const id = this.#channel.nextId();
+      this.#asked.set(id, this.#unasked);
+      this.#unasked = [];
       link.write(`["index",${id}]`);
     }
-    if (this.cancelled.length > 0) for (const id of this.cancelled.splice(0)) link.write(`["cancel",${id}]`);
-    if (this.due.size === 0) return;
-    for (const watch of this.due) {
+    if (this.#cancelled.length > 0) for (const id of this.#cancelled.splice(0)) link.write(`["cancel",${id}]`);
+    if (this.#due.size === 0) return;
+    for (const watch of this.#due) {
       if (watch.from === null) continue;
       const { room: credit, from, progressIntervalMs } = watch;
       watch.credit += credit;
       if (watch.id !== 0) link.write(`["credit",${watch.id},${credit}]`);
       else
-        this.open(watch, `${watch.query},${JSON.stringify({ from, progressIntervalMs, credit })}`, link, maxFrameBytes);
+        this.#open(
+          watch,
+          `${watch.query},${JSON.stringify({ from, progressIntervalMs, credit })}`,
+          link,
+          maxFrameBytes,
+        );
     }
-    this.due.clear();
+    this.#due.clear();
   }
 
   /** The response to an `index` message. */
   started(id: number, index: number): void {
-    this.start(this.asked.get(id) ?? [], index);
-    this.asked.delete(id);
+    this.#start(this.#asked.get(id) ?? [], index);
+    this.#asked.delete(id);
   }
 
   /** The connection has ended. */
   rewind(): void {
     // The next node may already have applied the commands that were sent after these watches were created.
-    this.start([...this.asked.values(), this.unasked].flat(), 0);
-    this.asked.clear();
-    this.unasked = [];
-    this.cancelled = [];
-    this.byId.clear();
-    for (const watch of this.active) {
+    this.#start([...this.#asked.values(), this.#unasked].flat(), 0);
+    this.#asked.clear();
+    this.#unasked = [];
+    this.#cancelled = [];
+    this.#byId.clear();
+    for (const watch of this.#active) {
       watch.id = watch.credit = 0;
-      this.due.add(watch);
+      this.#due.add(watch);
     }
   }
 
   failAll(error: RaftError): void {
-    for (const watch of this.active) watch.fail(error);
+    for (const watch of this.#active) watch.fail(error);
   }
 
   close(reason: RaftError): void {
-    this.closedBy ??= reason;
+    this.#closedBy ??= reason;
     this.failAll(reason);
   }
 
-  private open(watch: Watch, text: string, link: Link, maxFrameBytes: number): void {
+  #open(watch: Watch, text: string, link: Link, maxFrameBytes: number): void {
     const bytes = Buffer.byteLength(text) + 32;
     if (bytes + frameOverhead > maxFrameBytes) return watch.fail(tooLarge(bytes + frameOverhead, maxFrameBytes));
-    watch.id = this.channel.nextId();
-    this.byId.set(watch.id, watch);
+    watch.id = this.#channel.nextId();
+    this.#byId.set(watch.id, watch);
     link.write(`["watch",${watch.id},${text}]`, bytes);
   }
 
-  private start(starts: readonly Start[], index: number): void {
+  #start(starts: readonly Start[], index: number): void {
     for (const { watch, seen } of starts) {
       watch.from = Math.max(index, seen) + 1;
       if (watch.state === 'active') this.changed(watch);

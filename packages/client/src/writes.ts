@@ -21,47 +21,50 @@ const forwardTimeoutMs = 2_000;
  * accepted the next, and its response may be lost. So the session rejects a retry that a later command has overtaken.
  */
 export class Writes {
-  private readonly queue = new CallQueue<WriteCall>();
+  readonly #queue = new CallQueue<WriteCall>();
   /** By the id of the attempt, in order. Includes calls that have timed out, which the node still works on. */
-  private readonly inFlight = new Map<number, WriteCall>();
-  private bytesInFlight = 0;
-  private added = 0;
-  private sentAt = 0;
-  private term = 0;
-  private session = new Session();
+  readonly #inFlight = new Map<number, WriteCall>();
+  #bytesInFlight = 0;
+  #added = 0;
+  #sentAt = 0;
+  #term = 0;
+  #session = new Session();
   /** Commands that found their session expired. They are sent again first, once nothing is in flight. */
-  private expired: WriteCall[] = [];
-  private pause: NodeJS.Timeout | undefined;
+  #expired: WriteCall[] = [];
+  #pause: NodeJS.Timeout | undefined;
+  readonly #channel: Channel;
 
-  constructor(private readonly channel: Channel) {}
+  constructor(channel: Channel) {
+    this.#channel = channel;
+  }
 
   get isBusy(): boolean {
-    return this.inFlight.size > 0;
+    return this.#inFlight.size > 0;
   }
 
   add(call: WriteCall): void {
-    call.position = this.added++;
-    this.queue.push(call);
+    call.position = this.#added++;
+    this.#queue.push(call);
   }
 
   send(link: Link, { leader, term, maxFrameBytes, keepsOrder = link.isLeader }: NodeStatus): void {
-    if (leader === null || this.pause !== undefined) return;
+    if (leader === null || this.#pause !== undefined) return;
     // A follower of an older release could lose one batch and forward the next, so it gets one at a time.
-    if (this.isBusy && (!keepsOrder || this.expired.length > 0)) return;
-    if (this.expired.length > 0) this.rewind();
+    if (this.isBusy && (!keepsOrder || this.#expired.length > 0)) return;
+    if (this.#expired.length > 0) this.rewind();
     let previous: WriteCall | null = null;
     const isBinary = link.takesBytes;
-    const next = (): WriteCall | null => this.nextCall(maxFrameBytes, isBinary);
+    const next = (): WriteCall | null => this.#nextCall(maxFrameBytes, isBinary);
     for (let call = next(); call !== null; call = next()) {
       const fits = link.fits(call.bytesIn(isBinary));
       if (!fits && previous !== null && !keepsOrder) break;
       if (!fits) link.flush();
       if (!fits || previous?.session !== call.session || previous.inOrder !== call.inOrder)
-        this.announce(link, call, term);
-      if (isBinary) this.appendBatch(link, call, next);
+        this.#announce(link, call, term);
+      if (isBinary) this.#appendBatch(link, call, next);
       else
         link.append(
-          `["apply",${this.begin(call)},${call.sequence},${call.timeoutMs},${call.value}${call.text}]`,
+          `["apply",${this.#begin(call)},${call.sequence},${call.timeoutMs},${call.value}${call.text}]`,
           call.bytesIn(false),
         );
       previous = call;
@@ -69,11 +72,11 @@ export class Writes {
   }
 
   /** Adds one message for `first` and for the commands that can share its options. */
-  private appendBatch(link: Link, first: WriteCall, next: () => WriteCall | null): void {
+  #appendBatch(link: Link, first: WriteCall, next: () => WriteCall | null): void {
     const lengths: number[] = [];
     let [bytes, lastId] = [0, 0];
     for (let call: WriteCall | null = first; call !== null; ) {
-      lastId = this.begin(call);
+      lastId = this.#begin(call);
       link.attach(call.command);
       lengths.push(call.command.length);
       bytes += call.bytes;
@@ -88,36 +91,36 @@ export class Writes {
   }
 
   /** Starts an attempt for the first command of the queue, and returns its id. */
-  private begin(call: WriteCall): number {
-    const id = this.channel.nextId();
+  #begin(call: WriteCall): number {
+    const id = this.#channel.nextId();
     call.isInFlight = true;
-    this.queue.dropFirst();
-    this.inFlight.set(id, call);
-    this.bytesInFlight += call.bytes;
+    this.#queue.dropFirst();
+    this.#inFlight.set(id, call);
+    this.#bytesInFlight += call.bytes;
     return id;
   }
 
   /** The first command of the queue, with its session; null if none may be sent now. */
-  private nextCall(maxFrameBytes: number, isBinary: boolean): WriteCall | null {
-    if (this.inFlight.size >= clientWindows.applies || this.bytesInFlight >= maxBytesInFlight) return null;
-    for (let call = this.queue.first; call !== undefined; call = this.queue.first) {
+  #nextCall(maxFrameBytes: number, isBinary: boolean): WriteCall | null {
+    if (this.#inFlight.size >= clientWindows.applies || this.#bytesInFlight >= maxBytesInFlight) return null;
+    for (let call = this.#queue.first; call !== undefined; call = this.#queue.first) {
       const bytes = call.bytesIn(isBinary) + frameOverhead;
-      if (bytes <= maxFrameBytes) return this.sessionOf(call) === null ? null : call;
-      this.channel.pending.reject(call, tooLarge(bytes, maxFrameBytes));
+      if (bytes <= maxFrameBytes) return this.#sessionOf(call) === null ? null : call;
+      this.#channel.pending.reject(call, tooLarge(bytes, maxFrameBytes));
     }
     return null;
   }
 
-  private announce(link: Link, { session, inOrder }: WriteCall, term: number): void {
+  #announce(link: Link, { session, inOrder }: WriteCall, term: number): void {
     const { id, acknowledged } = session!;
     link.append(`["session",${JSON.stringify(id)},${acknowledged},${term}${inOrder ? ',true' : ''}]`);
-    this.sentAt = performance.now();
+    this.#sentAt = performance.now();
   }
 
   status(link: Link, { term, keepsOrder = link.isLeader }: NodeStatus): void {
-    const isLost = !keepsOrder && this.isBusy && performance.now() - this.sentAt > forwardTimeoutMs;
-    if (term !== this.term || isLost) this.rewind();
-    this.term = term;
+    const isLost = !keepsOrder && this.isBusy && performance.now() - this.#sentAt > forwardTimeoutMs;
+    if (term !== this.#term || isLost) this.rewind();
+    this.#term = term;
   }
 
   /**
@@ -126,37 +129,37 @@ export class Writes {
    */
   restored(error: RaftError): void {
     this.rewind();
-    for (const call of this.queue.all) {
-      if (call.isInDoubt) this.channel.pending.reject(call, error);
+    for (const call of this.#queue.all) {
+      if (call.isInDoubt) this.#channel.pending.reject(call, error);
       else if (call.session instanceof Session) call.session = null;
     }
-    this.session = new Session();
+    this.#session = new Session();
   }
 
   /** Gives up the attempts in flight, and queues their commands again. */
   rewind(failed: readonly WriteCall[] = []): void {
-    for (const call of this.inFlight.values()) {
+    for (const call of this.#inFlight.values()) {
       call.isInFlight = false;
       call.isInDoubt = true;
     }
-    const calls = [...this.expired, ...failed, ...this.inFlight.values()];
+    const calls = [...this.#expired, ...failed, ...this.#inFlight.values()];
     for (const call of calls) call.inOrder ||= call.session instanceof Session;
-    this.queue.putBack(calls.sort((a, b) => a.position - b.position));
-    this.expired = [];
-    this.inFlight.clear();
-    this.bytesInFlight = 0;
-    clearTimeout(this.pause);
-    this.pause = undefined;
+    this.#queue.putBack(calls.sort((a, b) => a.position - b.position));
+    this.#expired = [];
+    this.#inFlight.clear();
+    this.#bytesInFlight = 0;
+    clearTimeout(this.#pause);
+    this.#pause = undefined;
   }
 
   /** Ends an attempt; undefined if `id` is not one that is awaited. */
   take(id: number): WriteCall | undefined {
-    const call = this.inFlight.get(id);
+    const call = this.#inFlight.get(id);
     if (call === undefined) return undefined;
-    this.inFlight.delete(id);
-    this.bytesInFlight -= call.bytes;
+    this.#inFlight.delete(id);
+    this.#bytesInFlight -= call.bytes;
     call.isInFlight = false;
-    if (this.queue.first !== undefined || this.expired.length > 0) this.channel.wake();
+    if (this.#queue.first !== undefined || this.#expired.length > 0) this.#channel.wake();
     return call;
   }
 
@@ -167,30 +170,30 @@ export class Writes {
       // No attempt of this command was applied, so it can start over.
       call.session.isExpired = true;
       call.session = null;
-      this.expired.push(call);
-      this.channel.wake();
+      this.#expired.push(call);
+      this.#channel.wake();
       return;
     }
     call.isInDoubt ||= error.indeterminate;
     if (!isTransient(error, call)) {
-      this.channel.pending.reject(call, error);
+      this.#channel.pending.reject(call, error);
       return;
     }
     this.rewind([call]);
-    this.pause = setTimeout(() => {
-      this.pause = undefined;
-      this.channel.wake();
+    this.#pause = setTimeout(() => {
+      this.#pause = undefined;
+      this.#channel.wake();
     }, retryPauseMs).unref();
   }
 
   /** Null while the command has to wait for the session to open. */
-  private sessionOf(call: WriteCall): WriteCall['session'] {
+  #sessionOf(call: WriteCall): WriteCall['session'] {
     if (call.session !== null) return call.session;
-    if (!this.session.hasNumbers && this.isBusy) return null;
-    if (this.session.isExpired || !this.session.hasNumbers) this.session = new Session();
-    call.sequence = this.session.take();
-    call.session = this.session;
-    return this.session;
+    if (!this.#session.hasNumbers && this.isBusy) return null;
+    if (this.#session.isExpired || !this.#session.hasNumbers) this.#session = new Session();
+    call.sequence = this.#session.take();
+    call.session = this.#session;
+    return this.#session;
   }
 }
 

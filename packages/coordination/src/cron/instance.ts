@@ -22,28 +22,29 @@ export class Instance {
   readonly #done: Promise<void>;
   /** After an objection: from when and for how long this instance raises no doubt. */
   #objection = { at: 0, pauseMs: 0 };
+  readonly #setup: Setup;
+  readonly #job: ((context: CronContext) => unknown) | CronSteps;
 
-  constructor(
-    private readonly setup: Setup,
-    private readonly job: ((context: CronContext) => unknown) | CronSteps,
-  ) {
+  constructor(setup: Setup, job: ((context: CronContext) => unknown) | CronSteps) {
+    this.#setup = setup;
+    this.#job = job;
     this.#planner = new Planner(setup);
     this.#stopping = new Scope(setup.kv.holdings.stopping);
     this.#done = this.#loop(this.#stopping.signal).finally(() => this.#stopping[Symbol.dispose]());
   }
 
   nextTick(): number {
-    const { kv, schedule } = this.setup;
+    const { kv, schedule } = this.#setup;
     return Math.max(schedule.after(kv.clock.wallNow()), this.#planner.standsUntil);
   }
 
   async stop(): Promise<void> {
     this.#stopping.abort(new RaftError('RAFT_STOPPED', 'the cron job was stopped'));
-    if (mayAwait(this.setup)) await this.#done;
+    if (mayAwait(this.#setup)) await this.#done;
   }
 
   async #loop(signal: AbortSignal): Promise<void> {
-    const { kv, reporter } = this.setup;
+    const { kv, reporter } = this.#setup;
     while (!signal.aborted) {
       try {
         await this.#step(signal);
@@ -59,7 +60,8 @@ export class Instance {
   }
 
   async #step(signal: AbortSignal): Promise<void> {
-    const { setup, job } = this;
+    const setup = this.#setup;
+    const job = this.#job;
     const { kv, prefix, reporter } = setup;
     const revision = await kv.revision({ signal });
     const read = { consistency: 'local', minIndex: revision, signal } as const;
@@ -93,7 +95,7 @@ export class Instance {
     { steps, notice }: Extract<Plan, { kind: 'doubt' }>,
     signal: AbortSignal,
   ): Promise<void> {
-    const { kv, prefix, reporter } = this.setup;
+    const { kv, prefix, reporter } = this.#setup;
     const key = `${prefix}doubt`;
     const asked = await kv.cas(key, { version: 0 }, true, { ttlMs: recheckMs, signal });
     const version = asked.ok ? asked.version : (asked.current?.version ?? asked.index);
@@ -116,7 +118,7 @@ export class Instance {
 
   /** Waits until a key changes, the clock reaches `until`, or it is set back. Until then it reads nothing. */
   async #wait(revision: number, plannedAt: number, until: number, signal: AbortSignal): Promise<void> {
-    const { kv, prefix } = this.setup;
+    const { kv, prefix } = this.#setup;
     using scope = new Scope(signal);
     let timer: Timer | undefined;
     const check = (previous: number): void => {

@@ -45,8 +45,10 @@ export class Planner {
   #since: number | undefined;
   /** The time at which a stored time was first found to be in the future. */
   #noticedAt = Infinity;
+  readonly #setup: Setup;
 
-  constructor(private readonly setup: Setup) {
+  constructor(setup: Setup) {
+    this.#setup = setup;
     this.#startedAt = setup.kv.clock.wallNow();
   }
 
@@ -59,7 +61,7 @@ export class Planner {
     if (tick.version < reading.restoredRevision) return this.#skipLostTicks(stored, claimed, now);
     const { state } = stored;
     if (state === undefined) return this.#inherit(stored, claimed, now, reading);
-    const isOwn = stored.schedule(this.setup.name, now)?.equals(this.setup.schedule) === true;
+    const isOwn = stored.schedule(this.#setup.name, now)?.equals(this.#setup.schedule) === true;
     if (isOwn) this.#since = stored.number('since') ?? 0;
     if (this.#since === undefined) {
       const since = Math.min(this.#startedAt, now);
@@ -69,7 +71,7 @@ export class Planner {
     const gap = gapAt(state.gaps, now);
     this.standsUntil = -Infinity;
     if (claimed <= now + toleranceMs) {
-      this.setup.reporter.forget('future');
+      this.#setup.reporter.forget('future');
       if (stored.entries.doubt !== undefined) return { kind: 'write', steps: [stored.delete('doubt')] };
     }
     const request = stored.entries.request && stored.entries.running === undefined && this.#manual(stored, state, now);
@@ -92,7 +94,7 @@ export class Planner {
     now: number,
     { restoredRevision: _, ...read }: Reading,
   ): Promise<Plan> {
-    const { kv, schedule, missed, prefix } = this.setup;
+    const { kv, schedule, missed, prefix } = this.#setup;
     const isSame = await wereMissed(kv, stored, schedule, now, read);
     const since = isSame ? 0 : Math.min(this.#startedAt, now);
     const steps = this.#store(stored, this.#fresh(stored, claimed, []), since);
@@ -103,7 +105,7 @@ export class Planner {
 
   /** The claims after the backup are gone, so the lost cluster may have run any tick up to now. */
   #skipLostTicks(stored: Stored, claimed: number, now: number): Plan {
-    const { schedule, missed, prefix } = this.setup;
+    const { schedule, missed, prefix } = this.#setup;
     const { state } = stored;
     const steps = [stored.set('tick', Math.max(claimed, now)), stored.delete('request')];
     if (state !== undefined) steps.push(stored.set('state', { ...state, gaps: clipped(state.gaps, now) }));
@@ -114,13 +116,13 @@ export class Planner {
   }
 
   #fresh(stored: Stored, claimed: number, gaps: readonly Gap[]): State {
-    const { expression, timeZone } = this.setup.schedule;
+    const { expression, timeZone } = this.#setup.schedule;
     return { expression, timeZone, due: 0, missedTicks: stored.state?.missedTicks ?? 0, claimed, token: claimed, gaps };
   }
 
   /** The steps that make this instance's expression the stored one. */
   #store(stored: Stored, state: State, since: number, next?: number): Step[] {
-    const { schedule } = this.setup;
+    const { schedule } = this.#setup;
     const { expression, timeZone } = schedule;
     const position = state.gaps.find(({ isOpen }) => isOpen)?.after ?? state.claimed;
     const due = next ?? schedule.after(Math.max(position, since));
@@ -128,7 +130,7 @@ export class Planner {
   }
 
   #dueAt(due: number): Pick<State, 'due' | 'following'> {
-    return { due, following: this.setup.schedule.list(due, 3) };
+    return { due, following: this.#setup.schedule.list(due, 3) };
   }
 
   /** The latest of these times. One that a wrong clock has put in the future counts from when that was noticed. */
@@ -147,7 +149,7 @@ export class Planner {
   /** Claims the tick that is due, or waits for the next. With `gap`, the ticks are those in it. */
   #advance(place: Place, gap?: Gap): Plan {
     const { stored, state, isOwn, now, floor } = place;
-    const { schedule } = this.setup;
+    const { schedule } = this.#setup;
     const position = Math.max(gap?.after ?? state.claimed, floor);
     const first = schedule.after(position);
     const tick = this.#dueTick(first, now);
@@ -171,14 +173,14 @@ export class Planner {
 
   /** The tick to run next; it may be in the future. */
   #dueTick(first: number, now: number): number {
-    const { schedule, missed, graceMs } = this.setup;
+    const { schedule, missed, graceMs } = this.#setup;
     if (first > now || (missed === 'all' && now - first <= longestDelayMs)) return first;
     const latest = schedule.latest(first, now);
     return missed !== 'skip' || now - latest <= graceMs ? latest : schedule.after(now);
   }
 
   #claim({ stored, state, isOwn, now }: Place, tick: number, gap: Gap | undefined): Claim {
-    const { schedule } = this.setup;
+    const { schedule } = this.#setup;
     const { claimed } = state;
     const token = Math.max(tick, state.token + 1);
     const hasJumped = tick - claimed > toleranceMs && schedule.after(claimed) < tick;
@@ -199,7 +201,7 @@ export class Planner {
 
   /** Reports a run on another instance that has held up `tick` for `ttlMs`. Returns when to check again. */
   #watchRun(stored: Stored, tick: number, now: number): number {
-    const { reporter, ttlMs } = this.setup;
+    const { reporter, ttlMs } = this.#setup;
     const run = stored.run('last');
     const startedAt = Date.parse(run?.startedAt ?? '') || 0;
     const lateAt = Math.max(tick, Math.min(startedAt, now)) + ttlMs;
@@ -212,7 +214,7 @@ export class Planner {
 
   /** `tick` is in the future here. */
   async #stand({ stored, state, isOwn, now, floor }: Place, known: Gap | undefined, reading: Reading): Promise<Plan> {
-    const { schedule, reporter, prefix } = this.setup;
+    const { schedule, reporter, prefix } = this.#setup;
     const gap = known ?? (await this.#unrecordedGap(stored, state, now, reading));
     const what = `ticks are claimed up to ${iso(state.claimed)}, which is in the future here`;
     const after = Math.max(gap?.after ?? now, floor);
@@ -233,7 +235,7 @@ export class Planner {
   /** A gap that is recorded may be used up in part, and so may one that had to make room for others. */
   async #unrecordedGap(stored: Stored, { gaps }: State, now: number, reading: Reading): Promise<Gap | undefined> {
     if (gaps.length >= maxGaps) return undefined;
-    const gap = await gapInHistory(this.setup.kv, stored, now, reading);
+    const gap = await gapInHistory(this.#setup.kv, stored, now, reading);
     return gaps.some(({ before }) => before === gap?.before) ? undefined : gap;
   }
 }

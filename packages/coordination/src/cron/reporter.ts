@@ -13,14 +13,16 @@ export function messageOf(error: unknown): string {
 /** Calls a schedule's `onError`, and contains whatever that does. */
 export class Reporter {
   readonly #lasting = new Map<string, { readonly subject: unknown; readonly at: number }>();
+  readonly #name: string;
+  readonly #onError: ((error: unknown) => unknown) | undefined;
 
-  constructor(
-    private readonly name: string,
-    private readonly onError: ((error: unknown) => unknown) | undefined,
-  ) {}
+  constructor(name: string, onError: ((error: unknown) => unknown) | undefined) {
+    this.#name = name;
+    this.#onError = onError;
+  }
 
   report(error: unknown): void {
-    const { onError = () => this.#warn(messageOf(error)) } = this;
+    const onError = this.#onError ?? (() => this.#warn(messageOf(error)));
     new Promise((resolve) => resolve(onError(error))).catch((thrown: unknown) =>
       this.#warn(`its onError has thrown: ${messageOf(thrown)}. It was given: ${messageOf(error)}`),
     );
@@ -40,6 +42,6 @@ export class Reporter {
   }
 
   #warn(message: string): void {
-    process.emitWarning(`cron job '${this.name}': ${message}`, 'RaftCronWarning');
+    process.emitWarning(`cron job '${this.#name}': ${message}`, 'RaftCronWarning');
   }
 }

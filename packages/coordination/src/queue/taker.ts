@@ -25,18 +25,20 @@ export class Taker<T> {
   readonly #held = new Map<() => void, number>();
   readonly #report: (error: unknown, job: Job<T>) => void;
   #hasWaited = false;
+  readonly #api: QueueApi;
+  readonly #settings: DeliverySettings;
+  readonly #newConsumer: () => Consumer;
 
-  constructor(
-    private readonly api: QueueApi,
-    private readonly settings: DeliverySettings,
-    private readonly newConsumer: () => Consumer,
-  ) {
+  constructor(api: QueueApi, settings: DeliverySettings, newConsumer: () => Consumer) {
+    this.#api = api;
+    this.#settings = settings;
+    this.#newConsumer = newConsumer;
     this.#report = reporterOf(api.name);
   }
 
   async take(options: WaitOptions): Promise<Job<T>> {
-    using _taking = this.api.kv.holdings.task();
-    const [consumer = this.newConsumer()] = this.#parked.keys();
+    using _taking = this.#api.kv.holdings.task();
+    const [consumer = this.#newConsumer()] = this.#parked.keys();
     this.#parked.get(consumer)?.();
     try {
       const { job } = await this.#next(
@@ -55,9 +57,9 @@ export class Taker<T> {
   }
 
   async *jobs(options: WaitOptions): AsyncGenerator<Job<T>, void> {
-    const { kv } = this.api;
+    const { kv } = this.#api;
     using _looping = kv.holdings.task();
-    const consumer = this.newConsumer();
+    const consumer = this.#newConsumer();
     let [isOpen, isInBody] = [true, false];
     const waitsAgain = (): boolean => isInBody && options.signal?.aborted !== true;
     try {
@@ -84,7 +86,7 @@ export class Taker<T> {
     waitsAgain: () => boolean,
     placed: (consumer: Consumer) => unknown,
   ): Promise<Taken<T>> {
-    const { kv, name } = this.api;
+    const { kv, name } = this.#api;
     const deliver = (claim: Claim): Taken<T> => {
       let isFirstEnd = true;
       const wants: Holder['wants'] = () => {
@@ -105,7 +107,7 @@ export class Taker<T> {
   }
 
   async #claim(consumer: Consumer, signal: AbortSignal): Promise<Claim | null> {
-    const { clock } = this.api.kv;
+    const { clock } = this.#api.kv;
     await consumer.wait(signal);
     signal.throwIfAborted();
     const sent = consumer.claim(1, signal);
@@ -126,7 +128,7 @@ export class Taker<T> {
     wants: Holder['wants'] = () => 0,
     placed?: (consumer: Consumer) => unknown,
   ): Taken<T> {
-    const { holdings, clock } = this.api.kv;
+    const { holdings, clock } = this.#api.kv;
     const held = this.#held;
     this.#forgetExpired();
     const holding: Holding = {
@@ -145,13 +147,13 @@ export class Taker<T> {
     };
     const extended = (): void => {
       held.delete(forget);
-      held.set(forget, clock.now() + this.settings.ackWithinMs);
+      held.set(forget, clock.now() + this.#settings.ackWithinMs);
     };
     const ended = (isInLine: boolean): void => {
       forget();
       if (isInLine) placed?.(consumer);
     };
-    const source = { api: this.api, consumer, settings: this.settings };
+    const source = { api: this.#api, consumer, settings: this.#settings };
     const report = (error: unknown): void => this.#report(error, delivery.job);
     const delivery: Delivery<T> = new Delivery(source, claim.jobs[0]!, claim.token, { wants, ended, extended, report });
     const remove = holdings.add(holding);
@@ -162,13 +164,13 @@ export class Taker<T> {
   /** Jobs that were left to time out must neither pile up nor delay a stop. */
   #forgetExpired(): void {
     for (const [forget, until] of this.#held) {
-      if (until > this.api.kv.clock.now()) break;
+      if (until > this.#api.kv.clock.now()) break;
       forget();
     }
   }
 
   #park(consumer: Consumer): void {
-    const { holdings, clock } = this.api.kv;
+    const { holdings, clock } = this.#api.kv;
     let forget = (): void => {};
     const unpark = (): void => {
       timer.cancel();

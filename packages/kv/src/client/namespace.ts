@@ -43,11 +43,15 @@ function isOfOneKey(command: MapCommand): command is KvCommand {
 
 /** Puts the prefix before the keys of requests, and takes it off those of results. */
 class Keys {
-  constructor(private readonly namespace: string) {}
+  readonly #namespace: string;
+
+  constructor(namespace: string) {
+    this.#namespace = namespace;
+  }
 
   command(command: MapCommand): MapCommand {
     if (isOfOneKey(command)) return this.selector(command);
-    const { namespace } = this;
+    const namespace = this.#namespace;
     if (command.type === 'rate')
       return { ...command, prefix: namespace + command.prefix, shared: namespace + command.shared };
     if (command.type !== 'txn') return command;
@@ -56,7 +60,7 @@ class Keys {
   }
 
   query(query: MapQuery): MapQuery {
-    if (query.type === 'queue') return { ...query, namespace: this.namespace };
+    if (query.type === 'queue') return { ...query, namespace: this.#namespace };
     return query.type === 'get' || query.type === 'range' || query.type === 'count' ? this.selector(query) : query;
   }
 
@@ -66,7 +70,7 @@ class Keys {
     if (outer.key === undefined && outer.prefix === undefined) outer.prefix = '';
     for (const name of ['key', 'prefix', 'start', 'end', 'after']) {
       const text = outer[name];
-      if (typeof text === 'string' && (text !== '' || name !== 'key')) outer[name] = this.namespace + text;
+      if (typeof text === 'string' && (text !== '' || name !== 'key')) outer[name] = this.#namespace + text;
     }
     return outer as T;
   }
@@ -80,17 +84,17 @@ class Keys {
   answer(type: string, answer: unknown): unknown {
     if (type !== 'range') return this.entry(answer);
     const { entries, next } = answer as KvPage;
-    return { entries: entries.map((one) => this.entry(one)), next: next?.slice(this.namespace.length) ?? null };
+    return { entries: entries.map((one) => this.entry(one)), next: next?.slice(this.#namespace.length) ?? null };
   }
 
   /** For anything that may have a `key`. */
   entry<T>(entry: T): T {
     const key = (entry as Fields | null)?.key;
-    return typeof key === 'string' ? { ...entry, key: key.slice(this.namespace.length) } : entry;
+    return typeof key === 'string' ? { ...entry, key: key.slice(this.#namespace.length) } : entry;
   }
 
   #item(item: object): object {
-    const { type, lease, namespace = this.namespace } = item as Fields;
+    const { type, lease, namespace = this.#namespace } = item as Fields;
     // A step from `pushStep` knows where its queue is, so it fits the transaction of any client.
     if (isOfQueue(item)) return { ...(item as Fields), namespace };
     if (isCompleteGuard(item)) return item;

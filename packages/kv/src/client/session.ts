@@ -12,8 +12,11 @@ export class SharedSession {
   #inFlight = 0;
   /** The calls that wait until the expired session has answered all of its, by the order in which they were made. */
   #waiting: Map<number, () => void> | null = null;
+  readonly #open: () => Session;
 
-  constructor(private readonly open: () => Session) {}
+  constructor(open: () => Session) {
+    this.#open = open;
+  }
 
   /** A command that went around the session could overtake others. */
   get isBusy(): boolean {
@@ -28,7 +31,7 @@ export class SharedSession {
           this.#waiting.set(place, () => start(mayRepeat));
           return;
         }
-        this.#session ??= this.open();
+        this.#session ??= this.#open();
         const session = this.#session;
         const onError = (error: unknown): void => {
           const hasExpired = error instanceof RaftError && error.code === 'RAFT_SESSION_EXPIRED';

@@ -23,15 +23,17 @@ export class OldValues {
   readonly #used = { first: 32, last: 0 };
   readonly #needed = new Set<number>();
   #neededBytes = 0;
+  readonly #at: (position: number) => Change;
+  readonly #reads: PagedReads;
 
-  constructor(
-    private readonly at: (position: number) => Change,
-    private readonly reads: PagedReads,
-  ) {}
+  constructor(at: (position: number) => Change, reads: PagedReads) {
+    this.#at = at;
+    this.#reads = reads;
+  }
 
   /** The change at `position` must have a previous value, and come after those that were added before. */
   add(position: number): void {
-    const bytes = sizeOf(this.at(position));
+    const bytes = sizeOf(this.#at(position));
     const sizeClass = this.#classOf(bytes);
     this.#used.first = Math.min(this.#used.first, Math.clz32(bytes));
     this.#used.last = Math.max(this.#used.last, Math.clz32(bytes));
@@ -43,15 +45,15 @@ export class OldValues {
   /** The change at `position` must be the oldest that was added and not taken. */
   removeOldest(position: number): void {
     if (this.#needed.has(position)) this.#removeNeeded(position);
-    else this.#shift(this.#classOf(sizeOf(this.at(position))));
+    else this.#shift(this.#classOf(sizeOf(this.#at(position))));
   }
 
   /** Removes the value to drop next, and returns its position. `bytes` must not be 0. */
   take(): number {
     while (this.#neededBytes <= this.bytes / 2) {
       const position = this.#shift(this.#largestClass());
-      const change = this.at(position);
-      if (!this.reads.need(change, position)) return position;
+      const change = this.#at(position);
+      if (!this.#reads.need(change, position)) return position;
       this.#needed.add(position);
       this.#neededBytes += sizeOf(change);
       this.bytes += sizeOf(change);
@@ -75,7 +77,7 @@ export class OldValues {
 
   #shift(sizeClass: SizeClass): number {
     const position = sizeClass.positions[sizeClass.head++]!;
-    const bytes = sizeOf(this.at(position));
+    const bytes = sizeOf(this.#at(position));
     sizeClass.bytes -= bytes;
     this.bytes -= bytes;
     if (2 * sizeClass.head > sizeClass.positions.length) {
@@ -86,7 +88,7 @@ export class OldValues {
   }
 
   #removeNeeded(position: number): void {
-    const bytes = sizeOf(this.at(position));
+    const bytes = sizeOf(this.#at(position));
     this.#needed.delete(position);
     this.#neededBytes -= bytes;
     this.bytes -= bytes;

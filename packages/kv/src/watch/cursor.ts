@@ -50,11 +50,12 @@ export class Cursor {
   #isLive = false;
   /** No change below this revision is wanted. While the cursor is not live, it has got or holds every one below. */
   #next: number;
+  readonly #host: CursorHost;
+  readonly #options: CursorOptions;
 
-  constructor(
-    private readonly host: CursorHost,
-    private readonly options: CursorOptions,
-  ) {
+  constructor(host: CursorHost, options: CursorOptions) {
+    this.#host = host;
+    this.#options = options;
     this.scope = options.scope;
     this.#next = options.from;
   }
@@ -65,16 +66,16 @@ export class Cursor {
   }
 
   offer(change: Change): void {
-    if (change[this.options.scale] < this.#next) return;
+    if (change[this.#options.scale] < this.#next) return;
     this.#count(sizeOf(change));
-    if (this.#held.push(change) === 1) this.options.notify();
+    if (this.#held.push(change) === 1) this.#options.notify();
   }
 
   /** It is shown no changes from `next` on, and will read them from the history. */
   fallBehind(next: Pick<Change, Scale>): void {
     this.#setLive(false);
-    this.#next = Math.max(this.#next, next[this.options.scale]);
-    this.options.notify();
+    this.#next = Math.max(this.#next, next[this.#options.scale]);
+    this.#options.notify();
   }
 
   /** Lets go of what it holds, to read that from the history too. */
@@ -82,13 +83,13 @@ export class Cursor {
     const [first] = this.#held;
     if (first === undefined) return;
     this.close();
-    this.#next = first[this.options.scale];
+    this.#next = first[this.#options.scale];
   }
 
   /** Throws a `Refusal` if the history no longer has the next change. */
   take(): Batch {
     if (this.#held.length === 0) return this.#isLive ? { changes: [] } : this.#read();
-    const { scale } = this.options;
+    const { scale } = this.#options;
     const held = this.#held;
     let [count, bytes] = [0, 0];
     for (const change of held) {
@@ -109,8 +110,8 @@ export class Cursor {
   }
 
   #read(): Batch {
-    const { history } = this.host;
-    const { scale, needsPrevious } = this.options;
+    const { history } = this.#host;
+    const { scale, needsPrevious } = this.#options;
     const start = scale === 'version' ? 'watch' : 'number';
     const compacted = (oldest: number): Refusal => new Refusal({ kind: 'compacted', revision: this.#next, oldest });
     // `KvClient` is told where nothing at all is missing; etcd's clients expect the revision of their own compaction.
@@ -138,12 +139,12 @@ export class Cursor {
   }
 
   #setLive(isLive: boolean): void {
-    if (this.#isLive !== isLive) this.host.setLive(this, isLive);
+    if (this.#isLive !== isLive) this.#host.setLive(this, isLive);
     this.#isLive = isLive;
   }
 
   #count(bytes: number): void {
     this.heldBytes += bytes;
-    this.host.held(this, bytes);
+    this.#host.held(this, bytes);
   }
 }

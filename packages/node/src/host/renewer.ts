@@ -15,18 +15,19 @@ export class ThreadRenewer implements Renewer {
   readonly #losses = new Map<string, RenewalOrder['lost']>();
   #route: Route | undefined;
   #routeTimer: NodeJS.Timeout | undefined;
+  readonly #thread: Thread;
+  readonly #readRoute: (() => Route) | undefined;
 
   /** `route` is for a cluster on other machines. */
-  constructor(
-    private readonly thread: Thread,
-    private readonly route?: () => Route,
-  ) {
+  constructor(thread: Thread, readRoute?: () => Route) {
+    this.#thread = thread;
+    this.#readRoute = readRoute;
     thread.on('lost', ({ id, why, cause }) => this.#losses.get(id)?.(why, cause && received(cause)));
     thread.on('needsRoute', () => this.passRoute(true));
   }
 
   async prepare(ttlMs: number): Promise<void> {
-    if (ttlMs < longTtlMs) await this.thread.online();
+    if (ttlMs < longTtlMs) await this.#thread.online();
   }
 
   start({ id, ttlMs, ageMs, lost }: RenewalOrder): Renewal {
@@ -42,11 +43,11 @@ export class ThreadRenewer implements Renewer {
     let timer = arm();
     this.#losses.set(id, lost);
     this.passRoute();
-    if (this.route !== undefined) this.#routeTimer ??= setInterval(() => this.passRoute(), routeEveryMs).unref();
-    this.thread.send({ type: 'renew', id, ttlMs, sentAt, trustedUntil });
+    if (this.#readRoute !== undefined) this.#routeTimer ??= setInterval(() => this.passRoute(), routeEveryMs).unref();
+    this.#thread.send({ type: 'renew', id, ttlMs, sentAt, trustedUntil });
     const stop = (): void => {
       clearTimeout(timer);
-      if (this.#losses.delete(id)) this.thread.send({ type: 'forget', id });
+      if (this.#losses.delete(id)) this.#thread.send({ type: 'forget', id });
       if (this.#losses.size > 0) return;
       clearInterval(this.#routeTimer);
       this.#routeTimer = undefined;
@@ -59,12 +60,12 @@ export class ThreadRenewer implements Renewer {
     if (this.#losses.size === 0 && !isRequested) return;
     const before = this.#route;
     try {
-      this.#route = this.route?.();
+      this.#route = this.#readRoute?.();
     } catch {
       // The thread keeps the previous credentials. The host's own connection reports the error.
     }
     const route = this.#route;
     if (route !== undefined && (isRequested || !isDeepStrictEqual(route, before)))
-      this.thread.send({ type: 'route', route });
+      this.#thread.send({ type: 'route', route });
   }
 }

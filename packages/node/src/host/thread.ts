@@ -44,9 +44,11 @@ export class Thread extends EventEmitter<Events> {
   #online: Promise<void> | undefined;
   #exited: Promise<void> = Promise.resolve();
   #isStopping = false;
+  readonly #options: ThreadOptions;
 
-  constructor(private readonly options: ThreadOptions) {
+  constructor(options: ThreadOptions) {
     super();
+    this.#options = options;
     const { plan, maxStallMs, locations } = options;
     const hostAliveAt = sharedTime(sharedNow());
     this.#data = { plan, locations, maxStallMs, hostAliveAt, unreadLines: new Int32Array(new SharedArrayBuffer(4)) };
@@ -82,15 +84,15 @@ export class Thread extends EventEmitter<Events> {
   }
 
   #start(): Worker | MessagePort {
-    const { runs } = this.options;
+    const { runs } = this.#options;
     const worker = typeof runs === 'string' ? startWorker(runs, this.#data) : this.#startHere(runs);
     this.#worker = worker;
     this.#exited = new Promise((resolve) => worker.once(typeof runs === 'string' ? 'exit' : 'close', () => resolve()));
     this.#online = Promise.race([this.#exited, new Promise<void>((resolve) => this.once('online', () => resolve()))]);
     worker.on('message', (message: ToHost) => this.#receive(message));
-    worker.on('error', (cause) => this.options.ended(crashed(cause)));
+    worker.on('error', (cause) => this.#options.ended(crashed(cause)));
     worker.on('exit', (code) => {
-      if (!this.#isStopping) this.options.ended(crashed(new Error(`it exited with code ${code}`)));
+      if (!this.#isStopping) this.#options.ended(crashed(new Error(`it exited with code ${code}`)));
     });
     worker.unref();
     return worker;
@@ -101,7 +103,7 @@ export class Thread extends EventEmitter<Events> {
     import('../thread/serve.js')
       .then(({ serveHost }) => serveHost(port1, this.#data, parts, () => port1.close()))
       .catch((cause: unknown) => {
-        this.options.ended(crashed(cause));
+        this.#options.ended(crashed(cause));
         port1.close();
       });
     return port2;
@@ -111,14 +113,14 @@ export class Thread extends EventEmitter<Events> {
     if (message.type === 'unloadable') {
       this.loadError = received(message.error);
       this.emit('online');
-    } else if (message.type === 'failed') this.options.ended(received(message.error));
-    else if (message.type === 'stopped') this.options.ended(null);
+    } else if (message.type === 'failed') this.#options.ended(received(message.error));
+    else if (message.type === 'stopped') this.#options.ended(null);
     else if (message.type === 'lost') this.emit('lost', message);
     else if (message.type === 'described') this.emit('described', message.profile);
     else if (message.type !== 'log' && message.type !== 'stderr' && message.type !== 'spans') this.emit(message.type);
     else {
       Atomics.sub(this.#data.unreadLines, 0, 1);
-      void deliver(message, this.options.logger);
+      void deliver(message, this.#options.logger);
     }
   }
 }

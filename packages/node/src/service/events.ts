@@ -11,11 +11,12 @@ export class RemoteEvents {
   #subscribed = '[]';
   /** The latest term whose leader the listeners know of. */
   #ledTerm = 0;
+  readonly #client: Client;
+  readonly #logger: Logger;
 
-  constructor(
-    private readonly client: Client,
-    private readonly logger: Logger,
-  ) {
+  constructor(client: Client, logger: Logger) {
+    this.#client = client;
+    this.#logger = logger;
     const { nodeId, clusterId } = client.service.lastStatus!;
     this.#emitter = new Emitter(nodeId, clusterId, Date.now, logger, { current: null });
     client.service.onEvent = (event) => this.#deliver(event);
@@ -52,7 +53,7 @@ export class RemoteEvents {
 
   /** The connection ends before the member does, so its last event is emitted here. */
   close(failure: RaftError | null): void {
-    const { nodeId } = this.client.service.lastStatus!;
+    const { nodeId } = this.#client.service.lastStatus!;
     if (failure === null) this.#emitter.emit('node.stopped', {});
     else this.#emitter.emit('node.failed', { nodeId, error: failure.message });
     this.#emitter.close();
@@ -68,12 +69,12 @@ export class RemoteEvents {
   }
 
   #subscribe(): void {
-    const { service, holdings } = this.client;
+    const { service, holdings } = this.#client;
     const { wanted } = this.#emitter;
     if (JSON.stringify(wanted) === this.#subscribed || service.status === null || holdings.hasEnded) return;
     this.#subscribed = JSON.stringify(wanted);
     service.call('events', [wanted], {}).catch((error: unknown) => {
-      if (!holdings.hasEnded) this.logger.warn({}, `listeners get no events: ${RaftError.from(error).message}`);
+      if (!holdings.hasEnded) this.#logger.warn({}, `listeners get no events: ${RaftError.from(error).message}`);
     });
   }
 }

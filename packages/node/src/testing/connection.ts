@@ -2,44 +2,49 @@ import { type CallOptions, defaultTuning, RaftError, type WatchBatch } from '@ra
 import type { KvNode } from '@raft/kv';
 import type { Member } from './member.js';
 import type { Renewals } from './renewals.js';
-import { type Run, stoppedError } from './run.js';
+import { type SimulatedProcess, stoppedError } from './simulated-process.js';
 
 /** The member as one process sees it: calls wait while the process is paused or partitioned, and get lost with it. */
-export function connect(run: Run, member: Member, renewals: Renewals): KvNode {
+export function connect(simulated: SimulatedProcess, member: Member, renewals: Renewals): KvNode {
   const { applyTimeoutMs, readTimeoutMs } = defaultTuning;
   const apply: Member['apply'] = (command, options) => {
     // The caller may change the command while the call waits.
-    const sent = run.isConnected ? command : JSON.parse(JSON.stringify(command));
-    return call(run, options, applyTimeoutMs, async () => {
+    const sent = simulated.isConnected ? command : JSON.parse(JSON.stringify(command));
+    return call(simulated, options, applyTimeoutMs, async () => {
       const result = await member.apply(sent, options);
       renewals.applied(sent);
       return result;
     });
   };
   const node: KvNode = {
-    holdings: run.holdings,
+    holdings: simulated.holdings,
     apply,
     applyMany: (commands, options) =>
-      run.isConnected || options?.session !== undefined
-        ? call(run, options, applyTimeoutMs, () => member.applyMany(commands, options))
+      simulated.isConnected || options?.session !== undefined
+        ? call(simulated, options, applyTimeoutMs, () => member.applyMany(commands, options))
         : Promise.allSettled(commands.map((command) => apply(command, options))),
-    read: (query, options) => call(run, options, readTimeoutMs, () => member.read(query, options)),
+    read: (query, options) => call(simulated, options, readTimeoutMs, () => member.read(query, options)),
     watch: (query, options) => {
-      if (run.state === 'stopped') throw stoppedError();
-      return watch(run, member.watch(query, options), options?.signal);
+      if (simulated.state === 'stopped') throw stoppedError();
+      return watch(simulated, member.watch(query, options), options?.signal);
     },
   };
-  return { ...node, renewer: renewals.renewerOf(run, node) };
+  return { ...node, renewer: renewals.renewerOf(simulated, node) };
 }
 
-function call<T>(run: Run, options: CallOptions | undefined, defaultMs: number, send: () => Promise<T>): Promise<T> {
+function call<T>(
+  simulated: SimulatedProcess,
+  options: CallOptions | undefined,
+  defaultMs: number,
+  send: () => Promise<T>,
+): Promise<T> {
   return new Promise((resolve, reject) => {
-    const fail = (error: unknown): void => void run.whenRunning(() => reject(error));
+    const fail = (error: unknown): void => void simulated.whenRunning(() => reject(error));
     const start = (): void => {
-      if (run.state === 'stopped') reject(stoppedError());
-      else send().then((result) => run.whenRunning(() => resolve(result)), fail);
+      if (simulated.state === 'stopped') reject(stoppedError());
+      else send().then((result) => simulated.whenRunning(() => resolve(result)), fail);
     };
-    if (run.isConnected) return start();
+    if (simulated.isConnected) return start();
     const { signal, timeoutMs = defaultMs } = options ?? {};
     if (signal?.aborted) return fail(signal.reason);
     let cancelWait: (() => void) | undefined;
@@ -54,9 +59,9 @@ function call<T>(run: Run, options: CallOptions | undefined, defaultMs: number, 
     };
     const onAbort = (): void => giveUp(signal?.reason);
     const message = `the cluster was not reached within ${timeoutMs} ms: this process is partitioned, or was paused`;
-    const timer = run.time.setTimer(() => giveUp(new RaftError('RAFT_CONNECTION_FAILED', message)), timeoutMs);
+    const timer = simulated.time.setTimer(() => giveUp(new RaftError('RAFT_CONNECTION_FAILED', message)), timeoutMs);
     signal?.addEventListener('abort', onAbort);
-    cancelWait = run.whenConnected(() => {
+    cancelWait = simulated.whenConnected(() => {
       endWait();
       start();
     });
@@ -65,7 +70,7 @@ function call<T>(run: Run, options: CallOptions | undefined, defaultMs: number, 
 
 /** Batches wait for the connection, and the end of a watch only for the process. */
 function watch<E>(
-  run: Run,
+  simulated: SimulatedProcess,
   source: AsyncGenerator<WatchBatch<E>>,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<WatchBatch<E>> {
@@ -78,23 +83,23 @@ function watch<E>(
   const onAbort = (): void => interrupt(signal?.reason);
   const next = (): Promise<Step> =>
     new Promise((resolve, reject) => {
-      if (run.state === 'stopped') throw stoppedError();
+      if (simulated.state === 'stopped') throw stoppedError();
       const settle = (how: () => void): void => {
         if (!waiting.delete(end)) return;
         if (waiting.size === 0) signal?.removeEventListener('abort', onAbort);
         forget();
-        run.whenRunning(how);
+        simulated.whenRunning(how);
       };
       const end = (error?: unknown): void =>
         settle(() => (error === undefined ? resolve({ done: true, value: undefined }) : reject(error)));
-      const forget = run.onEnd(() => {
+      const forget = simulated.onEnd(() => {
         end(stoppedError());
         void source.return(undefined);
       });
       waiting.add(end);
       signal?.addEventListener('abort', onAbort);
       source.next().then(
-        (step) => (step.done ? end() : run.whenConnected(() => settle(() => resolve(step)))),
+        (step) => (step.done ? end() : simulated.whenConnected(() => settle(() => resolve(step)))),
         (error: unknown) => end(error ?? RaftError.from(error)),
       );
     });

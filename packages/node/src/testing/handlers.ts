@@ -16,11 +16,13 @@ export class Handlers {
   readonly #awaited = new Set<Handler>();
   #hasWaitedInVain = false;
   #cancelWait: (() => void) | undefined;
+  readonly #waitMs: number;
+  readonly #onChange: () => void;
 
-  constructor(
-    private readonly waitMs: number,
-    private readonly onChange: () => void,
-  ) {}
+  constructor(waitMs: number, onChange: () => void) {
+    this.#waitMs = waitMs;
+    this.#onChange = onChange;
+  }
 
   /** Returns the function to call when the handler has returned. */
   add(handler: Handler): () => void {
@@ -32,10 +34,10 @@ export class Handlers {
 
   /** Whether time must stand still until the next `onChange`. */
   holdTime(): boolean {
-    if (this.#awaited.size === 0 || this.waitMs === 0) return false;
+    if (this.#awaited.size === 0 || this.#waitMs === 0) return false;
     const running = [...this.#awaited].filter((handler) => handler.canRun());
     if (running.length === 0) return false;
-    this.#cancelWait ??= afterRealDelay(this.waitMs * (this.#hasWaitedInVain ? laterShare : 1), () => {
+    this.#cancelWait ??= afterRealDelay(this.#waitMs * (this.#hasWaitedInVain ? laterShare : 1), () => {
       this.#hasWaitedInVain = true;
       for (const handler of running) this.#awaited.delete(handler);
       this.#endWait();
@@ -52,6 +54,6 @@ export class Handlers {
   #endWait(): void {
     this.#cancelWait?.();
     this.#cancelWait = undefined;
-    this.onChange();
+    this.#onChange();
   }
 }

@@ -8,7 +8,7 @@ import type { LoadedMachine, Machines } from '../machines/source.js';
 import { connect } from './connection.js';
 import type { Member } from './member.js';
 import type { Renewals } from './renewals.js';
-import { Run, stoppedError } from './run.js';
+import { SimulatedProcess, stoppedError } from './simulated-process.js';
 import type { VirtualTime } from './virtual-time.js';
 
 /** Another process of the application, with its own locks, leases and jobs. */
@@ -46,12 +46,12 @@ export function startProcess(
   renewals: Renewals,
   loaded: Machines<LoadedMachine>,
 ): ProcessControl {
-  let run = new Run(time);
-  let kv = new KvClient(connect(run, member, renewals), { clock: run });
+  let simulated = new SimulatedProcess(time);
+  let kv = new KvClient(connect(simulated, member, renewals), { clock: simulated });
   let stopping: Promise<void> | undefined;
   let isShutDown = false;
 
-  const hasEnded = (): boolean => run.state === 'crashed' || run.state === 'stopped';
+  const hasEnded = (): boolean => simulated.state === 'crashed' || simulated.state === 'stopped';
 
   const check = (call: string, surplus: unknown, mayHaveEnded = false): void => {
     const rules = new OptionRules({ call });
@@ -59,12 +59,12 @@ export function startProcess(
     if (mayHaveEnded || !hasEnded()) return;
     throw isShutDown
       ? clusterStopped()
-      : rules.error(`needs a running process, and this one has ${run.state}. Call restart()`);
+      : rules.error(`needs a running process, and this one has ${simulated.state}. Call restart()`);
   };
 
   const stop = ({ graceful, timeoutMs, releaseAfterMs }: StopOptions): Promise<void> => {
     if (hasEnded()) return Promise.resolve();
-    const [own, reason] = [run, stoppedError()];
+    const [own, reason] = [simulated, stoppedError()];
     own.state = 'running';
     own.proceed();
     const windDown = async (): Promise<void> => {
@@ -80,37 +80,37 @@ export function startProcess(
 
   const process: ProcessControl['process'] = {
     get machines() {
-      return machineClients(connect(run, member, renewals) as MachineNode, loaded);
+      return machineClients(connect(simulated, member, renewals) as MachineNode, loaded);
     },
     get kv() {
       return kv;
     },
     pause() {
       check('pause', arguments[0]);
-      run.state = 'paused';
-      renewals.wakeAll(run);
+      simulated.state = 'paused';
+      renewals.wakeAll(simulated);
     },
     async resume() {
       check('resume', arguments[0]);
-      run.state = 'running';
-      run.proceed();
+      simulated.state = 'running';
+      simulated.proceed();
       await time.advance(0);
     },
     partition() {
       check('partition', arguments[0]);
-      run.isPartitioned = true;
-      renewals.wakeAll(run);
+      simulated.isPartitioned = true;
+      renewals.wakeAll(simulated);
     },
     async heal() {
       check('heal', arguments[0]);
-      run.isPartitioned = false;
-      run.proceed();
+      simulated.isPartitioned = false;
+      simulated.proceed();
       await time.advance(0);
     },
     crash() {
       check('crash', arguments[0]);
-      run.end('crashed');
-      renewals.wakeAll(run);
+      simulated.end('crashed');
+      renewals.wakeAll(simulated);
     },
     async stop(options) {
       await stop(stopRules.check(options) ?? {});
@@ -123,8 +123,8 @@ export function startProcess(
           'RAFT_VALIDATION',
           'restart needs a process that has ended. Call crash() or await stop() first',
         );
-      run = new Run(time);
-      kv = new KvClient(connect(run, member, renewals), { clock: run });
+      simulated = new SimulatedProcess(time);
+      kv = new KvClient(connect(simulated, member, renewals), { clock: simulated });
       stopping = undefined;
       return kv;
     },

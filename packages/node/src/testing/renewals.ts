@@ -1,7 +1,7 @@
 import type { CallOptions } from '@raft/core';
 import { KvClient, type KvNode, type KvStateMachine, type Renewal, type Renewer, renewLease } from '@raft/kv';
 import type { Member } from './member.js';
-import type { Run } from './run.js';
+import type { SimulatedProcess } from './simulated-process.js';
 
 /**
  * A lock that is held for a virtual month would be renewed a million times. So after its first renewal, the lease of a healthy
@@ -10,19 +10,18 @@ import type { Run } from './run.js';
  */
 export class Renewals {
   /** The function that wakes each resting lease, by its id. */
-  readonly #resting = new Map<string, { readonly run: Run; wake(): void }>();
+  readonly #resting = new Map<string, { readonly simulated: SimulatedProcess; wake(): void }>();
   readonly #direct: KvClient;
+  readonly #machine: KvStateMachine;
 
-  constructor(
-    member: Member,
-    private readonly machine: KvStateMachine,
-  ) {
+  constructor(member: Member, machine: KvStateMachine) {
+    this.#machine = machine;
     this.#direct = new KvClient(member);
   }
 
   /** Call when a process can no longer renew. */
-  wakeAll(run: Run): void {
-    for (const lease of this.#resting.values()) if (lease.run === run) lease.wake();
+  wakeAll(simulated: SimulatedProcess): void {
+    for (const lease of this.#resting.values()) if (lease.simulated === simulated) lease.wake();
   }
 
   /** Call when a command has been applied, which may have renewed or revoked a lease. */
@@ -30,8 +29,8 @@ export class Renewals {
     if ('lease' in command) this.#resting.get(String(command.lease))?.wake();
   }
 
-  renewerOf(run: Run, node: KvNode): Renewer {
-    const kv = new KvClient(node, { clock: run });
+  renewerOf(simulated: SimulatedProcess, node: KvNode): Renewer {
+    const kv = new KvClient(node, { clock: simulated });
     return {
       prepare: async () => {},
       start: (order) => {
@@ -39,17 +38,17 @@ export class Renewals {
         let isStopped = false;
         const keepAlive = async (options: CallOptions): Promise<void> => {
           await kv.keepAlive(id, options);
-          if (isStopped || options.signal?.aborted || !run.isConnected || !this.machine.keepLease(id)) return;
+          if (isStopped || options.signal?.aborted || !simulated.isConnected || !this.#machine.keepLease(id)) return;
           timed.stop();
-          this.#resting.set(id, { run, wake });
+          this.#resting.set(id, { simulated, wake });
         };
         const wake = (): void => {
           this.#resting.delete(id);
           // It fails if the lease was revoked, which the next timed renewal reports.
           this.#direct.keepAlive(id).catch(() => {});
-          if (!isStopped) timed = renewLease({ ...order, ageMs: 0 }, { clock: run, keepAlive });
+          if (!isStopped) timed = renewLease({ ...order, ageMs: 0 }, { clock: simulated, keepAlive });
         };
-        let timed: Renewal = renewLease(order, { clock: run, keepAlive });
+        let timed: Renewal = renewLease(order, { clock: simulated, keepAlive });
         return {
           trustedMs: () => (this.#resting.has(id) ? order.ttlMs : timed.trustedMs()),
           stop: () => {

@@ -3,7 +3,7 @@ import { type Holding, Holdings } from '@raft/core/internal';
 import type { VirtualTime } from './virtual-time.js';
 
 /** One run of a simulated process, from its start to its stop or crash: its clock, its holdings, and what it can do. */
-export class Run implements Clock {
+export class SimulatedProcess implements Clock {
   readonly holdings: Holdings;
   state: 'running' | 'paused' | 'crashed' | 'stopped' = 'running';
   isPartitioned = false;

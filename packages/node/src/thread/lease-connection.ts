@@ -31,12 +31,15 @@ export class LeaseConnection {
   #current: Connection | undefined;
   #route: Route | undefined;
   readonly #awaitingRoute: (() => void)[] = [];
+  readonly #plan: ThreadData['plan'];
+  readonly #member: OwnMember | undefined;
+  readonly #requestRoute: () => void;
 
-  constructor(
-    private readonly plan: ThreadData['plan'],
-    private readonly member: OwnMember | undefined,
-    private readonly requestRoute: () => void,
-  ) {}
+  constructor(plan: ThreadData['plan'], member: OwnMember | undefined, requestRoute: () => void) {
+    this.#plan = plan;
+    this.#member = member;
+    this.#requestRoute = requestRoute;
+  }
 
   use(route: Route): void {
     // A token may be new at every reading, so that alone is no reason to connect again.
@@ -46,7 +49,7 @@ export class LeaseConnection {
   }
 
   /** A rejection of the connection is final only if a new one, with the host's latest route, is rejected too. */
-  async keepAlive(id: string, options: CallOptions, mayRetry = !('dir' in this.plan)): Promise<void> {
+  async keepAlive(id: string, options: CallOptions, mayRetry = !('dir' in this.#plan)): Promise<void> {
     options.signal?.throwIfAborted();
     this.#current ??= this.#open();
     const connection = this.#current;
@@ -70,7 +73,7 @@ export class LeaseConnection {
   }
 
   #nextRoute(): Promise<void> {
-    if (this.#awaitingRoute.length === 0) this.requestRoute();
+    if (this.#awaitingRoute.length === 0) this.#requestRoute();
     return new Promise((resolve) => this.#awaitingRoute.push(resolve));
   }
 
@@ -84,9 +87,9 @@ export class LeaseConnection {
   }
 
   async #connect(signal: AbortSignal): Promise<RemoteNode> {
-    const { plan } = this;
+    const plan = this.#plan;
     if (!('dir' in plan)) return this.#connectRemotely(plan.followRestores ?? false, signal);
-    const own = { connect: () => this.member!.connect(), contend: () => this.member!.contend() };
+    const own = { connect: () => this.#member!.connect(), contend: () => this.#member!.contend() };
     const { client, connected } = localClient(`the member in ${plan.dir}`, localDial(plan.dir, plan.hello, own));
     // Calls wait for the connection, and get its errors.
     connected.catch(() => {});

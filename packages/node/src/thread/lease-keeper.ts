@@ -6,27 +6,30 @@ import { sendable, setTime, sharedNow, type ThreadData, type ToHost, type ToThre
 /** Renews the host's leases through a connection of its own, for as long as the host shows life. */
 export class LeaseKeeper {
   readonly #renewals = new Map<string, Renewal>();
+  readonly #data: ThreadData;
+  readonly #connection: LeaseConnection;
+  readonly #tell: (message: ToHost) => void;
 
-  constructor(
-    private readonly data: ThreadData,
-    private readonly connection: LeaseConnection,
-    private readonly tell: (message: ToHost) => void,
-  ) {}
+  constructor(data: ThreadData, connection: LeaseConnection, tell: (message: ToHost) => void) {
+    this.#data = data;
+    this.#connection = connection;
+    this.#tell = tell;
+  }
 
   renew({ id, ttlMs, sentAt, trustedUntil }: Extract<ToThread, { type: 'renew' }>): void {
-    const { hostAliveAt, maxStallMs } = this.data;
+    const { hostAliveAt, maxStallMs } = this.#data;
     // The last renewal must be committed by `maxStallMs`. The lease outlasts the margin, so a shorter stall still loses nothing.
     const patienceMs = maxStallMs - Math.min(ttlMs, maxStallMs) / 4;
     const lost = (why: string, cause: unknown): void => {
       this.#renewals.delete(id);
       setTime(trustedUntil, 0);
-      this.tell({ type: 'lost', id, why, cause: cause === undefined ? undefined : sendable(cause) });
+      this.#tell({ type: 'lost', id, why, cause: cause === undefined ? undefined : sendable(cause) });
     };
     const renewal = renewLease(
       { id, ttlMs, ageMs: sharedNow() - sentAt, lost },
       {
         clock: systemClock,
-        keepAlive: (options) => this.connection.keepAlive(id, options),
+        keepAlive: (options) => this.#connection.keepAlive(id, options),
         mayRenew: () => sharedNow() - timeOf(hostAliveAt) < patienceMs,
         extended: (trustedMs) => setTime(trustedUntil, sharedNow() + trustedMs),
       },
@@ -41,6 +44,6 @@ export class LeaseKeeper {
 
   async close(): Promise<void> {
     for (const id of this.#renewals.keys()) this.forget(id);
-    await this.connection.close();
+    await this.#connection.close();
   }
 }

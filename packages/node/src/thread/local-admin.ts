@@ -11,11 +11,14 @@ export class LocalAdmin {
   readonly #sockets = new Set<Socket>();
   #server: AdminServer | undefined;
   #timer: NodeJS.Timeout | undefined;
+  readonly #node: ConfiguredNode;
 
-  constructor(private readonly node: ConfiguredNode) {}
+  constructor(node: ConfiguredNode) {
+    this.#node = node;
+  }
 
   async accept(framed: FramedSocket): Promise<void> {
-    const { node } = this;
+    const node = this.#node;
     const socket = framed.socket.removeAllListeners('data');
     clearTimeout(this.#timer);
     this.#sockets.add(socket);

@@ -25,22 +25,32 @@ export class LocalServer {
   /** Connections that wait until the member is current; null once it is. */
   #waiting: Set<() => void> | null = new Set();
   #removeFile = (): void => {};
+  readonly #node: ConfiguredNode;
+  readonly #plan: MemberPlan;
+  readonly #maxFrameBytes: number;
+  readonly #profile: Profile;
+  /** Called for a process that would serve more ports. `prepare` says whether that process is ready to take over. */
+  readonly #offer: (hello: Hello, prepare: (signal: AbortSignal) => Promise<boolean>) => Promise<void>;
 
   constructor(
-    private readonly node: ConfiguredNode,
-    private readonly plan: MemberPlan,
-    private readonly maxFrameBytes: number,
-    private readonly profile: Profile,
-    /** Called for a process that would serve more ports. `prepare` says whether that process is ready to take over. */
-    private readonly offer: (hello: Hello, prepare: (signal: AbortSignal) => Promise<boolean>) => Promise<void>,
+    node: ConfiguredNode,
+    plan: MemberPlan,
+    maxFrameBytes: number,
+    profile: Profile,
+    offer: (hello: Hello, prepare: (signal: AbortSignal) => Promise<boolean>) => Promise<void>,
   ) {
+    this.#node = node;
+    this.#plan = plan;
+    this.#maxFrameBytes = maxFrameBytes;
+    this.#profile = profile;
+    this.#offer = offer;
     this.#admin = new LocalAdmin(node);
     this.#clients = new ClientServer(node, { maxFrameBytes, metrics: () => node.metricsOnDemand() });
   }
 
   /** The node must be running. */
   async listen(): Promise<void> {
-    this.#removeFile = await listenIn(this.plan.dir, this.#listener, (socket) => this.#greet(socket));
+    this.#removeFile = await listenIn(this.#plan.dir, this.#listener, (socket) => this.#greet(socket));
     // A failed `accept`, as when descriptors run out, only makes that client dial again.
     this.#listener.on('error', () => {});
   }
@@ -55,7 +65,7 @@ export class LocalServer {
   accept(port: MessagePort): void {
     this.#whenOpen(port, () => {
       try {
-        servePort(this.#clients, port, this.plan.hello);
+        servePort(this.#clients, port, this.#plan.hello);
       } catch {
         port.close();
       }
@@ -90,19 +100,19 @@ export class LocalServer {
   }
 
   #greet(socket: Socket): void {
-    const framed = new FramedSocket(socket, { maxBytes: this.maxFrameBytes });
+    const framed = new FramedSocket(socket, { maxBytes: this.#maxFrameBytes });
     socket.on('close', () => this.#sharers.delete(framed));
     framed.onNotice = (hello) => {
       if (hello.type !== 'hello' || this.#sharers.has(framed)) return;
       if (hello.visit === 'admin') return void this.#admin.accept(framed);
       if (hello.visit === 'map') return this.#whenOpen(socket, () => void this.#serve(framed, hello));
-      const problem = mismatchOf(this.plan, hello) ?? this.#conflictWith(hello);
+      const problem = mismatchOf(this.#plan, hello) ?? this.#conflictWith(hello);
       if (problem !== null) return framed.reject(new RaftError('RAFT_INVALID_CONFIG', problem, { fatal: false }));
       this.#sharers.set(framed, hello);
       if (this.#waiting !== null) {
         framed.notify({
           type: 'waiting',
-          why: `process ${process.pid} runs it, and is waiting for its cluster. ${this.node.why()}`,
+          why: `process ${process.pid} runs it, and is waiting for its cluster. ${this.#node.why()}`,
         });
       }
       this.#whenOpen(socket, () => void this.#serve(framed, hello));
@@ -112,8 +122,8 @@ export class LocalServer {
   async #serve(framed: FramedSocket, hello: Hello): Promise<void> {
     try {
       // The other process must not report that it has joined before its ports are open.
-      if (hello.profile !== undefined && servesMore(this.profile, hello.profile)) {
-        await this.offer(hello, (signal) => this.#appoint(framed, signal));
+      if (hello.profile !== undefined && servesMore(this.#profile, hello.profile)) {
+        await this.#offer(hello, (signal) => this.#appoint(framed, signal));
       }
       if (!framed.socket.destroyed) serveSocket(this.#clients, framed, { resultsInCodec: hello.resultsInCodec });
     } catch (error) {
@@ -125,8 +135,8 @@ export class LocalServer {
     // During a rolling reload, workers of one primary run with the old and the new options side by side.
     const isSibling = primary === process.ppid;
     if (profile === undefined || (isSibling && wasServed)) return null;
-    const hasPeers = this.profile.hasPeers || this.node.clusterInfo().nodes.length > 1;
-    const conflict = conflictWithRunning({ ...this.profile, hasPeers }, profile, isSibling);
+    const hasPeers = this.#profile.hasPeers || this.#node.clusterInfo().nodes.length > 1;
+    const conflict = conflictWithRunning({ ...this.#profile, hasPeers }, profile, isSibling);
     const next = `Give the options of process ${process.pid}, which runs it. To change them, first stop all processes of this dir`;
     return conflict && `it ${conflict}. ${next}`;
   }

@@ -29,13 +29,16 @@ export class Member implements OwnMember {
   #isTakeover = false;
   #preloaded: Promise<void> | undefined;
   #isSilent = false;
+  readonly #plan: MemberPlan;
+  readonly #data: ThreadData;
+  readonly #tell: (message: ToHost) => void;
+  readonly #parts: MemberParts;
 
-  constructor(
-    private readonly plan: MemberPlan,
-    private readonly data: ThreadData,
-    private readonly tell: (message: ToHost) => void,
-    private readonly parts: MemberParts,
-  ) {
+  constructor(plan: MemberPlan, data: ThreadData, tell: (message: ToHost) => void, parts: MemberParts) {
+    this.#plan = plan;
+    this.#data = data;
+    this.#tell = tell;
+    this.#parts = parts;
     this.#logger = plan.hasLogger ? hostLogger(data.unreadLines, tell) : undefined;
   }
 
@@ -52,14 +55,14 @@ export class Member implements OwnMember {
   }
 
   async describe(): Promise<Profile> {
-    return profileOf(this.plan, (await loadConfig(await sourcesOf(this.plan))).config);
+    return profileOf(this.#plan, (await loadConfig(await sourcesOf(this.#plan))).config);
   }
 
   /** Gets ready to take the member over, at any later time. */
   async prepare(): Promise<boolean> {
     if (this.#node !== undefined) return true;
     this.#isTakeover = true;
-    this.#preloaded ??= preload(this.plan);
+    this.#preloaded ??= preload(this.#plan);
     await this.#preloaded;
     return true;
   }
@@ -68,7 +71,7 @@ export class Member implements OwnMember {
     if (this.#node !== undefined || this.#stopping.signal.aborted || performance.now() < this.#contendFrom) return;
     this.#contending ??= this.#run()
       .catch((error: unknown) => {
-        if (!this.#stopping.signal.aborted) this.tell({ type: 'failed', error: sendable(error) });
+        if (!this.#stopping.signal.aborted) this.#tell({ type: 'failed', error: sendable(error) });
       })
       .finally(() => {
         this.#contending = undefined;
@@ -87,21 +90,21 @@ export class Member implements OwnMember {
   }
 
   async #run(): Promise<void> {
-    const { plan } = this;
+    const plan = this.#plan;
     const { signal } = this.#stopping;
     const started = await contend({
       dir: plan.dir,
       signal,
       isTakeover: this.#isTakeover,
       start: () => this.#start(),
-      storage: async () => this.parts.storage ?? (await createStorage(await sourcesOf(plan))).storage,
+      storage: async () => this.#parts.storage ?? (await createStorage(await sourcesOf(plan))).storage,
       report: (why) => this.#warn(why),
     });
     if (started === null) return;
     const { node, profile } = started;
     this.#isSilent = profile.isSilent;
     this.#node = node;
-    forwardSpans(node, this.data, this.tell);
+    forwardSpans(node, this.#data, this.#tell);
     // Bytes take a third more in a frame.
     const maxFrameBytes = 2 * Math.max(node.config.raft.max_command_bytes, 1024 * 1024);
     const server = new LocalServer(node, plan, maxFrameBytes, profile, (hello, prepare) => {
@@ -111,10 +114,10 @@ export class Member implements OwnMember {
       return this.#yielding;
     });
     this.#server = server;
-    this.tell({ type: 'serving' });
+    this.#tell({ type: 'serving' });
     void this.#watch(node, server);
     // A store in memory, or the application's own, may have no lock that could decide which process runs the member.
-    if (node.config.storage.type !== 'memory' && this.parts.storage === undefined) {
+    if (node.config.storage.type !== 'memory' && this.#parts.storage === undefined) {
       await server.listen().catch((error: Error) => {
         this.#warn(`other processes cannot share the member in ${plan.dir}: ${error.message}`);
       });
@@ -128,13 +131,13 @@ export class Member implements OwnMember {
     const [node, server, successor] = [this.#node, this.#server, `${pid} ${profile?.fingerprint}`];
     if (server === undefined || this.#stopping.signal.aborted || this.#yieldedTo.has(successor)) return;
     // An object that has served one node could not serve the next, if the member came back.
-    const { transport, discovery } = this.parts;
-    if (transport || discovery || allOf(this.parts).some(({ made }) => isInstance(made))) return;
+    const { transport, discovery } = this.#parts;
+    if (transport || discovery || allOf(this.#parts).some(({ made }) => isInstance(made))) return;
     // No timeout: the member serves meanwhile, and a slow process would otherwise join without its ports.
     if (!(await prepare(this.#stopping.signal)) || node?.state !== 'running') return;
     this.#yieldedTo.add(successor);
     this.#server = undefined;
-    this.tell({ type: 'yielded' });
+    this.#tell({ type: 'yielded' });
     server.close(true);
     // `#watch` reports a failure.
     await node.stop().catch(() => {});
@@ -144,19 +147,19 @@ export class Member implements OwnMember {
 
   #start(): Promise<StartedMember> {
     const logging = this.#logger === undefined ? { logTo: standardError } : { logger: this.#logger };
-    return startMember(this.plan, { ...this.parts, ...logging }, (why, isSilent) => this.#warn(why, isSilent));
+    return startMember(this.#plan, { ...this.#parts, ...logging }, (why, isSilent) => this.#warn(why, isSilent));
   }
 
   /** Tells the host if the node ends without having been asked to. */
   async #watch(node: ConfiguredNode, server: LocalServer): Promise<void> {
-    using _check = checkHost(node, this.data);
+    using _check = checkHost(node, this.#data);
     const outcome = await node.closed.then(
       (): ToHost => ({ type: 'stopped' }),
       (error: unknown): ToHost => ({ type: 'failed', error: sendable(error) }),
     );
     if ((this.#stopping.signal.aborted || this.#server !== server) && outcome.type === 'stopped') return;
     server.close(false);
-    this.tell(outcome);
+    this.#tell(outcome);
   }
 
   #warn(message: string, isSilent = this.#isSilent): void {

@@ -21,11 +21,13 @@ class Maintenance {
   #steps = 0;
   #bytes = 0;
   #lease: string | undefined;
+  readonly #host: QueueHost;
+  readonly #moment: Moment;
 
-  constructor(
-    private readonly host: QueueHost,
-    private readonly moment: Moment,
-  ) {}
+  constructor(host: QueueHost, moment: Moment) {
+    this.#host = host;
+    this.#moment = moment;
+  }
 
   get hasTime(): boolean {
     return this.#steps < perEntry.steps && this.#bytes < perEntry.bytes;
@@ -33,7 +35,7 @@ class Maintenance {
 
   /** `extra` waiters are woken beyond those that the jobs need. */
   settle(queue: QueueIndex, extra = 0): void {
-    const editor = new QueueEditor(this.host, queue, this.moment);
+    const editor = new QueueEditor(this.#host, queue, this.#moment);
     const { orphans } = queue.jobs;
     for (; orphans.size > 0 && this.hasTime; this.#steps++) editor.erase(orphans.first()![1]);
     // A busy queue thus keeps to its retention without wake-ups.
@@ -43,7 +45,7 @@ class Maintenance {
       const needed = queue.available - queue.promised;
       if (needed <= 0 && left <= 0) return;
       const { name, wants } = queue.asleep.first()![1];
-      const share = this.host.rules.jobs.shareOf(needed, queue.asleep.size + awake);
+      const share = this.#host.rules.jobs.shareOf(needed, queue.asleep.size + awake);
       this.#lease ??= editor.grant(answerWithinMs, maxOperations - 1);
       editor.put(
         `waiters/${name}`,
@@ -54,9 +56,9 @@ class Maintenance {
   }
 
   runDue(queue: QueueIndex): void {
-    const editor = new QueueEditor(this.host, queue, this.moment);
+    const editor = new QueueEditor(this.#host, queue, this.#moment);
     const { jobs } = queue;
-    const now = this.host.store.clock.at(this.moment.clusterTime);
+    const now = this.#host.store.clock.at(this.#moment.clusterTime);
     this.#steps++;
     if (queue.windowOpens <= now) countInWindow(editor, 0);
     for (; jobs.nextDue <= now && this.hasTime; this.#steps++) {
@@ -72,7 +74,7 @@ class Maintenance {
   }
 
   #expire(editor: QueueEditor): void {
-    while (this.hasTime && this.host.rules.jobs.expire(editor)) this.#steps++;
+    while (this.hasTime && this.#host.rules.jobs.expire(editor)) this.#steps++;
   }
 }
 
