@@ -47,7 +47,7 @@ export class Batch implements CommandBatch {
     const ended = new Promise<void>((resolve, reject) => {
       this.#ended = () => (this.#failure === undefined ? resolve() : reject(this.#failure.error));
     });
-    // Only the audit log waits for it.
+    // Mark the promise as handled, because only the audit log awaits it.
     ended.catch(() => {});
     if (node.applyFrame === undefined) applyOneByOne(node, this);
     else node.applyFrame(this);

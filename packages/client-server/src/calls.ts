@@ -3,7 +3,7 @@ import type { ByteAccount } from '@raft/core/internal';
 import { type ClientMessage, decodeValue, encodeProperty } from '@raft/wire/client';
 import type { StateCalls } from './contracts.js';
 
-/** What the node needs for a pending call, besides its message. */
+/** The heap overhead of a pending call, excluding its message. */
 export const callOverheadBytes = 1_024;
 
 export type Message<T> = Extract<ClientMessage, { readonly 0: T }>;
@@ -11,7 +11,7 @@ export type Result = (ApplyResult<unknown> | ReadResult<unknown>) & { readonly j
 
 /** What the calls of one connection need. */
 export interface CallContext {
-  /** Only the state machine knows its commands and queries, and it checks them. */
+  /** Commands and queries are untyped here, because the state machine validates them. */
   readonly node: StateCalls;
   readonly codec: Codec<unknown>;
   readonly account: ByteAccount;
@@ -22,11 +22,12 @@ export function read(
   { node, codec, account, signal }: CallContext,
   [, , timeoutMs, query, fields]: Message<'read'>,
 ): Promise<Result> {
-  // Only the leader has a lease, and the client may be unable to reach it.
+  // On a follower, serve a lease read as linearizable. Only the leader has a lease, and the client may be unable to
+  // reach it.
   const consistency = fields.consistency === 'lease' && !node.isLeader ? 'linearizable' : fields.consistency;
   const { maxStalenessMs, minIndex } = fields;
   const options = { consistency, maxStalenessMs, minIndex, timeoutMs, signal, gate: account };
-  // A node takes an undefined option for an absent one.
+  // The cast is safe, because a node treats an undefined option as absent.
   return node.read(decodeValue(query, codec), options as ReadOptions);
 }
 

@@ -12,11 +12,11 @@ import { Responses, smallLength } from './responses.js';
 import { Service } from './service.js';
 import { Watches } from './watches.js';
 
-/** More than a client's windows, because it does not count the attempts that it has given up. */
+/** The most pending calls per connection. It exceeds the client's windows, which do not count abandoned attempts. */
 const maxOutstanding = 4 * (clientWindows.applies + clientWindows.reads);
-/** A client pings every second. */
+/** The seconds of silence after which a client is disconnected. A live client pings every second. */
 const maxSilentChecks = 60;
-/** A socket gains nothing from more. */
+/** The most bytes queued on one socket. More would not improve throughput. */
 const maxUnsentBytes = 1024 * 1024;
 const pingFrame = '[["ping"]]';
 
@@ -99,7 +99,7 @@ export class Connection {
 
   /** Call every second: ends the connection if the client is gone, does not read, or has lost its access. */
   check(): void {
-    // Its pings are not read meanwhile. If it reads the status that it gets instead, it is there.
+    // Pings are not read while the connection is paused. Send a status instead: a client that keeps reading is alive.
     if (this.#isPaused && this.#outbox.length === 0) {
       this.#silentChecks = 0;
       this.sendStatus();
@@ -141,7 +141,7 @@ export class Connection {
       account.answered(reserved);
       return this.#parse(frame);
     }
-    // Only what the frame has turned out to need stays counted.
+    // The maximum frame size was reserved. Keep only the actual size in the budget.
     const kept = Math.min(reserved, frame.length);
     const held = frame.length - kept;
     account.answered(reserved - kept);
@@ -163,11 +163,14 @@ export class Connection {
     this.#incoming.complete();
   }
 
-  /** Reads nothing more while the client's requests have used their share, or it does not read the responses. */
+  /**
+   * Applies backpressure: pauses reading while the client's requests exceed its budget, or it does not read the
+   * responses.
+   */
   #regulate(): void {
     const account = this.#account;
     const incoming = this.#incoming;
-    // A frame that has its room is read to its end, since only that gives the room back.
+    // Never pause within a frame that has a reservation, because only completing the frame releases that.
     const isFull =
       !incoming.hasRoom && (incoming.waits || account.isFull || (this.#unparsed > 0 && account.isOverdrawn));
     const isPaused = isFull || this.#outbox.length > 2 * maxOutstanding;
@@ -198,7 +201,7 @@ export class Connection {
     const batches = batchesOf(frame, this.#context, this.#responses);
     const sizes = messages.map(sizeOfRead);
     const batchBytes = batches.reduce((sum, { count, bytesEach }) => sum + count * bytesEach, 0);
-    // The calls of a frame are taken or refused together, so that the one which crosses the limit does not cut the rest off.
+    // Admit or reject the calls of a frame together, so that the limit cannot split them.
     const hasRoom = this.#account.receive(sizes.reduce((sum, size) => sum + size, batchBytes));
     for (const [i, message] of messages.entries()) {
       if (message[0] !== 'read') this.#handle(message);
@@ -243,7 +246,7 @@ export class Connection {
         this.#service?.cancel(message[1]);
         return this.#watches.cancel(message[1]);
       case 'index': {
-        // A restored cluster that has not jumped yet has no events below that index.
+        // Just after a restore, `lastApplied` can be below `restoredIndex`, and no watch can start there.
         const { lastApplied, restoredIndex = 0 } = this.#host.node.clusterInfo();
         const text = `["index",${message[1]},${Math.max(lastApplied, restoredIndex)}]`;
         return this.#send(() => text);

@@ -12,7 +12,7 @@ export interface Carrier {
   resume(): void;
   /** Ends the connection after the frames that were sent. */
   close(): void;
-  /** Ends it at once. */
+  /** Ends the connection at once. */
   terminate(): void;
 }
 
@@ -22,11 +22,15 @@ export type StateCalls = Pick<RaftNode, 'apply' | 'read' | 'isLeader'> &
     watch(query: unknown, options: WatchOptions): AsyncGenerator<WatchBatch<unknown>>;
   };
 
-/** What a client may do. It is asked at every use, because credentials can be revoked while a connection is open. */
+/**
+ * Authorizes a client. It is checked on every request, because credentials can be revoked while a connection is open.
+ */
 export interface Permit {
   /** @internal Takes the place of the node, to check each request or to name its sender. */
   readonly calls?: StateCalls;
-  /** Runs `call` if the client may use this route of the admin API, such as `POST /nodes/add`. Default: it may use none. */
+  /**
+   * Runs `call` if the client may use this route of the admin API, such as `POST /nodes/add`. Default: it may use none.
+   */
   perform?<T>(route: string, subject: string, call: () => Promise<T>): Promise<T>;
   /** Throws unless the client may read. */
   checkRead(): void;
@@ -39,14 +43,19 @@ export interface ConnectionOptions {
   readonly permit?: Permit;
   /** Whether results and events are encoded by the node's codec. Default false. */
   readonly resultsInCodec?: boolean;
-  /** Whether the carrier passes a frame whose first byte is 0 to `receive` as bytes, which makes writes cheaper. Default false. */
+  /**
+   * Whether the carrier passes a frame whose first byte is 0 to `receive` as bytes, which makes writes cheaper. Default
+   * false.
+   */
   readonly carriesBytes?: boolean;
 }
 
 /** What a carrier tells the server about its client. */
 export interface ClientConnection {
   receive(frame: string | Uint8Array): void;
-  /** More bytes have arrived for a frame that is not complete. They count towards the budget until the next `receive`. */
+  /**
+   * More bytes have arrived for a frame that is not complete. They count towards the budget until the next `receive`.
+   */
   arriving(bytes: number): void;
   /** The connection has ended. Idempotent. */
   ended(): void;

@@ -11,7 +11,7 @@ export interface Host {
   readonly budget: ByteBudget;
   readonly maxFrameBytes: number;
   readonly watches: WatchCount;
-  /** They parse large frames, and hand commands to the node, in the order of their arrival. */
+  /** These pace the parsing of large frames and the proposing of commands, each in order of arrival. */
   readonly frames: Pacer;
   readonly commands: Pacer;
   readonly metrics: (() => Promise<{ readonly body: string } | undefined>) | undefined;

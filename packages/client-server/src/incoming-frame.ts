@@ -1,11 +1,14 @@
 import type { ByteAccount } from '@raft/core/internal';
 
-/** A frame up to this size needs no room of its own. Its carrier reads that much at once. */
+/** Frames up to this size need no reservation in the budget, because the carrier reads that much at once anyway. */
 const freeBytes = 64 * 1024;
 const retryMs = 20;
 const maxWaitMs = 10_000;
 
-/** The frame that a connection is receiving. A large one is read on only when the budget has room for the largest that it can be. */
+/**
+ * The frame that a connection is receiving. Reading a large frame continues only once the maximum frame size is
+ * reserved in the budget.
+ */
 export class IncomingFrame {
   hasRoom = false;
   #bytes = 0;
@@ -29,7 +32,7 @@ export class IncomingFrame {
     if (this.#bytes > freeBytes && !this.hasRoom && !this.waits) this.#reserve(0);
   }
 
-  /** Returns the bytes that the budget counts for it, which the caller must release. */
+  /** Ends the frame. Returns the bytes reserved for it, which the caller must release. */
   complete(): number {
     const reserved = this.hasRoom ? this.#maxBytes : 0;
     clearTimeout(this.#timer);

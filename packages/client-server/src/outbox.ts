@@ -5,8 +5,8 @@ import type { Carrier } from './contracts.js';
 const frameLength = 256 * 1024;
 
 /**
- * Sends the messages of one event-loop callback in one frame. A message is encoded only when the budget has room for it, so until
- * then it shares its values with the state machine and with other clients.
+ * Sends the messages of one event-loop callback in one frame. A message is encoded only when the budget has room for
+ * it, so until then it shares its values with the state machine and with other clients.
  */
 export class Outbox {
   #queue: (() => string)[] = [];
@@ -64,7 +64,7 @@ export class Outbox {
 
   #next(): string {
     const encode = this.#queue[this.#head]!;
-    // Releases what the function refers to.
+    // Overwrite the closure with a placeholder, so that its values can be garbage-collected.
     this.#queue[this.#head++] = String;
     return encode();
   }

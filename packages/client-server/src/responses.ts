@@ -2,7 +2,7 @@ import type { Codec } from '@raft/core';
 import type { ByteAccount } from '@raft/core/internal';
 import { type Result, resultDropped, resultText } from './calls.js';
 
-/** A frame or a result up to this length is never put off or dropped. */
+/** A frame or a result up to this length is never deferred or dropped. */
 export const smallLength = 8 * 1024;
 
 export interface ResponsesParts {
@@ -24,7 +24,9 @@ interface Gathered {
   requestBytes: number;
 }
 
-/** Responds to the calls of one connection. `bytes` is what the budget counts for a call, or 0 if it was not admitted. */
+/**
+ * Responds to the calls of one connection. `bytes` is what the budget counts for a call, or 0 if it was not admitted.
+ */
 export class Responses {
   /** The calls that were admitted, and whose responses have not left the outbox. */
   outstanding = 0;
@@ -39,7 +41,7 @@ export class Responses {
     this.#respond(bytes, () => this.#resultOrError(id, result));
   }
 
-  /** A command cannot wait until there is room for its result, so that is counted as soon as it is there. */
+  /** Sends a command's result. Applying cannot wait for room in the budget, so the result is counted at once. */
   applied(id: number, bytes: number, result: Result): void {
     const { account } = this.#parts;
     const text = this.#resultOrError(id, result);
@@ -47,7 +49,7 @@ export class Responses {
     if (length <= smallLength) return this.#gather(text, bytes);
     if (account.isOverdrawn) return this.failed(id, bytes, resultDropped(result));
     account.hold(length);
-    // One that has to wait does so outside the heap.
+    // Keep a result that has to wait in a `Buffer`, outside the JavaScript heap.
     const kept = this.#parts.hasUnsent() ? Buffer.from(text) : text;
     this.#respond(bytes, () => {
       account.release(length);
@@ -63,7 +65,10 @@ export class Responses {
     return `["error",${id},${this.#parts.describe(error)}]`;
   }
 
-  /** Call for every other message of the connection, so that later results stay behind it. */
+  /**
+   * Ends the current group of small results. Call before queueing any other message, so that later results cannot
+   * overtake it.
+   */
   endGathering(): void {
     this.#gathered = null;
   }

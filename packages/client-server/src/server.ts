@@ -10,11 +10,14 @@ export interface ClientServerOptions {
   readonly maxFrameBytes?: number | undefined;
   /** Default 4,096. */
   readonly maxClientConnections?: number | undefined;
-  /** On all connections together. Default: one per 32 KiB of heap, at most 100,000. */
+  /** The most watches on all connections together. Default: one per 32 KiB of heap, at most 100,000. */
   readonly maxClientWatches?: number | undefined;
-  /** The most bytes of requests, answers and events that the server holds. Default: an eighth of the heap, from 32 to 512 MiB. */
+  /**
+   * The most bytes of requests, answers and events that the server holds. Default: an eighth of the heap, from 32 to
+   * 512 MiB.
+   */
   readonly maxBufferedBytes?: number | undefined;
-  /** The same for one connection. Default: half of that. */
+  /** Like `maxBufferedBytes`, for one connection. Default: half of `maxBufferedBytes`. */
   readonly maxConnectionBufferedBytes?: number | undefined;
   /** @internal A budget that is shared with other routes of the server, instead of the two limits. */
   readonly budget?: ByteBudget;
@@ -24,7 +27,7 @@ export interface ClientServerOptions {
   readonly reword?: (error: RaftError) => Error;
 }
 
-/** The events after which clients may have to move. They also learn of it from their pings. */
+/** The events that push a status to all clients, which may then switch nodes before their next ping. */
 const statusEvents = [
   'leader.elected',
   'leader.lost',
@@ -69,7 +72,7 @@ export class ClientServer {
     };
   }
 
-  /** Throws what `accept` would. A carrier with a handshake can so refuse a client before it. */
+  /** Throws if `accept` would. This lets a carrier reject a client before its handshake. */
   checkRoom(): void {
     const { node } = this.#host;
     const { maxClientConnections: limit = 4_096 } = this.#options;

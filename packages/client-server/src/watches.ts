@@ -19,14 +19,14 @@ export interface WatchOutput {
 
 interface Watch {
   readonly batches: AsyncGenerator<WatchBatch<unknown>>;
-  /** As how many watches it counts. */
+  /** How much this watch counts towards `maxClientWatches`. */
   readonly weight: number;
   credit: number;
   /** A batch is awaited from the node, or is in the outbox. */
   isBusy: boolean;
 }
 
-/** A watch keeps its query, so one with a large query counts as one more for each of these. */
+/** A watch keeps its query in memory, so each multiple of this size counts as one more watch. */
 const bytesPerWatch = 8 * 1024;
 
 /** An idle watch resumes from its last progress report, so reports are as frequent as the number of watches allows. */
@@ -34,7 +34,10 @@ function progressIntervalOf(openWatches: number): number {
   return 250 * Math.min(20, 1 + Math.floor(openWatches / 100));
 }
 
-/** The watches of one connection. Each asks the node for one batch at a time, while it has credit and the budget has room. */
+/**
+ * The watches of one connection. Each asks the node for one batch at a time, while it has credit and the budget has
+ * room.
+ */
 export class Watches {
   readonly #byId = new Map<number, Watch>();
   readonly #node: StateCalls;
@@ -93,7 +96,7 @@ export class Watches {
       (next) => {
         if (next.done === true) return;
         this.#output.batch(id, next.value, () => {
-          // The generator keeps its last batch for as long as the client gives no credit.
+          // Free the events, because the generator references its last batch until the client gives more credit.
           Object.assign(next.value, { events: [] });
           watch.isBusy = false;
           this.#pull(id, watch);

@@ -106,7 +106,8 @@ it('serves a client that reads beside others that do not', async () => {
   const stalled = times(Math.ceil((4 * MiB) / large.length), () => client(true, 8_192));
   const unsentBytes = () => stalled.reduce((sum, one) => sum + one.unsentBytes, 0);
   await settle();
-  // One request each fills the budget on any machine. With more, how full it gets depends on how many run in one event-loop iteration.
+  // One request each fills the budget on any machine. With more, how full it gets depends on how many run in one
+  // event-loop iteration.
   for (const one of stalled) one.stall().send([get(0)]);
   await until(() => expect(unsentBytes()).toBeGreaterThan(4 * MiB));
   for (const one of stalled) one.send(times(9, (i) => get(i + 1)));

@@ -1,7 +1,7 @@
 import type { KeepAlive } from './keep-alive.js';
 import type { PendingCalls } from './pending.js';
 
-/** What commands, queries and watches share. */
+/** The part of the dispatcher that commands, queries and watches use. */
 export interface Channel {
   readonly pending: PendingCalls;
   readonly keepAlive: KeepAlive;
@@ -10,6 +10,6 @@ export interface Channel {
   readonly isConnected: boolean;
   /** A message id that was never used. */
   nextId(): number;
-  /** Requests a call of `send`, in which all that is waiting by then shares a frame. */
+  /** Schedules a send. All messages that are queued by then share a frame. */
   wake(): void;
 }

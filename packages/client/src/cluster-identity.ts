@@ -19,7 +19,7 @@ export class ClusterIdentity {
     return this.#clusterUuid !== '';
   }
 
-  /** Whether a node is of this cluster, of a successor that the client belongs to from now on, or of neither. */
+  /** Classifies a node's cluster: the same one, a restored successor that the client now follows, or a mismatch. */
   check(status: NodeStatus): 'same' | 'restored' | RaftError {
     const { nodeId, clusterId, clusterUuid, restoredIndex = 0 } = status;
     this.#clusterId ??= clusterId;

@@ -4,7 +4,9 @@ import { type ConnectOptions, settingsOf } from './options.js';
 import { Client, type RemoteNode } from './remote-node.js';
 import { rules } from './rules.js';
 
-/** Once a node has responded, the others get this long to turn out to be the leader, or of another cluster. */
+/**
+ * After the first response, how long to wait for the other endpoints, to find the leader or detect a cluster mismatch.
+ */
 const graceMs = 250;
 
 /**
@@ -17,7 +19,7 @@ export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown
   options: ConnectOptions<C>,
 ): Promise<RemoteNode<C, R, Q, A>> {
   const isEncrypted = String(options?.endpoints).startsWith('https:');
-  // biome-ignore lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signature.
+  // biome-ignore lint/complexity/noArguments: rejects surplus arguments without declaring them.
   rules.connect.check(options, arguments[1], isEncrypted ? { tls: true } : undefined);
   const settings = settingsOf(options);
   options.signal?.throwIfAborted();

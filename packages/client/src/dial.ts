@@ -44,7 +44,7 @@ function handshake(url: string, { tls = {}, token, codec }: Settings): WebSocket
     ...(url.startsWith('https:') && { ca, cert, key, ...servername }),
     headers: { ...authorizationOf(typeof token === 'function' ? token() : token) },
     perMessageDeflate: false,
-    // A result is as large as the state machine makes it.
+    // No size limit, because the state machine decides how large a result is.
     maxPayload: 0,
     finishRequest: (request) => void request.on('socket', (socket) => socket.unref()).end(),
   });

@@ -19,7 +19,7 @@ export class Dispatcher implements Channel, RouterListener {
   readonly pending: PendingCalls;
   readonly router: Router;
   readonly #writes = new Writes(this);
-  /** They overtake the others, so they have a session of their own. */
+  /** Urgent writes overtake other writes, so they need their own session. */
   readonly #urgentWrites = new Writes(this);
   readonly reads = new Reads(this);
   readonly watches = new Watches(this);
@@ -61,7 +61,8 @@ export class Dispatcher implements Channel, RouterListener {
   wake(): void {
     if (this.#isAwake) return;
     this.#isAwake = true;
-    // A lone call leaves at once. Under load, the calls of a whole event-loop iteration share a frame.
+    // When idle, send at once for low latency. Under load, batch the calls of a whole event-loop iteration into one
+    // frame.
     if (this.#writes.isBusy || this.reads.isBusy) setImmediate(this.#send);
     else process.nextTick(this.#send);
   }
@@ -126,7 +127,7 @@ export class Dispatcher implements Channel, RouterListener {
     const { link } = this.router;
     if (link?.status == null) return this.router.resume();
     this.service.send(link, link.status);
-    // A node that belongs to no cluster yet may turn out to be of another one.
+    // A node that has not bootstrapped yet may end up in another cluster, so it gets no writes or watches.
     const isMember = link.status.clusterUuid !== '';
     if (isMember) {
       this.watches.send(link, link.status);
@@ -159,7 +160,7 @@ export class Dispatcher implements Channel, RouterListener {
     const watch = this.watches.get(id);
     try {
       const events = decodeValue(encoded, this.settings.codec) as readonly unknown[];
-      // Without events, the index may be that of a `from` in the future.
+      // Ignore the index of an empty batch, which may only reflect a `from` in the future.
       if (events.length > 0) this.#see(index);
       watch?.receive({ events, index });
     } catch (error) {
@@ -168,7 +169,7 @@ export class Dispatcher implements Channel, RouterListener {
   }
 
   #failed(id: number, error: RaftError): void {
-    // A rejection is an observation of the state too.
+    // A rejection reveals state too, so later reads must not be older than its index.
     if (error.code === 'RAFT_COMMAND_REJECTED') this.#see(error.details.index);
     const call = this.#takeWrite(id) ?? this.reads.take(id);
     if (call instanceof WriteCall) this.writesOf(call).fail(call, error);

@@ -14,7 +14,7 @@ export function checkIndex(name: string, index: number | undefined): void {
   throw invalid('RAFT_VALIDATION', `${name} ${index} must be the index of an entry, an integer`);
 }
 
-/** The size of a message that the node would not accept. */
+/** The error for a message that exceeds the node's frame limit. */
 export function tooLarge(bytes: number, maxFrameBytes: number): RaftError {
   const next = 'split it up, or raise the size limit of request bodies of the admin API';
   const message = `the call takes ${bytes} bytes, and the node accepts ${maxFrameBytes}; ${next}`;

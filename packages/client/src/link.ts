@@ -41,13 +41,13 @@ export const frameOverhead = 320;
 
 /** One connection to one node. */
 export class Link {
-  /** Null until the node has introduced itself. */
+  /** Null until the node has sent its first status. */
   status: NodeStatus | null = null;
   readonly #wire: Wire;
   readonly #timer = setInterval(() => this.#tick(), tickMs).unref();
   #ticks = 0;
   #bytesRead = 0;
-  /** Ticks since the first ping after which nothing has arrived, or since the start of the handshake. Else null. */
+  /** The ticks since the oldest unanswered ping, or since the handshake began. Null if no response is awaited. */
   #waited: number | null = 0;
   #isClosed = false;
   #frame = '';
@@ -75,7 +75,7 @@ export class Link {
     return this.status?.takesBytes === true && this.#wire.sendBytes !== undefined;
   }
 
-  /** It has been open for a second. */
+  /** Whether the connection has lasted for a second. */
   get isEstablished(): boolean {
     return this.#ticks >= pingTicks;
   }

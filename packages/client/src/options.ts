@@ -14,7 +14,10 @@ export interface ClientTls {
 }
 
 export interface ConnectOptions<C = unknown> {
-  /** Admin APIs of any members: URLs, or `host:port`, which is HTTPS if `tls` is set. A string may list several, with commas. */
+  /**
+   * Admin APIs of any members: URLs, or `host:port`, which is HTTPS if `tls` is set. A string may list several, with
+   * commas.
+   */
   readonly endpoints: string | readonly string[];
   /** Credentials, or a source of them that is read for each connection, such as `tlsFiles` of `@raft/security`. */
   readonly tls?: ClientTls | { readonly current: ClientTls } | undefined;
@@ -25,8 +28,9 @@ export interface ConnectOptions<C = unknown> {
   /** Nodes with another `clusterId` are not used. Default: that of the first node that responds. */
   readonly clusterId?: string;
   /**
-   * Continues with a cluster that was restored or recovered from this one, although acknowledged writes may be gone. Commands in
-   * flight then fail as indeterminate, and watches with `RAFT_COMPACTED`. Default false: every call fails with `RAFT_CLUSTER_MISMATCH`.
+   * Continues with a cluster that was restored or recovered from this one, although acknowledged writes may be gone.
+   * Commands in flight then fail as indeterminate, and watches with `RAFT_COMPACTED`. Default false: every call fails
+   * with `RAFT_CLUSTER_MISMATCH`.
    */
   readonly followRestores?: boolean;
   /** Aborts `connect`. It has no effect afterwards. */
@@ -39,9 +43,9 @@ export interface ConnectOptions<C = unknown> {
   readonly readTimeoutMs?: number;
   /** Milliseconds after which a connection to a silent node is closed. Other nodes are tried earlier. Default 5,000. */
   readonly pingTimeoutMs?: number;
-  /** Further calls are rejected with `RAFT_OVERLOADED`. Default 100,000. */
+  /** Calls beyond this many pending ones are rejected with `RAFT_OVERLOADED`. Default 100,000. */
   readonly maxPendingCalls?: number;
-  /** The same for the size of the pending commands and queries. Default 256 MiB. */
+  /** Like `maxPendingCalls`, for the size of the pending commands and queries. Default 256 MiB. */
   readonly maxPendingBytes?: number;
 }
 

@@ -13,7 +13,7 @@ export abstract class Call<T = never> {
   /** The deadline has passed during a stall of this process, and was moved. That happens once. */
   isExtended = false;
   signal: AbortSignal | undefined;
-  /** As sent: a whole number. */
+  /** The timeout that is sent to the node, rounded up to an integer. */
   timeoutMs = 0;
   /** An upper bound of the size of its message. */
   readonly bytes: number;
@@ -33,7 +33,7 @@ export abstract class Call<T = never> {
     return reason;
   }
 
-  /** Called once, when it settles. */
+  /** Called once, when the call settles. */
   release(_isResolved: boolean): void {}
 }
 
@@ -58,7 +58,7 @@ export class PendingCalls {
   onIdle: (() => void) | undefined;
   readonly #limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>;
   readonly #keepAlive: KeepAlive;
-  /** Why a call has missed its deadline. */
+  /** Builds the error for a call that has missed its deadline. */
   readonly #late: (call: Call) => RaftError;
 
   constructor(

@@ -47,7 +47,7 @@ export class Reads {
     this.#inFlight.clear();
   }
 
-  /** Ends an attempt; undefined if `id` is not one that is awaited. */
+  /** Removes and returns the in-flight call with this id; undefined if there is none. */
   take(id: number): ReadCall | undefined {
     const call = this.#inFlight.get(id);
     if (this.#inFlight.delete(id) && this.#queue.first !== undefined) this.#channel.wake();

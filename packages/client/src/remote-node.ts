@@ -57,7 +57,7 @@ export interface CloseOptions {
   readonly releaseAfterMs?: number;
 }
 
-/** A larger command is not urgent, as on a node. */
+/** `urgent` is ignored for larger commands, as it is on a node. */
 const maxUrgentLength = 1_022;
 
 function encodeCommand(command: unknown, codec: Codec<unknown> | undefined, hooks: MachineHooks): Buffer {
@@ -79,7 +79,7 @@ function toJsonCommand(command: unknown, hooks: MachineHooks): Buffer {
   try {
     return toLogForm(command, hooks);
   } catch (error) {
-    // This throws the same error with the advice for a client.
+    // `encodeValue` fails for the same reason, but its message has advice that suits a client.
     encodeValue('command', command, undefined);
     throw error;
   }
@@ -181,7 +181,7 @@ export class Client implements RemoteNode {
     return this.#dispatcher.service;
   }
 
-  /** Where the cluster is now, for a second connection to it. */
+  /** The cluster's current URLs, for opening a second connection. */
   get endpoints(): readonly string[] {
     return this.#dispatcher.router.endpoints;
   }
@@ -191,7 +191,7 @@ export class Client implements RemoteNode {
     Object.assign(this.#dispatcher, listeners);
   }
 
-  /** Ends everything with this error, at once. */
+  /** Closes the client at once, and fails all calls, watches and leases with this error. */
   fail(error: RaftError): void {
     this.#closing ??= Promise.resolve();
     this.holdings.fail(error);

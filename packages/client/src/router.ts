@@ -43,7 +43,7 @@ export class Router implements LinkListener {
   link: Link | null = null;
   /** By URL: connections that are being opened, to compare their node with the current one. */
   readonly #probes = new Map<string, Link>();
-  /** By URL: why it was last unusable. */
+  /** The latest connection error of each URL. */
   readonly problems = new Map<string, RaftError>();
   /** The URLs that have led to this cluster. */
   readonly #proven = new Set<string>();
@@ -56,7 +56,7 @@ export class Router implements LinkListener {
   #isSuspended = false;
   #isClosed = false;
   #pauseMs = pauseMs.first;
-  /** How long `link` may be silent before one that answers replaces it, and when that last happened. */
+  /** How long `link` may be silent before a responsive connection replaces it, and when it was last replaced. */
   #patience = { ms: leastPatienceMs, since: Number.NEGATIVE_INFINITY };
   readonly #settings: Settings;
   readonly #dial: Dial;
@@ -94,12 +94,12 @@ export class Router implements LinkListener {
     ).unref();
   }
 
-  /** A node may have become reachable. */
+  /** Dials at once if there is no connection. Call when a node may have become reachable. */
   redial(): void {
     if (this.link === null && !this.#isClosed) this.#searchAgain();
   }
 
-  /** There is something to send. */
+  /** Resumes dialling after a rejection. Call when there is something to send. */
   resume(): void {
     if (!this.#isSuspended) return;
     this.#isSuspended = false;
@@ -188,7 +188,8 @@ export class Router implements LinkListener {
     const now = performance.now();
     if (now - this.#patience.since > 2 * this.#settings.pingTimeoutMs) this.#patience.ms = leastPatienceMs;
     if (this.link.silentMs < this.#patience.ms) return false;
-    // On a slow network the ping waits behind a large command, and so it will on the next connection, which gets more time.
+    // Double the timeout. On a slow network the ping waits behind a large command, which would recur on the next
+    // connection.
     this.#patience = { ms: 2 * this.#patience.ms, since: now };
     return true;
   }
@@ -218,7 +219,7 @@ export class Router implements LinkListener {
   #follow(link: Link, status: NodeStatus): void {
     if (this.#settings.isLocal) return this.#listener.status(status);
     const known = this.#urls;
-    // A URL from a TLS connection must not lead the token, or the data, to a plain one.
+    // Ignore plain HTTP URLs that are advertised over TLS, so that the token and data are never sent unencrypted.
     const scheme = link.url.startsWith('https:') ? 'https:' : 'http';
     const urls = status.urls.flatMap((url) => normalUrl(url) ?? []).filter((url) => url.startsWith(scheme));
     // A node knows the URLs only of members that it has reached, so older ones are kept for a while.
@@ -234,7 +235,8 @@ export class Router implements LinkListener {
     if (this.#probes.size > 0) return;
     this.#listener.searched();
     if (this.link !== null) return;
-    // An endpoint that was always wrong is no reason to give up while the others restart.
+    // Consider only URLs that once worked. A misconfigured endpoint must not fail the calls while the other nodes
+    // restart.
     const rejection = this.rejection(this.#urls.filter((url) => this.#proven.has(url)));
     if (rejection === null) return;
     clearTimeout(this.#timer);

@@ -1,4 +1,4 @@
-/** What each call takes. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
+/** The options of each call. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
 import { isUint8Array } from 'node:util/types';
 import { callRules, OptionRules } from '@raft/core';
 
@@ -17,7 +17,7 @@ const tls = new OptionRules({
   call: 'tls',
   code,
   types: { ca: pem, cert: pem, key: pem, servername: 'string' },
-  // Without one of these, a connection fails or is as safe as it was meant to be.
+  // A misspelling of these only causes a warning: without them, the connection fails or is still verified.
   tuning: ['ca', 'cert', 'key', 'servername'],
   lacks: { 'crl checkServerIdentity': 'certificates are verified by ca and servername alone' },
 });
@@ -27,7 +27,7 @@ function checkTls(value: unknown): string | undefined {
   // A source of credentials has methods and fields of its own.
   if ('current' in value!) return undefined;
   const { rejectUnauthorized } = value as { readonly rejectUnauthorized?: unknown };
-  // Asking for verification asks for what happens anyway.
+  // Accept `rejectUnauthorized: true`, because certificates are always verified.
   tls.check(rejectUnauthorized === true ? { ...value, rejectUnauthorized: undefined } : value!);
   return undefined;
 }

@@ -7,11 +7,15 @@ import { Call } from './pending.js';
 
 type Dispatcher = Channel & { readonly settings: Settings; readonly router: { readonly link: Link | null } };
 
-/** The client waits this much longer than the member, whose own error says more. */
+/**
+ * The client's timeout is this much longer than the member's, so that the member's more specific error arrives first.
+ */
 const graceMs = 250;
 /** Without `timeoutMs` the member applies its own default. This limit is for a member that never responds. */
 const longestChangeMs = 600_000;
-/** How long a change holds the client to a member that has no leader, as during the transfer that it asked for. */
+/**
+ * How long a pending change keeps the client connected to a member without a leader, as during a leadership transfer.
+ */
 const leaderlessMs = 2_000;
 
 class MethodCall extends Call<unknown> {
@@ -36,7 +40,7 @@ export class Service {
   onEvent: ((event: RaftEvent) => void) | undefined;
   /** `isFirst`: the connection is new, so the member knows of no subscription. */
   onStatus: ((status: NodeStatus, isFirst: boolean) => void) | undefined;
-  /** It outlasts its connection. */
+  /** The latest status, which is kept after its connection closes. */
   lastStatus: NodeStatus | null = null;
   readonly #calls = new Map<number, MethodCall>();
   /** The ids of the backups that are open on the current connection. */

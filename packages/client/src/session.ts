@@ -1,21 +1,27 @@
 import { randomBytes } from 'node:crypto';
 import { openingNumbers } from '@raft/core/internal';
 
-/** For how many further commands the caller can still retry one whose outcome is unknown. */
+/** A command with an unknown outcome can be retried until this many further commands have been sent. */
 const retriableNumbers = 1_000;
 
 /** Numbers the commands of a client. The cluster opens the session with the first of them. */
 export class Session {
   /** Short, because every command in the log carries it. */
   readonly id = `~${randomBytes(12).toString('base64url')}`;
-  /** One of its commands has reached the state machine. */
+  /** Whether a command of this session has reached the state machine. */
   isOpen = false;
   isExpired = false;
   #next = 1;
-  /** The commands whose results the cluster must keep, in order, each with the last number at which it is needed. */
+  /**
+   * The sequence numbers whose results the cluster must cache, in order. Each maps to the value of `next` up to which
+   * it is needed.
+   */
   readonly #needed = new Map<number, number>();
 
-  /** False while the cluster may not know the session, and a further number could not open it. */
+  /**
+   * Whether another sequence number can be issued. Only the first `openingNumbers` can open a session, so later ones
+   * must wait.
+   */
   get hasNumbers(): boolean {
     return this.isOpen || this.#next <= openingNumbers;
   }

@@ -16,7 +16,9 @@ export interface WatchOwner {
   ended(watch: Watch): void;
 }
 
-/** An idle watch learns the node's index at least this often, so that it can resume after that part is compacted. */
+/**
+ * The longest interval between progress reports. They advance an idle watch, so that it can resume after a compaction.
+ */
 const longestProgressMs = 5_000;
 const done = Object.freeze({ done: true, value: undefined } as const);
 
@@ -50,7 +52,7 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
     this.#options = options;
   }
 
-  /** 0 leaves it to the node. */
+  /** The interval to request from the node; 0 lets the node choose. */
   get progressIntervalMs(): number {
     return Math.ceil(Math.min(this.#options.progressIntervalMs ?? 0, longestProgressMs));
   }

@@ -10,7 +10,7 @@ import { Watch, type WatchOwner } from './watch.js';
 /** A watch without `from` that waits for the node's applied index. */
 interface Start {
   readonly watch: Watch;
-  /** The highest index seen when it was created. */
+  /** The highest index seen when the watch was created. */
   readonly seen: number;
 }
 
@@ -24,7 +24,7 @@ export class Watches implements WatchOwner {
   readonly #due = new Set<Watch>();
   #cancelled: number[] = [];
   #unasked: Start[] = [];
-  /** By the id of their `index` message. */
+  /** The watches that wait for their start index, by the id of the `index` request. */
   readonly #asked = new Map<number, readonly Start[]>();
   #closedBy: RaftError | undefined;
   readonly #channel: Channel;
@@ -100,7 +100,7 @@ export class Watches implements WatchOwner {
 
   /** The connection has ended. */
   rewind(): void {
-    // The next node may already have applied the commands that were sent after these watches were created.
+    // Start from the index seen at creation. The next node's applied index could skip commands that were sent since.
     this.#start([...this.#asked.values(), this.#unasked].flat(), 0);
     this.#asked.clear();
     this.#unasked = [];

@@ -41,7 +41,7 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
     return this.#value;
   }
 
-  /** An upper bound of what it adds to a frame. */
+  /** An upper bound of the bytes that the command adds to a frame. */
   bytesIn(isBinary: boolean): number {
     return isBinary ? this.bytes : this.bytes - this.command.length + Buffer.byteLength(this.value);
   }
@@ -62,7 +62,7 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
     const known = isAbort
       ? new TimeoutError('the call was aborted after its command was sent')
       : RaftError.from(reason);
-    // The state machine has rejected the command, in whichever attempt.
+    // A rejection by the state machine is a definite outcome, whichever attempt caused it.
     if (known.code === 'RAFT_COMMAND_REJECTED') return known;
     const details = { ...known.details, session: this.session?.id, sequence: this.sequence };
     const what = known.message.replace(/[;:] nothing happened.*/, '');

@@ -8,17 +8,21 @@ import { Session } from './session.js';
 import type { WriteCall } from './write-call.js';
 
 const maxBytesInFlight = 8 * 1024 * 1024;
-/** The pause after an error that a change of leader explains, unless a new status comes first. */
+/** The retry delay after an error caused by a change of leader. A new term ends it early. */
 const retryPauseMs = 50;
-/** A follower of an older release does not notice that a forwarded command was lost, so it is sent again after this time. */
+/**
+ * A follower of an older release does not notice that a forwarded command was lost, so it is sent again after this
+ * time.
+ */
 const forwardTimeoutMs = 2_000;
 
 /**
  * Sends commands, and retries them so that each is applied once and all in order.
  *
- * Every attempt is fenced to one term, in which a node appends the attempts in order. When the term or the connection changes, all
- * unanswered commands are sent again in order, and the session drops the duplicates. A node may have rejected one of them and
- * accepted the next, and its response may be lost. So the session rejects a retry that a later command has overtaken.
+ * Every attempt is fenced to one term, in which a node appends the attempts in order. When the term or the connection
+ * changes, all unanswered commands are sent again in order, and the session drops the duplicates. A node may have
+ * rejected one of them and accepted the next, and its response may be lost. So the session rejects a retry that a later
+ * command has overtaken.
  */
 export class Writes {
   readonly #queue = new CallQueue<WriteCall>();
@@ -124,8 +128,8 @@ export class Writes {
   }
 
   /**
-   * The client follows a restored cluster, whose sessions do not know what the lost one did after the backup. A command that may
-   * have been applied there is not applied again unless the caller asks for it.
+   * Called when the client follows a restored cluster, which cannot deduplicate commands applied after the backup.
+   * Commands with an unknown outcome therefore fail instead of being sent again.
    */
   restored(error: RaftError): void {
     this.rewind();
@@ -152,7 +156,7 @@ export class Writes {
     this.#pause = undefined;
   }
 
-  /** Ends an attempt; undefined if `id` is not one that is awaited. */
+  /** Removes and returns the in-flight call with this attempt id; undefined if there is none. */
   take(id: number): WriteCall | undefined {
     const call = this.#inFlight.get(id);
     if (call === undefined) return undefined;

@@ -3,7 +3,9 @@ import type { RemoteNode } from '../src/index.js';
 import { Cluster, type Member, portOf, range, until } from './support/cluster.js';
 import { TcpProxy } from './support/proxy.js';
 
-/** Keeps 50 commands in flight and a watch open during `fault`. Each command must be applied and seen once, in order. */
+/**
+ * Keeps 50 commands in flight and a watch open during `fault`. Each command must be applied and seen once, in order.
+ */
 async function survives(cluster: Cluster, remote: RemoteNode, fault: () => unknown): Promise<void> {
   const watch = remote.watch<number>('all');
   const seen: number[] = [];
@@ -52,7 +54,7 @@ const faults: Record<string, (leader: Member) => unknown> = {
 it.each(Object.keys(faults))('nothing is lost, repeated or reordered when the leader %s', async (name) => {
   await using cluster = await Cluster.start(3);
   await until(() => expect(cluster.leader.node.clusterInfo().nodes.every(({ adminUrl }) => adminUrl)).toBe(true));
-  // It has to learn the other members.
+  // The client has to discover the other members.
   const remote = await cluster.connect({ endpoints: cluster.follower.proxy.address, pingTimeoutMs: 60_000 });
   await until(() =>
     remote.read('count', { consistency: 'local' }).then(() => expect(cluster.leader.proxy.clients.size).toBe(1)),

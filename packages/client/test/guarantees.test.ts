@@ -1,4 +1,6 @@
-/** The sentences under "Guarantees" in the README that the tests of failover, order, watches and restores leave open. */
+/**
+ * The sentences under "Guarantees" in the README that the tests of failover, order, watches and restores leave open.
+ */
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { RaftError } from '@raft/core';

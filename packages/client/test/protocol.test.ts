@@ -245,7 +245,7 @@ describe('a pending call', () => {
     await sent('apply', 1);
     node.tell({ term: 2, leader: null });
     await until(() => expect(remote.read(0, { timeoutMs: 1 })).rejects.toThrow('had no leader'));
-    // Its deadline makes the client check all others.
+    // This call's timeout makes the client check the deadlines of all other calls.
     void outcomeOf(remote.read(0, { timeoutMs: 1 }));
     const now = performance.now.bind(performance);
     vi.spyOn(performance, 'now').mockImplementation(() => now() + 600_000);

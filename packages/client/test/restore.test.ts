@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster, portOf, until } from './support/cluster.js';
 
-/** Applies 'kept', takes a backup, applies 'lost', and leaves 'in flight' without a response. `replace` then swaps the cluster. */
+/**
+ * Applies 'kept', takes a backup, applies 'lost', and leaves 'in flight' without a response. `replace` then swaps the
+ * cluster.
+ */
 async function lostUnder(options) {
   const clusters = [await Cluster.start(1)];
   const { node, proxy, journal } = clusters[0].leader;

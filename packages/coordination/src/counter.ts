@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 import type { ApplyOptions, ReadOptions } from '@raft/core';
 import { type Kv, prefixOf } from './keys.js';
 import { checkKv } from './options.js';
@@ -9,7 +9,7 @@ export interface Counter {
   /** Adds `by` (default 1), atomically and once, and returns the new value. */
   add(by?: number, options?: ApplyOptions): Promise<number>;
   get(options?: ReadOptions): Promise<number>;
-  /** Sets it back to 0, and returns the value that it had. */
+  /** Sets the counter back to 0, and returns the value that it had. */
   reset(options?: ApplyOptions): Promise<number>;
 }
 

@@ -1,4 +1,4 @@
-/** What each call takes. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
+/** The options of each call. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
 import { callRules, OptionRules } from '@raft/core';
 
 const { none, signal, call, apply, read } = callRules;
@@ -92,7 +92,7 @@ export const rules = {
   lastRun: read.with({ call: 'lastRun' }),
   nextTick: new OptionRules({
     call: 'nextTick',
-    // It counts from now, and gives one tick.
+    // Reject a count or another start date: `nextTick` always returns one tick, counted from now.
     isRequest: (argument) => Number(argument) > 1 && Math.abs(Number(argument) - Date.now()) > 1_000,
   }),
   stop: none.with({ call: 'stop' }),
@@ -101,8 +101,8 @@ export const rules = {
 };
 
 /**
- * For a method without parameters that is often a callback, as in `process.once('SIGTERM', stop)`. Only what looks like options
- * is checked, because the method must work whatever else it is called with.
+ * For a method without parameters that is often a callback, as in `process.once('SIGTERM', stop)`. Only what looks like
+ * options is checked, because the method must work whatever else it is called with.
  */
 export function checkCallback(method: OptionRules, argument: unknown): void {
   if (argument?.constructor === Object) method.check(argument);

@@ -10,14 +10,16 @@ const maxPauseMs = 10_000;
 const stallMs = 50;
 const maxExtensionMs = 1_000;
 
-/** Whether the cluster may well answer the next attempt, as after an election. */
+/** Whether a retry may succeed, as after an election. */
 export function isTransient(error: unknown): boolean {
   if (!(error instanceof RaftError)) return false;
   const codes: readonly string[] = ['RAFT_TIMEOUT', 'RAFT_COMPACTED', 'RAFT_LEASE_EXPIRED', 'RAFT_NOT_STARTED'];
   return error.code !== 'RAFT_STOPPED' && (isRetryable(error) || isIndeterminate(error) || codes.includes(error.code));
 }
 
-/** Aborts with the first of some signals, or at a deadline. Disposing it releases them, which `AbortSignal.any` cannot. */
+/**
+ * Aborts with the first of some signals, or at a deadline. Disposing it releases them, which `AbortSignal.any` cannot.
+ */
 export class Scope extends AbortController implements Disposable {
   #timer: Timer | undefined;
   readonly #parents: AbortSignal[] = [];
@@ -37,7 +39,9 @@ export class Scope extends AbortController implements Disposable {
     this.#timer = clock.setTimer(() => this.abort(reason()), delayMs);
   }
 
-  /** Like `abortAfter`, but a deadline that passes during a stall is extended once, because a response may be unread. */
+  /**
+   * Like `abortAfter`, but a deadline that passes during a stall is extended once, because a response may be unread.
+   */
   timeOut(clock: Clock, timeoutMs: number, reason: () => unknown): void {
     const deadline = clock.now() + timeoutMs;
     this.#timer = clock.setTimer(() => {
@@ -66,7 +70,10 @@ export interface WaitOptions {
   readonly timeoutMs?: number;
 }
 
-/** Repeats `attempt` after transient errors, within the limits of `options`. Throws `RAFT_STOPPED` once the node begins to stop. */
+/**
+ * Repeats `attempt` after transient errors, within the limits of `options`. Throws `RAFT_STOPPED` once the node begins
+ * to stop.
+ */
 export async function persist<T>(
   { clock, holdings }: Kv,
   { signal, timeoutMs }: WaitOptions,
@@ -97,7 +104,7 @@ export async function persist<T>(
   }
 }
 
-/** For the step of a loop that ends without an error when the node is stopped gracefully: null stands for that stop. */
+/** Resolves to null if a graceful stop interrupts `step`, so that the calling loop can end without an error. */
 export async function unlessStopped<T>({ holdings }: Kv, step: Promise<T>): Promise<T | null> {
   try {
     return await step;
@@ -114,7 +121,7 @@ export async function sleep(clock: Clock, delayMs: number, signal: AbortSignal |
   if (!scope.signal.aborted) await once(scope.signal, 'abort');
 }
 
-/** Repeats background work until the signal aborts, whatever it throws. Pauses grow while the work keeps ending soon. */
+/** Repeats background work until the signal aborts, ignoring errors. Backs off while the work keeps ending quickly. */
 export async function repeatUntil(signal: AbortSignal, clock: Clock, work: () => Promise<unknown>): Promise<void> {
   for (let pauseMs = retryAfterMs; !signal.aborted; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
     const startedAt = clock.now();

@@ -10,7 +10,10 @@ export const alone = () =>
 
 export const keyOf = (part) => `_coordination/cron/job/${part}`;
 
-/** A machine whose date can be set, and on which instances of the schedule `job` run. Times are in 2027 unless they have a year. */
+/**
+ * A machine whose date can be set, and on which instances of the schedule `job` run. Times are in 2027 unless they have
+ * a year.
+ */
 export class Machine {
   readonly ticks = [];
   readonly tokens = [];

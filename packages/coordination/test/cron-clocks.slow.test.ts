@@ -140,7 +140,7 @@ describe('a clock', () => {
       await Machine.set(machines.slice(round % 3 === 0 ? 1 : 0), date);
     }
     expect(new Set(runs.map(({ tick }) => +tick)).size).toBe(runs.length);
-    expect(runs.length > 2).toBe(true);
+    expect(runs.length).toBeGreaterThan(2);
     expect(isGrowing(runs.map(({ token }) => token))).toBe(true);
   });
 });

@@ -4,7 +4,7 @@ import { until } from '../../../tooling/vitest/virtual-clock.ts';
 
 const earlierMachine = () => Object.assign(new KvStateMachine(), { version: 2 });
 
-/** A cluster that stays at application version 2, because its last member has no more. */
+/** A cluster that stays at application version 2, because its last member supports no later one. */
 export async function atVersion2(ids = ['a']) {
   const cluster = new KvCluster(ids);
   await Promise.all(ids.map((id) => cluster.start(id, id === ids.at(-1) ? earlierMachine() : undefined)));

@@ -16,7 +16,9 @@ function randomOf(seed) {
   return { pick, maybe: (...values) => pick(undefined, undefined, ...values) };
 }
 
-/** Each call goes to the queue and to the model, and compares the results. A crash is a delivery that is never ended. */
+/**
+ * Each call goes to the queue and to the model, and compares the results. A crash is a delivery that is never ended.
+ */
 function callsOf(map, jobs, model, { pick, maybe }) {
   const deliveries = [];
   const someId = () => pick('x', 'y', ...model.jobs.slice(-8).map(({ id }) => id));

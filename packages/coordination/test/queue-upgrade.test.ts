@@ -76,7 +76,7 @@ it('the timeouts of a worker of the release end only a job that has a number of 
   expect(await one.jobs.take()).toMatchObject({ value: 0, attempt: 5 });
 });
 
-it('a cluster at version 2 works off jobs and rejects new options, and its workers go on when it rises', async () => {
+it('a cluster at version 2 processes jobs and rejects new options, and its workers continue when it rises', async () => {
   await using cluster = new KvCluster(['a', 'b', 'c']);
   const older = Object.assign(new KvStateMachine(), { version: 2 });
   await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', older)]);

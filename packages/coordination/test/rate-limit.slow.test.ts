@@ -23,7 +23,7 @@ it('a large rate limit holds in every window with one small key, and rejects a c
     expect(usedIn(windowMs)).toBeLessThanOrEqual(limit);
     longest = Math.max(longest, (await kv.range({ prefix })).entries[0].value.length);
   }
-  expect(rejections > 0).toBe(true);
+  expect(rejections).toBeGreaterThan(0);
   expect(longest).toBe(65);
   expect(await kv.usage()).toMatchObject({ keys: 1, leases: 1 });
   await after(windowMs + 100);

@@ -8,22 +8,25 @@ export type JsonValue =
   | { readonly [name: string]: JsonValue };
 
 /**
- * `T` if all its fields are JSON. An interface has no index signature, so it is never a `JsonValue`; it is checked field by
- * field instead. Types with methods, such as `Date` and `Map`, do not pass.
+ * `T` if all its fields are JSON. An interface has no index signature, so it is never a `JsonValue`; it is checked
+ * field by field instead. Types with methods, such as `Date` and `Map`, do not pass.
  */
 export type JsonFields<T> = { readonly [K in keyof T]: JsonField<T[K]> } & object;
 
 type JsonField<T> = T extends JsonValue | undefined ? T : T extends (...args: never) => unknown ? never : JsonFields<T>;
 
 /**
- * What a map with values of type `V` accepts for writing. That is `V`; and if `V` is any JSON, as it is by default, also bytes and
- * a `T` whose fields are JSON, such as an interface.
+ * What a map with values of type `V` accepts for writing. That is `V`; and if `V` is any JSON, as it is by default,
+ * also bytes and a `T` whose fields are JSON, such as an interface.
  */
 export type KvInput<V, T> =
   | V
   | (Accepting<V> extends Accepting<JsonValue> ? Uint8Array | (T & Exclude<JsonField<T>, undefined>) : never);
 
-/** The same for the steps of a transaction. Each has a type of its own, so the fields of an object are checked only at run time. */
+/**
+ * Like `KvInput`, for the steps of a transaction. Each has a type of its own, so the fields of an object are checked
+ * only at run time.
+ */
 export type KvStepInput<V> = V | (Accepting<V> extends Accepting<JsonValue> ? Uint8Array | DataObject : never);
 
 /** Tests `JsonValue extends V` with `V` on the left, which keeps a `KvClient<V>` assignable to one with a wider `V`. */
@@ -42,8 +45,8 @@ type DataObject = object & {
 export const maxJsonDepth = 100;
 
 /**
- * Returns why `value` would not survive a JSON round trip, or `undefined` if it would. It decides the result of logged commands, so
- * what it accepts must never change. The client converts other plain data first.
+ * Returns why `value` would not survive a JSON round trip, or `undefined` if it would. It decides the result of logged
+ * commands, so what it accepts must never change. The client converts other plain data first.
  */
 export function jsonProblem(value: unknown, depth = 0): string | undefined {
   if (value === null || typeof value === 'boolean' || typeof value === 'string') return undefined;

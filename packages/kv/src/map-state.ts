@@ -19,7 +19,7 @@ import type { KvRecord } from './store/record.js';
 import { Settings } from './store/settings.js';
 import { type ReadableStore, Store, type StoreObserver } from './store/store.js';
 
-/** What a query gets. */
+/** The read-only view of the map that queries use. */
 export interface ReadableMap extends Readonly<Pick<MapState, 'access' | 'isFull' | 'queryMeter'>> {
   readonly store: ReadableStore;
   readonly settings: Readonly<Pick<Settings, 'limits' | 'workLimits'>>;
@@ -37,7 +37,10 @@ export class MapState implements StoreObserver {
   readonly schedules = new Schedules();
   readonly directories = new RecipeDirectories();
   rules: Rules;
-  /** The size of the data and the quota when that last rejected a write. It decides no command, and is in no snapshot. */
+  /**
+   * The data size and the quota at the last write that the quota rejected. Not in snapshots, so no command may depend
+   * on it.
+   */
   lastRefusal: { readonly dataBytes: number; readonly quotaBytes: number } | undefined;
   onChange: (change: Change) => void = () => {};
   #access = new AccessModel();
@@ -61,7 +64,10 @@ export class MapState implements StoreObserver {
     this.#access = model;
   }
 
-  /** The map has reached its quota, or the quota has rejected a write and neither has changed since. */
+  /**
+   * Whether the map has reached its quota, or a write was rejected and neither the data size nor the quota has changed
+   * since.
+   */
   get isFull(): boolean {
     const { lastRefusal, account } = this;
     const { quotaBytes } = this.settings;
@@ -73,7 +79,8 @@ export class MapState implements StoreObserver {
   get wakeTime(): number {
     const { leases, level, clock } = this.store;
     const ofQueues = (level >= 3 ? this.queues.earliest?.time : undefined) ?? Number.POSITIVE_INFINITY;
-    // Core pauses before a wake-up for an unchanged time. A backlog is due at each new entry, so it needs no pause.
+    // Core delays a wake-up whose time has not changed. Report a backlog as due at the latest entry, to avoid that
+    // delay.
     return Math.max(clock.clusterTime, Math.min(leases.nextDeadline, ofQueues - clock.offsetMs));
   }
 
@@ -81,7 +88,10 @@ export class MapState implements StoreObserver {
     return new Meter(this.store.level >= 3 ? this.settings.workLimits : null);
   }
 
-  /** A query runs in slices, so it may go through the map twice. It may return all of it only if its caller `streams`. */
+  /**
+   * Queries yield to the event loop, so their limits allow two scans of the whole map. Only a caller that `streams` its
+   * response may also get the whole map back.
+   */
   queryMeter(streams: boolean): Meter {
     const { tree, history } = this.store;
     const { maxKeysVisited, maxBytesTouched } = this.settings.workLimits;
@@ -116,7 +126,7 @@ export class MapState implements StoreObserver {
     }
   }
 
-  /** Does a bounded part of what is due. */
+  /** Expires leases and runs due queue work, in a bounded amount. The next wake-up continues with the rest. */
   wake(moment: Moment): void {
     const lapses = this.queues.lapsesDuring(() => this.rules.expireLeases(this.store, moment));
     if (this.store.level >= 3) wakeQueues(this, moment, lapses);
@@ -130,7 +140,7 @@ export class MapState implements StoreObserver {
     store.upgrade(version, index);
     if (before < 3 && version >= 3) {
       this.settings.adoptHistoryLimits();
-      // The ids of jobs that are there already have followed the cluster time.
+      // The ids of existing jobs were derived from the cluster time, so one mark gives them all a date.
       if (queues.byPrefix.size > 0) queues.dates.note(0, clusterTime * 1_000, wallTime);
     }
     if (before < 4 && version >= 4) {
@@ -144,7 +154,7 @@ export class MapState implements StoreObserver {
     }
   }
 
-  /** Takes a key of a snapshot. Before version 4, a snapshot has no fingerprint. */
+  /** Loads one key of a snapshot. Snapshots before version 4 store no fingerprint, so it is recomputed here. */
   load(key: string, record: KvRecord): void {
     this.store.load(key, record);
     if (this.store.level >= 4) return;

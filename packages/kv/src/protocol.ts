@@ -11,15 +11,17 @@ import type { KvCondition, KvOperation } from './txn-types.js';
 import type { KvCommand, KvEntry, KvEvent, KvQuery } from './types.js';
 
 /**
- * With an `encoding`, the value is a string: bytes in base64, or the text of JSON exactly as it is stored. The latter is only in `set`
- * steps and in the answers to a `KvTextQuery`.
+ * With an `encoding`, the value is a string: bytes in base64, or the text of JSON exactly as it is stored. The latter
+ * is only in `set` steps and in the answers to a `KvTextQuery`.
  */
 export interface WireValue {
   readonly value: JsonValue;
   readonly encoding?: 'base64' | 'json';
 }
 
-/** Asks for JSON values as their text, or for null in place of each value. Members of earlier releases ignore `values`. */
+/**
+ * Asks for JSON values as their text, or for null in place of each value. Members of earlier releases ignore `values`.
+ */
 export type KvTextQuery = KvQuery & { readonly values?: 'text' | 'none' };
 
 export type WireEntry = KvEntry & WireValue;
@@ -57,7 +59,7 @@ export type Version3Command =
   | ({ readonly type: 'limit' } & KvLimitChanges)
   | RateCommand
   | AccessCommand
-  /** What a member says about itself. */
+  /** A member announces the map size that it can hold. */
   | {
       readonly type: 'memberQuota';
       readonly member: string;
@@ -70,7 +72,7 @@ export type MapCommand = KvCommand | Version2Command | Version3Command;
 /** The result of each command that only `KvClient` sends. */
 export interface CommandResults {
   readonly txn: TxnOutcome;
-  /** It depends on the request: see `EtcdResults`. */
+  /** The shape depends on the request: see `EtcdResults`. */
   readonly etcd: object;
   readonly grant: { readonly ok: true; readonly id: string };
   readonly keepAlive: { readonly ok: boolean };
@@ -145,7 +147,7 @@ export function versionOf(command: unknown): number {
   return version2Types.has(type) ? 2 : 1;
 }
 
-/** Only the conditions and steps of queues have this field. */
+/** Whether a condition or step belongs to a queue. No others have a `queue` field. */
 export function isOfQueue<T>(item: T): item is Extract<T, { readonly queue: string }> {
   return (item as { readonly queue?: unknown } | null | undefined)?.queue !== undefined;
 }

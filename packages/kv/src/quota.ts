@@ -1,26 +1,28 @@
 /**
- * The map's one account of memory, and the only place that decides what fits. Its numbers decide the results of commands,
+ * The map's memory accounting, and the only place that decides what fits. Its numbers decide the results of commands,
  * so they must be equal in every release that has application version 4.
  */
 import { Refusal } from './engine/refusal.js';
 import { asciiLength } from './store/byte-keys.js';
 import { type KvRecord, recordOverheadBytes } from './store/record.js';
 
-/** What the heap needs for a lease, or for the entry of a key in its lease. */
+/** The heap overhead of a lease, and of each key attached to one. */
 export const leaseOverheadBytes = 250;
-/** What `Store.byBytes` needs for a key, besides its bytes. */
+/** The heap overhead of a key in `Store.byBytes`. */
 const byteIndexOverheadBytes = 40;
 
-/** What the locks may take above the quota. The other recipes get half as much. */
+/** How far locks may exceed the quota. The other recipes get half as much. */
 const reserve = { share: 1 / 16, leastBytes: 1024 * 1024 };
 /**
  * How far running jobs may take the map above its quota. A job that pushes three others needs more room than it frees,
  * so without this a full pipeline could never drain. Progress may use only half of it.
  */
 const jobReserve = { share: 1 / 32, leastBytes: 256 * 1024 };
-/** What the results of all queues may take together. */
+/** The memory budget for the job results of all queues together. */
 const resultBudget = { share: 1 / 8, leastBytes: 2 * 1024 * 1024 };
-/** Optional text is kept up to this share of the quota, so that it never makes the map full. */
+/**
+ * Long errors and worker names are truncated once the map exceeds this share of its quota, so that they never fill it.
+ */
 const detailsShare = 3 / 4;
 
 /** How much more of the heap a key needs with its new record than with the previous one. */
@@ -37,13 +39,13 @@ export function keyOverheadOf(key: string): number {
   return recordOverheadBytes + (asciiLength(key) < 0 ? 0 : byteIndexOverheadBytes + Buffer.byteLength(key));
 }
 
-/** The bytes of the map, by what happens to them when it is full. They follow from the replicated state alone. */
+/** The size of the map, split by how each part is treated when the map is full. Derived from replicated state only. */
 export class Account {
   /** Keys, jobs, rate windows and users. They do not grow beyond the quota. */
   data = 0;
   /** Locks, elections and cron. They have a reserve, since a program may need them before it can delete anything. */
   locks = 0;
-  /** Counters, idle workers and queues without jobs. They have another reserve, so that they cannot use up the first. */
+  /** Counters, idle workers and queues without jobs. Their reserve is separate, so that they cannot starve locks. */
   recipes = 0;
   /** The results of finished jobs. They are evicted to make room. */
   results = 0;
@@ -55,26 +57,26 @@ export interface QuotaParts {
   readonly store: { readonly leases: { readonly granted: number } };
 }
 
-/** The decisions of one application version. */
+/** The quota rules of one application version. */
 export interface Quota {
   /** The size of the map. */
   readonly bytes: number;
   /** Call before a command's first write. */
   begin(): void;
-  /** Call after its last write. Throws a `Refusal` if the writes do not fit. */
+  /** Call after a command's last write. Throws a `Refusal` if the writes do not fit. */
   admit(): void;
   /** Runs a step on jobs that the map has accepted. A full map must still process them. */
   forAcceptedJobs<T>(step: () => T): T;
   /** Lets the current command use this share of the reserve for running jobs. */
   openJobReserve(share: number): void;
-  /** For what the map adds by itself, outside of any command. */
+  /** Whether data fits that the map adds outside any command, such as a scheduled job. */
   hasRoomForData(bytes: number): boolean;
   /** Whether the current command must evict a result. */
   readonly needsEviction: boolean;
-  /** Whether the stored form of a result can be kept, which takes `bytes` in all. */
+  /** Whether a job's result can be kept. `value` is its stored form, and `bytes` the cost of its whole record. */
   hasRoomForResult(value: string, bytes: number): boolean;
   hasRoomForWaiter(bytes: number): boolean;
-  /** The part of a text that a job keeps. Its push has paid for `paidBytes`, and the rest needs room. */
+  /** Truncates a job's error or worker name if the map is short of room. The push has already reserved `paidBytes`. */
   keptOf(what: 'error' | 'note' | 'worker', text: string, paidBytes: number, copies?: number): string | undefined;
 }
 
@@ -112,7 +114,9 @@ export class MapQuota implements Quota {
     if (!fits) throw new Refusal({ kind: 'quotaExceeded', bytes, quotaBytes: settings.quotaBytes });
   }
 
-  /** Such a step needs no exception, because the push has paid for all that it writes: see `recipes/queue/cost.ts`. */
+  /**
+   * No exemption from the quota is needed: the push has reserved room for these writes. See `recipes/queue/cost.ts`.
+   */
   forAcceptedJobs<T>(step: () => T): T {
     return step();
   }
@@ -154,7 +158,7 @@ export class MapQuota implements Quota {
     return kept;
   }
 
-  /** What cannot be evicted. */
+  /** The size of everything that cannot be evicted. */
   #keptBytes(): number {
     const { data, recipes } = this.#parts.account;
     return data + recipes + this.#lockBytes();
@@ -172,7 +176,7 @@ export class MapQuota implements Quota {
     return Math.max(reserve.leastBytes, this.#parts.settings.quotaBytes * reserve.share);
   }
 
-  /** A reserve is there even if the map is far above its quota, as after the quota was lowered. */
+  /** A reserve stays available even if the map is far above its quota, as after the quota was lowered. */
   #fitsReserve(usedBytes: number, reserveBytes: number): boolean {
     return Math.min(usedBytes, this.#keptBytes() - this.#parts.settings.quotaBytes) <= reserveBytes;
   }

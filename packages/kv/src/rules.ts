@@ -21,7 +21,7 @@ export interface Fingerprint {
 /** What differs between application versions. `compat/` has the earlier rules, by which released entries replay. */
 export interface Rules {
   readonly quota: Quota;
-  /** Follows the store, for rules with an account of their own. */
+  /** Called for each change of the store, for rules that do their own memory accounting. */
   replaced?(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void;
   readonly fingerprint: Fingerprint;
   readonly jobs: JobRules;
@@ -42,7 +42,7 @@ export function currentRules(parts: QuotaParts): Rules {
   };
 }
 
-/** Changes are hashed together, once their text is this long or the hash is read. Where they are cut changes nothing. */
+/** Changes are buffered up to this length before they are hashed. The batching does not affect the hash. */
 const maxUnhashedLength = 16 * 1024;
 
 /** A hash of all changes in order. Snapshots carry it, so no record needs a checksum, and a restart computes none. */

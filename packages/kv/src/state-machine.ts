@@ -48,8 +48,8 @@ const notUpgraded = (version: number): string =>
   `${version === 2 ? 'transactions, leases and bytes' : 'limits, users and the steps of queues'} need application version ${version}: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake`;
 
 /**
- * A replicated, ordered map from strings to JSON values or bytes, with transactions, leases and watches. Every key has a
- * version: the index of the command that last wrote it.
+ * A replicated, ordered map from strings to JSON values or bytes, with transactions, leases and watches. Every key has
+ * a version: the index of the command that last wrote it.
  *
  * Values are stored as immutable text, so callers never hold a reference into the state.
  */
@@ -64,7 +64,8 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
   /** What a node needs of the map beyond a state machine's methods. A state machine that wraps the map passes it on. */
   readonly raftHooks: MachineHooks<KvCommand> = {
     ...mapHooks(() => this.#map),
-    // The `apply` of a subclass or a wrapper gets plain values, and may have results of its own.
+    // These two optimizations are off for a subclass or wrapper, whose `apply` expects parsed values and may change
+    // results.
     decodeCommand: (bytes, machine) => (this.#isPlainMap(machine) ? decodeCommand(bytes) : undefined),
     digestCoversResults: (machine) => this.#isPlainMap(machine),
     onClock: (entry) => this.#onClock(entry),
@@ -72,7 +73,7 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
   /** @internal */
   readonly access: StateAccess = this.raftHooks.access!;
   #options: KvStateMachineOptions = {};
-  /** The last entry that this state is known to include; undefined after a restore that did not say. */
+  /** The index of the last applied entry; undefined after a restore that gave no index. */
   #index: number | undefined = 0;
 
   /** Throws `RAFT_INVALID_CONFIG` for a wrong option. */
@@ -105,7 +106,8 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
     if (version > this.#map.store.level) throw invalid(notUpgraded(version));
     const { index, clusterTime, wallTime } = entry;
     const moment = { index, clusterTime, wallTime, principal: as?.principal };
-    // The public types name only the commands that programs send themselves. `KvClient` knows the results of the others.
+    // The public types name only the commands that programs send themselves. `KvClient` knows the results of the
+    // others.
     return this.#run(given as MapCommand, moment) as KvResult;
   }
 
@@ -123,7 +125,7 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
     return {
       next() {
         const next = slices.next();
-        // Most queries end in their first slice, and so spare later writes the copying.
+        // Freeze the views only if the query pauses. Most queries never do, which saves later writes the copy-on-write.
         if (isFirst && next.done !== true) store.freezeViews();
         isFirst = false;
         return next;
@@ -148,8 +150,8 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
   }
 
   /**
-   * Keeps a lease until its next keep-alive, and returns whether it exists. This bypasses the log, so it is only for the lone
-   * member of a test cluster.
+   * Keeps a lease until its next keep-alive, and returns whether it exists. This bypasses the log, so it is only for
+   * the lone member of a test cluster.
    * @internal
    */
   keepLease(id: string): boolean {
@@ -182,7 +184,7 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
    * Replaces the state atomically after the last byte is verified. Rejects a corrupt snapshot and keeps the old state.
    */
   async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
-    // The heap must hold both states for a while.
+    // Free memory first, because the heap must hold both the old and the new state while decoding.
     this.#map.store.history.dropOlder();
     const map = await decodeSnapshot(snapshot);
     const { store } = map;
@@ -205,8 +207,8 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
   }
 
   /**
-   * The SHA-256 of the keys, values and versions, in hexadecimal. The state is captured at the call and hashed concurrently with
-   * later applies.
+   * The SHA-256 of the keys, values and versions, in hexadecimal. The state is captured at the call and hashed
+   * concurrently with later applies.
    */
   async stateHash(): Promise<string> {
     const blocks = encodeVersion1(this.#map.store.tree.view());
@@ -245,11 +247,11 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
   #onClock(entry: EntryContext & ClockContext): void {
     const { level, clock } = this.#map.store;
     if (level < 4) return;
-    // A clock that has seen no entry has just begun, with application version 4.
+    // Term 0 means that the clock has seen no entry: the cluster has just reached application version 4.
     if (entry.beforeStart !== undefined && clock.term === 0) clock.startAt(entry.beforeStart);
     this.#advance(entry);
     clock.observe(entry);
-    // What came due during the downtime ends before the term's first command or read.
+    // Expire what came due during the downtime now, before the term's first command or read.
     if (this.#map.wakeTime <= entry.clusterTime) this.onWake(entry);
   }
 
@@ -258,7 +260,7 @@ export class KvStateMachine extends ReleasedHooks implements StateMachine<KvComm
     const { store } = this.#map;
     store.history.advance(clusterTime);
     if (store.level >= 4) store.clock.advance(entry);
-    // A snapshot of format 1 has no history, and only this entry shows where it ended.
+    // A format 1 snapshot has no history and no index, so the history starts at the first entry after it.
     if (this.#index === undefined && !store.isUpgraded) store.history.raiseStart(index - 1, index, 0);
     this.#index = index;
   }

@@ -2,7 +2,7 @@ import type { JsonValue } from './json.js';
 import type { KvPushStep } from './recipes/queue/types.js';
 import type { KvCount, KvEntry, KvGet, KvKeys, KvPage, KvRange } from './types.js';
 
-/** How the stored side compares with the given one. */
+/** A comparison operator, with the stored value on its left. */
 export type KvComparison = '=' | '!=' | '<' | '<=' | '>' | '>=';
 
 /** A condition of a transaction. `op` defaults to `=`. */
@@ -37,14 +37,14 @@ export type KvOperation<V = JsonValue> =
   | Omit<KvRange, 'revision'>
   | Omit<KvCount, 'revision'>
   | { readonly type: 'timeToLive'; readonly lease: string }
-  /** Of the lease of the first key with the prefix. */
+  /** Reads the remaining time of the lease of the first key with the prefix. */
   | { readonly type: 'timeToLive'; readonly prefix: string };
 
 export interface KvLeaseStatus {
   readonly id: string;
   readonly ttlMs: number;
   readonly remainingMs: number;
-  /** The number of keys that end with it. */
+  /** The number of keys attached to the lease. */
   readonly keys: number;
 }
 
@@ -77,7 +77,10 @@ export interface KvTxn<
   readonly else?: Else;
 }
 
-/** `ok` tells whether the conditions held. `results` has one result per step of the branch that ran. `index` is the revision. */
+/**
+ * `ok` tells whether the conditions held. `results` has one result per step of the branch that ran. `index` is the
+ * revision.
+ */
 export type KvTxnResult<
   V = JsonValue,
   Then extends readonly KvOperation<unknown>[] = readonly KvOperation<V>[],

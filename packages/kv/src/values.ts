@@ -6,7 +6,7 @@ import type { Change } from './store/change.js';
 import type { KvRecord } from './store/record.js';
 import { base64Of, isBytes, rawMark, storedBytes } from './store/value.js';
 
-/** A shorter value is parsed at once, which costs less than putting it off. */
+/** Shorter values are parsed eagerly, which is cheaper than setting up lazy parsing. */
 export const leastUnparsedLength = 512;
 /** A shorter value costs more as an attachment than within the JSON of its command. */
 export const leastAttachedLength = 128;
@@ -21,7 +21,7 @@ export function storedValue(holder: WireValue, encoding: WireValue['encoding'] |
     : JSON.stringify(holder.value);
 }
 
-/** The command has not been checked. */
+/** Finds the values of a command that are worth encoding as attachments. The command may be malformed. */
 export function nativeAttachments(command: Fields, path: Attachment['path']): Attachment[] {
   if (command.type === 'set' || command.type === 'cas') {
     return attachedFormOf(command.value, undefined) === undefined ? [] : [{ path: [...path, 'value'], form: 'json' }];
@@ -32,7 +32,7 @@ export function nativeAttachments(command: Fields, path: Attachment['path']): At
     const list: unknown = command[name];
     if (!Array.isArray(list) || list.length > maxOperations) continue;
     for (const [i, item] of (list as (Fields | null)[]).entries()) {
-      // A condition needs its JSON parsed, and the result of a job is read to see whether there is one.
+      // Do not attach values that `apply` parses anyway: the JSON of a condition, and the values of queue steps.
       const mayAttach = name === 'if' ? item?.encoding !== undefined : item?.type !== 'queue';
       const form = mayAttach ? attachedFormOf(item?.value, item?.encoding) : undefined;
       if (form !== undefined) attachments.push({ path: [...path, name, i, 'value'], form });
@@ -61,8 +61,8 @@ function roughLength(value: unknown, counted = 0): number {
 }
 
 /**
- * A large JSON value is parsed only if `value` is read, so a server passes it on as the text that the map has. The results of
- * application version 2 are compared with those of older releases, which needs `parsesAll`.
+ * Converts a record to an entry. Large JSON is parsed lazily, so that a server can forward the stored text. `parsesAll`
+ * is for application version 2, whose results must equal those of older releases.
  */
 export function entryOf(key: string, record: KvRecord, parsesAll = false): WireEntry {
   const { text, version, lease } = record;

@@ -3,7 +3,7 @@ import { jsonEqual } from '../src/index.ts';
 import { LoneMap, set } from './lone-map.ts';
 
 describe('a condition', () => {
-  /** Whether it holds if what is stored is less than, equal to, and greater than what is given. */
+  /** Whether each operator holds when the stored value is less than, equal to, and greater than the operand. */
   it.each([
     [undefined, [false, true, false]],
     ['=', [false, true, false]],

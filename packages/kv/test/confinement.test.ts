@@ -1,6 +1,6 @@
 /**
- * Sends every command, step, condition, query and watch of both protocols as a user who is confined to `a/`. The lists of what exists
- * come from the validators, so a new request fails here until it has a case.
+ * Sends every command, step, condition, query and watch of both protocols as a user who is confined to `a/`. The lists
+ * of what exists come from the validators, so a new request fails here until it has a case.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
@@ -15,7 +15,9 @@ function casesOf(file: string, name: string): string[] {
   return [...body.matchAll(/case '(\w+)':/g)].map(([, label]) => label);
 }
 
-/** Gives the prefix a key with a lease, an empty lease, and a queue with a claimed job. Everything of `b` says "secret". */
+/**
+ * Gives the prefix a key with a lease, an empty lease, and a queue with a claimed job. Everything of `b` says "secret".
+ */
 async function fill(map, user) {
   const [p, kv, value] = [`${user}/`, clientOf(map, user), user === 'b' ? 'secret' : 'own'];
   const [lease, empty] = [await kv.grant({ ttlMs: 9_000 }), await kv.grant({ ttlMs: 9_000 })];

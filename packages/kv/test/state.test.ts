@@ -1,4 +1,7 @@
-/** What the map remembers besides its keys. Each test runs on one member, and on one that restores a snapshot before each call. */
+/**
+ * What the map remembers besides its keys. Each test runs on one member, and on one that restores a snapshot before
+ * each call.
+ */
 import { describe, expect, it } from 'vitest';
 import { all, LoneMap, set, times } from './lone-map.ts';
 

@@ -78,7 +78,7 @@ describe('a watch', () => {
       const [slow, slower, idle] = [kv.watch({ key: 'k' }), kv.watch({ key: 'k' }), kv.watch({ key: 'other' })];
       const other = valuesOf(idle, 1);
       await Promise.all([take(slow, 1), take(slower, 1), kv.set('k', 'first')]);
-      // Together the two hold more than all watches may.
+      // Together the two watches exceed the member's limit on buffered changes.
       const large = [...Array(40).keys()].map((i) => String(i).padEnd(900_000));
       for (const value of large) await kv.set('k', value);
       await kv.setMany(many(1_000));

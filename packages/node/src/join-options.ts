@@ -22,8 +22,8 @@ import type { MemberPlan } from './thread/protocol.js';
 
 interface CommonOptions {
   /**
-   * False runs the member, and renews leases, in the application's event loop. True demands a thread. Default: a thread,
-   * unless only the application can load a state machine.
+   * False runs the member, and renews leases, in the application's event loop. True demands a thread. Default: a
+   * thread, unless only the application can load a state machine.
    */
   readonly thread?: boolean | undefined;
   /** Locks and leases are renewed while the event loop is blocked, for up to this many milliseconds. Default 30,000. */
@@ -36,13 +36,22 @@ interface CommonOptions {
 
 /** With `dir` alone, a cluster of one. With `id`, and `peers` or `discovery`, one of several members. */
 export interface JoinAsMember extends CommonOptions {
-  /** The folder of the member's data. It is created if it is missing, and must outlast restarts. Processes that give the same one share the member. */
+  /**
+   * The directory of the member's data. It is created if it is missing, and must outlast restarts. Processes that give
+   * the same one share the member.
+   */
   readonly dir: string;
   /** This member's name: one of `peers`, and the same at every start. The member of a cluster of one is `a`. */
   readonly id?: string;
-  /** The initial members, the same on all: `'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000'`, or a list of those or of objects. */
+  /**
+   * The initial members, the same on all: `'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000'`, or a list of those or of
+   * objects.
+   */
   readonly peers?: string | readonly (string | PeerAddress)[];
-  /** Instead of `peers`: the group `discovery` of the configuration. Install the package of its `type`. With `thread: false`, also an object. */
+  /**
+   * Instead of `peers`: the group `discovery` of the configuration. Install the package of its `type`. With
+   * `thread: false`, also an object.
+   */
   readonly discovery?: Config['discovery'] | Discovery;
   /** With `thread: false`: a store in place of the configured one. Other processes cannot share such a member. */
   readonly storage?: Storage | undefined;
@@ -52,13 +61,16 @@ export interface JoinAsMember extends CommonOptions {
   readonly bootstrapExpect?: number | undefined;
   /** Shared by all members, to keep others from connecting as one. Set it unless all of them are on loopback. */
   readonly secret?: string | undefined;
-  /** Serves the admin API on loopback, for the `raft` command, the console, metrics and `endpoints`. Default: not served. */
+  /**
+   * Serves the admin API on loopback, for the `raft` command, the console, metrics and `endpoints`. Default: not
+   * served.
+   */
   readonly adminPort?: number | undefined;
   /** Any other settings, as an object or a file. They override these options, and `RAFT_…` variables override both. */
   readonly config?: Partial<Config> | string | URL | undefined;
 }
 
-/** No member: the process uses those on other machines, through their admin APIs. */
+/** Joins without running a member. The process connects to the admin APIs of members on other machines. */
 export interface JoinAsClient
   extends CommonOptions,
     Pick<ConnectOptions, 'endpoints' | 'token' | 'tls' | 'followRestores'> {}
@@ -138,7 +150,7 @@ export function checkJoinOptions(options: JoinOptions, surplus: unknown): JoinOp
   (isClient ? asClient : asMember).check(options, surplus);
   const isEmpty = (name: string): boolean => (given[name] ?? '') === '';
   if (!isClient && isEmpty('dir')) throw common.error(`needs dir or endpoints. ${shapes}`);
-  // Variables that are not set would otherwise give every machine a cluster of its own.
+  // Reject empty values, as from unset environment variables. Otherwise every machine would start its own cluster.
   const isAlone = !isClient && isEmpty('peers') && isEmpty('discovery');
   const unset = ['id', 'peers', 'discovery', 'endpoints'].filter((name) => isAlone && name in given && isEmpty(name));
   if (unset.length > 0) throw common.error(`was given no value for ${unset.join(' and ')}. ${shapes}`);

@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import type { RemoteNode } from '@raft/client';
 import type { StopOptions } from '@raft/core';
@@ -13,27 +13,27 @@ import { remoteService } from './service/remote.js';
 interface Joined extends AsyncDisposable, ClusterService {
   /**
    * Takes no new locks or jobs, aborts the signals of those that this process has, and waits up to `timeoutMs` for
-   * their holders to release them. The rest expires, unless `releaseAfterMs` is given.
-   * Then the member, if this process runs it, passes to another process of its folder or transfers leadership. Idempotent.
+   * their holders to release them. The rest expires, unless `releaseAfterMs` is given. Then the member, if this process
+   * runs it, passes to another process of its directory or transfers leadership. Idempotent.
    */
   stop(options?: StopOptions): Promise<void>;
   /** Resolves after `stop`, and rejects if the member fails. A rejection that nobody handles ends the process. */
   readonly closed: Promise<void>;
 }
 
-/** This process's place in a cluster. `await using` stops it. */
+/** This process's handle to a cluster. `await using` stops it. */
 export interface JoinedCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue> extends Joined {
   readonly kv: KvClient<V>;
 }
 
-/** The same with a state machine of one's own. */
+/** Like `JoinedCluster`, for a custom state machine in place of the map. */
 export interface JoinedStateMachine<C = unknown, R = unknown, Q = unknown, A = unknown>
   extends Joined,
     Pick<RemoteNode<C, R, Q, A>, 'apply' | 'applyMany' | 'read' | 'watch'> {}
 
 /**
- * Joins this process to a cluster, and resolves when the cluster can be used. A member runs in a thread of its own. Its first start
- * waits for all of `peers`, and later ones for a majority.
+ * Joins this process to a cluster, and resolves when the cluster can be used. A member runs in a thread of its own. Its
+ * first start waits for all of `peers`, and later ones for a majority.
  */
 export function joinCluster<M extends MachineSources>(
   options: JoinOptions & { readonly machines: M },
@@ -50,7 +50,7 @@ export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | J
   const membership = await Membership.join(options, loaded);
   const service = await remoteService(membership, options);
   const { client, renewer } = membership;
-  // It is often passed to `process.once`, which calls it with the name and number of a signal.
+  // `stop` is often passed to `process.once`, which calls it with the name and number of a signal.
   const stop = async (how?: StopOptions): Promise<void> =>
     membership.stop((how?.constructor === Object && stopRules.check(how)) || {});
   const joined = { stop, closed: membership.closed, [Symbol.asyncDispose]: () => stop() };

@@ -4,13 +4,19 @@ import { type LoggerLike, type PeerAddress, RaftError } from '@raft/core';
 export interface StartOptions {
   /** This member's name: one of `peers`, and the same at every start. */
   readonly id: string;
-  /** The initial members, the same on all: `'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000'`, or a list of those or of objects. */
+  /**
+   * The initial members, the same on all: `'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000'`, or a list of those or of
+   * objects.
+   */
   readonly peers: string | readonly (string | PeerAddress)[];
-  /** The folder of this member's data. It is created if it is missing, and must outlast restarts. */
+  /** The directory of this member's data. It is created if it is missing, and must outlast restarts. */
   readonly dir: string;
   /** Shared by all members, to keep others from connecting as one. Set it unless all of them are on loopback. */
   readonly secret?: string | undefined;
-  /** Serves the admin API, for the `raft` command, the dashboard, metrics and `@raft/client`, on loopback. Default: not served. */
+  /**
+   * Serves the admin API, for the `raft` command, the dashboard, metrics and `@raft/client`, on loopback. Default: not
+   * served.
+   */
   readonly adminPort?: number | undefined;
   /** Any other settings, as an object or a file. They override these options, and `RAFT_…` variables override both. */
   readonly config?: Partial<Config> | string | URL;

@@ -14,16 +14,17 @@ export interface StartedNode extends AsyncDisposable {
 }
 
 /**
- * Starts a member with the replicated map, gRPC and SQLite. Resolves once it has the cluster's current state: the first start waits
- * for all of `peers`, and later ones for a majority. It runs in the caller's event loop; `joinCluster` gives it a thread. If it fails
- * later, the process exits with code 1, unless it handles `node.closed` or listens for `node.failed`.
+ * Starts a member with the replicated map, gRPC and SQLite. Resolves once it has the cluster's current state: the first
+ * start waits for all of `peers`, and later ones for a majority. It runs in the caller's event loop; `joinCluster`
+ * gives it a thread. If it fails later, the process exits with code 1, unless it handles `node.closed` or listens for
+ * `node.failed`.
  *
  * @deprecated Use `joinCluster`, with `thread: false` to keep the member in the caller's event loop.
  */
 export async function startNode(options: StartOptions): Promise<StartedNode> {
   checkStartOptions(options);
   const { logger, signal } = options;
-  // A program that only calls `joinCluster` does not load the configuration in its own thread.
+  // Imported lazily, so that users of `joinCluster` do not load the configuration modules in the main thread.
   const { startMember } = await import('./member/start.js');
   signal?.throwIfAborted();
   const logging = logger === undefined ? { logTo: process.stderr } : { logger };

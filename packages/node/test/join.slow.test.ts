@@ -116,8 +116,8 @@ describe('processes that share a folder', () => {
     await using cluster = await joinCluster(options);
     for (const one of writers) {
       const extra = (await cluster.kv.get(String(one.child.pid))).value - acknowledged(one);
-      expect(extra >= 0).toBe(true);
-      expect(extra <= 20).toBe(true);
+      expect(extra).toBeGreaterThanOrEqual(0);
+      expect(extra).toBeLessThanOrEqual(20);
     }
   }, 120_000);
 
@@ -168,7 +168,7 @@ describe('a failure', () => {
       await cluster.apply({ type: 'set', key: '${key}', value: 1 }).catch(() => {});`,
     );
     expect((await service.exited).code).toBe(1);
-    expect(service.stderr).toEqual(expect.stringContaining(message));
+    expect(service.stderr).toContain(message);
   });
 
   it('reaches closed, calls, watches, signals and the logger, and a process that handles it lives on', async () => {

@@ -76,7 +76,7 @@ it('says whom it waits for, and stops when the wait is aborted', async () => {
   });
   abort.abort('enough');
   await expect(started).rejects.toBe('enough');
-  // The port and the folder are free again.
+  // The port and the directory are free again.
   await expect(startNode({ ...options, signal: AbortSignal.timeout(1_000) })).rejects.toMatchObject({
     name: 'TimeoutError',
   });

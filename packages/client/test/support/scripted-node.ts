@@ -3,7 +3,7 @@ import { onTestFinished } from 'vitest';
 import { WebSocketServer } from 'ws';
 import { connect } from '../../src/index.js';
 
-/** A node that tells the status which a test gives it, answers pings, and notes all other messages. */
+/** A fake node that reports the status set by the test, answers pings, and records all other messages. */
 export class ScriptedNode {
   readonly server = new WebSocketServer({ host: '127.0.0.1', port: 0 });
   readonly frames: unknown[][][] = [];

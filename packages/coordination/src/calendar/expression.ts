@@ -36,7 +36,10 @@ function parse(expression: string, hashSeed: string): CronFieldCollection {
   return loadCronParser().CronExpressionParser.parse(expression, { hashSeed, tz: 'UTC', currentDate: 0 }).fields;
 }
 
-/** The parser rejects some of what a crontab may have: `@midnight`, ranges that pass Sunday, and lists whose items overlap. */
+/**
+ * The parser rejects some of what a crontab may have: `@midnight`, ranges that pass Sunday, and lists whose items
+ * overlap.
+ */
 function parseLeniently(expression: string, seed: string): CronFieldCollection {
   if (expression.startsWith('@')) return parse(expression.toLowerCase().replace(/^@midnight$/, '@daily'), seed);
   try {

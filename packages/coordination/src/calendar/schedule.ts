@@ -23,7 +23,7 @@ export class Schedule {
     } catch (cause) {
       throw invalid(`'${timeZone}' is not a time zone: use a name such as 'Europe/Berlin' or 'UTC'`, cause);
     }
-    // The parser would fill in missing fields.
+    // Check the number of fields here, because the parser would silently fill in missing ones.
     if (typeof expression !== 'string' || !/^\s*(@\w+|(\S+\s+){4,5}\S+)\s*$/.test(expression)) {
       throw invalid(`'${expression}' is not a cron expression: ${help}`);
     }
@@ -36,7 +36,7 @@ export class Schedule {
     }
   }
 
-  /** Also true for other spellings, such as `@daily` and `0 0 * * *`. */
+  /** Compares parsed schedules, so `@daily` equals `0 0 * * *`. */
   equals(other: Schedule): boolean {
     return this.#zone.id === other.#zone.id && JSON.stringify(this.#fields) === JSON.stringify(other.#fields);
   }

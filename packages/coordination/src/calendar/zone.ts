@@ -6,7 +6,7 @@ const zones = new Map<string, Zone>();
 
 /** A time zone, from the data of `Intl`. All schedules in a zone share one, because asking `Intl` is slow. */
 export class Zone {
-  /** The same for all spellings and aliases. */
+  /** The canonical name, which is the same for all spellings and aliases. */
   readonly id: string;
   readonly #format: Intl.DateTimeFormat;
   readonly #days = new Map<number, ZoneOffsets>();

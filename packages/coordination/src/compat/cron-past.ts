@@ -1,4 +1,6 @@
-/** What can be learnt about the claims of an earlier release, which records neither its expression nor gaps. */
+/**
+ * Infers the past of a schedule that an earlier release ran, since that release stores neither its expression nor gaps.
+ */
 import { RaftError, type ReadOptions } from '@raft/core';
 import type { KvEntry } from '@raft/kv';
 import type { Schedule } from '../calendar/schedule.js';
@@ -6,7 +8,7 @@ import type { Gap } from '../cron/gaps.js';
 import type { Stored } from '../cron/stored.js';
 import type { Kv } from '../keys.js';
 
-/** Ticks that were missed for no longer than this are put down to the deploy that brought this release. */
+/** Ticks that are overdue by at most this long are assumed to have been missed during the upgrade. */
 const deployMs = 3_600_000;
 const maxClaimsSearched = 16;
 
@@ -43,7 +45,7 @@ export async function wereMissed(
   return now - first <= deployMs || schedule.after(first) > now;
 }
 
-/** The two successive claims between which `now` lies. Those of a cluster that was lost are unknown. */
+/** Searches the map's history for the two consecutive claims around `now`. Claims from before a restore are ignored. */
 export async function gapInHistory(
   kv: Kv,
   stored: Stored,

@@ -10,7 +10,7 @@ export class UpgradingConsumer implements Consumer {
   readonly #api: QueueApi;
   readonly #current: Consumer;
   readonly #version2: Consumer;
-  /** The one that made the latest claim. Only that one knows what to wait for. */
+  /** The consumer that made the latest claim. `wait` must use the same one. */
   #active: Consumer;
   #isFirstClaim = true;
 
@@ -31,7 +31,7 @@ export class UpgradingConsumer implements Consumer {
 
   async claim(count: number, signal: AbortSignal, options?: ClaimOptions): Promise<Claim | null> {
     const api = this.#api;
-    // A push may have shown version 3 only. The first claim should not treat a stalled job as that version does.
+    // A successful push may prove only version 3. Read the real version, so that the first claim isolates stalled jobs.
     if (this.#isFirstClaim && api.version === 3) await versionOf(api.kv, { signal });
     this.#isFirstClaim = false;
     this.#active = !api.isUpgraded && (await api.isVersion2(signal)) ? this.#version2 : this.#current;

@@ -1,4 +1,7 @@
-/** The queue of a cluster at application version 2, as during an upgrade: workers look for jobs, and claim them with plain transactions. */
+/**
+ * The queue of a cluster at application version 2, as during an upgrade: workers look for jobs, and claim them with
+ * plain transactions.
+ */
 
 import type { ApplyOptions, ReadOptions } from '@raft/core';
 import type { KvCondition, KvEntry, KvOperation } from '@raft/kv';
@@ -36,7 +39,7 @@ export class Version2Consumer implements Consumer {
   /** Claims one job at a time. */
   async claim(_count: number, signal: AbortSignal): Promise<Claim | null> {
     const revision = await this.#api.kv.revision({ signal });
-    // The version may have risen before this revision, with jobs that only the state machine hands out.
+    // Check again: after an upgrade, this revision may have jobs that only the state machine can assign.
     if (!(await this.#api.isVersion2(signal))) return null;
     const claim = await this.#claimOldest({ signal, consistency: 'local', minIndex: revision });
     if (claim === null) this.#emptyAt = revision;
@@ -79,7 +82,8 @@ export class Version2Consumer implements Consumer {
       const claim = sent !== undefined || claimed.has(id) ? null : await this.#claim(id, entry, read.signal);
       if (claim !== null) return claim;
     }
-    // A claim that fails with an error leaves its job free, and causes no event.
+    // Retry the skipped jobs whose concurrent claim failed. They are still free, and no watch event would announce
+    // that.
     for (const [entry, sent] of skipped) {
       const claim = await sent.then(
         () => null,
@@ -114,7 +118,10 @@ export class Version2Consumer implements Consumer {
   }
 }
 
-/** What ends or extends a delivery. It knows no results and no dead letters, and a failed job is delayed by the default backoff. */
+/**
+ * The transaction that ends or extends a delivery. Version 2 has no results or dead letters, and only the default
+ * backoff.
+ */
 function version2Txn(prefix: string, step: Ending, attempt: number): QueueTxn {
   const keyIn = (folder: string): string => `${prefix}${folder}/${step.id}`;
   const [job, claim, attempts] = [keyIn('jobs'), keyIn('claims'), keyIn('attempts')];

@@ -3,7 +3,7 @@ import type { CallOptions } from '@raft/core';
 import type { KvCondition, KvRateCall, KvRateResult } from '@raft/kv';
 import type { Kv } from '../keys.js';
 
-/** A transaction has a limited number of steps. */
+/** The highest cost that can be stored as keys, given the limit on the steps of a transaction. */
 export const maxCostInKeys = 500;
 
 /** Earlier releases append their calls directly to the prefix of the name, so those keys continue with a digit. */
@@ -11,7 +11,10 @@ const digits = [...'0123456789'];
 
 const count = (prefix: string) => ({ type: 'count', prefix }) as const;
 
-/** Returns null if the state machine has begun to count, which these transactions cannot take into account. */
+/**
+ * Counts a call with plain transactions. Returns null if the window has a `batches` key, which only version 3 can
+ * count.
+ */
 export async function countWithKeys(
   kv: Kv,
   { shared, prefix, limit, windowMs, cost }: KvRateCall,
@@ -28,7 +31,8 @@ export async function countWithKeys(
     ...counts,
   ] as const;
 
-  // The first condition suffices while the name has one limit. A condition cannot add counts, so later ones bound each part.
+  // This condition suffices if the name is used with one limit. Conditions cannot sum counts, so retries bound each
+  // prefix separately.
   let conditions: KvCondition<never>[] = [{ prefix: shared, op: '<=', count: room }];
   let parts: string[] = [];
   for (;;) {

@@ -43,7 +43,7 @@ export async function claimAndRun(
       ],
     });
     if (!ok) return;
-    // A stop of the node aborts the lease's signal too, but keeps the lease for the run.
+    // Skip this check during a graceful stop, which aborts the lease's signal but keeps the lease until the run ends.
     if (!kv.holdings.isGraceful || kv.holdings.hasEnded) lease.signal.throwIfAborted();
     const outcome = await perform(setup, job, claim, run, { stopping, leased: lease.signal });
     await kv.txn({
@@ -76,7 +76,7 @@ export async function claimWithSteps(setup: Setup, job: CronSteps, stored: Store
 function stepsOf(job: CronSteps, { tick, token }: Claim): readonly Step[] {
   const steps = job.steps({ tick: new Date(tick), token });
   if (Array.isArray(steps)) return [...steps];
-  // If it is a promise, nobody else handles its rejection.
+  // If `steps` was async, prevent an unhandled rejection.
   Promise.resolve(steps).catch(() => {});
   throw invalid('steps must return an array of the steps of a transaction, and cannot be async');
 }
@@ -90,7 +90,7 @@ function conditionsOf(stored: Stored, { isManual }: Claim): KvCondition<never>[]
   return isManual ? stored.unchanged('running', 'last', 'request') : stored.unchanged('running', 'last');
 }
 
-/** Nobody else can record that the previous run was interrupted. */
+/** The writes that start a run. They also record an interrupted previous run, which could not do that itself. */
 function begin(stored: Stored, { steps }: Claim): Step[] {
   const last = stored.run('last');
   const failure = last?.state === 'interrupted' ? [stored.set('failure', last), stored.count('failures')] : [];

@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import type { ApplyOptions, ReadOptions } from '@raft/core';
 import type { KvCondition, KvEntry } from '@raft/kv';

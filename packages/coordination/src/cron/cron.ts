@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import { Schedule } from '../calendar/schedule.js';
 import { type Kv, prefixOf } from '../keys.js';
@@ -10,7 +10,10 @@ import { Reporter } from './reporter.js';
 import { Stored } from './stored.js';
 import type { CronContext, CronJob, CronOptions, CronSteps } from './types.js';
 
-/** Runs `job` at each tick of `expression`, on one of the instances that call this with the same name. Runs do not overlap. */
+/**
+ * Runs `job` at each tick of `expression`, on one of the instances that call this with the same name. Runs do not
+ * overlap.
+ */
 export function cron(
   kv: Kv,
   name: string,

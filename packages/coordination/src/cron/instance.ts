@@ -12,7 +12,7 @@ import type { CronContext, CronSteps } from './types.js';
 /** A waiting instance compares its plan with its clock at least this often, because that clock can jump. */
 const recheckMs = 60_000;
 const retryAfterMs = 500;
-/** The time that other instances have to object to a doubt. */
+/** How long to wait for another instance to confirm a stored tick that looks like a future one here. */
 const objectionMs = 1_000;
 
 /** The loop of one call of `cron`: it reads the schedule's keys, and does what the planner decides. */
@@ -20,7 +20,7 @@ export class Instance {
   readonly #planner: Planner;
   readonly #stopping: Scope;
   readonly #done: Promise<void>;
-  /** After an objection: from when and for how long this instance raises no doubt. */
+  /** The backoff before this instance questions the stored tick again, after another instance has confirmed it. */
   #objection = { at: 0, pauseMs: 0 };
   readonly #setup: Setup;
   readonly #job: ((context: CronContext) => unknown) | CronSteps;
@@ -89,7 +89,10 @@ export class Instance {
     }
   }
 
-  /** Without this question, an instance whose clock is behind would run old ticks beside the instances whose clocks are right. */
+  /**
+   * Asks the other instances to confirm the stored tick, and opens a gap if none does. Without asking, an instance with
+   * a slow clock would run old ticks alongside the instances with correct clocks.
+   */
   async #doubt(
     stored: Stored,
     { steps, notice }: Extract<Plan, { kind: 'doubt' }>,
@@ -109,7 +112,7 @@ export class Instance {
       { signal },
     );
     const now = kv.clock.wallNow();
-    // Another instance may have had the same doubt, and have been quicker.
+    // Another instance may have opened the gap first.
     const isSettled = ok || new Stored(prefix, results[0] ? [results[0]] : []).state?.gaps.some(({ isOpen }) => isOpen);
     this.#objection = { at: now, pauseMs: isSettled ? 0 : Math.min(recheckMs, 2 * this.#objection.pauseMs || 2_000) };
     if (ok) reporter.report(notice);

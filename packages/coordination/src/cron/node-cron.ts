@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 import { type Kv, prefixOf, thisProcess } from '../keys.js';
 import { checkKv, invalid } from '../options.js';
 import { rules } from '../rules.js';

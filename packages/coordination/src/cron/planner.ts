@@ -20,28 +20,31 @@ export interface Claim {
 export type Plan =
   | Claim
   | { readonly kind: 'write'; readonly steps: readonly Step[]; readonly notice?: RaftError | undefined }
-  /** The steps are applied unless an instance objects whose clock agrees with `tick`. */
+  /** The stored `tick` looks like a future one. The steps are applied unless another instance confirms it. */
   | { readonly kind: 'doubt'; readonly steps: readonly Step[]; readonly notice: RaftError }
   | { readonly kind: 'wait'; readonly until: number };
 
-/** How the keys were read. */
+/** The options with which the schedule's keys were read, for further reads of the same state. */
 export type Reading = ReadOptions & { readonly restoredRevision: number };
 
-/** For this long after it came into use, an expression stays the stored one although instances with another still claim ticks. */
+/** How long a new expression stays the stored one while instances with another expression still claim ticks. */
 const rolloutMs = 3_600_000;
-/** A tick that is later than this was not missed: a clock is or was unset. */
+/** Ticks that are overdue by more than this indicate an unset clock, so `missed: 'all'` does not catch up on them. */
 const longestDelayMs = 5 * 366 * 86_400_000;
 const maxCounted = 1_000;
 
 /**
- * Decides for one instance. During a deploy, instances with different expressions each run their own ticks, and share `tick`. The
- * expression that started last is the stored one, until it turns out that only others are still in use.
+ * Chooses the next action of one cron instance. During a deploy, instances with different expressions each run their
+ * own ticks, and share `tick`. The expression that started last is the stored one, until it turns out that only others
+ * are still in use.
  */
 export class Planner {
-  /** The first tick that is not claimed, if `tick` is in the future here. */
+  /** The first unclaimed tick, while the stored `tick` is ahead of this instance's clock. */
   standsUntil = -Infinity;
   readonly #startedAt: number;
-  /** When this instance's expression came into use; undefined until the instance has compared it with the stored one. */
+  /**
+   * When this instance's expression came into use; undefined until the instance has compared it with the stored one.
+   */
   #since: number | undefined;
   /** The time at which a stored time was first found to be in the future. */
   #noticedAt = Infinity;
@@ -103,7 +106,9 @@ export class Planner {
     return { kind: 'write', steps, notice: invalid(`${what}. To run them nevertheless, set ${prefix}since to 0`) };
   }
 
-  /** The claims after the backup are gone, so the lost cluster may have run any tick up to now. */
+  /**
+   * Skips to now after a restore. Claims made after the backup are lost, so any of those ticks may already have run.
+   */
   #skipLostTicks(stored: Stored, claimed: number, now: number): Plan {
     const { schedule, missed, prefix } = this.#setup;
     const { state } = stored;
@@ -133,7 +138,10 @@ export class Planner {
     return { due, following: this.#setup.schedule.list(due, 3) };
   }
 
-  /** The latest of these times. One that a wrong clock has put in the future counts from when that was noticed. */
+  /**
+   * The latest of these times. A future time comes from a wrong clock, and is replaced by the time at which it was
+   * noticed.
+   */
   #floor(times: readonly number[], now: number): number {
     const past = times.filter((time) => time <= now + toleranceMs);
     this.#noticedAt = past.length === times.length ? Infinity : Math.min(this.#noticedAt, now);
@@ -166,7 +174,8 @@ export class Planner {
     const next = tick > now ? tick : Infinity;
     if (isRunning) return { kind: 'wait', until: Math.min(next, this.#watchRun(stored, first, now)) };
     if (isOwn || state.due <= (gap?.after ?? state.claimed)) return { kind: 'wait', until: next };
-    // Nobody has claimed a tick of the stored expression, so it is out of use. If it returns, its ticks were not missed.
+    // If no instance claims the stored expression's due tick, that expression is out of use. Replace it, so that its
+    // ticks do not count as missed if it is deployed again.
     if (now < state.due + toleranceMs) return { kind: 'wait', until: Math.min(next, state.due + toleranceMs) };
     return { kind: 'write', steps: this.#store(stored, state, this.#since!, tick) };
   }
@@ -199,7 +208,7 @@ export class Planner {
     return { kind: 'claim', tick, token, isManual: false, steps };
   }
 
-  /** Reports a run on another instance that has held up `tick` for `ttlMs`. Returns when to check again. */
+  /** Reports a run on another instance that has blocked `tick` for `ttlMs`. Returns when to check again. */
   #watchRun(stored: Stored, tick: number, now: number): number {
     const { reporter, ttlMs } = this.#setup;
     const run = stored.run('last');
@@ -212,7 +221,7 @@ export class Planner {
     return now + repeatMs;
   }
 
-  /** `tick` is in the future here. */
+  /** Plans for a stored `tick` that is ahead of this instance's clock: tries to open a gap, or else waits. */
   async #stand({ stored, state, isOwn, now, floor }: Place, known: Gap | undefined, reading: Reading): Promise<Plan> {
     const { schedule, reporter, prefix } = this.#setup;
     const gap = known ?? (await this.#unrecordedGap(stored, state, now, reading));
@@ -232,7 +241,10 @@ export class Planner {
     return { kind: 'wait', until: Math.min(now + repeatMs, state.claimed - toleranceMs, ...nextGaps) };
   }
 
-  /** A gap that is recorded may be used up in part, and so may one that had to make room for others. */
+  /**
+   * Finds a gap in the map's history. Ignores gaps that are recorded or may have been dropped from the list, because
+   * some of their ticks may have run.
+   */
   async #unrecordedGap(stored: Stored, { gaps }: State, now: number, reading: Reading): Promise<Gap | undefined> {
     if (gaps.length >= maxGaps) return undefined;
     const gap = await gapInHistory(this.#setup.kv, stored, now, reading);

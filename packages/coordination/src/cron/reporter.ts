@@ -1,7 +1,7 @@
 /** A problem that lasts is reported again after this long. */
 export const repeatMs = 3_600_000;
 
-/** The message of whatever was thrown, which may be a value that throws when it is looked at. */
+/** The message of whatever was thrown, which may be a value that throws when it is converted to text. */
 export function messageOf(error: unknown): string {
   try {
     return String(error instanceof Error ? error.message : error).slice(0, 1_000);
@@ -10,7 +10,7 @@ export function messageOf(error: unknown): string {
   }
 }
 
-/** Calls a schedule's `onError`, and contains whatever that does. */
+/** Calls a schedule's `onError`, and turns errors of that callback into process warnings. */
 export class Reporter {
   readonly #lasting = new Map<string, { readonly subject: unknown; readonly at: number }>();
   readonly #name: string;
@@ -36,7 +36,7 @@ export class Reporter {
     this.report(error());
   }
 
-  /** The problem has ended. */
+  /** Marks a problem as resolved, so that its next occurrence is reported at once. */
   forget(kind: string): void {
     this.#lasting.delete(kind);
   }

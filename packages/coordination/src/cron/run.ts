@@ -1,4 +1,4 @@
-/** Runs a user's job, and contains whatever it does. */
+/** Runs a user's cron job, and keeps its errors and timeouts from stopping the schedule. */
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { RaftError } from '@raft/core';
 import { Scope, sleep } from '../waiting.js';
@@ -10,17 +10,23 @@ import type { CronContext, CronRun } from './types.js';
 
 export type Outcome = Pick<CronRun, 'state' | 'error'>;
 
-/** The run in whose job the current code is. On Node 20 it slows every promise, so it is disabled between runs. */
+/**
+ * Identifies the run that the calling code belongs to. It slows every promise on Node 20, so it is disabled between
+ * runs.
+ */
 const current = new AsyncLocalStorage<Running>();
 const running = new Map<Setup, Running>();
 
 interface Running {
   readonly setup: Setup;
-  /** The instances that its job has stopped, and may be waiting for. */
+  /** The instances on which this run has called `stop`, and may be waiting for. */
   readonly stopped: Set<Setup>;
 }
 
-/** Whether the caller can wait for an instance's run. It cannot if it is that run, or one that the run itself waits for. */
+/**
+ * Whether `stop` can wait for an instance's run without a deadlock. It cannot if the caller is that run, or a run that
+ * it waits for.
+ */
 export function mayAwait(instance: Setup): boolean {
   const caller = current.getStore();
   if (caller === undefined || running.get(caller.setup) !== caller) return true;
@@ -39,10 +45,10 @@ export async function perform(
   { stopping, leased }: { readonly stopping: AbortSignal; readonly leased: AbortSignal },
 ): Promise<Outcome> {
   const { kv, reporter, timeoutMs, ttlMs } = setup;
-  /** Aborts when the run has lost its right to the schedule. */
+  /** Aborts when the run loses its lease or times out. */
   using expired = new Scope(leased);
   using told = new Scope(stopping, expired.signal);
-  // A stop of the node has a time limit of its own, and must find no timer left.
+  // Cancel the timers when the node stops. The stop has its own timeout, and no timer may outlive it.
   using timers = new Scope(kv.holdings.stopping);
   const late = new RaftError('RAFT_TIMEOUT', `the run did not end within its timeoutMs of ${timeoutMs}`);
 
@@ -50,7 +56,7 @@ export async function perform(
     using waiting = new Scope(timers.signal, expired.signal);
     await (timeoutMs === undefined ? aborted(waiting.signal) : sleep(kv.clock, timeoutMs, waiting.signal));
     if (!timers.signal.aborted) expired.abort(late);
-    // A job that heeds its signal gets the time to end before the next run starts.
+    // Give the job a grace period to react to its signal before the next run starts.
     await sleep(kv.clock, Math.min(ttlMs, timeoutMs ?? ttlMs), timers.signal);
     return timers.signal.aborted ? new Promise(() => {}) : { error: expired.signal.reason };
   };
@@ -79,7 +85,7 @@ function aborted(signal: AbortSignal): Promise<unknown> {
   return signal.aborted ? Promise.resolve() : new Promise((resolve) => signal.addEventListener('abort', resolve));
 }
 
-/** There may be no other instance to notice that the run holds up the schedule. */
+/** Reports a run that blocks the next tick. The running instance does this itself, because it may be the only one. */
 async function remindOfOverrun(setup: Setup, run: CronRun, signal: AbortSignal): Promise<void> {
   const { kv, schedule, reporter, ttlMs } = setup;
   const now = kv.clock.wallNow();

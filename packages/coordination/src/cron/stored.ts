@@ -1,8 +1,10 @@
 /**
- * The keys of a schedule. Instances of earlier releases know only `tick`, `running` and `last`, and share them with this one:
+ * The keys of a schedule. Instances of earlier releases know only `tick`, `running` and `last`, and share them with
+ * this one:
  *
  * - `tick`: the time up to which ticks are claimed. Instances only ever raise it, which is why no tick runs twice.
- * - `running`: exists during a run, with its lease. `last` describes the latest run, and `failure` the latest that failed.
+ * - `running`: exists during a run, with its lease. `last` describes the latest run, and `failure` the latest that
+ *   failed.
  * - `state`: see `State`.
  * - `since`: when the expression of `state` came into use. Its earlier ticks were not missed.
  * - `control`: `{ paused: true }`, or `{ paused: false, at }` with the time at which it was resumed.
@@ -32,7 +34,7 @@ type Part =
 
 export type Step = KvOperation<NonNullable<unknown> | null>;
 
-/** The metrics of `@raft/kv` and the console read it too. */
+/** The value of the key `state`. The metrics of `@raft/kv` and the console depend on this format too. */
 export interface State {
   readonly expression: string;
   readonly timeZone: string;
@@ -41,14 +43,16 @@ export interface State {
   /** The ticks after `due`, for readers that cannot parse an expression. */
   readonly following?: readonly number[];
   readonly missedTicks: number;
-  /** The value of `tick` when this was written. If that differs, an earlier release or an operator has changed it since. */
+  /**
+   * The value of `tick` when this was written. If that differs, an earlier release or an operator has changed it since.
+   */
   readonly claimed: number;
   /** The highest token so far. */
   readonly token: number;
   readonly gaps: readonly Gap[];
 }
 
-/** The keys at one moment. Anyone may write to them, so a value of the wrong shape counts as absent. */
+/** A snapshot of one schedule's keys. Anyone may write to them, so a value of the wrong shape counts as absent. */
 export class Stored {
   readonly entries: Readonly<Partial<Record<Part, KvEntry<unknown>>>>;
 
@@ -82,7 +86,7 @@ export class Stored {
     return { ...state, claimed: tick, token: Math.max(token, tick), gaps: gaps.map(({ isOpen: _, ...gap }) => gap) };
   }
 
-  /** That of `state`; undefined if this release cannot read it. */
+  /** The parsed expression of `state`; undefined if it is absent or this release cannot parse it. */
   schedule(name: string, now: number): Schedule | undefined {
     const { state } = this;
     try {
@@ -96,7 +100,7 @@ export class Stored {
     return Object(this.entries.control?.value).paused === true;
   }
 
-  /** When it was resumed. */
+  /** When the schedule was last resumed. */
   get resumedAt(): number | undefined {
     const { at } = Object(this.entries.control?.value);
     return isTime(at) ? at : undefined;
@@ -108,7 +112,9 @@ export class Stored {
     return run.state === 'running' && this.entries.running === undefined ? { ...run, state: 'interrupted' } : run;
   }
 
-  /** Conditions that hold while these keys, and those on which every decision rests, are as they were read. */
+  /**
+   * Conditions that hold if the planner's input keys, and the keys in `more`, have not changed since they were read.
+   */
   unchanged(...more: readonly Part[]): KvCondition<never>[] {
     return (['tick', 'state', 'since', 'control', ...more] as const).map((part) => ({
       key: this.prefix + part,
@@ -124,7 +130,10 @@ export class Stored {
     return { type: 'delete', key: this.prefix + part };
   }
 
-  /** Unlike `increment`, it cannot fail because of a wrong value. The transaction's conditions must exclude other runs. */
+  /**
+   * Increments a counter with `set`, which an invalid stored value cannot fail. The transaction must exclude concurrent
+   * runs.
+   */
   count(part: 'runs' | 'failures', by = 1): Step {
     return this.set(part, (this.number(part) ?? 0) + by);
   }

@@ -12,13 +12,19 @@ export interface CronOptions {
    * - `all`: each runs, in order.
    */
   readonly missed?: 'skip' | 'once' | 'all';
-  /** For `skip`. Default 30 000. */
+  /** How late a tick may still run with `missed: 'skip'`, in milliseconds. Default 30 000. */
   readonly graceMs?: number;
   /** How long the next run waits after an instance has died during one, in milliseconds. Default 10 000. */
   readonly ttlMs?: number;
-  /** After this long, a run's signal aborts and it counts as failed. One that does not end then is left behind. Default: no limit. */
+  /**
+   * After this long, a run's signal aborts and the run counts as failed. A run that ignores the signal is abandoned.
+   * Default: no limit.
+   */
   readonly timeoutMs?: number;
-  /** Gets what the job throws, errors of the cluster, and whatever holds up the schedule. The schedule continues. Default: a process warning. */
+  /**
+   * Gets what the job throws, errors of the cluster, and whatever blocks the schedule. The schedule continues. Default:
+   * a process warning.
+   */
   readonly onError?: (error: unknown) => void;
 }
 
@@ -27,13 +33,18 @@ export interface CronContext {
   readonly tick: Date;
   /** A fencing token: greater than that of every earlier run. */
   readonly token: number;
-  /** Aborts when `stop` is called or the node stops, after `timeoutMs`, or when another instance may start the next run. */
+  /**
+   * Aborts when `stop` is called or the node stops, after `timeoutMs`, or when another instance may start the next run.
+   */
   readonly signal: AbortSignal;
 }
 
 /** In place of a job: writes that commit together with the claim of their tick, and so exactly once. */
 export interface CronSteps {
-  /** Returns steps of a transaction, such as `queue.pushStep(value)`. Every instance may call it for a tick, so it must have no effects. */
+  /**
+   * Returns steps of a transaction, such as `queue.pushStep(value)`. Every instance may call it for a tick, so it must
+   * have no effects.
+   */
   steps(context: Pick<CronContext, 'tick' | 'token'>): readonly KvOperation<JsonValue | object>[];
 }
 
@@ -75,18 +86,24 @@ export interface CronStatus {
 
 /** These act on the schedule in the whole cluster. */
 export interface CronControls {
-  /** No tick runs until `resume`. A run that has begun goes on. */
+  /** No tick runs until `resume`. A run in progress continues. */
   pause(options?: ApplyOptions): Promise<void>;
-  /** Continues with the next tick. Those of the pause are not made up for. */
+  /** Continues with the next tick, without catching up on the ticks of the pause. */
   resume(options?: ApplyOptions): Promise<void>;
-  /** Asks for one run, also while paused, and does not wait for it. It follows a run that has begun. Requests that wait become one. */
+  /**
+   * Requests one run, even while paused, without waiting for it. It starts after any run in progress. Pending requests
+   * are merged.
+   */
   runNow(options?: ApplyOptions): Promise<void>;
   /** Null if no instance has stored the schedule yet. */
   status(options?: ReadOptions): Promise<CronStatus | null>;
 }
 
 export interface CronSchedule extends CronControls {
-  /** Deletes what is stored, and returns whether there was anything. An instance that still runs the schedule starts it again. */
+  /**
+   * Deletes what is stored, and returns whether there was anything. An instance that still runs the schedule starts it
+   * again.
+   */
   remove(options?: ApplyOptions): Promise<boolean>;
 }
 
@@ -95,6 +112,9 @@ export interface CronJob extends CronControls, AsyncDisposable {
   lastRun(options?: ReadOptions): Promise<CronRun | null>;
   /** The next scheduled time that has not run already. */
   nextTick(): Date;
-  /** Stops taking part, aborts the signal of a run on this instance, and waits for it unless that run is the caller. Stopping the node also ends the job. */
+  /**
+   * Stops taking part, aborts the signal of a run on this instance, and waits for it unless that run is the caller.
+   * Stopping the node also ends the job.
+   */
   stop(): Promise<void>;
 }

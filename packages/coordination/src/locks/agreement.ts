@@ -1,7 +1,7 @@
 /**
- * Keeps the contenders of a semaphore to one number of permits. A contender joins only under a condition that proves, in the
- * same transaction, that the line is empty or holds a contender with its number. So one with another number never joins, not
- * even for a moment in which a third could take it as the rule.
+ * Ensures that all contenders of a semaphore use the same number of permits. The transaction that adds a contender also
+ * checks that the line is empty or has a contender with the same number. A contender with a different number thus never
+ * joins, not even briefly, which could mislead a third one.
  */
 import type { KvCondition, KvEntry } from '@raft/kv';
 import { invalid } from '../options.js';
@@ -24,8 +24,9 @@ export function isEmpty(prefix: string): KvCondition<never> {
 /**
  * The condition to try next, from the results of `surveyOf`. Throws if the line has another number of permits.
  *
- * Each contender keeps a key under `markers`, a prefix that includes its number. Their count remains a proof however fast the
- * contenders come and go. Those of earlier releases have no marker, so the proof is then that one of their keys still exists.
+ * Each contender keeps a key under `markers`, a prefix that includes its number. Their count remains a proof however
+ * fast the contenders come and go. Those of earlier releases have no marker, so the proof is then that one of their
+ * keys still exists.
  */
 export function nextProof(
   { prefix, permits, markers }: { readonly prefix: string; readonly permits: number; readonly markers: string },
@@ -35,7 +36,7 @@ export function nextProof(
   if (first === undefined || last === undefined) return isEmpty(prefix);
   const permitsOf = ({ value }: KvEntry<unknown>): unknown =>
     (value as { permits?: number } | null)?.permits ?? permits;
-  // The first decides: a contender of an earlier release joins at the end before it checks its number.
+  // Trust the first contender. The last may be of an earlier release, which joins before it checks its number.
   if (permitsOf(first) !== permits) {
     throw invalid(
       `the semaphore is in use with ${permitsOf(first)} permits, not ${permits}: give the same number, or use another name`,

@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import { isUint8Array } from 'node:util/types';
 import type { ReadOptions } from '@raft/core';
@@ -11,7 +11,10 @@ import type { Held, Place } from './line.js';
 import { acquire, type LockOptions, lineOf } from './lock.js';
 
 export interface ElectOptions<T = never> extends LockOptions {
-  /** What others read about this candidate when it is the leader, such as its URL. Default: its host name and process id. */
+  /**
+   * What others read about this candidate when it is the leader, such as its URL. Default: its host name and process
+   * id.
+   */
   readonly value?: JsonValue | (T & JsonFields<T>);
 }
 
@@ -30,8 +33,8 @@ export async function elect<T = never>(kv: Kv, name: string, options: ElectOptio
 }
 
 /**
- * Yields each time that this caller becomes the leader of `name`. The leadership is released when the body of the loop has
- * finished, and the caller then becomes a candidate again. The loop ends when the node is stopped gracefully.
+ * Yields each time that this caller becomes the leader of `name`. The leadership is released when the body of the loop
+ * has finished, and the caller then becomes a candidate again. The loop ends when the node is stopped gracefully.
  */
 export async function* campaign<T = never>(
   kv: Kv,
@@ -64,7 +67,10 @@ export async function leaderOf(kv: Kv, name: string, options?: ReadOptions): Pro
   return leaderFrom((await kv.range({ prefix: prefixOf('election', name), limit: 1 }, call)).entries[0]);
 }
 
-/** Yields the current leader, and each later one. A slow reader skips to the latest. It ends when the node is stopped gracefully. */
+/**
+ * Yields the current leader, and each later one. A slow reader skips to the latest. It ends when the node is stopped
+ * gracefully.
+ */
 export async function* watchLeader(
   kv: Kv,
   name: string,

@@ -1,6 +1,7 @@
 /**
- * The waiting line behind locks, semaphores and elections. Each contender appends a key with its own lease, and the first
- * `permits` keys hold. A key never gains a predecessor, so a stale read can delay a contender but never admit one too many.
+ * The waiting line behind locks, semaphores and elections. Each contender appends a key with its own lease, and the
+ * first `permits` keys hold. A key never gains a predecessor, so a stale read can delay a contender but never admit one
+ * too many.
  */
 
 import { RaftError } from '@raft/core';
@@ -17,11 +18,13 @@ export interface Held extends AsyncDisposable {
   readonly token: number;
   /** Aborts with `RAFT_LEASE_EXPIRED` when it is released or may be lost, and when the node begins to stop. */
   readonly signal: AbortSignal;
-  /** Whether it is still held. A process that was paused sees `signal` abort late, but this is right at once. */
+  /** Whether the lock is still held. Unlike `signal`, this is correct immediately after a pause of the process. */
   isHeld(): boolean;
   /** A condition for `kv.txn` that is true only while it is held, for a client of this cluster in any namespace. */
   readonly guard: KvCondition<never>;
-  /** Can be called again. If the cluster cannot be reached, it resolves by the time that the lease ends by itself. */
+  /**
+   * Releases the lock. Idempotent. If the cluster cannot be reached, it resolves by the time that the lease expires.
+   */
   release(): Promise<void>;
   /** @internal See `KvRenewedLease.inUse`. */
   inUse(): Disposable;
@@ -40,7 +43,9 @@ export interface Line {
 /** The value of a contender's key. */
 export type Place = { readonly permits: number; readonly value: JsonValue };
 
-/** A short hold is not worth a watch. The watch then starts in the past, and misses nothing. */
+/**
+ * The delay before a holder watches its key, so that short holds need no watch. The watch replays from the acquisition.
+ */
 const watchAfterMs = 20;
 /** How long a contender that gives up waits for its key to be removed. */
 const leaveWithinMs = 1_000;
@@ -53,7 +58,10 @@ export interface Turn {
   readonly index: number;
 }
 
-/** One attempt. Without `waits`, which is for lines without `markers`, returns null if all permits are taken. */
+/**
+ * Makes one attempt to acquire. If `waits` is false, returns null when all permits are taken; that requires a line
+ * without `markers`.
+ */
 export function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | undefined): Promise<Held | null> {
   return contend(kv, line.ttlMs, signal, async (lease, limit) => {
     const joined = await join(kv, line, waits, lease, limit);
@@ -63,7 +71,7 @@ export function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | 
   });
 }
 
-/** Gives `awaitTurn` a lease for its key, and revokes that unless the turn comes. */
+/** Grants a lease for the contender's key, and revokes it again unless `awaitTurn` acquires the lock. */
 export async function contend(
   kv: Kv,
   ttlMs: number,
@@ -105,7 +113,10 @@ async function join(kv: Kv, line: Line, waits: boolean, lease: string, signal: A
   }
 }
 
-/** Watches only the nearest predecessors, so that a release wakes few waiters. Returns the revision that showed the turn. */
+/**
+ * Watches only the nearest predecessors, so that a release wakes few waiters. Returns the revision that showed the
+ * turn.
+ */
 async function waitForTurn(
   kv: Kv,
   { prefix, permits }: Line,
@@ -127,7 +138,9 @@ async function waitForTurn(
   return revision;
 }
 
-/** Waits for a change of these keys after a revision, and returns one that includes it. It may return without a change. */
+/**
+ * Waits until these keys change after `revision`, and returns a revision that includes the change. May wake spuriously.
+ */
 export function nextChange(kv: Kv, keys: KvKeys, revision: number, signal: AbortSignal): Promise<number> {
   return nextEvent(kv, { ...keys, from: revision + 1, signal }).catch((error: unknown) => {
     // A watch that resumes on another node may find its position compacted. That must not cost the place in the line.
@@ -142,7 +155,7 @@ function hold(kv: Kv, lease: KvRenewedLease, { key, version, sequence: token, in
   const watch = (): void => {
     nextEvent(kv, { key, from: index + 1, signal }).then(
       () => lost.abort(removed(key)),
-      // Renewals still notice the end of the lease.
+      // Ignore a failed watch: the renewals still detect the loss of the lease.
       () => {},
     );
   };

@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 import { type Kv, prefixOf, thisProcess } from '../keys.js';
 import { checkInteger, checkKv, checkTtl, defaultTtlMs, invalid } from '../options.js';
 import { rules } from '../rules.js';
@@ -7,7 +7,9 @@ import { enter, type Held, type Line } from './line.js';
 
 /** `signal` and `timeoutMs` limit only the wait: neither releases what was acquired. */
 export interface LockOptions extends WaitOptions {
-  /** How long others wait after the holder has died, in milliseconds. Keep it well above an election. Default 10 000. */
+  /**
+   * How long others wait after the holder has died, in milliseconds. Keep it well above an election. Default 10 000.
+   */
   readonly ttlMs?: number;
 }
 
@@ -26,8 +28,9 @@ export async function lock(kv: Kv, name: string, options: LockOptions = {}): Pro
 }
 
 /**
- * Runs `fn` under a lock, and releases the lock when it has returned or thrown. A stop of the node aborts `held.signal` and waits
- * for `fn`. The result is that of `fn`, even if the lock was lost meanwhile: `fn` must follow the signal, or use the guard.
+ * Runs `fn` under a lock, and releases the lock when it has returned or thrown. A stop of the node aborts `held.signal`
+ * and waits for `fn`. The result is that of `fn`, even if the lock was lost meanwhile: `fn` must follow the signal, or
+ * use the guard.
  */
 export async function withLock<T>(
   kv: Kv,
@@ -43,7 +46,7 @@ export async function withLock<T>(
     using _running = held.inUse();
     return await fn(held);
   } finally {
-    // The work is done, and a lock that cannot be released expires.
+    // A failed release must not hide the result of `fn`. The lock then expires.
     await held.release().catch(() => {});
   }
 }

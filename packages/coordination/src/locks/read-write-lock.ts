@@ -1,7 +1,8 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 /**
- * Readers and writers append their keys under two prefixes. The map numbers all appended keys from one sequence, so together they are
- * one line, in which a contender finds the nearest one of either kind without reading those in between.
+ * Readers and writers append their keys under two prefixes. The map numbers all appended keys from one sequence, so
+ * together they are one line, in which a contender finds the nearest one of either kind without reading those in
+ * between.
  */
 import { kindPrefix, recipeName } from '@raft/kv/internal';
 import { type Kv, prefixOf, sequenceOf } from '../keys.js';
@@ -19,7 +20,7 @@ export interface ReadWriteLock {
   tryWrite(options?: Omit<LockOptions, 'timeoutMs'>): Promise<Held | null>;
 }
 
-/** One who holds a read-write lock or waits for it. */
+/** A holder or waiter of a read-write lock. */
 export interface ReadWriteContender {
   readonly name: string;
   readonly mode: 'read' | 'write';

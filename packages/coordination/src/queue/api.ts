@@ -20,7 +20,7 @@ export function noteVersion(kv: Kv, version: number): void {
   if (version > knownVersion(kv)) versions.set(kv, version);
 }
 
-/** The way to one queue in the map's state machine. */
+/** Sends the commands of one queue to the map, and tracks the cluster's application version. */
 export class QueueApi {
   readonly prefix: string;
 
@@ -31,7 +31,7 @@ export class QueueApi {
     this.prefix = prefixOf('queue', name);
   }
 
-  /** 0 until the cluster has answered. */
+  /** The application version that the cluster is known to have reached; 0 before its first response. */
   get version(): number {
     return knownVersion(this.kv);
   }
@@ -41,7 +41,10 @@ export class QueueApi {
     return this.version >= 3;
   }
 
-  /** Whether workers have to claim jobs with plain transactions. A cluster at version 1 is new, and about to rise. */
+  /**
+   * Whether workers have to claim jobs with plain transactions. A cluster at version 1 is new, and about to upgrade
+   * itself.
+   */
   async isVersion2(signal?: AbortSignal): Promise<boolean> {
     return !this.isUpgraded && (await versionOf(this.kv, withSignal(signal))) === 2;
   }

@@ -2,9 +2,9 @@ import type { ApplyOptions } from '@raft/core';
 import type { KvClaimedJob, KvQueueAction, KvQueueResult } from '@raft/kv';
 import type { QueueTxnStep } from '@raft/kv/internal';
 
-/** A claim is sent again for at least this long: giving up on one that was applied would count as a stall of its job. */
+/** The minimum timeout of a claim. Giving up on a claim that was applied would count as a stall of its job. */
 export const leastClaimTimeoutMs = 30_000;
-/** A consumer that cannot leave in this time stays in the line, where it delays one job a little. */
+/** The timeout for leaving the line of idle workers. A consumer that fails to leave only delays one job briefly. */
 export const leaveWithinMs = 1_000;
 
 /** The jobs of one claim. `token` identifies their deliveries, and `sentAt` is a time before the lease began. */
@@ -36,7 +36,7 @@ export interface Finish {
   readonly attempt: number;
   /** Applied atomically with `ending`, and only if the delivery is valid. */
   readonly steps: readonly QueueTxnStep[];
-  /** Above 0, the consumer may join the line for so many jobs in the same command, which saves an empty claim. */
+  /** If above 0, the same command registers the consumer as waiting for this many jobs, which saves an empty claim. */
   readonly wants: number;
 }
 
@@ -52,7 +52,7 @@ export interface FinishResult {
 export interface Consumer {
   /** A claim would get nothing until `wait` has resolved. */
   readonly isAsleep: boolean;
-  /** How many endings `claim` takes. */
+  /** The maximum length of `ClaimOptions.endings`. */
   readonly maxEndings: number;
   /**
    * Claims up to `count` jobs. Returns null if it got none. `signal` never aborts a claim that

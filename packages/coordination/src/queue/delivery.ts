@@ -23,7 +23,7 @@ export interface Source {
   readonly settings: DeliverySettings;
 }
 
-/** Whoever has taken the job. */
+/** The callbacks of the worker, loop or `take` call that holds a job. */
 export interface Holder {
   /** For how many jobs the consumer is to wait once the delivery has ended. */
   wants(): number;
@@ -40,7 +40,7 @@ const leastSnoozeMs = 50;
 /** One delivery of a job, for its worker. */
 export class Delivery<T> {
   readonly job: Job<T>;
-  /** How steps name it. */
+  /** The fields that identify this delivery in a queue step. */
   readonly ids: { readonly id: string; readonly token: number };
   progress: ProgressWriter | undefined;
   readonly #source: Source;
@@ -78,7 +78,10 @@ export class Delivery<T> {
     }
   }
 
-  /** The work is done, so a result that cannot be kept must not repeat it. `error` says why it cannot. */
+  /**
+   * Acknowledges without the result, because a result that cannot be stored must not rerun the job. `error` is the
+   * reason.
+   */
   ackStepWithout(error: unknown): Ending & { readonly action: 'ack' } {
     const dropped = errorText(RaftError.from(error).message);
     this.reportDropped(dropped);
@@ -145,7 +148,7 @@ export class Delivery<T> {
     return isValid;
   }
 
-  /** It throws at once and never rejects, because handlers seldom await it. */
+  /** Throws synchronously for an invalid value and never rejects, because handlers seldom await `progress`. */
   #setProgress(given: unknown): Promise<boolean> {
     const value = plainValue(given, 'progress');
     const problem = progressProblem(value);

@@ -8,7 +8,7 @@ export class UnrecoverableError extends Error {
   override readonly name: string = 'UnrecoverableError';
 }
 
-/** Thrown values can have getters that throw. */
+/** Reads a property of a thrown value, whose getters may throw too. */
 function fieldOf(thrown: unknown, name: string): unknown {
   try {
     return Object(thrown)[name];
@@ -17,7 +17,7 @@ function fieldOf(thrown: unknown, name: string): unknown {
   }
 }
 
-/** The name also recognizes the class of another installed copy. */
+/** Also compares the name, to recognize the class from another installed copy of this package. */
 export function isUnrecoverable(error: unknown): boolean {
   const name = fieldOf(error, 'name');
   return name === 'UnrecoverableError' || (name !== undefined && error instanceof UnrecoverableError);
@@ -26,7 +26,7 @@ export function isUnrecoverable(error: unknown): boolean {
 /** Whether a handler has failed because the cluster is unavailable or full, which is not the fault of its job. */
 export function isClusterTrouble(error: unknown, depth = 0): boolean {
   if (fieldOf(error, 'name') === undefined || depth > maxCauses || isUnrecoverable(error)) return false;
-  // A wait for a lock or another job also times out in a healthy cluster.
+  // A timeout with `waitedMs` comes from waiting for a lock or another job, which also happens in a healthy cluster.
   if (!(error instanceof RaftError) || error.details.waitedMs !== undefined)
     return isClusterTrouble(fieldOf(error, 'cause'), depth + 1);
   return ['RAFT_QUOTA_EXCEEDED', 'RAFT_TIMEOUT'].includes(error.code) || isRetryable(error) || isIndeterminate(error);
@@ -49,7 +49,7 @@ export function errorText(error: unknown): string {
     .slice(0, maxErrorLength);
 }
 
-/** `text` continues a sentence that begins with the job. */
+/** `text` completes the message "job ID of the queue NAME …". */
 export function jobFailed(queue: string, id: string, reason: string, text: string, error?: string): RaftError {
   const details = { id, reason, ...(error !== undefined && { error }) };
   return new RaftError('RAFT_JOB_FAILED', `job ${id} of the queue '${queue}' ${text}`, { details });

@@ -8,7 +8,7 @@ import type { QueueEvent, QueueEventsOptions } from './types.js';
 
 export function eventsOf(api: QueueApi, { from, signal }: QueueEventsOptions): AsyncGenerator<QueueEvent, void> {
   const { kv, prefix } = api;
-  // It is read at the call, so that the events begin there and not at the first `next`.
+  // Read the start index now, so that the events begin at this call and not at the first `next`.
   const start = readQueue<number>(kv, 'events', { read: 'version' }, { consistency: 'local' });
   start.catch(() => {});
   const closed = new AbortController();
@@ -16,7 +16,7 @@ export function eventsOf(api: QueueApi, { from, signal }: QueueEventsOptions): A
     using scope = new Scope(signal, closed.signal);
     try {
       const { value: version, index } = await start;
-      // A cluster at version 1 is new, and about to rise.
+      // A cluster at version 1 is new, and about to upgrade itself.
       if (version === 2 || version === 3) throw tooOld('events', 4);
       for await (const batch of kv.watchBatches({ prefix, from: from ?? index + 1, signal: scope.signal })) {
         for (const event of queueEventsIn(batch.events, prefix, resultIn)) {

@@ -7,7 +7,7 @@ import { rules } from './rules.js';
 import { traced } from './tracing.js';
 import type { RunningJob } from './types.js';
 
-/** The pause before a job is tried again after trouble of the cluster. It doubles with each delivery. */
+/** The retry delay for a job that failed because the cluster was unavailable or full. It doubles with each delivery. */
 const troublePauseMs = { first: 250, most: 30_000 };
 
 /** Why a handler's signal aborts. Only `timeout` is the job's own failure. */
@@ -18,7 +18,7 @@ export interface ExecutionOwner<T> {
   /** For how many jobs the worker is to wait if the handler ends its own delivery. */
   wants(): number;
   report(error: unknown, job: RunningJob<T>): void;
-  /** The cluster knows how the delivery has ended, or will never be told. */
+  /** Called when the delivery's outcome is recorded in the cluster, or the worker has given up sending it. */
   ended(execution: JobExecution<T>): void;
 }
 
@@ -31,7 +31,7 @@ export class JobExecution<T> {
   readonly #source: Source;
   readonly #owner: ExecutionOwner<T>;
   readonly #timeoutMs: number | undefined;
-  /** Made when the handler asks for the signal, since most do not and it is costly. */
+  /** Created on first use of `job.signal`, because it is costly and most handlers never need it. */
   #controller: AbortController | undefined;
   #abort: { readonly reason: RaftError; readonly cause: AbortCause } | undefined;
   /** The calls of `ack`, `nack` and `snooze` that the handler has made. */
@@ -61,7 +61,7 @@ export class JobExecution<T> {
       ack: (...args) => noted(job.ack(...args)),
       nack: (...args) => noted(job.nack(...args)),
       snooze: (...args) => noted(job.snooze(...args)),
-      // The claim must stay with the lease that the worker renews.
+      // Only checks the claim. A real `extend` would move it off the lease that the worker renews.
       extend: async (options, surplus?: unknown) => {
         const call = rules.extend.check(options, surplus);
         if (this.isOver || this.#abort?.cause === 'removed') return false;
@@ -85,7 +85,10 @@ export class JobExecution<T> {
     this.#owner.ended(this);
   }
 
-  /** After a timeout or a removal, a handler that ignores its signal is left behind, so that it holds up nothing. */
+  /**
+   * Aborts the handler's signal. After a timeout or removal, a handler that ignores the signal loses its slot after a
+   * grace period.
+   */
   abort(reason: RaftError, cause: AbortCause): void {
     this.#abort ??= { reason, cause };
     this.#controller?.abort(reason);
@@ -134,7 +137,10 @@ export class JobExecution<T> {
     return earlier;
   }
 
-  /** An acknowledgement that has failed must not be replaced by one without its steps, even if the handler ignores it. */
+  /**
+   * Waits for the handler's own calls, and rethrows their errors. Otherwise a failed `ack({ then })` that the handler
+   * ignored would be followed by an automatic `ack` without its steps.
+   */
   async #settleCalls(): Promise<void> {
     for (const outcome of await Promise.allSettled([...this.#calls, this.delivery.progress?.flush()])) {
       if (outcome.status === 'rejected' && !this.isOver) throw outcome.reason;

@@ -2,19 +2,21 @@ import type { Holdings } from '@raft/core/internal';
 import type { Kv } from '../keys.js';
 
 /**
- * For how long a worker waits for its other jobs to end, and for how long a job then has it alone after one stall. Each
- * further stall multiplies the second by ten. Without limits, one long job would idle a worker for hours.
+ * How long a worker drains its other jobs before it takes a stalled job, and how long that job then runs alone. Each
+ * further stall multiplies the time alone by ten. Without these limits, one long job could idle a worker for hours.
  */
 const limitMs = 60_000;
 /** How often a worker that cannot take a stalled job checks whether another worker has. */
 const recheckMs = 1_000;
 
-/** The worker of each process that runs a stalled job, or is claiming one, and until when that excludes others. */
+/**
+ * For each process: the worker that is running or claiming a stalled job, and until when no other worker may take one.
+ */
 const turns = new WeakMap<Holdings, { readonly owner: Isolation; readonly until: number }>();
 
 /**
- * A job that has stalled may have crashed its process. It next runs with no other job in its worker and no other stalled
- * job in its process, so that a second crash counts against the culprit only.
+ * A job that has stalled may have crashed its process. It next runs with no other job in its worker and no other
+ * stalled job in its process, so that a second crash counts against the culprit only.
  */
 export class Isolation {
   readonly #kv: Kv;
@@ -58,7 +60,9 @@ export class Isolation {
     turns.set(this.#kv.holdings, { owner: this, until });
   }
 
-  /** Call when any execution ends, and without one when a claim has started none alone. */
+  /**
+   * Call when any execution ends. Call without an argument after an `alone` claim, in case it started no stalled job.
+   */
   end(execution?: object): void {
     if (execution !== this.#running) return;
     this.#running = undefined;

@@ -3,7 +3,7 @@ import type { Renewal } from '@raft/kv';
 import type { Kv } from '../keys.js';
 import { leaveWithinMs } from './consumer.js';
 
-/** A shorter lease would be renewed too often for what it tells. */
+/** The minimum TTL of the presence lease, which limits the renewals of an idle process. */
 const leastTtlMs = 2_000;
 
 const presences = new WeakMap<Holdings, Map<number, Presence>>();
@@ -30,12 +30,12 @@ export class Presence {
     return presence;
   }
 
-  /** The fields of a step that makes a worker wait. */
+  /** The fields of a `claim` or `wait` step by which the map detects that the worker has died. */
   get liveness(): { readonly idleMs: number; readonly lease: string | undefined } {
     return { idleMs: this.#ttlMs, lease: this.#held?.id };
   }
 
-  /** Tells the keys of its users apart. */
+  /** A unique suffix for the key of each worker that shares this lease. */
   nextNumber(): number {
     return ++this.#lastNumber;
   }

@@ -10,13 +10,18 @@ import type { JobOptions, PushManyOptions } from './types.js';
 
 type Step = KvPushStep<unknown>;
 
-/** Of one write. The size is half the default limit of a command, which leaves room for the steps around the values. */
+/**
+ * The limits of one write. The size is half the default limit of a command, which leaves room for the steps around the
+ * values.
+ */
 export const perWrite = { steps: 1_000, bytes: 512 * 1024 };
 const bytesPerStep = 100;
-/** In 1973. A smaller number is meant as seconds, or as a delay. */
+/** The earliest numeric `runAt`, in 1973. A smaller number was probably meant as seconds, or as a delay. */
 const leastDate = 1e11;
 
-/** Later layers take precedence. Options that are null, or that ask for nothing, are left out. */
+/**
+ * Merges and validates job options. Later layers take precedence. Nulls, and a delay or priority of 0, are left out.
+ */
 export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): KvJobOptions {
   const options: Record<string, unknown> = {};
   for (const layer of layers) {
@@ -34,7 +39,7 @@ export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): Kv
   return options;
 }
 
-/** An integer stands for its digits, since ids often come from a database. */
+/** Validates an id. An integer is converted to a string, since ids often come from a database. */
 export function checkId(given: unknown): string {
   const id = Number.isSafeInteger(given) ? String(given) : given;
   const problem = ownIdProblem(id);
@@ -61,7 +66,7 @@ export function sizeOf(value: unknown): number {
 /** Jobs without options are appended as application version 2 does it, so that pushing them works during an upgrade. */
 export async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOptions): Promise<string[]> {
   const trace = traceOf(api, call);
-  // Pushes without a trace wait too, so that they keep their order.
+  // Pushes without a trace also wait for the version, so that they cannot overtake traced ones.
   const probing = firstProbe(api);
   if (probing !== undefined) await probing;
   const steps = trace === undefined || api.version < 4 ? given : given.map((step) => ({ ...step, trace }));

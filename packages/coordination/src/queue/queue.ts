@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import type { ApplyOptions, ReadOptions, ReadResult } from '@raft/core';
 import {
@@ -65,7 +65,10 @@ const states: readonly ListedState[] = ['waiting', 'delayed', 'active', 'dead', 
 /** Members of earlier releases leave these out of a status. */
 const newerStatus = { completed: 0, schedules: 0, retention: { completed: null, dead: null } };
 
-/** A queue of jobs with at-least-once delivery: see docs/guides/jobs.md. `T` is JSON or bytes, and is not checked at run time. */
+/**
+ * A queue of jobs with at-least-once delivery: see docs/guides/jobs.md. `T` is JSON or bytes, and is not checked at run
+ * time.
+ */
 export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions = {}): Queue<T> {
   checkKv(kv);
   const { ackWithinMs = 30_000, keepResultsMs, ...defaults } = rules.queue.check(options, arguments[3]) ?? {};
@@ -100,7 +103,7 @@ class JobQueue<T> implements Queue<T> {
     this.#settings = settings;
     this.#defaults = defaults;
     this.#taker = new Taker(api, settings, () => this.#newConsumer());
-    // `pushStep` cannot wait for the version.
+    // Request the version early: `pushStep` is synchronous, and adds a trace only once version 4 is known.
     if (hasTracing()) probeVersion(api);
   }
 
@@ -129,7 +132,7 @@ class JobQueue<T> implements Queue<T> {
     checkInteger('concurrency', concurrency, 1);
     const source = { api: this.#api, consumer: this.#newConsumer(), settings: this.#settings };
     const worker = new Worker(source, handler, concurrency, onError ?? undefined);
-    // As a listener, it gets the arguments of the event.
+    // `stop` is often used as an event listener, so only a plain object counts as options.
     const stop = async (given?: { readonly timeoutMs?: number }): Promise<void> => {
       const { timeoutMs = 30_000 } = (given?.constructor === Object && rules.stop.check(given)) || {};
       checkInteger('timeoutMs', timeoutMs, 0);
@@ -317,7 +320,7 @@ class JobQueue<T> implements Queue<T> {
     return { ...newerStatus, ...(await readQueue<QueueStatus>(kv, what, query, options)).value };
   }
 
-  /** It ends after as many jobs as there were at first, also if others keep coming. */
+  /** Repeats a bulk step. Stops after the initial number of jobs, so that new jobs cannot keep it running forever. */
   async #repeat(action: KvQueueAction, options: ApplyOptions | undefined): Promise<number> {
     if (options?.session !== undefined && 'sequence' in options.session) {
       throw invalid(`${action.action} can need several writes, and so takes no sequence number`);

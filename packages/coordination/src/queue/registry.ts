@@ -50,7 +50,9 @@ interface Registered {
   configure(settings: WorkerSettings): void;
 }
 
-/** Keeps one worker's key. The worker runs without it too, as while the map has no room for it. */
+/**
+ * Maintains one worker's key under `workers/`. The worker also runs without the key, for example while the map is full.
+ */
 export class Registration {
   readonly #api: QueueApi;
   readonly #presence: Presence;
@@ -86,7 +88,7 @@ export class Registration {
     if (key !== undefined && !this.#api.kv.holdings.hasEnded) await sendTogether(this.#api, { type: 'delete', key });
   }
 
-  /** Returns when the key is gone. */
+  /** Writes the worker's key, and applies requested settings until the key is deleted. */
   async #register(signal: AbortSignal): Promise<void> {
     const { kv, prefix } = this.#api;
     const lease = await this.#presence.join(this);

@@ -4,7 +4,7 @@ import type { QueueApi } from './api.js';
 
 /** Follows the notices that the map writes when an active job is cancelled or removed. */
 export class Removals {
-  /** By the job's sequence number. A notice can arrive before the response to the claim of its job. */
+  /** The outcomes by job sequence number. A notice can arrive before the response to the claim of its job. */
   readonly outcomes = new Map<string, 'cancelled' | 'removed'>();
 
   constructor({ kv, prefix: queuePrefix }: QueueApi, signal: AbortSignal, onNotice: () => void) {

@@ -38,7 +38,9 @@ export function completedJobOf<T>({ id, pushedAt, value: record }: ListedRecord)
   return { id: record?.id ?? id, state: 'completed', pushedAt, ...present };
 }
 
-/** One attempt of `finished`. It follows the job's value from key to key, and reads the outcome where that ends. */
+/**
+ * One attempt of `finished`. Follows the job as it moves between directories, and reads its outcome once it is gone.
+ */
 export async function resultOf(api: QueueApi, id: string, keepMs: number, signal: AbortSignal): Promise<unknown> {
   const { kv, prefix, name } = api;
   const dead = (error = 'unknown'): RaftError =>
@@ -71,7 +73,8 @@ export async function resultOf(api: QueueApi, id: string, keepMs: number, signal
     if (trace.record === undefined && (await kv.commands.version({ signal })) < 4) return undefined;
     break;
   }
-  // Only version 3 gives this date. A result, or the mark of a removal, would still be there.
+  // Only version 3 sets `pushedAt`. A job this recent would still have its result or removal marker, so it has
+  // completed without a result.
   if (trace.pushedAt !== undefined && kv.clock.wallNow() - trace.pushedAt < Math.min(keepMs, removalKeptMs))
     return undefined;
   throw jobFailed(

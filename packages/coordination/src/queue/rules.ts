@@ -1,4 +1,6 @@
-/** What each call of a queue takes. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
+/**
+ * What each call of a queue takes. `OptionRules` says which unknown names are rejected, and which only cause a warning.
+ */
 import { callRules, type OptionRules } from '@raft/core';
 
 const { none, signal, apply, read } = callRules;
@@ -10,7 +12,10 @@ const ofWorkers = {
 };
 const ofPush = { 'attempts backoff delayMs priority dedupeKey group runTimeoutMs maxStalls': 'give it to push()' };
 
-/** The methods of a job are often callbacks, as in `send().then(job.ack)`. Only a number there looks like a time. */
+/**
+ * Job methods are often callbacks, as in `send().then(job.ack)`. So a stray argument is rejected only if it could be a
+ * duration.
+ */
 const isTime = (argument: unknown): boolean => typeof argument === 'number';
 
 const waiting = signal.with({ types: { timeoutMs: 'number' } });

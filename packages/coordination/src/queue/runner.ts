@@ -16,7 +16,9 @@ export interface RunnerOwner<T> extends Omit<ExecutionOwner<T>, 'ended'> {
   finished(execution: JobExecution<T>, step: Ending | undefined): void;
 }
 
-/** Runs the handlers of one worker. The jobs of a claim share a lease, which is renewed until all of them have ended. */
+/**
+ * Runs the handlers of one worker. The jobs of a claim share a lease, which is renewed until all of them have ended.
+ */
 export class Runner<T> {
   /** The executions that have a slot. */
   readonly running = new Set<JobExecution<T>>();
@@ -25,7 +27,7 @@ export class Runner<T> {
   readonly #owner: RunnerOwner<T>;
   /** The handlers that have not returned, by the id of their job. Some have lost their claim or their slot. */
   readonly #handlers = new Map<string, Promise<void>>();
-  /** By the id of their lease. */
+  /** The active renewals, by lease id. */
   readonly #renewals = new Map<string, Renewal>();
   readonly #closed = new AbortController();
   #renew: ((order: RenewalOrder) => Renewal) | undefined;
@@ -81,7 +83,10 @@ export class Runner<T> {
     }
   }
 
-  /** After a slow claim, as during an election, little of its time could be trusted. So its lease is renewed first. */
+  /**
+   * The time from which the claim's TTL counts. A slow claim, as during an election, may have used up most of it, so
+   * its lease is renewed first.
+   */
   async #trustedSince({ lease, sentAt }: Claim): Promise<number> {
     const { api, settings } = this.#source;
     const now = api.kv.clock.now();
@@ -105,7 +110,10 @@ export class Runner<T> {
     });
   }
 
-  /** A lease does not age while the cluster has no leader. Renewing it again keeps an outage from counting as a stall. */
+  /**
+   * Tries to renew a lease that was presumed lost. Leases do not age without a leader, so an outage need not count as a
+   * stall.
+   */
   async #regain(id: string, open: ReadonlySet<JobExecution<T>>): Promise<void> {
     const { kv } = this.#source.api;
     const { signal } = this.#closed;

@@ -6,7 +6,10 @@ import { Delivery, type DeliverySettings, type Holder } from './delivery.js';
 import { reporterOf } from './reporter.js';
 import type { Job } from './types.js';
 
-/** For how long a place in the line is kept for the next `take`. It is less than the time that a woken consumer has to answer. */
+/**
+ * How long a place in the line is kept for the next `take`. Shorter than the time that the map gives a woken worker to
+ * claim.
+ */
 const keepPlaceMs = 250;
 
 interface Taken<T> {
@@ -15,13 +18,15 @@ interface Taken<T> {
 }
 
 /**
- * `take` and `jobs`. A worker that has had to wait will probably wait again, so the end of its delivery also puts it into the line. That
- * makes three log entries per job: the push, the claim and the acknowledgement.
+ * Implements `take` and `jobs`. A consumer that had to wait will probably wait again, so its acknowledgement also
+ * registers it as idle. A job then costs three log entries: the push, the claim and the acknowledgement.
  */
 export class Taker<T> {
-  /** The consumers that are in the line for a `take` to come, with the function that hands each over. */
+  /** The consumers that stay in the line for the next `take`, each with the function that unparks it. */
   readonly #parked = new Map<Consumer, () => void>();
-  /** The deliveries that a stop waits for: the function that forgets each, and when its claim ends. Earliest first. */
+  /**
+   * The deliveries that a stop waits for, earliest first. Maps each one's cleanup function to the expiry of its claim.
+   */
   readonly #held = new Map<() => void, number>();
   readonly #report: (error: unknown, job: Job<T>) => void;
   #hasWaited = false;
@@ -47,7 +52,7 @@ export class Taker<T> {
         () => true,
         (placed) => this.#park(placed),
       );
-      // It has no place in the line now, but may still hold the lease of a long wait.
+      // The consumer has no place in the line now, but may still hold the lease of a long wait.
       void consumer.leave();
       return job;
     } catch (error) {
@@ -111,7 +116,8 @@ export class Taker<T> {
     await consumer.wait(signal);
     signal.throwIfAborted();
     const sent = consumer.claim(1, signal);
-    // A claim that was sent is not aborted, because its job would be hidden. If it takes long, its job is given back instead.
+    // Aborting a sent claim would hide its job until the claim expires. So wait briefly, and release a job that arrives
+    // later.
     using scope = new Scope(signal);
     const { promise: gaveUp, cancel } = afterAbort(scope.signal, (fire) => clock.setTimer(fire, leaveWithinMs));
     const claim = await Promise.race([sent, gaveUp]).finally(cancel);
@@ -134,7 +140,8 @@ export class Taker<T> {
     const holding: Holding = {
       interrupt: () => {
         this.#forgetExpired();
-        // A stop waits for this holding even when it has no time for the job.
+        // Register the `excuse` command as a holding, so that a stop waits for it even when it does not wait for the
+        // job.
         const excused = delivery.excuse();
         void excused.then(holdings.add({ interrupt() {}, isUnused: () => true, release: () => excused, abandon() {} }));
       },
@@ -161,7 +168,7 @@ export class Taker<T> {
     return { job: delivery.job, holding };
   }
 
-  /** Jobs that were left to time out must neither pile up nor delay a stop. */
+  /** Drops deliveries whose claims have expired, so that they neither leak memory nor delay a stop. */
   #forgetExpired(): void {
     for (const [forget, until] of this.#held) {
       if (until > this.#api.kv.clock.now()) break;

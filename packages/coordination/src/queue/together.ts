@@ -11,7 +11,10 @@ const collecting = new WeakMap<
   Map<string, { readonly then: QueueTxnStep[]; readonly sent: Promise<unknown> }>
 >();
 
-/** For the last steps of workers that stop: those of one moment share a log entry. It waits briefly, and never throws. */
+/**
+ * Batches the final steps of workers that stop at the same time into one log entry. Has a short timeout, and never
+ * throws.
+ */
 export function sendTogether(api: QueueApi, step: QueueTxnStep): Promise<unknown> {
   const { holdings, clock, prefix } = api.kv;
   if (!collecting.has(holdings)) collecting.set(holdings, new Map());

@@ -1,4 +1,6 @@
-/** Carries the trace context from a push to its handler. A process without an OpenTelemetry SDK loads nothing for it. */
+/**
+ * Carries the trace context from a push to its handler. A process without an OpenTelemetry SDK loads nothing for it.
+ */
 import type { ApplyOptions } from '@raft/core';
 import { isTraceparent } from '@raft/kv/internal';
 import type { Kv } from '../keys.js';
@@ -26,7 +28,9 @@ const [probeEveryMs, probeTimeoutMs] = [10_000, 1_000];
 /** The requests for a cluster's version that are under way, and when the last one was sent. */
 const probes = new WeakMap<Kv, { readonly at: number; first: Promise<unknown> | undefined }>();
 
-/** A job can carry a trace from application version 4. Only the first request for the version is worth waiting for. */
+/**
+ * Polls the cluster's version, because jobs can carry a trace only from version 4. Pushes wait for the first poll only.
+ */
 export function probeVersion({ kv, version }: QueueApi): void {
   const last = probes.get(kv);
   if (version >= 4 || (last !== undefined && kv.clock.now() - last.at < probeEveryMs)) return;
@@ -38,7 +42,7 @@ export function probeVersion({ kv, version }: QueueApi): void {
   });
 }
 
-/** The trace that a job is pushed in. A caller's own session recognizes a retry by its bytes, so it gets none. */
+/** The trace context for a push. Omitted with a caller's own session, which needs a retry to have identical bytes. */
 export function traceOf(api: QueueApi, call?: ApplyOptions): string | undefined {
   const trace = isTraceparent(call?.trace) ? call.trace : activeTrace();
   if (trace === undefined || call?.session) return undefined;

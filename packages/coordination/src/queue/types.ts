@@ -3,7 +3,10 @@ import type { JsonValue, KvBackoff, KvInput, KvOperation, KvPushStep } from '@ra
 import type { WaitOptions } from '../waiting.js';
 
 export interface JobOptions {
-  /** Your own id for the job, of up to 256 characters. While the job or its record is kept, pushing it again adds nothing. */
+  /**
+   * Your own id for the job, of up to 256 characters. While the job or its record is kept, pushing it again adds
+   * nothing.
+   */
   readonly id?: string | undefined;
   /** The job is due at this date. A number is milliseconds since 1970. */
   readonly runAt?: Date | number | undefined;
@@ -15,17 +18,22 @@ export interface JobOptions {
   readonly delayMs?: number | undefined;
   /** Jobs with a higher priority are delivered first. An integer within ±1,000,000,000. Default 0. */
   readonly priority?: number | undefined;
-  /** While a job with this key is waiting, delayed or active, no other is added, and `push` returns the id of that one. */
+  /**
+   * While a job with this key is waiting, delayed or active, no other is added, and `push` returns the id of that one.
+   */
   readonly dedupeKey?: string | undefined;
   /** The jobs of one group run one at a time, in the order in which they were pushed. */
   readonly group?: string | undefined;
-  /** The job becomes a dead letter after this many throws or `nack`s. Default: after 5 throws, and `nack` does not count. */
+  /**
+   * The job becomes a dead letter after this many throws or `nack`s. Default: after 5 throws, and `nack` does not
+   * count.
+   */
   readonly attempts?: number | undefined;
   /** The delay after a throw or `nack`; a number is a constant one. Default after a throw: 1 s, doubling. */
   readonly backoff?: number | KvBackoff | undefined;
 }
 
-/** The options of jobs are the defaults for the jobs that this object pushes. */
+/** The job options here are defaults for every job pushed through this queue object. */
 export interface QueueOptions extends Pick<JobOptions, 'attempts' | 'backoff' | 'maxStalls' | 'runTimeoutMs'> {
   /** A job that is not acknowledged within this many milliseconds is delivered again. Default 30 000. */
   readonly ackWithinMs?: number;
@@ -43,7 +51,7 @@ export interface AckOptions extends ApplyOptions {
 export interface NackOptions extends ApplyOptions {
   /** Default: the job's `backoff`. Without either, the job is due at once, and backs off if that is repeated. */
   readonly delayMs?: number;
-  /** Is kept, as text, as the job's last error. */
+  /** Stored as text, as the job's last error. */
   readonly error?: unknown;
 }
 
@@ -61,17 +69,20 @@ export interface Job<T> {
   /** The W3C `traceparent` of the span that has pushed the job. */
   readonly trace?: string;
   /**
-   * Reports JSON of up to 16 KiB. Calls within 250 ms of a write are coalesced, and the last value is written before the
-   * delivery ends. Resolves to whether the value is stored by then, and never rejects.
+   * Reports JSON of up to 16 KiB. Calls within 250 ms of a write are coalesced, and the last value is written before
+   * the delivery ends. Resolves to whether the value is stored by then, and never rejects.
    */
   progress(value: JsonValue | object): Promise<boolean>;
   /** Ends this delivery without using an attempt. The job is due again after the delay. */
   snooze(delayMs: number, options?: ApplyOptions): Promise<boolean>;
-  /** Removes the job from the queue. After the delivery has timed out, it still counts unless another worker has the job. */
+  /**
+   * Completes the job. It can still succeed after `ackWithinMs`, unless another worker holds the job, a later delivery
+   * failed or was released, or the job is no longer first in its group.
+   */
   ack(options?: AckOptions): Promise<boolean>;
-  /** Gives the job back, to be delivered again. */
+  /** Requeues the job for another delivery. */
   nack(options?: NackOptions): Promise<boolean>;
-  /** Restarts the time for the acknowledgement. */
+  /** Extends the claim, so that it expires `ackWithinMs` from now. */
   extend(options?: ApplyOptions): Promise<boolean>;
 }
 
@@ -84,7 +95,10 @@ export interface RunningJob<T> extends Job<T> {
 export interface WorkOptions<T = JsonValue> {
   /** The most handlers that run at once. Default 1. */
   readonly concurrency?: number;
-  /** Gets what a handler throws, with its job, and lasting errors of the cluster. The worker continues. Default: a process warning. */
+  /**
+   * Gets what a handler throws, with its job, and lasting errors of the cluster. The worker continues. Default: a
+   * process warning.
+   */
   readonly onError?: (error: unknown, job?: RunningJob<T>) => void;
 }
 
@@ -103,11 +117,11 @@ export interface QueueWorker extends WorkerSettings, AsyncDisposable {
   /** This worker starts no job until `resume`. Its running jobs continue. */
   pause(): void;
   resume(): void;
-  /** Running jobs above a lower number continue. */
+  /** Changes how many handlers run at once. Lowering the number does not interrupt running jobs. */
   setConcurrency(concurrency: number): void;
   /**
-   * Takes no more jobs, and waits until the running ones are acknowledged. After `timeoutMs` (default 30 000) it aborts their signals,
-   * stops extending their claims, and resolves.
+   * Takes no more jobs, and waits until the running ones are acknowledged. After `timeoutMs` (default 30 000) it aborts
+   * their signals, stops extending their claims, and resolves.
    */
   stop(options?: { readonly timeoutMs?: number }): Promise<void>;
 }
@@ -128,7 +142,7 @@ export interface QueueLimits {
 export interface QueueRetention {
   /** Null: the last 10,000, for the `keepResultsMs` of their workers. */
   readonly completed: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
-  /** Null: all of them. */
+  /** Null keeps all dead letters. */
   readonly dead: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
 }
 
@@ -180,7 +194,7 @@ export interface JobInfo<T = JsonValue> {
 export interface CompletedJob<T = JsonValue> {
   readonly id: string;
   readonly state: 'completed';
-  /** Absent if it has more than 1 KiB. */
+  /** The job's value. Absent if it is larger than 1 KiB. */
   readonly value?: T;
   readonly result?: unknown;
   /** Why the result was not kept. */
@@ -251,8 +265,8 @@ export interface Queue<T> {
   /** Adds a job, once, and returns its id. */
   push<Given = T>(value: KvInput<T, Given>, options?: JobOptions & ApplyOptions): Promise<string>;
   /**
-   * Adds jobs in order, and returns their ids. Up to 1,000 jobs of 512 KiB in all are added atomically, and more in several such writes.
-   * If a later write fails, `details.ids` of the error has the ids of the jobs before it.
+   * Adds jobs in order, and returns their ids. Up to 1,000 jobs of 512 KiB in all are added atomically, and more in
+   * several such writes. If a later write fails, `details.ids` of the error has the ids of the jobs before it.
    */
   pushMany<Given = T>(
     values: readonly KvInput<T, Given>[],
@@ -260,13 +274,16 @@ export interface Queue<T> {
   ): Promise<string[]>;
   /** A step for `kv.txn` or `job.ack({ then })` that adds a job. */
   pushStep<Given = T>(value: KvInput<T, Given>, options?: JobOptions): KvPushStep<never>;
-  /** Runs `handler` for each job. Its return acknowledges the job, with that result, and a throw uses up an attempt. */
+  /** Runs `handler` for each job. Returning acknowledges the job and stores the result; throwing uses up an attempt. */
   work(handler: (job: RunningJob<T>) => unknown, options?: WorkOptions<T>): QueueWorker;
   /** Waits for the next job: the oldest of the highest priority that is due. */
   take(options?: WaitOptions): Promise<Job<T>>;
   /** Takes one job after another, until the node is stopped gracefully. That stop waits for the body of the loop. */
   jobs(options?: Pick<WaitOptions, 'signal'>): AsyncGenerator<Job<T>, void>;
-  /** Waits until a job is acknowledged, and gives its result. Throws `RAFT_JOB_FAILED` if it is dead, removed or unknown. */
+  /**
+   * Waits until a job is acknowledged, and gives its result. Throws `RAFT_JOB_FAILED` if it is dead, removed or
+   * unknown.
+   */
   finished<R = JsonValue | undefined>(id: string, options?: WaitOptions): Promise<R>;
   /** The number of jobs that are waiting, delayed or active. */
   size(options?: ReadOptions): Promise<number>;
@@ -274,7 +291,9 @@ export interface Queue<T> {
   status(options?: ReadOptions): Promise<QueueStatus>;
   /** One page of the records of completed jobs, the oldest first. */
   list(state: 'completed', options?: ListOptions): Promise<JobPage<CompletedJob<T>>>;
-  /** One page of the jobs in a state: waiting and delayed ones by their due time, the others in the order of pushing. */
+  /**
+   * One page of the jobs in a state: waiting and delayed ones by their due time, the others in the order of pushing.
+   */
   list(state: JobState, options?: ListOptions): Promise<JobPage<JobInfo<T>>>;
   /** The job, or its record once it has completed. */
   get(
@@ -283,7 +302,10 @@ export interface Queue<T> {
   ): Promise<JobInfo<T> | CompletedJob<T> | null>;
   /** Null if the job is finished, or never existed. */
   get(id: string, options?: ReadOptions): Promise<JobInfo<T> | null>;
-  /** Gives a dead job all its attempts again, or makes a delayed one due. False for any other, and if its `dedupeKey` is in use. */
+  /**
+   * Resets a dead job's attempts and requeues it, or makes a delayed job due. Returns false in other states, and for a
+   * dead job whose `dedupeKey` is in use.
+   */
   retry(id: string, options?: ApplyOptions): Promise<boolean>;
   /** Retries the dead jobs, in several writes if they are many, and returns their number. */
   retryAll(options?: ApplyOptions): Promise<number>;

@@ -17,20 +17,20 @@ import { perWrite } from './push.js';
 import { sendTogether } from './together.js';
 
 /**
- * The consumer from application version 3 on, where the state machine assigns the jobs. A claim that gets too few takes a
- * place in the line of idle workers, and the state machine wakes the waiter by changing its key.
+ * The consumer from application version 3 on, where the state machine assigns the jobs. A claim that gets too few takes
+ * a place in the line of idle workers, and the state machine wakes the waiter by changing its key.
  */
 export class Waiter implements Consumer {
   readonly maxEndings: number = perWrite.steps - 1;
   readonly #api: QueueApi;
   readonly #ttlMs: number;
-  /** The state machine names it at its first claim. */
+  /** The waiter's name, which the state machine assigns at the first claim. */
   #name: string | undefined;
-  /** The log index of the latest command that placed or removed it, and of the latest wake-up that it knows. */
+  /** The log indexes of this waiter's latest claim or wait, and of its latest known wake-up. */
   #index = 0;
   #wokenAt = 0;
   #isInLine = false;
-  /** Its place has expired once, so it waits long enough to need the lease of its process. */
+  /** Set once the waiter's key has expired. It then uses the process's renewed lease instead of a TTL. */
   #waitsLong = false;
   readonly #presence: Presence;
 
@@ -62,7 +62,7 @@ export class Waiter implements Consumer {
     const isAlone = stalled === 'alone' && jobs[0]?.stalls !== undefined;
     noteVersion(api.kv, version);
     this.#answered(result, index, jobs.length < count && !isStalledNext && !isAlone);
-    // The cluster has a newer version than this claim assumed. The next claim gives its place a lease.
+    // This claim assumed an older version, so the waiter's key has no lease. Claim again to give it one.
     if (!isCurrent && version >= 4) this.#wokenAt = index;
     return jobs.length === 0 ? null : { jobs: jobs.map(fromWire), token: index, lease, sentAt };
   }
@@ -106,10 +106,10 @@ export class Waiter implements Consumer {
           return isWake;
         });
       }
-      // Without the lease, the place expires again, and the next claim takes another.
+      // A failure to get the lease is harmless: the waiter's key expires again, and the next claim rewrites it.
       if (this.#waitsLong && !signal.aborted && this.#api.version >= 4) void this.#presence.join(this).catch(() => {});
     } catch (error) {
-      // It may have missed its wake-up, as after a restore.
+      // The watch may have missed a wake-up, as after a restore. So claim again.
       this.#wokenAt = this.#index;
       throw error;
     }

@@ -19,7 +19,10 @@ interface Finished<T> {
   readonly step: Ending;
 }
 
-/** The loop of `work`. It has one command in flight, which ends the finished deliveries and claims jobs for the free slots. */
+/**
+ * The loop of `work`. It has one command in flight, which ends the finished deliveries and claims jobs for the free
+ * slots.
+ */
 export class Worker<T> {
   settings: WorkerSettings;
   readonly #source: Source;
@@ -63,7 +66,8 @@ export class Worker<T> {
     this.#registration = new Registration(api, Presence.of(api.kv, source.settings.ackWithinMs), this);
     const holding: Holding = {
       interrupt: (reason) => this.#interrupt(reason),
-      // The claims are left to expire. The stop waits only until the map knows why.
+      // Claims are not released, since their handlers may still run. The stop waits only until they are marked as
+      // excused.
       isUnused: () => true,
       release: () => this.#runner.excuse(),
       abandon: (reason) => {
@@ -82,7 +86,7 @@ export class Worker<T> {
   configure(changes: Partial<WorkerSettings>): void {
     this.settings = { ...this.settings, ...changes };
     this.#registration.publish();
-    // Its place in the line has the old number of slots.
+    // Leave the line, because the waiter's key still has the old number of free slots.
     void this.#leave();
     this.#onChange?.();
   }
@@ -107,7 +111,9 @@ export class Worker<T> {
     return Math.max(0, Math.min(perWrite.steps, concurrency - running.size + more));
   }
 
-  /** The jobs are excused first, because the process may be killed before the stop has ended. */
+  /**
+   * Stops taking jobs. Running jobs are excused first, so that they do not count as stalled if the process is killed.
+   */
   #drain(): void {
     void this.#runner.excuse();
     this.#draining.abort(null);
@@ -224,7 +230,10 @@ export class Worker<T> {
     return this.#finished.slice(0, end < 0 ? undefined : end);
   }
 
-  /** For steps that cannot share a command. A result that the cluster rejects is dropped, since the job is done. */
+  /**
+   * Sends one command per finished job, when batching is not possible. A rejected result is dropped, and its job still
+   * completes.
+   */
   async #sendEach(count: number): Promise<undefined> {
     const send = async (finished: Finished<T>): Promise<void> => {
       const { execution, step } = finished;

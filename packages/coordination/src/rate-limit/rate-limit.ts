@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import type { CallOptions } from '@raft/core';
 import { countWithKeys, maxCostInKeys } from '../compat/rate-limit-version-2.js';
@@ -31,8 +31,8 @@ const defaultTimeoutMs = 2_000;
 const upgraded = new WeakSet<Kv>();
 
 /**
- * Counts one call against a sliding window that all processes share. Calls with another `limit` or `windowMs` have their own
- * count. A call that is not allowed counts nothing.
+ * Counts one call against a sliding window that all processes share. Calls with another `limit` or `windowMs` have
+ * their own count. A call that is not allowed counts nothing.
  */
 export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions): Promise<RateLimitResult> {
   checkKv(kv);
@@ -40,8 +40,8 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
   checkInteger('limit', limit, 1);
   checkInteger('windowMs', windowMs, 1);
   checkInteger('cost', cost, 0, limit);
-  // All keys stay under the name's prefix, where processes of earlier releases count them. The calls of those processes do
-  // not say which limit they belong to, so they count towards each.
+  // All keys stay under the name's prefix, where processes of earlier releases count them. The calls of those processes
+  // do not say which limit they belong to, so they count towards each.
   const shared = prefixOf('rate', name);
   const counted = { shared, prefix: `${shared}limit-${limit}-per-${windowMs}ms/`, limit, windowMs, cost };
   const remainder = budgetOf(kv, call);
@@ -62,7 +62,7 @@ rateLimit.reset = async function reset(kv: Kv, name: string, options?: CallOptio
   await kv.deleteAll({ prefix }, { ...withSignal(signal), timeoutMs: timeoutMs ?? defaultTimeoutMs });
 };
 
-/** Gives the options for each request of one call, which share its time. */
+/** Returns a function that gives each request the remainder of the call's timeout. */
 function budgetOf({ clock }: Kv, call: CallOptions): () => CallOptions {
   const timeoutMs = call.timeoutMs ?? defaultTimeoutMs;
   const startedAt = clock.now();

@@ -5,7 +5,10 @@ import { tokenIdOf } from './tokens.js';
 import type { AccessChange, AccessFailure, AccessUser, Permission } from './types.js';
 import { byteRangeText } from './words.js';
 
-/** Of the model as JSON. It decides the results of commands, so it must be equal in every release that has application version 3. */
+/**
+ * The maximum length of the users and roles as JSON. It decides the results of commands, so it must be equal in every
+ * release that has application version 3.
+ */
 const maxModelLength = 2 * 1024 * 1024;
 const rootUser = 'root';
 
@@ -48,7 +51,7 @@ class Draft {
     if (this.enabled) this.#checkRoot(change);
   }
 
-  /** While callers need a name, one of them must be able to change that. */
+  /** While authentication is enabled, a root user must exist. Otherwise nobody could disable it again. */
   #checkRoot({ op }: AccessChange): void {
     const root = this.users.get(rootUser);
     if (root?.roles.includes(rootRole) === true) return;

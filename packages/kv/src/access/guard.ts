@@ -46,26 +46,33 @@ const marksOwners = ({ access, store }: GuardedMap): boolean => access.enabled &
 export const leaseOwnerOf = (map: GuardedMap, guard: Guard | undefined): string | undefined =>
   guard?.user ?? (marksOwners(map) ? '' : undefined);
 
-/** For a command that is no program of the engine, and concerns the whole map. `what` continues "may not". */
+/**
+ * Throws unless the caller has full access. For commands that affect the whole map and bypass the engine. `what`
+ * completes the message "the user may not …".
+ */
 export function checkUnconfined(map: GuardedMap, principal: KvPrincipal | undefined, what: string): void {
   const guard = guardOf(map, principal);
   if (guard !== undefined) throw guard.denial(what);
 }
 
 /**
- * Checks one request of a user, against the state in which the request runs. It sees the engine's operations, so every protocol has the
- * same rules. Its methods throw a `Refusal`.
+ * Checks one request of a user, against the state in which the request runs. It sees the engine's operations, so every
+ * protocol has the same rules. Its methods throw a `Refusal`.
  */
 export class Guard {
   /** The leases that were found to be allowed, as `NEED ID`. */
   readonly #leases = new Set<string>();
   readonly #meter: Meter;
+  readonly #map: GuardedMap;
+  readonly #grants: Grants;
 
   constructor(
-    private readonly map: GuardedMap,
+    map: GuardedMap,
     readonly user: string,
-    private readonly grants: Grants,
+    grants: Grants,
   ) {
+    this.#map = map;
+    this.#grants = grants;
     this.#meter = new Meter(map.settings.workLimits);
   }
 
@@ -90,7 +97,7 @@ export class Guard {
       case 'recipe':
         return this.#write(withPrefix(step.prefix), true, step.lease ?? null);
       case 'grant':
-        if (this.grants.write.isEmpty) throw this.denial('grant a lease, since it may write no key');
+        if (this.#grants.write.isEmpty) throw this.denial('grant a lease, since it may write no key');
         return;
       case 'renew':
         return this.#mayRenewUnowned(step.lease) ? undefined : this.lease('write', step.lease);
@@ -118,26 +125,26 @@ export class Guard {
 
   /** The prefixes that the user was granted for reading. */
   readablePrefixes(): string[] {
-    const starts = this.grants.read.starts.map((bytes) => Buffer.from(bytes, 'latin1').toString());
+    const starts = this.#grants.read.starts.map((bytes) => Buffer.from(bytes, 'latin1').toString());
     return starts.filter((start) => this.mayRead(start));
   }
 
   lease(need: Need, id: string): void {
     if (this.#leases.has(`${need} ${id}`)) return;
-    // Counted beforehand, because the order of a lease's keys differs between members.
-    this.#meter.visit(this.map.store.leases.countKeys(id));
+    // Meter all keys up front. Their order differs between members, so an early exit would count differently on each.
+    this.#meter.visit(this.#map.store.leases.countKeys(id));
     if (!this.#allowsLease(need, id)) throw this.denial(`use lease ${id}, which belongs to others`);
     this.#leases.add(`${need} ${id}`);
   }
 
   /** False for a lease that has ended since the list was begun, because its owner is no longer known. */
   listsLease(id: string): boolean {
-    return this.map.store.leases.get(id) !== undefined && this.#allowsLease('read', id);
+    return this.#map.store.leases.get(id) !== undefined && this.#allowsLease('read', id);
   }
 
-  /** A lease stands for its keys. While it has none, it belongs to the user that granted it. */
+  /** Access to a lease requires access to all its keys. A lease without keys belongs to the user that granted it. */
   #allowsLease(need: Need, id: string): boolean {
-    const { leases } = this.map.store;
+    const { leases } = this.#map.store;
     const keys = leases.keysOf(id);
     if (keys.length > 0) return keys.every((key) => this.#allows(need, one(key)));
     const lease = leases.get(id);
@@ -149,34 +156,34 @@ export class Guard {
    * Attaching a key stays forbidden, since that would let the user revoke the lease and shut its holder out.
    */
   #mayRenewUnowned(id: string): boolean {
-    const { leases } = this.map.store;
-    if (!marksOwners(this.map) || this.grants.write.isEmpty) return false;
+    const { leases } = this.#map.store;
+    if (!marksOwners(this.#map) || this.#grants.write.isEmpty) return false;
     return leases.countKeys(id) === 0 && leases.get(id)?.owner === undefined;
   }
 
   /** How many keys of a lease the user may read. */
   countKeys(lease: string): number {
-    const keys = this.map.store.leases.keysOf(lease);
+    const keys = this.#map.store.leases.keysOf(lease);
     this.#meter.visit(keys.length);
     return keys.filter((key) => this.#allows('read', one(key))).length;
   }
 
-  /** `what` continues "may not". */
+  /** Builds a permission error. `what` completes the message "the user may not …". */
   denial(what: string): Refusal {
     return denied('permissionDenied', `the user '${this.user}' may not ${what}`);
   }
 
   #allows(need: Need, keys: Keys): boolean {
     const range = byteRangeOf(keys);
-    return range === null || this.grants[need].covers(range);
+    return range === null || this.#grants[need].covers(range);
   }
 
   #write(keys: Keys, alsoReads: boolean, expiry: Expiry | null): void {
     this.keys('write', keys);
     if (alsoReads) this.keys('read', keys);
     if (typeof expiry !== 'string' || expiry === '') return;
-    // The owner is spared the check, with which filling a lease would take quadratic time.
-    if (this.map.store.leases.get(expiry)?.owner !== this.user) this.lease('write', expiry);
+    // Skip the check for the lease's owner. It visits every key, so filling a lease would take quadratic time.
+    if (this.#map.store.leases.get(expiry)?.owner !== this.user) this.lease('write', expiry);
   }
 }
 

@@ -12,7 +12,10 @@ const overheadBytes = { name: 250, item: 60 };
 /** Many users can share a role with many permissions, so the cache of their grants needs a bound. */
 const maxCachedPermissions = 20_000;
 
-/** The users and roles. They are replicated state, apart from the keys. A change makes a new model, so a snapshot can keep the old one. */
+/**
+ * The users and roles. They are replicated state, apart from the keys. A change makes a new model, so a snapshot can
+ * keep the old one.
+ */
 export class AccessModel implements AccessView {
   readonly #grants = new Map<AccessUser, Grants>();
   #cachedPermissions = 0;
@@ -30,7 +33,7 @@ export class AccessModel implements AccessView {
     return new AccessModel(enabled, revision, new Map(users), new Map(roles));
   }
 
-  /** Whether it was never changed. */
+  /** Whether the users and roles were never changed. */
   get isInitial(): boolean {
     return this.revision === 1;
   }
@@ -39,7 +42,7 @@ export class AccessModel implements AccessView {
     return { enabled: this.enabled, revision: this.revision, users: [...this.users], roles: [...this.roles] };
   }
 
-  /** What the quota counts. */
+  /** The size of the users and roles, as the quota counts it. */
   get bytes(): number {
     if (this.isInitial) return 0;
     if (this.#bytes !== undefined) return this.#bytes;

@@ -1,4 +1,6 @@
-/** Permissions are ranges of byte strings. Native requests order their keys by UTF-16 units, which differs beyond ASCII. */
+/**
+ * Permissions are ranges of byte strings. Native requests order their keys by UTF-16 units, which differs beyond ASCII.
+ */
 
 import type { Keys } from '../engine/operations.js';
 import { asciiLength, byteKey } from '../store/byte-keys.js';
@@ -20,7 +22,7 @@ export function byteRangeOf(keys: Keys): KeyRange | null {
   const { start, end } = keys.range;
   if (end !== null && end <= start) return null;
   if (keys.kind === 'byteRange' || asciiLength(start + (end ?? '')) < 0) return keys.range;
-  // A lone surrogate has no bytes of its own. After the shared prefix, the two orders agree as far as a bound is ASCII.
+  // A lone surrogate has no UTF-8 encoding. After the shared prefix, the two orders agree as far as a bound is ASCII.
   const shared = sharedPrefix(keys.range).split(/\p{Surrogate}/u, 1)[0]!;
   const trusted = (bound: string): string => {
     const length = asciiLength(bound.slice(shared.length));

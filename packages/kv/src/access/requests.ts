@@ -11,7 +11,7 @@ export function requestAs(principal: KvPrincipal | undefined, request: unknown):
   return principal === undefined ? request : ({ type: 'as', principal, request } satisfies RequestAs);
 }
 
-/** The principal has not been checked. */
+/** Checks only the type of the request. The caller must still validate the principal. */
 export function isRequestAs(request: unknown): request is RequestAs {
   return isObject(request) && request.type === 'as';
 }

@@ -7,7 +7,7 @@ export const isUserToken = (token: string): boolean => token.startsWith(mark);
 
 export const hashOfToken = (token: string): string => createHash('sha256').update(token).digest('hex');
 
-/** Names a token among those of its user. */
+/** The short id by which a user's token is listed and revoked. */
 export const tokenIdOf = (hash: string): string => hash.slice(0, 8);
 
 export function newUserToken(): { readonly token: string; readonly hash: string; readonly id: string } {

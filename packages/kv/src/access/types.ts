@@ -20,9 +20,9 @@ export interface AccessUser {
   readonly tokens: readonly string[];
 }
 
-/** Immutable. */
+/** An immutable view of the users and roles. */
 export interface AccessView {
-  /** Whether a caller without a name is refused. Users are confined either way. */
+  /** Whether anonymous callers are rejected. The permissions of named users apply either way. */
   readonly enabled: boolean;
   /** Starts at 1, and counts the commands that have changed users or roles. */
   readonly revision: number;
@@ -58,7 +58,7 @@ export interface RequestAs {
   readonly request: unknown;
 }
 
-/** Why a principal's request was refused. The names are those of etcd's errors. */
+/** Why a principal's request was rejected. The names are those of etcd's errors. */
 export type Denial = 'permissionDenied' | 'invalidAuthToken' | 'userEmpty';
 
 export type AccessFailure =

@@ -12,7 +12,7 @@ export const maxKeyBytes = 4_096;
 export const maxRangeLimit = 10_000;
 /** The most conditions of a transaction, and the most steps of each branch. */
 export const maxOperations = 1_000;
-/** What `append` adds to its prefix. */
+/** The length of the sequence number that `append` adds to its prefix. */
 export const sequenceDigits = 16;
 /** About 300 years, which keeps deadlines among the safe integers. */
 const maxTtlMs = 1e13;
@@ -40,7 +40,7 @@ export function plainValueProblem(command: Fields): Problem {
 
 /** Bytes must be in canonical base64, so that equal bytes are equal text. */
 export function wireValueProblem(holder: Fields): Problem {
-  // It was checked before it was attached, and reading it would parse it.
+  // An attachment was validated when it was attached. Reading `value` here would parse it needlessly.
   if (attachmentAt(holder, 'value') !== undefined) return undefined;
   const { value, encoding } = holder;
   if (encoding === undefined) return valueProblem(value);

@@ -2,7 +2,7 @@ import { RaftError } from '@raft/core';
 import { limitRanges } from '../store/limits.js';
 import { isObject, optionalIntegerProblem, type Problem, unknownFieldProblem } from './fields.js';
 
-/** Of `KvStateMachine`. */
+/** Validates the options of `KvStateMachine`. */
 export function checkOptions(options: unknown): void {
   const problem = optionsProblem(options);
   if (problem !== undefined) throw new RaftError('RAFT_INVALID_CONFIG', `KvStateMachine: ${problem}`);

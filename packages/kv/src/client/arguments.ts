@@ -1,4 +1,7 @@
-/** What each call of the client takes. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
+/**
+ * What each call of the client takes. `OptionRules` says which unknown names are rejected, and which only cause a
+ * warning.
+ */
 
 import { type ApplyOptions, callRules, OptionRules } from '@raft/core';
 import { limitRanges } from '../store/limits.js';
@@ -9,7 +12,7 @@ import { plainValue } from './plain-value.js';
 
 const code = 'RAFT_INVALID_COMMAND';
 
-/** For calls to which other libraries give an expiry, a version or a limit by position. */
+/** Rejects a surplus argument, because other libraries take an expiry, a version or a limit in that position. */
 const isRequest = (argument: unknown): boolean => !(argument instanceof AbortSignal);
 
 const write = callRules.apply.with({ code });
@@ -39,7 +42,7 @@ const readOfPage = readOfKeys.with({ lacks: { 'after reverse': selecting } });
 const keys = { prefix: 'string', start: 'string', end: 'string' } as const;
 const selector = callRules.none.with({
   code,
-  // A `KvRange` or `KvCount` has a `type`, and fits the parameter.
+  // Allow `type`, so that callers can pass a `KvRange` or `KvCount`.
   types: { ...keys, revision: 'number', type: 'label' },
   lacks: { 'key filter match pattern glob startsWith beginsWith namespace': 'select keys by prefix, start and end' },
 });
@@ -168,7 +171,7 @@ export const rules = {
   compact: write.with({ call: 'compact' }),
 };
 
-/** Any other object passes, because a stand-in for a node need have only the methods that are used. */
+/** Rejects common mistakes only, because a mock node may have just the methods that a test uses. */
 export function checkNode(node: KvNode): void {
   if (node instanceof Promise) throw rules.client.error('was given a promise: await it first');
   // The results of `startNode` and `joinCluster` hold a node or a client.
@@ -182,7 +185,7 @@ export function entriesOf<V>(
 ): { key: string; value: V }[] {
   if (!Array.isArray(entries)) throw rules.setMany.error('takes an array of { key, value }');
   return Array.from(entries, (given, i) => {
-    // The lease of an entry that was read describes its past, and asks for nothing. It only gets a warning.
+    // An entry from a read carries its old lease. That is no request to attach the key, so it only causes a warning.
     const wasRead = given?.version !== undefined && given.lease !== undefined;
     if (wasRead) formerLease.check({ lease: given.lease });
     const { key, value } = entry.required(
@@ -194,7 +197,7 @@ export function entriesOf<V>(
   });
 }
 
-/** The parts of the call's expiry that an entry only repeats. */
+/** Returns the call's expiry unless the entry asks for a different one. Repeating the same expiry is allowed. */
 function sameExpiry(given: object, expiry: KvExpiry | undefined): KvExpiry | undefined {
   const { ttlMs = expiry?.ttlMs, lease = expiry?.lease }: KvExpiry = given ?? {};
   return ttlMs === expiry?.ttlMs && lease === expiry?.lease ? expiry : undefined;
@@ -212,7 +215,7 @@ export function txnOptionsOf<V>(
   return rules.txn.check(options, surplus, isHarmless ? { ttlMs: true, lease: true } : undefined);
 }
 
-/** An entry that was read stands for its version. */
+/** Validates an expectation. An entry from a read is accepted too, and means "still has this version". */
 export function expectationOf<V>(key: string, given: KvExpectation<V>): KvExpectation<V> {
   const all: Partial<Record<'key' | 'version' | 'value' | 'lease', unknown>> = given ?? {};
   const isEntry = all.key !== undefined && all.version !== undefined && all.value !== undefined;
@@ -228,7 +231,7 @@ export function expectationOf<V>(key: string, given: KvExpectation<V>): KvExpect
   return (value === undefined ? rest : { ...rest, value: plainValue(value, 'expect.value') }) as KvExpectation<V>;
 }
 
-/** A caller's own session recognizes a retry by its bytes, and the retry may be part of another trace. */
+/** Removes the trace context from pushes. A session recognizes a retry by its bytes, which a new trace would change. */
 export function withoutTraces<V>(txn: KvTxn<V>): KvTxn<V> {
   const untraced = (step: KvOperation<V>): KvOperation<V> =>
     step?.type === 'push' ? { ...step, trace: undefined } : step;

@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import { isUint8Array } from 'node:util/types';
 import {
@@ -65,7 +65,10 @@ export interface KvDeleteOptions<V = JsonValue> extends ApplyOptions {
 }
 
 export interface KvReadOptions extends ReadOptions {
-  /** Reads the state after this log index. Throws `RAFT_COMPACTED` if the history no longer has it. Default: the current state. */
+  /**
+   * Reads the state after this log index. Throws `RAFT_COMPACTED` if the history no longer has it. Default: the current
+   * state.
+   */
   readonly revision?: number;
 }
 
@@ -90,8 +93,8 @@ export interface KvHistory {
 
 /**
  * A client for the cluster's key-value map, usable through any node. Throws the errors of `apply` and `read`. An
- * invalid command, a misspelt option or one that the call would not honour is rejected with `RAFT_INVALID_COMMAND` before
- * anything is sent.
+ * invalid command, a misspelt option or one that the call would not honour is rejected with `RAFT_INVALID_COMMAND`
+ * before anything is sent.
  *
  * `V` is the type of the values; include `Uint8Array` to read bytes. It is not checked at run time.
  */
@@ -100,7 +103,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   readonly clock: Clock;
   /** What this client puts before every key: the prefixes of its namespaces, or ''. */
   readonly prefix: string;
-  /** @internal What this process holds through the node, whose stop waits for it. */
+  /** @internal The leases, locks and jobs that this process holds. A graceful stop of the node waits for them. */
   readonly holdings: Holdings;
   /** @internal */
   readonly commands: MapCommands;
@@ -131,8 +134,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   }
 
   /**
-   * A client for the keys under `prefix`, which it adds to every key that it sends, and takes off every key that it returns. Namespaces
-   * nest, and the recipes of `@raft/coordination` work in them. Revisions, leases and limits stay those of the whole map.
+   * A client for the keys under `prefix`, which it adds to every key that it sends, and takes off every key that it
+   * returns. Namespaces nest, and the recipes of `@raft/coordination` work in them. Revisions, leases and limits stay
+   * those of the whole map.
    */
   namespace<W extends JsonValue | Uint8Array | JsonFields<W> = V>(prefix: string): KvClient<W> {
     rules.namespace.check(undefined, arguments[1]);
@@ -155,7 +159,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const call = rules.set.check(options, arguments[3]);
     const step = { type: 'set', key, value: plainValue(value, 'value') as V } as const;
     if (!isPlain(value, call)) return done(await this.#changeIf(key, undefined, { ...step, ...expiryOf(call) }, call));
-    // As `#change` does it, but with one promise less.
+    // `#change` is inlined here to save a promise on the hot path.
     try {
       return done(written(await this.#node.apply(checked(step as KvCommand), inOrder(this.#node, call))));
     } catch (error) {
@@ -193,7 +197,10 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return inWaves(list, (wave) => Promise.allSettled(wave.map(({ key, value }) => this.set<T>(key, value, call))));
   }
 
-  /** Compare-and-set. The expectation is `{ version }`, `{ value }`, an entry that was read, or `{ version: 0 }` for an absent key. */
+  /**
+   * Compare-and-set. The expectation is `{ version }`, `{ value }`, an entry that was read, or `{ version: 0 }` for an
+   * absent key.
+   */
   async cas<T = V, E = V>(
     key: string,
     expect: KvExpectation<KvInput<V, E>>,
@@ -285,8 +292,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   }
 
   /**
-   * Yields the changes of a key or prefix in order, without gaps or repeats. Throws `RAFT_COMPACTED` if the history no longer has
-   * the next one, and the reason of `signal` when that aborts. It ends without an error when the node is stopped gracefully.
+   * Yields the changes of a key or prefix in order, without gaps or repeats. Throws `RAFT_COMPACTED` if the history no
+   * longer has the next one, and the reason of `signal` when that aborts. It ends without an error when the node is
+   * stopped gracefully.
    */
   watch(options: KvWatchOptions): AsyncGenerator<KvEvent<V>, void> {
     return watchEvents(this.#node, rules.watch.required(options, arguments[1]));
@@ -318,7 +326,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     if (renewer !== undefined) await renewer.prepare(ttlMs);
     let sentAt = clock.now();
     const lease = await this.#grant(ttlMs, call);
-    // After a slow grant, as during an election, little of the time could be trusted.
+    // A slow grant, as during an election, may have used up most of the TTL. So renew the lease before returning it.
     if (clock.now() - sentAt >= ttlMs / 2) {
       sentAt = clock.now();
       await lease.keepAlive(call.signal && { signal: call.signal });
@@ -328,7 +336,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return renewed(lease, clock.now() - sentAt, holdings, start);
   }
 
-  /** Restarts a lease's time, ahead of commands that wait. Throws `RAFT_LEASE_EXPIRED` if it has ended. */
+  /** Renews a lease, ahead of queued commands. Throws `RAFT_LEASE_EXPIRED` if the lease has ended. */
   async keepAlive(lease: string, options?: ApplyOptions): Promise<void> {
     const call = rules.keepAlive.check(options, arguments[2]);
     const command = { type: 'keepAlive', lease } as const;
@@ -347,7 +355,10 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return { existed, deleted };
   }
 
-  /** How long a lease has left; null if it has ended. It is a command, because the cluster's time is only known at an entry of the log. */
+  /**
+   * How long a lease has left; null if it has ended. It is a command, because the cluster's time is only known at an
+   * entry of the log.
+   */
   async timeToLive(lease: string, options?: ApplyOptions): Promise<KvLeaseStatus | null> {
     const call = rules.timeToLive.check(options, arguments[2]);
     return (await this.txn({ then: [{ type: 'timeToLive', lease }] }, call)).results[0];
@@ -387,7 +398,10 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return (await query<KvUsage>(this.#node, { type: 'usage' }, rules.usage.check(options, arguments[1]))).value;
   }
 
-  /** Sets limits for the whole cluster. They take precedence over the members' own settings; null returns one to its default. */
+  /**
+   * Sets limits for the whole cluster. They take precedence over the members' own settings; null returns one to its
+   * default.
+   */
   async setLimits(limits: KvLimitChanges, options?: ApplyOptions): Promise<void> {
     const call = rules.setLimits.check(options, arguments[2]);
     await applyOnce(this.#node, { ...rules.limits.required(limits), type: 'limit' }, call);
@@ -407,7 +421,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return { id, ttlMs, keepAlive, revoke, [Symbol.asyncDispose]: () => revoke() };
   }
 
-  /** The revision may stand among the keys or among the options. It is a part of the query, and no option of the node. */
+  /**
+   * Moves `options.revision` into the query. Callers may give it in either argument, but the node has no such option.
+   */
   async #readAt<A>(asked: KvQuery, options: KvReadOptions | undefined): Promise<A> {
     if (options?.revision === undefined) return (await query<A>(this.#node, asked, options)).value;
     const { revision } = options;
@@ -425,7 +441,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     }
   }
 
-  /** A write that the commands of application version 1 cannot express. */
+  /** Uses a transaction for a write that the single-key commands of application version 1 cannot express. */
   async #changeIf(
     key: string,
     condition: KvCondition<V> | undefined,
@@ -459,7 +475,7 @@ function written<V>({ value, index }: ApplyResult<KvResult>): KvWritten<V> {
   return { ok: false, current: fromWire(result.current), index };
 }
 
-/** A command without an expectation cannot fail it. */
+/** Narrows the result of an unconditional write, which always succeeds. */
 function done<V>(result: KvWritten<V>): KvDone {
   if (result.ok) return result;
   throw RaftError.internal('an unconditional set reported a failed condition');

@@ -107,7 +107,7 @@ export class MapCommands {
   }
 }
 
-/** What a member answers that does not know a step or a query, or that must not use it yet. */
+/** Whether the error may mean that the member or the cluster is too old for a step or query. */
 export function mayBeTooOld(error: unknown): boolean {
   const codes: readonly string[] = ['RAFT_UNSUPPORTED_VERSION', 'RAFT_INVALID_COMMAND', 'RAFT_COMMAND_REJECTED'];
   return error instanceof RaftError && codes.includes(error.code);

@@ -3,32 +3,36 @@ import type { Holding, Holdings } from '@raft/core/internal';
 import { rules } from './arguments.js';
 import { notRenewed, type Renewal, type RenewalOrder, trustedShare } from './renewal.js';
 
-/** Keys that are written with its id end with it: `ttlMs` after the last `keepAlive`, or when it is revoked. */
+/** A lease. The keys attached to it are deleted `ttlMs` after the last `keepAlive`, or when it is revoked. */
 export interface KvLease extends AsyncDisposable {
   readonly id: string;
   readonly ttlMs: number;
-  /** Restarts its time, once. Throws `RAFT_LEASE_EXPIRED` if it has ended. */
+  /** Renews the lease once. Throws `RAFT_LEASE_EXPIRED` if it has ended. */
   keepAlive(options?: CallOptions): Promise<void>;
-  /** Ends it and deletes its keys. Does nothing if it has ended. `await using` calls it. */
+  /** Ends the lease and deletes its keys. Does nothing if it has already ended. `await using` calls this method. */
   revoke(options?: CallOptions): Promise<void>;
 }
 
 /** A lease that renews itself until it is revoked. */
 export interface KvRenewedLease extends KvLease {
   /**
-   * Aborts with `RAFT_LEASE_EXPIRED` when the lease is revoked, when its node begins to stop, or shortly before it can expire
-   * because renewals fail. A process that is paused sees that late.
+   * Aborts with `RAFT_LEASE_EXPIRED` when the lease is revoked, when its node begins to stop, or shortly before it can
+   * expire because renewals fail. A process that is paused sees that late.
    */
   readonly signal: AbortSignal;
   /** Whether the holder can still rely on it. Unlike `signal`, this is right immediately after a pause. */
   isHeld(): boolean;
-  /** @internal Marks a handler that runs under this lease: a stop waits for it, and does not revoke the lease meanwhile. */
+  /**
+   * @internal Marks a handler that runs under this lease: a stop waits for it, and does not revoke the lease meanwhile.
+   */
   inUse(): Disposable;
 }
 
-/** A revocation gets this long even if the lease should have ended, because the cluster's time stands still without a leader. */
+/**
+ * The minimum timeout of a revocation. An overdue lease may still exist, because cluster time pauses without a leader.
+ */
 const leastRevokeMs = 100;
-/** Beyond this, the node's own timeout is the shorter one. */
+/** If a lease has more time left than this, its revocation uses the node's default timeout. */
 const mostRevokeMs = 30_000;
 
 export function renewed(
@@ -70,7 +74,7 @@ export function renewed(
         call?.timeoutMs === undefined && leftMs < mostRevokeMs ? { ...call, timeoutMs: leftMs } : call,
       );
     } catch (error) {
-      // The stop has revoked it already, or has left it to expire.
+      // A graceful stop has already revoked the lease, or has left it to expire.
       if (!holdings.isGraceful || RaftError.from(error).code !== 'RAFT_STOPPED') throw error;
     } finally {
       forget();

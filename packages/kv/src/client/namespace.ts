@@ -7,7 +7,10 @@ import { isCompleteGuard } from './lock-guard.js';
 import { applyOnce, checked, inOrder, type KvNode } from './node.js';
 import { closing } from './watch.js';
 
-/** A node as a client under a prefix needs it. Its commands share the session of `node`, and so keep their order with the others. */
+/**
+ * Wraps a node so that all keys get a prefix. Commands share the session of `node`, which keeps them in order with
+ * those of other clients.
+ */
 export function namespaced(node: KvNode, namespace: string, holdings: Holdings): KvNode {
   const keys = new Keys(namespace);
   const apply = async (command: MapCommand, options?: ApplyOptions): Promise<ApplyResult<unknown>> => {
@@ -64,7 +67,7 @@ class Keys {
     return query.type === 'get' || query.type === 'range' || query.type === 'count' ? this.selector(query) : query;
   }
 
-  /** A field that is invalid stays so, for the state machine to reject. */
+  /** Prefixes the keys and bounds of a request. Invalid fields are left unchanged, so that they are still rejected. */
   selector<T extends object>(given: T): T {
     const outer: Record<string, unknown> = { ...(given as Fields) };
     if (outer.key === undefined && outer.prefix === undefined) outer.prefix = '';
@@ -87,7 +90,7 @@ class Keys {
     return { entries: entries.map((one) => this.entry(one)), next: next?.slice(this.#namespace.length) ?? null };
   }
 
-  /** For anything that may have a `key`. */
+  /** Removes the prefix from the `key` of an entry, event or result, if it has one. */
   entry<T>(entry: T): T {
     const key = (entry as Fields | null)?.key;
     return typeof key === 'string' ? { ...entry, key: key.slice(this.#namespace.length) } : entry;
@@ -95,7 +98,7 @@ class Keys {
 
   #item(item: object): object {
     const { type, lease, namespace = this.#namespace } = item as Fields;
-    // A step from `pushStep` knows where its queue is, so it fits the transaction of any client.
+    // A step from `pushStep` keeps its queue's namespace, so it works in a transaction of any client.
     if (isOfQueue(item)) return { ...(item as Fields), namespace };
     if (isCompleteGuard(item)) return item;
     return type === 'timeToLive' && lease !== undefined ? item : this.selector(item);

@@ -19,20 +19,25 @@ import { SharedSession } from './session.js';
 
 type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 
-/** What the client needs of a `RaftNode` whose state machine is a `KvStateMachine`, or of a connection from `@raft/client`. */
+/**
+ * What the client needs of a `RaftNode` whose state machine is a `KvStateMachine`, or of a connection from
+ * `@raft/client`.
+ */
 export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> &
   Partial<Pick<Member, 'watch' | 'session'>> & {
     /** @internal */
     readonly holdings?: Holdings;
     /** @internal */
     readonly renewer?: Renewer;
-    /** @internal Of a connection that encodes commands for the log. */
+    /** @internal Present on a connection that encodes commands for the log itself. */
     readonly commandHooks?: MachineHooks;
-    /** @internal Set if it adds `prefix` to the keys, and passes the calls on to `of`. */
+    /** @internal Present on a namespace wrapper, which adds `prefix` to the keys and forwards calls to `of`. */
     readonly inNamespace?: { readonly prefix: string; readonly of: KvNode };
   };
 
-/** The same node with the whole protocol. `KvNode` names only the commands and queries that programs send themselves. */
+/**
+ * The same node with the whole protocol. `KvNode` names only the commands and queries that programs send themselves.
+ */
 type ProtocolNode = Pick<RaftNode<MapCommand, unknown, MapQuery, unknown>, 'apply' | 'read'>;
 
 /** One session per node, however many clients use it: each open session costs every member memory. */
@@ -85,13 +90,16 @@ function sessionOf(node: KvNode): SharedSession {
   return session;
 }
 
-/** The options for commands that need no session. They join it while it has others, so that they do not overtake those. */
+/**
+ * Routes a command that needs no session through the shared session while that is busy, so that it cannot overtake
+ * earlier commands.
+ */
 export function inOrder(node: KvNode, options: ApplyOptions | undefined): ApplyOptions | undefined {
   const session = sessions.get(node);
   return session?.isBusy === true && options?.session === undefined ? { ...options, session } : options;
 }
 
-/** A query for the sake of its index. It selects no key, so it needs no permission. */
+/** A query that is sent only to get the current log index. It selects no key, so it needs no permission. */
 export const countOfNothing: MapQuery = { type: 'count', end: '' };
 
 /** Reads, and makes sure that the node has reached the query's revision. */

@@ -4,9 +4,10 @@ import { jsonProblem, maxJsonDepth } from '../json.js';
 import type { KvTxn } from '../txn-types.js';
 
 /**
- * The value as the map stores it: bytes, or JSON made of this realm's plain objects. Other plain data is copied into that form:
- * objects of another realm, database rows and other instances that hold their content in their own properties. Properties that are
- * `undefined` are left out. Throws, with the path, for a part that a reader would not get back.
+ * The value as the map stores it: bytes, or JSON made of this realm's plain objects. Other plain data is copied into
+ * that form: objects of another realm, database rows and other instances that hold their content in their own
+ * properties. Properties that are `undefined` are left out. Throws, with the path, for a part that a reader would not
+ * get back.
  *
  * @internal
  */
@@ -74,7 +75,7 @@ function fieldsOf(object: object, path: string): [string, unknown][] {
   return fields.filter(([, value]) => value !== undefined);
 }
 
-/** Whether the object inherits data or getters, or has methods and no field that they could work on: JSON would store none of that. */
+/** Whether JSON would lose the object's content: it inherits data or getters, or has methods but no own fields. */
 function hidesContent(object: object, hasFields: boolean): boolean {
   for (let above = Object.getPrototypeOf(object); above !== null; above = Object.getPrototypeOf(above)) {
     // This is `Object.prototype`, of whichever realm.

@@ -16,7 +16,7 @@ export interface RenewalOrder {
   readonly ttlMs: number;
   /** The time since the grant or the latest renewal was sent. The lease lasts at least `ttlMs` from then. */
   readonly ageMs: number;
-  /** Called at most once, and not after `stop`. `why` continues a sentence that begins with the lease. */
+  /** Reports the loss of the lease: at most once, and never after `stop`. `why` completes the message "lease ID …". */
   lost(why: string, cause: unknown): void;
 }
 
@@ -25,7 +25,7 @@ export interface RenewalOrder {
  * @internal
  */
 export interface Renewer {
-  /** Resolves when it is ready for a lease with this TTL. */
+  /** Resolves when the renewer is ready for a lease with this TTL. */
   prepare(ttlMs: number): Promise<void>;
   start(order: RenewalOrder): Renewal;
 }
@@ -34,7 +34,7 @@ export interface Renewer {
 export interface RenewalMeans {
   readonly clock: Clock;
   keepAlive(options: CallOptions): Promise<void>;
-  /** A renewal is put off while this returns false. */
+  /** Renewals are postponed while this returns false. */
   mayRenew?(): boolean;
   /** Gets each new value of `trustedMs`. */
   extended?(trustedMs: number): void;
@@ -93,7 +93,8 @@ export function renewLease({ ttlMs, ageMs, lost }: RenewalOrder, means: RenewalM
 
   const renew = (): void => {
     const sentAt = clock.now();
-    // After a pause, a renewal would keep others waiting for a holder that is about to give up.
+    // The process was paused past the deadline, so the holder is about to give up. Renewing would only delay other
+    // contenders.
     if (sentAt >= trustedUntil) return;
     if (means.mayRenew?.() === false) return retry();
     means.keepAlive({ signal, timeoutMs: ttlMs }).then(

@@ -4,13 +4,13 @@ import type { KvCommand, KvResult } from '../types.js';
 type Session = ClientSession<KvCommand, KvResult>;
 type Result = ApplyResult<KvResult>;
 
-/** The session in which a member's clients apply their commands. It replaces one that has expired, and keeps their order meanwhile. */
+/** The session shared by all clients of a member. An expired session is replaced without reordering commands. */
 export class SharedSession {
   #session: Session | undefined;
   #calls = 0;
-  /** The calls that a session has and has not answered. */
+  /** The number of calls that were sent and have no response yet. */
   #inFlight = 0;
-  /** The calls that wait until the expired session has answered all of its, by the order in which they were made. */
+  /** The calls that wait for the expired session to drain, keyed by call order. */
   #waiting: Map<number, () => void> | null = null;
   readonly #open: () => Session;
 
@@ -18,7 +18,7 @@ export class SharedSession {
     this.#open = open;
   }
 
-  /** A command that went around the session could overtake others. */
+  /** Whether calls are pending, which a command sent outside the session could overtake. */
   get isBusy(): boolean {
     return this.#inFlight > 0 || this.#waiting !== null;
   }

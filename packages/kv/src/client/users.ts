@@ -4,7 +4,7 @@ import type { AccessChange, AccessImage, AccessResult, AccessView, KvPrincipal }
 import { inProcess } from '../protocol.js';
 import { applyOnce, type KvNode, query } from './node.js';
 
-/** Makes all the changes or none, once. */
+/** Applies changes of users and roles atomically and exactly once. */
 export async function changeAccess(
   node: KvNode,
   changes: readonly AccessChange[],
@@ -20,7 +20,10 @@ export async function readAccess(node: KvNode, options?: ReadOptions): Promise<A
   return Array.isArray(value.users) ? AccessModel.of(value as AccessImage) : (value as AccessView);
 }
 
-/** What this member has applied so far. Undefined if its state machine wraps the map without passing on `access`. */
+/**
+ * The users and roles as this member has applied them. Undefined if its state machine wraps the map without passing on
+ * `access`.
+ */
 export function accessViewOf({ access }: { readonly access: StateAccess | undefined }): AccessView | undefined {
   return access?.view as AccessView | undefined;
 }

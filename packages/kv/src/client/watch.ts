@@ -28,7 +28,7 @@ export function watchBatches<V>(node: KvNode, options: KvWatchOptions): Batches<
     node.watch!(keys, first === undefined ? call : { ...call, from: first });
   let changes = initial ? undefined : open(from);
   let isClosed = false;
-  // One that is opened after the stop throws, or a loop that opens one after another would spin.
+  // A watch opened after the node has stopped must throw. If it ended silently, a loop that reopens it would spin.
   const holdings = node.holdings?.hasEnded === false ? node.holdings : undefined;
 
   async function* batches(): Batches<V> {
@@ -42,13 +42,16 @@ export function watchBatches<V>(node: KvNode, options: KvWatchOptions): Batches<
     }
   }
 
-  /** The watch collects changes from the first page on, so the history need not reach back to it when the reader is ready. */
+  /**
+   * Opens the watch right after the first page, so that changes are not compacted while a slow reader handles the
+   * listing.
+   */
   async function* listingAndFirstChange(): Batches<V> {
     const range = rangeOf(keys);
     const first = await query<KvPage<V>>(node, range, call);
     if (isClosed) return yield await listing(node, range, first, call);
     changes = open(first.index + 1);
-    // A watch opens at its first `next`. A failure waits for the reader, who may never come back for it.
+    // A watch opens at its first `next`. Mark the promise as handled, because the reader may stop before awaiting it.
     const firstChange = changes.next();
     firstChange.catch(() => {});
     yield await listing(node, range, first, call);
@@ -91,7 +94,8 @@ async function listing<V>(
   call: Pick<WatchOptions, 'signal'>,
 ): Promise<WatchBatch<KvEvent<V>>> {
   const local = { ...call, consistency: 'local' } as const;
-  // A remote node has opened the watch once it answers a later read. A listing of one page would have none.
+  // The response to a later read proves that a remote node has opened the watch. A one-page listing needs an extra read
+  // for that.
   if (first.next === null) await query(node, countOfNothing, local);
   const events: KvEvent<V>[] = [];
   for (let page = first; ; ) {

@@ -6,7 +6,10 @@ import { asciiLength, byteKey, storedRange } from '../store/byte-keys.js';
 import { contains, type KeyRange } from '../store/key-range.js';
 import type { Pair } from '../store/record.js';
 
-/** Gives the same keys as `IndexedByteOrder`, but visits more. The visits decide which commands the meter rejects. */
+/**
+ * The byte order of application versions 1 to 3. It visits more keys than `IndexedByteOrder`, and is kept because the
+ * number of visits decides which logged commands exceed the limits.
+ */
 export const sortingByteOrder: ByteOrder = {
   treeRange: storedRange,
   scan: scanBytes,
@@ -19,7 +22,10 @@ export const sortingByteOrder: ByteOrder = {
 
 type Keyed = readonly [byteKey: string, pair: Pair];
 
-/** Only the keys that share an ASCII prefix, followed by another character, are out of order in the tree. They are adjacent. */
+/**
+ * Only the keys that share an ASCII prefix, followed by another character, are out of order in the tree. They are
+ * adjacent.
+ */
 function* scanBytes(state: State, range: KeyRange, meter: Meter, visit: Visitor): Sliced<void> {
   const run: Keyed[] = [];
   let runPrefix: string | null = null;

@@ -11,7 +11,7 @@ import { removalKeptMs, removalMarker } from '../recipes/queue/layout.js';
 import { maxResultBytesOf, maxResults, noRoomForResult, valueField } from '../recipes/queue/outcomes.js';
 import type { Meta } from '../recipes/queue/records.js';
 
-/** The life of a job in application version 3, where an expired claim uses up an attempt. It must never change. */
+/** The job lifecycle in application version 3, where an expired claim uses up an attempt. It must never change. */
 export const version3Jobs: JobRules = {
   complete(editor, job, step, value) {
     editor.erase(job);

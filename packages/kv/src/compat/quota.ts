@@ -7,7 +7,7 @@ const jobOverheadBytes = 200;
 const reserve = { share: 1 / 16, leastBytes: 1024 * 1024 };
 const briefErrorLength = 100;
 
-/** The keys of recipes, apart from rate limits. The group is set for those of jobs, which count as data. */
+/** Matches the keys of recipes other than rate limits. The capture group matches job keys, which count as data. */
 const recipeKey = /^(?!rate\/)(queue\/[^/]*\/(?:jobs|grouped|delayed|dead|meta|results)\/)?/;
 
 /** The quota of application version 3, with its own account. Its exceptions have no bound on their total. */

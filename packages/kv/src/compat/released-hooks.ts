@@ -2,7 +2,9 @@ import type { Attachment, JobFigures, MachineHooks } from '@raft/core';
 import type { KvQueueStatus } from '../recipes/queue/types.js';
 import type { KvCommand } from '../types.js';
 
-/** Release 0.2 had the hooks on `KvStateMachine` itself, and a state machine that wraps it may pass them on one by one. */
+/**
+ * Release 0.2 had the hooks on `KvStateMachine` itself, and a state machine that wraps it may pass them on one by one.
+ */
 export abstract class ReleasedHooks {
   abstract readonly raftHooks: MachineHooks<KvCommand>;
 

@@ -5,8 +5,8 @@ import { queueKeyOf } from '../recipes/queue/layout.js';
 import { factsOf, recordCompletion } from '../recipes/queue/outcomes.js';
 
 /**
- * A worker of application version 2 acknowledges a job by deleting its three keys, if it still has the claim. For such a
- * transaction this returns a further step, which records that the job has completed.
+ * A worker of application version 2 acknowledges a job by deleting its three keys, if it still has the claim. For such
+ * a transaction this returns a further step, which records that the job has completed.
  */
 export function recordOfVersion2Ack({ if: conditions, then = [] }: TxnCommand, host: QueueHost): Write[] {
   const parts = conditions?.length === 3 && then[0]?.type === 'delete' ? queueKeyOf(then[0].key) : undefined;

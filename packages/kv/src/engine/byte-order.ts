@@ -8,9 +8,9 @@ import type { Sliced } from './operations.js';
 import { type ByteOrder, pairsOf, type State, type Visitor } from './scan.js';
 
 /**
- * A *run* is the keys that continue one ASCII prefix with a character that is not ASCII, such as `/städte` and `/stück`.
- * A run has the same place in the tree as in the order of bytes. Only the order within it differs, and `Store.byBytes`
- * has that order.
+ * A *run* is the keys that continue one ASCII prefix with a character that is not ASCII, such as `/städte` and
+ * `/stück`. A run has the same place in the tree as in the order of bytes. Only the order within it differs, and
+ * `Store.byBytes` has that order.
  */
 export class IndexedByteOrder implements ByteOrder {
   readonly #byBytes: TreeView<KvRecord>;
@@ -53,7 +53,7 @@ export class IndexedByteOrder implements ByteOrder {
     return total;
   }
 
-  /** The number of keys before a byte string: those before its run, and those within. */
+  /** The number of keys that sort before `bound`: those before its run, plus those before it within the run. */
   #rank(view: TreeView<KvRecord>, bound: string): number {
     const start = runOf(bound)?.start ?? bound;
     const within = this.#byBytes.rank((key) => key < bound) - this.#byBytes.rank((key) => key < start);
@@ -61,7 +61,9 @@ export class IndexedByteOrder implements ByteOrder {
   }
 }
 
-/** Undefined for an ASCII key. The bounds hold for the map's keys and for byte strings alike. */
+/**
+ * The range of the key's run; undefined for an ASCII key. The bounds are valid for stored keys and for byte strings.
+ */
 function runOf(key: string): KeyRange | undefined {
   const length = asciiLength(key);
   return length < 0 ? undefined : { start: `${key.slice(0, length)}\x80`, end: prefixEnd(key.slice(0, length)) };

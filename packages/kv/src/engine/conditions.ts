@@ -13,7 +13,7 @@ export function* holds(state: State, condition: Condition, meter: Meter): Sliced
   }
   const { is } = condition;
   if ((condition.on === 'count' || condition.on === 'version') && condition.keys.kind === 'one') {
-    // The usual conditions are spared the generators.
+    // Fast path: the most common conditions avoid the cost of generators.
     const record = state.view.get(condition.keys.key);
     meter.visit();
     return compare(
@@ -60,7 +60,7 @@ function valueHolds(
 /** Parsing an item of an array or object takes about as long as parsing this many bytes of a string. */
 const itemBytes = 40;
 
-/** At least the number of arrays, objects and their items. */
+/** An upper bound on the number of arrays, objects and items in a JSON text, found without parsing. */
 function itemsOf(text: string): number {
   if (text.charCodeAt(0) === 0x22) return 0;
   let items = 0;

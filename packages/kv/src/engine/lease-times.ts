@@ -12,13 +12,15 @@ export interface Moment {
   readonly principal?: StatePrincipal | undefined;
 }
 
-/** A wake-up ends about this many leases and keys, and leaves the rest to the next, so that it does not block the node. */
+/**
+ * A wake-up ends about this many leases and keys, and leaves the rest to the next, so that it does not block the node.
+ */
 const workPerWake = 4_000;
 
-/** Made from the log index, so it is never given out twice. */
+/** Derives a lease id from the log index, so that no id is used twice. */
 export function newLeaseId({ leases }: Store, { index }: Moment, step = 0): string {
   let id = BigInt(index) * BigInt(maxOperations) + BigInt(step);
-  // A client of etcd's protocol may have chosen it.
+  // Skip ids that are taken: etcd clients can choose their own.
   while (leases.get(String(id)) !== undefined) id += 1n << 53n;
   return String(id);
 }

@@ -10,8 +10,8 @@ const unitsPerSlice = 4_000;
 const bytesPerUnit = 128;
 
 /**
- * Counts the work of one request. It decides a command's result, so it counts only what follows from the replicated state, and never
- * time or memory.
+ * Counts the work of one request. It decides a command's result, so it counts only what follows from the replicated
+ * state, and never time or memory.
  */
 export class Meter {
   #keys = 0;
@@ -19,7 +19,9 @@ export class Meter {
   #largest = 0;
   #units = 0;
 
-  /** Null is for the entries of application versions 1 and 2, which had no limits and must replay as they ran. */
+  /**
+   * `limits` is null for the entries of application versions 1 and 2, which had no limits and must replay as they ran.
+   */
   constructor(readonly limits: WorkLimits | null) {}
 
   visit(keys = 1): void {
@@ -34,7 +36,10 @@ export class Meter {
     this.produce(bytes);
   }
 
-  /** Counts bytes that are passed on as they are. The largest value is free, so that whatever could be written can be read. */
+  /**
+   * Counts bytes that are passed on as they are. The largest value is free, so that whatever could be written can be
+   * read.
+   */
   produce(bytes: number): void {
     this.#bytes += bytes;
     this.#largest = Math.max(this.#largest, bytes);
@@ -55,7 +60,9 @@ export class Meter {
     return true;
   }
 
-  /** The length of a value, for the limits on pages and results. Application version 2 counted bytes as their base64. */
+  /**
+   * The length of a value, for the limits on pages and results. Application version 2 counted bytes as their base64.
+   */
   lengthOf({ text }: KvRecord): number {
     return this.limits === null ? portableLength(text) : text.length;
   }

@@ -19,13 +19,13 @@ export type NumberField = 'version' | 'created' | 'modified' | 'writes';
 
 export type Condition = { readonly is: KvComparison } & (
   | { readonly on: 'count'; readonly keys: Keys; readonly operand: number }
-  /** Holds if it does for every key. Without keys, the number is 0. */
+  /** Holds if the comparison holds for every key. If no key exists, the operand is compared with 0. */
   | { readonly on: NumberField | 'lease'; readonly keys: Keys; readonly operand: number | bigint }
   /** Compares the bytes of every value with those of a stored one. It does not hold without keys. */
   | { readonly on: 'bytes'; readonly keys: Keys; readonly operand: string }
   /** JSON equals only JSON, and bytes (a stored value) only bytes. Only `!=` holds for an absent key. */
   | { readonly on: 'value'; readonly key: string; readonly operand: { readonly json: JsonValue } | string }
-  /** A recipe decides it, from keys with the prefix. */
+  /** A condition that a recipe evaluates itself, from the keys under `prefix`. */
   | { readonly on: 'recipe'; readonly prefix: string; holds(): boolean }
 );
 
@@ -45,7 +45,7 @@ export interface Read {
   readonly omitsValues?: boolean;
   /** Leaves out the pairs whose number lies outside these bounds. */
   readonly within?: readonly (readonly [field: NumberField, min: number, max: number])[];
-  /** Equal pairs stay in the order of their keys. `among` is how many of the first keys take part. */
+  /** The sort is stable, so ties stay in key order. Only the first `among` keys are sorted. */
   readonly sort?:
     | { readonly by: NumberField | 'key' | 'bytes'; readonly descending: boolean; readonly among: number }
     | undefined;
@@ -79,7 +79,10 @@ export type Write =
   | { readonly op: 'renew'; readonly lease: string }
   /** `order` is that of the deletions. */
   | { readonly op: 'revoke'; readonly lease: string; readonly order: 'keys' | 'bytes'; readonly mustExist: boolean }
-  /** Of a lease, or of that of the first key. It changes nothing, but the time that it needs is only known at a log entry. */
+  /**
+   * Reads the remaining time of a lease, or of the first key's lease. It counts as a write because cluster time is only
+   * known at a log entry.
+   */
   | { readonly op: 'timeLeft'; readonly of: string | Keys };
 
 /** All conditions, also those of inner branches, see the state before the first write. */
@@ -96,7 +99,7 @@ export interface Program<Leaf = Read | Write> {
   readonly root: Step<Leaf>;
   /** Checks the keys and leases of all puts before any step runs, which decides which of several errors is reported. */
   readonly checksPutsFirst?: boolean;
-  /** Is given the pairs of each outcome as it is made. It throws if the protocol cannot return so much. */
+  /** Called with the pairs of each outcome. Throws if the result has become too large for the protocol. */
   readonly checkResult?: (pairs: readonly Pair[], step: Read | Write) => void;
 }
 
@@ -112,18 +115,18 @@ export interface Outcome {
   readonly number: number;
   /** The conditions of a branch held, or the lease was alive. */
   readonly held: boolean;
-  /** Of the steps of a branch. */
+  /** The outcomes of a branch's steps. */
   readonly outcomes: readonly Outcome[];
   /** The key of an `append`, or the id of a `grant`. */
   readonly name: string;
   /** The sequence number of an `append`, the value after an `increment`, or the time to live after a `renew`. */
   readonly value: number;
   readonly lease: KvLeaseStatus | null;
-  /** Of a recipe's step. */
+  /** The result of a recipe's step. */
   readonly result: object | null;
 }
 
-/** Work that pauses at each `yield`. A query lets the event loop run there; a command goes straight on. */
+/** Work that can pause at each `yield`. A query yields to the event loop there; a command runs without pausing. */
 export type Sliced<T> = Generator<void, T, void>;
 
 export function atOnce<T>(work: Sliced<T>): T {

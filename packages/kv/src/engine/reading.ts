@@ -16,17 +16,17 @@ import { compareText, sorted } from './sort.js';
 export type Chosen<Leaf> = Leaf | { readonly op: 'branch'; readonly held: boolean; readonly steps: Chosen<Leaf>[] };
 
 const none: readonly never[] = Object.freeze([]);
-/** Looking at a change of the history costs this share of the visit of a key. */
+/** The metered cost of skipping one change in the history, relative to visiting a key. */
 const visitsPerChange = 1 / 16;
 
-/** The half of the engine that changes nothing. A query is one run of it, on the state at the time of its making. */
+/** The read-only half of the engine. An instance runs one query, against the state at the time of its construction. */
 export class Reading {
   readonly #view: TreeView<KvRecord>;
   readonly #byBytes: TreeView<KvRecord>;
   readonly #historyEnd: number;
   readonly #number: number;
 
-  /** If the run pauses, `store.freezeViews()` must be called first. */
+  /** Call `store.freezeViews()` before the query first pauses, or later writes would change what it sees. */
   constructor(
     protected readonly store: ReadableStore,
     readonly meter: Meter,
@@ -136,7 +136,7 @@ export class Reading {
     return new Refusal({ kind: 'compacted', revision, oldest });
   }
 
-  /** The first change of each key from `position` on has the record that the key had before. */
+  /** Reconstructs the records as of `position`: each key's first change since then holds its previous record. */
   *#earlier(range: KeyRange, position: number, at: NonNullable<Read['at']>): Sliced<State['earlier']> {
     const { history } = this.store;
     const earlier = new Tree<KvRecord | null>();

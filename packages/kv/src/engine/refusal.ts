@@ -11,7 +11,7 @@ export type Reason =
   | { readonly kind: 'limitExceeded'; readonly limit: 'maxKeysVisited' | 'maxBytesTouched'; readonly max: number }
   | { readonly kind: 'quotaExceeded'; readonly bytes: number; readonly quotaBytes: number };
 
-/** Ends a program, which then has changed nothing. Each protocol has its own words for the reason. */
+/** Aborts a program, whose writes are then rolled back. Each protocol translates the reason into its own error. */
 export class Refusal extends Error {
   constructor(readonly reason: Reason) {
     super(reason.kind);

@@ -5,7 +5,10 @@ import type { TreeView } from '../tree/view.js';
 import type { Meter } from './meter.js';
 import type { Keys, Sliced } from './operations.js';
 
-/** The keys at some revision: the tree, and the earlier records of those that have changed since, or null for an absent one. */
+/**
+ * The keys at some revision: the tree, and the earlier records of those that have changed since, or null for an absent
+ * one.
+ */
 export interface State {
   readonly view: TreeView<KvRecord>;
   readonly earlier?: TreeView<KvRecord | null> | undefined;

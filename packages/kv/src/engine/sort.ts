@@ -2,8 +2,8 @@ import type { Meter } from './meter.js';
 import type { Sliced } from './operations.js';
 
 /**
- * A stable merge sort, because `Array.prototype.sort` cannot pause. It may reorder `items`. `bytesOf` is what comparing an item can
- * cost, for items that are long.
+ * A stable merge sort, because `Array.prototype.sort` cannot pause. It may reorder `items`. `bytesOf` is what comparing
+ * an item can cost, for items that are long.
  */
 export function* sorted<T>(
   items: T[],

@@ -20,7 +20,7 @@ import { type ByteOrder, count, type State, scan } from './scan.js';
 
 type Of<Op> = Extract<Write, { readonly op: Op }>;
 
-/** What deleting a key costs more if it has a lease, which may end with it. */
+/** The extra metered cost of deleting a key with a lease, since the lease may have to be removed too. */
 const visitsPerLease = 4;
 
 /** What a command needs besides its program and the store. */
@@ -65,7 +65,7 @@ export class Writing extends Reading {
     this.#checkLease(step.expiry);
   }
 
-  /** The history has no pending changes, so the past must be read before the first write. */
+  /** Runs reads of past revisions before the first write, because the history cannot undo uncommitted changes. */
   #readPast(step: Chosen<Read | Write>): void {
     if (step.op === 'branch') for (const inner of step.steps) this.#readPast(inner);
     if (step.op !== 'read' || step.at === undefined) return;
@@ -81,7 +81,7 @@ export class Writing extends Reading {
     return this.store.changeNumber + Number(this.store.hasPendingChanges);
   }
 
-  /** Members differ in the older part of their histories. */
+  /** A command may read only the shared history. Members keep different amounts of older changes, and would diverge. */
   protected override oldest(): number {
     return this.store.history.shared.number;
   }
@@ -114,7 +114,7 @@ export class Writing extends Reading {
       case 'timeLeft': {
         const id = typeof step.of === 'string' ? step.of : atOnce(this.#firstLease(step.of));
         const status = statusOf(this.store, id, this.#context.moment);
-        // The lease of a key that the user may read can have other keys too.
+        // A user who reaches the lease through one of its keys is told only the number of keys that it may read.
         return this.outcome({
           lease: status && {
             ...status,
@@ -138,7 +138,7 @@ export class Writing extends Reading {
     if (value !== null && expiry !== null) return undefined;
     const record = this.store.tree.get(key);
     if (record === undefined) throw new Refusal({ kind: 'keyNotFound' });
-    // Its checksum is computed again.
+    // Meter the kept value, because it is hashed again for the state hash.
     if (value === null) this.meter.touch(record.bytes / 2);
     return record;
   }
@@ -163,12 +163,12 @@ export class Writing extends Reading {
 
   *#delete(step: Of<'delete'>): Sliced<Outcome> {
     const { meter, state } = this;
-    // Counting takes no time, so a range that is too large is refused before any work is done.
+    // Counting is cheap, so an oversized range is rejected before it is scanned.
     const least = step.keys.kind === 'one' ? 0 : 2 * (yield* count(state, step.keys, meter));
     if (least > (meter.limits?.maxKeysVisited ?? Infinity)) throw meter.exceeded('maxKeysVisited');
     const pairs: Pair[] = [];
     yield* scan(state, step.keys, meter, (pair) => {
-      // Every watcher is sent the key.
+      // Meter the key's length, because the deletion is sent to watchers.
       meter.produce(pair[0].length);
       meter.visit(pair[1].lease === '' ? 1 : 1 + visitsPerLease);
       return pairs.push(pair) > 0;
@@ -205,7 +205,7 @@ export class Writing extends Reading {
       return id;
     }
     this.#checkLease(expiry);
-    // The end of a lease cannot be refused, so its work is limited here.
+    // Limit the keys of a lease when they are attached, because the expiry that deletes them cannot be rejected.
     const isFull = store.leases.countKeys(expiry) >= (meter.limits?.maxKeysVisited ?? Infinity);
     if (isFull && this.store.tree.get(key)?.lease !== expiry) throw meter.exceeded('maxKeysVisited');
     return expiry;

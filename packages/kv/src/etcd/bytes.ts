@@ -2,12 +2,12 @@ import { isUtf8 } from 'node:buffer';
 import { jsonProblem } from '../json.js';
 import { base64Mark, isBytes } from '../store/value.js';
 
-/** On its way into the log a value is checked by several layers, one after another. This saves all but the first the parsing. */
+/** The last text found valid. Several layers validate the same value in a row, and only the first has to parse it. */
 let lastValid = '0';
 
 export function isJsonText(text: string): boolean {
   if (text === lastValid) return true;
-  // Most other values fail here, which is cheaper than an exception.
+  // Reject most non-JSON text here, which is cheaper than an exception from `JSON.parse`.
   if (!/^\s*(?:[-\d"[{]|true|false|null)/.test(text) || /\p{Surrogate}/u.test(text)) return false;
   try {
     if (jsonProblem(JSON.parse(text)) !== undefined) return false;
@@ -18,7 +18,10 @@ export function isJsonText(text: string): boolean {
   return true;
 }
 
-/** The portable form of a value: JSON in UTF-8 stays as it is written, and reads natively as JSON; anything else reads as bytes. */
+/**
+ * The portable form of a value: JSON in UTF-8 stays as it is written, and reads natively as JSON; anything else reads
+ * as bytes.
+ */
 export function textOfBytes(bytes: Buffer): string {
   const text = isUtf8(bytes) ? bytes.toString() : '';
   return isJsonText(text) ? text : base64Mark + bytes.toString('base64');

@@ -4,7 +4,10 @@ import { base64Mark } from '../store/value.js';
 import { isJsonText } from './bytes.js';
 import type { EtcdCompare, EtcdOperation, EtcdRead, EtcdWrite } from './types.js';
 
-/** How many transactions may enclose each other. Checking and running them recurses, and stack limits differ between nodes. */
+/**
+ * How many transactions may enclose each other. Checking and running them recurses, and stack limits differ between
+ * nodes.
+ */
 export const maxTxnDepth = 32;
 
 type Test = (value: unknown, depth: number) => boolean;

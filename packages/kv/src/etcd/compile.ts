@@ -56,7 +56,7 @@ function conditionOf(compare: EtcdCompare): Condition {
   if (field === 'text')
     return { on: 'bytes', keys, is, operand: attached(compare, 'operand') ?? storedOf(compare.operand) };
   const operand = BigInt(compare.operand);
-  // Numbers compare faster.
+  // Use a number where possible, because it compares faster than a `BigInt`.
   return { on: field, keys, is, operand: Number.isSafeInteger(Number(operand)) ? Number(operand) : operand };
 }
 
@@ -90,7 +90,10 @@ function attached(holder: object, name: string): string | undefined {
   return found?.form === 'base64' ? rawMark + found.data : found?.data;
 }
 
-/** The values of a request that are valid and worth attaching. The request has not been checked, and `apply` trusts an attachment. */
+/**
+ * The values of a request that are valid and worth attaching. The request has not been checked, and `apply` trusts an
+ * attachment.
+ */
 export function etcdAttachments(request: unknown, path: Attachment['path']): Attachment[] {
   if (!isObject(request) || path.length > 2 * maxTxnDepth + 2) return [];
   if (request.op === 'txn') {

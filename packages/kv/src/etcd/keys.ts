@@ -18,14 +18,14 @@ export function keysOf(keys: EtcdKeys): Keys {
   return keys.end === '' ? { kind: 'one', key: storedKey(keys.key) } : { kind: 'byteRange', range: byteRange(keys) };
 }
 
-/** For a `WatchIndex` of byte strings. */
+/** The scope of a watch, for a `WatchIndex` of byte strings. */
 export function scopeOf(keys: EtcdKeys): WatchScope {
   const range = byteRange(keys);
   const isOneKey = keys.end === '';
   return { prefix: isOneKey ? keys.key : sharedPrefix(range), isOneKey, has: (key) => contains(range, key) };
 }
 
-/** For a `WatchIndex` of the map's keys. */
+/** The scope of a watch, for a `WatchIndex` of stored keys. */
 export function storedScopeOf(keys: EtcdKeys): WatchScope {
   const { prefix, isOneKey, has } = scopeOf(keys);
   if (isOneKey) {

@@ -42,9 +42,10 @@ function* resultOf(
 ): Sliced<object> {
   const { store } = map;
   const { request } = query;
-  // The server in this process streams its answers. For any other caller they become one JSON text, and must be smaller.
+  // The server in this process streams its answers. For any other caller they become one JSON text, and must be
+  // smaller.
   const streams = query[inProcess] === true;
-  // A source of watches checks its principal for each watch.
+  // `EtcdWatches` checks the principal itself, for each watch.
   const guard = request.op === 'watches' ? undefined : guardOf(map, principal);
   const meter = map.queryMeter(streams);
   switch (request.op) {

@@ -51,7 +51,10 @@ export function eventOf({ key: stored, number, record, previous }: Change, form:
 const maxResultLength = 8 * 1024 * 1024;
 const pairOverhead = 100;
 
-/** For results that become JSON, which every member makes of a command's and keeps for a retry. A pair counts with its numbers. */
+/**
+ * Limits the size of results that are serialized as JSON. Every member serializes a command's result and caches it for
+ * retries. `pairOverhead` covers a pair's numeric fields.
+ */
 export function resultLimit(meter: Meter): NonNullable<Program['checkResult']> {
   let length = 0;
   return (pairs, step) => {
@@ -63,7 +66,7 @@ export function resultLimit(meter: Meter): NonNullable<Program['checkResult']> {
   };
 }
 
-/** Throws any other error again. */
+/** Converts a `Refusal` to an etcd failure. Rethrows any other error. */
 export function failureOf(error: unknown): EtcdFailed {
   const kind = error instanceof Refusal ? error.reason.kind : undefined;
   if (kind === undefined || kind === 'notAnInteger' || kind === 'overflow') throw error;

@@ -1,6 +1,7 @@
 /**
- * The requests and results of etcd's protocol, as JSON. A key is a byte string: one character per byte, so that strings compare as
- * bytes do. A value is text: see `textOfBytes` and `bytesOfText`. A revision is a change number, and a lease id is '' for none.
+ * The requests and results of etcd's protocol, as JSON. A key is a byte string: one character per byte, so that strings
+ * compare as bytes do. A value is text: see `textOfBytes` and `bytesOfText`. A revision is a change number, and a lease
+ * id is '' for none.
  */
 import type { Denial } from '../access/types.js';
 
@@ -21,7 +22,7 @@ export interface EtcdPair {
 
 export type EtcdField = keyof EtcdPair;
 
-/** 0 turns a number off. */
+/** A range request. In each numeric field, 0 means "not set". */
 export interface EtcdRange extends EtcdKeys {
   readonly op: 'range';
   readonly limit: number;
@@ -66,7 +67,10 @@ export interface EtcdTxn {
 
 export type EtcdOperation = EtcdRange | EtcdPut | EtcdDelete | EtcdTxn;
 
-/** `pairs` are those of a range, or the previous ones of a write; `count` is the number of keys in the range, or deleted. */
+/**
+ * `pairs` are those of a range, or the previous ones of a write; `count` is the number of keys in the range, or
+ * deleted.
+ */
 export type EtcdOutcome = { readonly revision: number } & (
   | {
       readonly op: 'range' | 'put' | 'delete';
@@ -82,7 +86,7 @@ export type EtcdWrite =
   | { readonly op: 'compact'; readonly revision: number }
   | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
   | { readonly op: 'revoke' | 'keepAlive' | 'timeToLive'; readonly lease: string }
-  /** Forgets that the quota has refused a write. */
+  /** Clears the alarm that was raised when the quota rejected a write. */
   | { readonly op: 'disarm' }
   /** Records a member's client URL, and forgets those of all but `members`. */
   | { readonly op: 'advertise'; readonly member: string; readonly url: string; readonly members: readonly string[] };
@@ -109,15 +113,18 @@ export interface EtcdWatchSource {
   readonly revision: number;
   /** Why the source's principal may not watch these keys; undefined if it may. */
   denial(keys: EtcdKeys): EtcdFailed | undefined;
-  /** `notify` is called while an entry is applied, so it must put off the `take`. */
+  /** `notify` is called while an entry is applied, so it must defer its call of `take`. */
   open(keys: EtcdKeys, from: number, needsPrevious: boolean, notify: () => void): EtcdCursor;
 }
 
 /** A watcher's position in the history. Call `take` until `isCurrent`, and again after each `notify`. */
 export interface EtcdCursor {
-  /** It has given out every event up to the source's revision. */
+  /** Whether the cursor has returned every event up to the source's revision. */
   readonly isCurrent: boolean;
-  /** Complete revisions, up to `through` if more may follow; or the `oldest` revision, if the next one was compacted; or a denial. */
+  /**
+   * Returns the events of complete revisions, with `through` if more may follow. Returns `oldest` instead if the next
+   * revision was compacted, and a failure if permission is denied.
+   */
   take():
     | { readonly events: readonly EtcdEvent[]; readonly through: number | undefined }
     | { readonly oldest: number }
@@ -135,7 +142,10 @@ export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
   readonly timeToLive: { readonly status: { readonly ttlMs: number; readonly remainingMs: number } | null };
   readonly advertise: object;
   readonly disarm: object;
-  /** `bytes` is 0 for a confined user. `compacted` is the revision of the last compaction by a client, or 0. For `isFull`, see `Store.isFull`. */
+  /**
+   * `bytes` is 0 for a confined user. `compacted` is the revision of the last compaction by a client, or 0. For
+   * `isFull`, see `MapState.isFull`.
+   */
   readonly status: { readonly bytes: number; readonly compacted: number; readonly isFull: boolean };
   /** Only for a caller in the member's own process. */
   readonly watches: { readonly watches?: EtcdWatchSource };

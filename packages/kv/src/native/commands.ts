@@ -15,7 +15,10 @@ import { answerOf } from './queries.js';
 export type NativeCommand = Exclude<MapCommand, { readonly type: 'etcd' | 'access' }>;
 type NativeResult = KvResult | CommandResults[Exclude<keyof CommandResults, 'etcd' | 'access'>];
 
-/** The effects and results of these commands must never change, since old logs replay through them. Throws `CommandRejected`. */
+/**
+ * The effects and results of these commands must never change, since old logs replay through them. Throws
+ * `CommandRejected`.
+ */
 export function applyNative(map: MapState, command: NativeCommand, moment: Moment): NativeResult {
   try {
     return resultOf(map, command, moment);
@@ -97,7 +100,7 @@ function applyTxn(map: MapState, txn: TxnCommand, moment: Moment): TxnOutcome {
 
 const maxReadLength = 8 * 1024 * 1024;
 
-/** Every member computes a transaction's results, and keeps them for a retry. */
+/** Limits the size of a transaction's results, because every member computes them and caches them for retries. */
 function resultLimit(meter: Meter): NonNullable<Program['checkResult']> {
   let [length, entries] = [0, 0];
   return (pairs, step) => {

@@ -1,6 +1,9 @@
 import { AttachedValue, decodeAsAttached } from '@raft/core/internal';
 
-/** What stands around the key in a `set` whose value core has marked as a valid attachment, with the first byte of its short form. */
+/**
+ * The bytes before and after the key of an encoded `set` whose value is an attachment. The leading 0x01 marks core's
+ * short encoding.
+ */
 const beforeKey = Buffer.from('\x01"type":"set","key":"');
 const afterKey = Buffer.from('","value":');
 const [quote, backslash] = Buffer.from('"\\');
@@ -11,8 +14,8 @@ function hasAt(bytes: Uint8Array, at: number, part: Uint8Array): boolean {
 }
 
 /**
- * Decodes a command so that its attached values stay text, which is how the map stores them. Undefined for a command without
- * attachments. The key of a `set` is read without `JSON.parse`, unless it has an escape.
+ * Decodes a command so that its attached values stay text, which is how the map stores them. Undefined for a command
+ * without attachments. The key of a `set` is read without `JSON.parse`, unless it has an escape.
  */
 export function decodeCommand(bytes: Uint8Array): unknown {
   if (!Buffer.isBuffer(bytes)) return undefined;

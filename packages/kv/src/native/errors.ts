@@ -1,4 +1,6 @@
-/* A rejection is the result of a logged command, so its text must never change. That includes the paths of the manual. */
+/*
+ * A rejection is the result of a logged command, so its text must never change. That includes the paths of the manual.
+ */
 import { CommandRejected, RaftError } from '@raft/core';
 import { type Reason, Refusal } from '../engine/refusal.js';
 

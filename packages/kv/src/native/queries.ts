@@ -99,7 +99,8 @@ function* leasesAfter(
   guard: Guard | undefined,
 ): Sliced<unknown[]> {
   const [page, meter]: [unknown[], Meter] = [[], new Meter(null)];
-  // A user may have to pass any number of other leases, which needs pauses and so an immutable view.
+  // For a user, the scan may skip any number of other users' leases. It must then yield, and so needs an immutable
+  // view.
   const view = guard === undefined ? leases.peek() : leases.view();
   for (const [id, { ttlMs }] of view.entries(after === undefined ? '' : keyAfter(after))) {
     const keys = leases.countKeys(id);
@@ -125,7 +126,7 @@ export function watchKeys(
   return asWatcher(watches.open(options, { kind: 'range', range }, principal), eventOf);
 }
 
-/** A cursor as core needs it. */
+/** Adapts a cursor to core's `Watcher` interface. */
 export function asWatcher<E>(cursor: OpenCursor, toEvent: (change: Change) => E): Watcher<E> {
   return {
     take() {

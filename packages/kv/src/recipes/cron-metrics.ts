@@ -1,4 +1,7 @@
-/** Reads the keys that `cron` of `@raft/coordination` keeps, for metrics. Anyone may write to them, so no shape is assumed. */
+/**
+ * Reads the keys that `cron` of `@raft/coordination` keeps, for metrics. Anyone may write to them, so no shape is
+ * assumed.
+ */
 import type { ScheduleFigures } from '@raft/core';
 import type { KvRecord } from '../store/record.js';
 import type { TreeView } from '../tree/view.js';
@@ -7,7 +10,10 @@ import { kindPrefix, qualifiedName } from './layout.js';
 const allPrefix = kindPrefix('cron');
 const maxValueLength = 8_192;
 
-/** The schedules of all namespaces. One that only earlier releases have run has no `state`, and so no figures. */
+/**
+ * Indexes the cron schedules of all namespaces. A schedule that only earlier releases have run has no `state` key, and
+ * so no metrics.
+ */
 export class Schedules {
   readonly #prefixes = new Set<string>();
 
@@ -19,7 +25,7 @@ export class Schedules {
     else this.#prefixes.add(prefix);
   }
 
-  /** In the order of their keys. */
+  /** The metrics of each schedule, in key order. */
   figures(view: TreeView<KvRecord>, wallNow: number): ScheduleFigures[] {
     return [...this.#prefixes].sort().map((prefix) => figuresOf(view, prefix, wallNow));
   }

@@ -29,7 +29,8 @@ export class CronTicks {
   /** The first tick after `time`; infinity if there is none. */
   after(time: number): number {
     let first = Infinity;
-    // A local day begins less than a day from that of UTC, and a change of the clocks can move its ticks into the next.
+    // Start two days early: local midnight is up to a day from UTC's, and a clock change can move a tick into the next
+    // day.
     for (let day = (Math.floor(time / dayMs) - 2) * dayMs; day - dayMs < Math.min(first, time + searchMs); day += dayMs)
       if (this.#selects(day)) first = Math.min(first, this.#firstOn(day, Math.floor(time) + 1));
     return first;
@@ -51,7 +52,7 @@ export class CronTicks {
   /** The first tick of a local day that is not before the instant `from`. */
   #firstOn(day: number, from: number): number {
     const { before, after, changeAt } = this.#zone.around(day);
-    /** Of the local times from `start` to `end`, which have this offset. */
+    /** The first tick among the local times from `start` to `end`, all of which have this UTC offset. */
     const firstOf = (start: number, end: number, offset: number): number => {
       const local = day + this.#timeOfDayFrom(Math.max(start, from + offset, day) - day);
       return local < end ? local - offset : Infinity;
@@ -66,7 +67,10 @@ export class CronTicks {
     return first;
   }
 
-  /** The first selected time of day that is not before `least`, in milliseconds from midnight; infinity if there is none. */
+  /**
+   * The first selected time of day that is not before `least`, in milliseconds from midnight; infinity if there is
+   * none.
+   */
   #timeOfDayFrom(least: number): number {
     const { hours, minutes, seconds } = this.#fields;
     for (const hour of hours) {

@@ -10,7 +10,10 @@ import { kindPrefix, type RecipeKind } from './layout.js';
 
 export const listedKinds: readonly RecipeKind[] = ['lock', 'read-write-lock', 'semaphore', 'election', 'cron'];
 
-/** It decides what fits the quota, so it must be equal in every release that has application version 4. */
+/**
+ * The heap overhead of one directory. It counts towards the quota, so it must be equal in every release that has
+ * application version 4.
+ */
 const entryBytes = 80;
 
 const listedPrefixes = listedKinds.map(kindPrefix);
@@ -32,7 +35,7 @@ export class RecipeDirectories {
     return isFirstOrLast ? change * (entryBytes + sizeOfText(directory)) : 0;
   }
 
-  /** The keys that the caller may read, in order. `name` is how the escaped names of their recipes begin. */
+  /** The recipe keys that the caller may read, in order. `name` filters by a prefix of the escaped recipe name. */
   *entries(
     view: TreeView<KvRecord>,
     query: { readonly kind: RecipeKind } & Partial<Record<'namespace' | 'name' | 'after', string | undefined>>,

@@ -29,7 +29,7 @@ export function recipeName(prefix: string): string {
   return prefix.slice(prefix.lastIndexOf('/', prefix.length - 2) + 1, -1).replace(/%2[5F]/g, decodeURIComponent);
 }
 
-/** The same where namespaces are shown together: in metrics, the CLI and the console. */
+/** The name as `NAME@NAMESPACE`, for metrics, the CLI and the console, which show all namespaces together. */
 export function qualifiedName(prefix: string): string {
   const namespace = prefix.slice(0, namespaceLength(prefix));
   return namespace === '' ? recipeName(prefix) : `${recipeName(prefix)}@${namespace}`;
@@ -43,7 +43,7 @@ export function namespaceProblem(namespace: unknown): string | undefined {
 
 const contenderKey = new RegExp(`${recipesPrefix}(lock|read-write-lock|semaphore|election)/.+/\\d{16}$`, 's');
 
-/** Whether this is the key of one who holds or waits for a lock, a permit or a leadership, in any namespace. */
+/** Whether the key belongs to a holder or waiter of a lock, semaphore or election, in any namespace. */
 export const isContenderKey = (key: unknown): boolean => typeof key === 'string' && contenderKey.test(key);
 
 const lockKinds = /^(?:lock|read-write-lock|semaphore|semaphore-permits|election|cron|node-cron)\//;

@@ -1,4 +1,7 @@
-/** Says what a command changes, for the audit log. It reads the keys and names in a command, and never a value or a hash. */
+/**
+ * Says what a command changes, for the audit log. It reads the keys and names in a command, and never a value or a
+ * hash.
+ */
 
 import { byStart } from '../access/ranges.js';
 import { isRequestAs } from '../access/requests.js';
@@ -15,7 +18,9 @@ import { type KeyRange, rangeOf } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';
 import { commandProblem, withoutPayload } from './command-checks.js';
 
-/** A command with more changes of keys than this is summarized, in up to `partsPerVerb` ranges for each kind of change. */
+/**
+ * A command with more changes of keys than this is summarized, in up to `partsPerVerb` ranges for each kind of change.
+ */
 const maxListed = 32;
 const partsPerVerb = 8;
 
@@ -32,17 +37,18 @@ const ofPrefix = (verb: string, prefix: string): KeyChange => ofRange(verb, rang
 
 export function describeChanges(store: ReadableStore, given: unknown): (result?: unknown) => string[] {
   const unwrapped = withoutPayload(isRequestAs(given) ? given.request : given);
-  // An invalid command changes nothing, and any of its fields may hold a value.
+  // Log nothing of an invalid command: it has no effect, and any of its fields could leak a value.
   if (commandProblem(unwrapped) !== undefined) return () => [];
   const command = unwrapped as MapCommand;
   const request = command.type === 'etcd' ? command.request : undefined;
   const lease = command.type === 'revoke' ? command.lease : request?.op === 'revoke' ? request.lease : '';
-  // Afterwards they are gone. A key that is attached while the command is on its way is missing here.
+  // Read the lease's keys now, before the revocation deletes them. A key attached while the command is in flight is
+  // missed.
   const leased = store.leases.keysOf(lease).map((key) => ofKey('delete', key));
   return (result) => {
     const changes = [...changesOf(command, result as object | undefined), ...leased];
     const ofKeys = changes.filter((change) => typeof change !== 'string');
-    // etcd's requests and changes of users fail with a result.
+    // etcd requests and access changes report a failure in their result instead of throwing.
     const { failure } = (result ?? {}) as { readonly failure?: string };
     const texts = [...changes.filter((change) => typeof change === 'string'), ...summaryOf(ofKeys)];
     return failure === undefined ? texts : texts.map((text) => `${text} (${failure})`);
@@ -79,7 +85,7 @@ function changesOf(command: MapCommand, result: object | undefined): Change[] {
   }
 }
 
-/** Both, if it is not known whether the conditions held. */
+/** The steps of the branch that ran, or of both branches if the outcome is unknown. */
 function sideOf<T>(held: boolean | undefined, then: readonly T[] = [], otherwise: readonly T[] = []): readonly T[] {
   if (held === undefined) return [...then, ...otherwise];
   return held ? then : otherwise;
@@ -145,7 +151,10 @@ function accessText(change: AccessChange): string {
   return words.join(' ');
 }
 
-/** A summary has all the keys within its ranges, so that no change can hide among many. */
+/**
+ * Lists the changes, or summarizes many as ranges. The ranges cover every changed key, so that the audit log hides
+ * none.
+ */
 function summaryOf(changes: readonly KeyChange[]): string[] {
   if (changes.length <= maxListed) return [...new Set(changes.map(({ verb, keys }) => `${verb} ${keysText(keys)}`))];
   const byVerb = new Map<string, KeyRange[]>();
@@ -165,7 +174,9 @@ function summaryOf(changes: readonly KeyChange[]): string[] {
 const laterEnd = (a: string | null, b: string | null): string | null =>
   a === null || b === null ? null : a > b ? a : b;
 
-/** Splits sorted ranges where neighbours share the least, so that a stray key among many similar ones gets a part of its own. */
+/**
+ * Splits sorted ranges where adjacent keys have the shortest common prefix, so that an outlier is listed separately.
+ */
 function partsOf(ranges: readonly KeyRange[]): (readonly KeyRange[])[] {
   const sharedAt = (i: number): number => {
     const [a, b] = [ranges[i - 1]!.start, ranges[i]!.start];

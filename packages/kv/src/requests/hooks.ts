@@ -9,7 +9,7 @@ import { statusOf } from '../recipes/queue/queries.js';
 import { nativeAttachments } from '../values.js';
 import { mapAccess } from './map-access.js';
 
-/** A smaller map fits every heap, so members put nothing about theirs into the log. */
+/** Members announce their default quota only once the map has this size, because a smaller map fits every heap. */
 const leastBytesForQuota = 1024 * 1024;
 
 /** The hooks that only read the state. `current` gives the state, which a snapshot replaces. */

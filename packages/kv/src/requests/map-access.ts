@@ -5,7 +5,7 @@ import { isObject } from '../checks/fields.js';
 import type { ReadableMap } from '../map-state.js';
 import { describeChanges } from './describe.js';
 
-/** What servers need of the map. `current` gives the state, which a snapshot replaces. */
+/** The authentication and audit hooks for servers. `current` is a function because a snapshot replaces the state. */
 export function mapAccess(current: () => ReadableMap): StateAccess {
   return {
     get isAvailable() {

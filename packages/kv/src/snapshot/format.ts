@@ -8,8 +8,8 @@ import { RaftError } from '@raft/core';
  *     blocks    …     each: length of the payload (u32), checksum (u32), payload
  *     end      16     length 0 (u32), checksum (u32), number of records (u64)
  *
- * A payload is a run of records, which `version-1.ts` and `records.ts` describe. A block ends with the first record that
- * makes it `blockBytes` or more, so that the bytes follow from the content alone.
+ * A payload is a run of records, which `version-1.ts` and `records.ts` describe. A block ends with the first record
+ * that makes it `blockBytes` or more, so that the bytes follow from the content alone.
  *
  * A checksum is the CRC-32 of the length and the payload (at the end: of the length and the count) that continues the
  * one before it: a block that is corrupt, missing, repeated or out of place breaks the chain.

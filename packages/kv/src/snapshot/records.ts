@@ -1,19 +1,20 @@
 /**
- * Formats 2 to 4 have these records, in this order, each after its kind. Fields are `SnapshotWriter`'s numbers and texts.
+ * Formats 2 to 4 have these records, in this order, each after its kind. Fields are `SnapshotWriter`'s numbers and
+ * texts.
  *
  *     0 header   change number, sequence; the history's start (read, watch, number) and limits (changes, bytes)
  *     1 lease    id, TTL, deadline, its `LeaseForm`, and its owner if it has one; ascending by id
  *     2 key      key, value                                                ascending by key
  *     3 change   key, version, change number, 0, or 1 and previous value, or 2 if that was dropped; oldest first
  *     4 etcd     compacted change number, count, and that many member ids with their client URLs; only if there are any
- *     5 limits   the start of all changes (read, watch, number), how many come before the shared ones, and the JSON of the cluster's
- *                limits, the members' quotas and the dates of job ids; from format 3
+ *     5 limits   the start of all changes (read, watch, number), how many come before the shared ones, and the JSON of
+ *                the cluster's limits, the members' quotas and the dates of job ids; from format 3
  *     6 access   the JSON of the users and roles; from format 3, and only if they were ever changed
  *     7 clock    the fingerprint, and the JSON of the `ElapsedClock`; from format 4
  *
- * A key is 0 and UTF-8, or 1 and UTF-16 if it is not well-formed. A value is text, version, lease, modified, created, writes. A
- * change's new value is not written: it is the previous value of the key's next change, or its current one. Bytes are in their
- * portable form in format 2, and as stored from format 3.
+ * A key is 0 and UTF-8, or 1 and UTF-16 if it is not well-formed. A value is text, version, lease, modified, created,
+ * writes. A change's new value is not written: it is the previous value of the key's next change, or its current one.
+ * Bytes are in their portable form in format 2, and as stored from format 3.
  */
 
 import { AccessModel } from '../access/model.js';
@@ -36,7 +37,10 @@ const LeaseForm = { granted: 0, claim: 1, owned: 2, ttl: 3 } as const;
 const leaseKinds = ['granted', 'claim', 'granted', 'ttl'] as const;
 const Previous = { none: 0, present: 1, dropped: 2 } as const;
 
-/** A snapshot has this much of the history's older changes, without their values. It must stay small, since the disk holds several. */
+/**
+ * A snapshot has this much of the history's older changes, without their values. It must stay small, since the disk
+ * holds several.
+ */
 const older = { maxBytes: 2 * 1024 * 1024, overheadBytes: 22 };
 
 /** Captures the state at the call, and encodes it lazily, in the format of its application version. */
@@ -98,7 +102,7 @@ function withoutValue(change: Change): Change {
   return change.previous === undefined ? change : { ...change, previous: droppedRecord };
 }
 
-/** Raises `reach` past those that do not. */
+/** The newest changes that fit into `older.maxBytes`. Raises `reach` past the changes that are left out. */
 function newestThatFit(changes: readonly Change[], reach: HistoryStart): readonly Change[] {
   let bytes = 0;
   const last = changes.findLastIndex(({ key }) => {

@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import type { TreeView } from '../tree/view.js';
 import { blockBytes, blockHeaderBytes, checksumOf, signature, trailerBytes, writeU64 } from './format.js';
 
-/** For a longer text, the call into Node is worth its cost. */
+/** Text up to this length is copied in JavaScript, which is faster than a native call to `Buffer.write`. */
 const maxCopiedLength = 40;
 
 /** Writes records into blocks. Yield `start()`, then `take()` whenever `endRecord()` returns true, then `finish()`. */

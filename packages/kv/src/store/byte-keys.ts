@@ -34,12 +34,16 @@ export function byteKey(key: string): string {
   );
 }
 
-/** A prefix of the map's keys for all byte strings with this prefix. Its last bytes may be only the start of a character. */
+/**
+ * Converts a byte prefix to a prefix of stored keys. Trailing bytes that may be an incomplete character are dropped.
+ */
 export function storedPrefix(bytePrefix: string): string {
   return storedKey(bytePrefix).replace(/\p{Surrogate}{1,3}$/u, '');
 }
 
-/** The tree's order and byte order agree wherever one side is ASCII, so other bounds are widened to their ASCII prefix. */
+/**
+ * The tree's order and byte order agree wherever one side is ASCII, so other bounds are widened to their ASCII prefix.
+ */
 export function storedRange({ start, end }: KeyRange): KeyRange {
   const [first, last] = [asciiLength(start), asciiLength(end ?? '')];
   return {

@@ -7,7 +7,7 @@ class Chunk {
   readonly keys = new Array<string>(rowsPerChunk);
   readonly records = new Array<KvRecord | undefined>(rowsPerChunk);
   readonly previous = new Array<KvRecord | undefined>(rowsPerChunk);
-  /** When a change's size is needed again, its key and values have long left the processor's cache. */
+  /** Sizes are stored, because recomputing them from old keys and values would cause CPU cache misses. */
   readonly sizes = new Array<number>(rowsPerChunk);
   readonly versions = new Array<number>(rowsPerChunk);
   readonly numbers = new Array<number>(rowsPerChunk);
@@ -35,7 +35,7 @@ export class ChangeList {
     chunk.numbers[row] = number;
   }
 
-  /** A copy, which a watch or a snapshot may keep. */
+  /** Returns a copy of the change, which a watch or a snapshot may keep. */
   at(position: number): Change {
     const { keys, versions, numbers, records, previous } = this.#chunkOf(position);
     const row = position % rowsPerChunk;

@@ -1,6 +1,6 @@
 import type { ClockContext, EntryContext } from '@raft/core';
 
-/** Bounds of a date that are this close come from clocks that agree. */
+/** The members' clocks are taken to agree if the earliest and the latest possible date are this close. */
 const agreementMs = 1_000;
 
 /**
@@ -9,16 +9,16 @@ const agreementMs = 1_000;
  *
  * Invariant: between any two entries it advances no more than real time, if a majority of the wall clocks is right.
  *
- * Example: at elapsed time 100 s the date is at most 12:00:00, and all members stop. The next leader starts at 100 s, and
- * records that the date is at least 12:05:00. So `offsetMs` rises by 300 s. Within a term there is no downtime, so
+ * Example: at elapsed time 100 s the date is at most 12:00:00, and all members stop. The next leader starts at 100 s,
+ * and records that the date is at least 12:05:00. So `offsetMs` rises by 300 s. Within a term there is no downtime, so
  * setting the wall clocks then only moves `origin`.
  */
 export class ElapsedClock {
   offsetMs = 0;
-  /** Of the last entry. */
+  /** The cluster time and the term of the last entry. */
   clusterTime = 0;
   term = 0;
-  /** The latest date at which the elapsed time can have been 0, by the dates of this term. */
+  /** An upper bound on the date at which the elapsed time was 0, by the wall clocks of this term. */
   origin: number | null = null;
   /** The `origin` from before this term, while the downtime can still be counted. */
   previousOrigin: number | null = null;
@@ -36,14 +36,18 @@ export class ElapsedClock {
     this.origin = null;
   }
 
-  /** Starts from an entry of an earlier application version, so that the downtime of an upgrade or restore counts too. */
+  /**
+   * Starts from an entry of an earlier application version, so that the downtime of an upgrade or restore counts too.
+   */
   startAt({ clusterTime, wallTime }: Pick<EntryContext, 'clusterTime' | 'wallTime'>): void {
     this.clusterTime = clusterTime;
     this.hasJumped = true;
     this.previousOrigin = wallTime - clusterTime;
   }
 
-  /** Takes the bounds of the date at the current entry. While clocks disagree, a later member may prove more downtime. */
+  /**
+   * Adds the downtime that these bounds on the current date prove. While clocks disagree, a later entry may prove more.
+   */
   observe({ earliest, latest }: ClockContext): void {
     if (this.previousOrigin !== null && earliest !== null) {
       this.offsetMs += Math.max(0, Math.floor(earliest - this.previousOrigin - this.at(this.clusterTime)));
@@ -57,7 +61,9 @@ export class ElapsedClock {
     return clusterTime + this.offsetMs;
   }
 
-  /** The elapsed time from which a new delay runs. Earlier downtime would shorten the delay, so no more is counted. */
+  /**
+   * Returns the elapsed time at which a new delay starts. Stops counting past downtime, which would shorten that delay.
+   */
   startDelay(clusterTime: number): number {
     this.previousOrigin = null;
     return this.at(clusterTime);

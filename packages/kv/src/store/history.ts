@@ -10,10 +10,10 @@ export interface HistoryLimits {
   readonly maxBytes: number;
 }
 
-/** What a member keeps of the changes before the shared ones. The limits count the shared ones too. */
+/** The limits on the older changes that this member keeps. The shared changes count towards them too. */
 export interface OlderLimits extends HistoryLimits {
   readonly maxAgeMs: number;
-  /** For changes and values together. */
+  /** The heap limit for changes and their values together. */
   readonly maxHeapBytes: number;
 }
 
@@ -42,14 +42,16 @@ export type ReadableHistory = Pick<
   | 'agingNumber'
 >;
 
-/** The bytes are in every snapshot, and take about four times as much disk with the log, however small the map is. */
+/** Kept small: the shared changes are in every snapshot, and with the log take about four times their size on disk. */
 export const defaultSharedLimits: HistoryLimits = { maxChanges: 20_000, maxBytes: 4 * 1024 * 1024 };
 
-/** What the heap needs for a change, besides its values and its key, which can take two bytes per character. */
+/** The heap overhead of a change, excluding its key and values. */
 const changeOverheadBytes = 110;
 const timeStepMs = 1_000;
 
-/** What the history alone keeps alive: the new value is in the tree, or is counted by the next change of the key. */
+/**
+ * The size of a change's key and previous value. Its new value is in the tree, or counts with the key's next change.
+ */
 function sharedSizeOf({ key, previous }: Change): number {
   return key.length + (previous === undefined ? 0 : portableLength(previous.text));
 }
@@ -60,7 +62,7 @@ export function raise(start: HistoryStart, read: number, watch: number, number: 
   start.number = Math.max(start.number, number);
 }
 
-/** Moves a start behind the entry of a change. */
+/** Advances `start` past the log entry that made this change. */
 export function raisePast(start: HistoryStart, { version, number }: Change): void {
   raise(start, version, version + 1, number > 0 ? number + 1 : 0);
 }
@@ -68,22 +70,29 @@ export function raisePast(start: HistoryStart, { version, number }: Change): voi
 /**
  * The latest changes, in log order. A change keeps its position for as long as it is there. The history has two parts:
  *
- * - The *shared* changes are the longest run of complete entries that fits `limits`, and at least one entry. They are in snapshots,
- *   with their values. Snapshots of version 1 have no history, so only `shared.number` is equal on all members, and a command's result
- *   must not depend on anything else here.
- * - The *older* changes are as many as this member has room for. That a key has changed is small, and its replaced value is large, so
- *   values are dropped first. That ends only the reads and watches that need them.
+ * - The *shared* changes are the longest run of complete entries that fits `limits`, and at least one entry. They are
+ *   in snapshots, with their values. Snapshots of version 1 have no history, so only `shared.number` is equal on all
+ *   members, and a command's result must not depend on anything else here.
+ * - The *older* changes are as many as this member has room for. When the history is full, it drops old values first,
+ *   and keeps the record of which keys changed. Only the reads and watches that need a dropped value fail.
+ *
+ * Invariant: `reach` ≤ `complete` ≤ `shared`.
+ *
+ * Example: revision 10 overwrites `a`, 11 overwrites `b`, and 12 overwrites `c`. With `limits.maxChanges` of 1, change
+ * 12 is shared, and the other two are older. A read of `a` at revision 9 gets the value that change 10 replaced. Once
+ * that value is dropped, `complete.read` is 10 and the read fails as compacted, but `b` can still be read at 9. Once
+ * change 10 itself is dropped, `reach.read` is 10 too, and every read at 9 fails.
  */
 export class History {
   readonly pagedReads = new PagedReads();
   /** The start of the shared changes. */
   readonly shared: HistoryStart = { read: 0, watch: 0, number: 0 };
-  /** From here on no value was dropped. */
+  /** The start of the changes that still have all their values. */
   readonly complete: HistoryStart = { ...this.shared };
   /** The start of all changes. */
   readonly reach: HistoryStart = { ...this.shared };
   limits = defaultSharedLimits;
-  /** Null keeps no older changes, as application versions 1 and 2 have it. */
+  /** Null keeps no older changes, as in application versions 1 and 2. */
   olderLimits: OlderLimits | null = null;
   readonly #changes = new ChangeList();
   /** The position of the oldest shared change. */
@@ -91,7 +100,7 @@ export class History {
   #sharedBytes = 0;
   #changeBytes = 0;
   readonly #values = new OldValues((position) => this.at(position), this.pagedReads);
-  /** The changes before each position were made by that cluster time. */
+  /** Samples for `maxAgeMs`: all changes before `position` were made by the cluster time `time`. */
   readonly #times: { readonly time: number; readonly position: number }[] = [];
   /** The changes before this position are older than `maxAgeMs`. */
   #firstRecent = 0;
@@ -116,12 +125,12 @@ export class History {
     return this.end - this.#changes.first;
   }
 
-  /** Of the replaced values. */
+  /** The size of the replaced values. */
   get bytes(): number {
     return this.#sharedBytes + this.#values.bytes;
   }
 
-  /** What the changes and their replaced values take of the heap. */
+  /** The estimated heap usage of the changes and their replaced values. */
   get heapBytes(): number {
     return this.#changeBytes + this.bytes + (this.end - this.#firstShared) * recordOverheadBytes;
   }
@@ -196,7 +205,10 @@ export class History {
     this.raiseStart(revision, revision, 0);
   }
 
-  /** Forgets the changes below a change number. That can split an entry, whose revision can then be read but not watched. */
+  /**
+   * Forgets the changes below a change number. That can split an entry, whose revision can then be read but not
+   * watched.
+   */
   compactNumber(number: number): void {
     const position = this.find('number', number);
     const last = position === this.#changes.first ? undefined : this.at(position - 1);
@@ -208,7 +220,7 @@ export class History {
     for (const start of [this.shared, this.complete, this.reach]) raise(start, read, watch, number);
   }
 
-  /** Returns its shared size. */
+  /** Appends a change, and returns its `sharedSizeOf`. */
   #push(change: Change): number {
     if (change.record !== undefined && change.record !== droppedRecord) change.record.position = this.end;
     const size = sharedSizeOf(change);

@@ -7,7 +7,7 @@ export interface Lease {
   /** A decimal integer of up to 64 bits. */
   readonly id: string;
   readonly ttlMs: number;
-  /** When it ends: in elapsed time for the kind `ttl`, and otherwise in cluster time. */
+  /** When the lease expires: in elapsed time for the kind `ttl`, and otherwise in cluster time. */
   readonly deadline: number;
   readonly kind: LeaseKind;
   /** The user that granted it, if that was confined to some keys. Empty for any other caller while Auth was on. */
@@ -15,8 +15,9 @@ export interface Lease {
 }
 
 /**
- * A `granted` lease is a client's own. The map makes the others, and they end with their last key: `ttl` for a key's
- * `ttlMs`, which counts downtime, and `claim` for what a worker holds, which an outage must not cost it.
+ * A client creates a `granted` lease. The map creates the other kinds, and removes them with their last key. `ttl`
+ * implements a key's `ttlMs`, and counts downtime. `claim` is for a worker's keys, and ignores downtime, so that an
+ * outage does not take jobs from their workers.
  */
 export type LeaseKind = 'granted' | 'claim' | 'ttl';
 
@@ -33,7 +34,7 @@ export class Leases {
   /** Most leases have one key, which is kept without a set. */
   readonly #keys = new Map<string, string | Set<string>>();
   readonly #clock: ElapsedClock;
-  /** The number of leases of that kind. */
+  /** The number of leases of the kind `granted`. */
   granted = 0;
 
   constructor(clock: ElapsedClock) {
@@ -86,7 +87,7 @@ export class Leases {
     return this.#byId.get(id);
   }
 
-  /** Undefined also for a lease that is past its deadline, and that the next wake-up removes. */
+  /** Like `get`, but undefined for a lease that has expired and is not removed yet. */
   live(id: string, clusterTime: number): Lease | undefined {
     const lease = this.get(id);
     return this.deadlineOf(lease) > clusterTime ? lease : undefined;
@@ -107,7 +108,7 @@ export class Leases {
     this.#byDeadline(lease.kind).delete(deadlineKey(lease));
   }
 
-  /** In the order of their attachment, which differs between members. */
+  /** The keys of a lease. Their order differs between members, so sort them before it can affect a result. */
   keysOf(id: string): string[] {
     const keys = this.#keys.get(id) ?? [];
     return typeof keys === 'string' ? [keys] : [...keys];

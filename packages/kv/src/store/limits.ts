@@ -2,7 +2,7 @@ import { heapBytes } from '@raft/core';
 
 /** The limits of the map. See docs/reference/limits.md. */
 export interface KvLimits {
-  /** The size above which writes that grow the map are refused. Default: a quarter of the smallest member's heap. */
+  /** The size above which writes that grow the map are rejected. Default: a quarter of the smallest member's heap. */
   readonly quotaBytes: number;
   /** The most keys that one command may visit, and that one lease may have. Default 250,000. */
   readonly maxKeysVisited: number;
@@ -18,7 +18,10 @@ export interface KvLimits {
 
 /** The settings of one member. A limit that was set for the cluster takes precedence. */
 export interface KvStateMachineOptions {
-  /** The size of the map that this member can hold. The cluster's quota is the lowest of its members'. Default: a quarter of its heap. */
+  /**
+   * The size of the map that this member can hold. The cluster's quota is the lowest of its members'. Default: a
+   * quarter of its heap.
+   */
   readonly quotaBytes?: number | undefined;
   /** See the same limits of `KvLimits`. */
   readonly history?: {
@@ -30,7 +33,7 @@ export interface KvStateMachineOptions {
 
 const MiB = 1024 * 1024;
 
-/** The least and the greatest value of each limit. Below the least, a command could not even raise it or delete a key. */
+/** The minimum and maximum of each limit. With lower work limits, no command could raise a limit or delete a key. */
 export const limitRanges: Readonly<Record<keyof KvLimits, readonly [min: number, max?: number]>> = {
   quotaBytes: [1],
   maxKeysVisited: [100],
@@ -45,7 +48,10 @@ export const defaultWork = { maxKeysVisited: 250_000, maxBytesTouched: 16 * MiB 
 
 export const defaultHistory = { maxChanges: 1_000_000, maxBytes: 64 * MiB, maxAgeMs: 5 * 60_000 } as const;
 
-/** The parts of this member's heap that the map may fill. The rest is for the application, sessions, servers and garbage. */
+/**
+ * The parts of this member's heap that the map may fill. The rest is for the application, sessions, servers and
+ * garbage.
+ */
 export const heapShares = {
   quotaBytes: Math.floor(heapBytes() / 4),
   historyBytes: Math.floor(heapBytes() / 5),

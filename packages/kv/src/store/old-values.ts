@@ -12,12 +12,13 @@ interface SizeClass {
 const sizeOf = ({ previous }: Change): number => previous!.bytes + recordOverheadBytes;
 
 /**
- * Chooses which of the history's replaced values to drop. It is the oldest of the size class that takes the most memory, so that a
- * stream of large writes does not push out small values. Values that a paged read still needs come last.
+ * Chooses which of the history's replaced values to drop. It is the oldest of the size class that takes the most
+ * memory, so that a stream of large writes does not push out small values. Values that a paged read still needs come
+ * last.
  */
 export class OldValues {
   bytes = 0;
-  /** Each has twice the sizes of the one before. */
+  /** The values grouped by size, with one class per power of two. */
   readonly #classes: SizeClass[] = Array.from({ length: 33 }, () => ({ positions: [], head: 0, bytes: 0 }));
   /** The classes outside this range have always been empty. */
   readonly #used = { first: 32, last: 0 };

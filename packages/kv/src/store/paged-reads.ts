@@ -3,7 +3,7 @@ import { contains, type KeyRange } from './key-range.js';
 
 interface PagedRead {
   readonly range: KeyRange;
-  /** The position in the history of the first change that it does not see. */
+  /** The position in the history of the first change that the read does not see. */
   readonly position: number;
 }
 
@@ -13,16 +13,16 @@ const maxReads = 128;
 export class PagedReads {
   readonly #reads: PagedRead[] = [];
 
-  /** A page of the read has been made. */
+  /** Records that a page was read. */
   note(range: KeyRange, position: number, hasMore: boolean): void {
     const at = this.#reads.findIndex((read) => read.position === position && read.range.end === range.end);
-    // Several readers can be at different pages of one range, so the first page's range stays.
+    // Keep the range of the first page, because other readers may still be at earlier pages of it.
     const known = at >= 0 && this.#reads[at]!.range.start <= range.start ? this.#reads.splice(at, 1)[0] : undefined;
     if (hasMore || known !== undefined) this.#reads.push(known ?? { range, position });
     if (this.#reads.length > maxReads) this.#reads.shift();
   }
 
-  /** Whether the value that the change at `position` has replaced is on a page. */
+  /** Whether a paged read may still need the value that this change replaced. */
   need({ key, previous }: Change, position: number): boolean {
     const written = previous!.position;
     return this.#reads.some(

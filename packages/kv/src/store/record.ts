@@ -21,10 +21,12 @@ export interface KvRecord {
 
 export type Pair = readonly [key: string, record: KvRecord];
 
-/** What the heap needs for a key, besides its bytes. */
+/** The heap overhead of a key and its record, excluding their text. */
 export const recordOverheadBytes = 170;
 
-/** A record as application version 1 knows it. The other fields follow from the version, so every member has the same. */
+/**
+ * A record as application version 1 knows it. The other fields follow from the version, so every member has the same.
+ */
 export function plainRecord(key: string, text: string, version: number): KvRecord {
   return recordOf(key, text, version, '', version, version, 1);
 }
@@ -67,5 +69,5 @@ class FirstRecord implements KvRecord {
   }
 }
 
-/** In the history, it stands for a value that existed and is no longer kept. */
+/** A placeholder in the history for a value that was dropped to save memory. */
 export const droppedRecord: KvRecord = recordOf('', 'null', 0, '', 0, 0, 0);

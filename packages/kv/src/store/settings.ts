@@ -2,13 +2,13 @@ import { defaultSharedLimits } from './history.js';
 import { defaultHistory, defaultWork, heapShares, type KvLimits, type KvStateMachineOptions } from './limits.js';
 import type { Store } from './store.js';
 
-/** Works out the limits that hold, from those of the cluster, the members' quotas and this member's options. */
+/** Computes the effective limits from the cluster's limits, the members' quotas and this member's options. */
 export class Settings {
   /** The limits that were set for the cluster, from application version 3. */
   clusterLimits: Partial<KvLimits> = {};
-  /** The size that each member can hold, of those that have said it. */
+  /** The map size that each member has announced it can hold. */
   memberQuotas = new Map<string, number>();
-  /** The quota that commands are held to. It follows from the two above. */
+  /** The quota that is enforced: the cluster's if set, and otherwise the lowest of `memberQuotas`. */
   quotaBytes = Number.POSITIVE_INFINITY;
   workLimits: Pick<KvLimits, keyof typeof defaultWork> = defaultWork;
   #options: KvStateMachineOptions = {};
@@ -65,7 +65,7 @@ export class Settings {
     history.trim();
   }
 
-  /** Also forgets the quotas of all but `members`. */
+  /** Records a member's quota, and removes the quotas of nodes that are not in `members`. */
   setMemberQuota(member: string, quotaBytes: number, members: readonly string[]): void {
     this.memberQuotas.set(member, quotaBytes);
     for (const id of this.memberQuotas.keys()) if (!members.includes(id)) this.memberQuotas.delete(id);

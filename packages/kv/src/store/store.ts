@@ -6,7 +6,7 @@ import { History, type ReadableHistory } from './history.js';
 import { Leases, type NewLease } from './leases.js';
 import { type KvRecord, plainRecord, recordOf } from './record.js';
 
-/** What a query gets: nothing in it changes the replicated state. */
+/** The read-only view of the store that queries use. */
 export interface ReadableStore
   extends Readonly<Pick<Store, 'level' | 'changeNumber' | 'compactedNumber' | 'sequence' | 'restoredRevision'>> {
   readonly tree: Pick<Tree<KvRecord>, 'size' | 'peek'>;
@@ -17,29 +17,29 @@ export interface ReadableStore
   readonly clientUrls: ReadonlyMap<string, string>;
 }
 
-/** How the layers above the store follow it. */
+/** Notifies the layers above the store of its changes. */
 export interface StoreObserver {
-  /** A key's record was replaced: by a write, by its undoing, or by loading a snapshot. */
+  /** A key's record was replaced: by a write, by a rollback, or by loading a snapshot. */
   replaced(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void;
   committed(change: Change): void;
 }
 
 /**
- * The replicated state: keys, leases and recent changes. A command writes with `put` and `delete`, which later reads see, and ends
- * with `commit` or `rollBack`.
+ * The replicated state: keys, leases and recent changes. A command writes with `put` and `delete`, which later reads
+ * see, and ends with `commit` or `rollBack`.
  */
 export class Store {
   /** The application version that the state has reached. */
   level = 1;
   tree = new Tree<KvRecord>();
-  /** The keys that are not ASCII once more, as byte strings, because etcd's protocol orders them differently. */
+  /** A second index of the non-ASCII keys, as byte strings, because etcd's protocol orders them differently. */
   readonly byBytes = new Tree<KvRecord>();
   readonly clock = new ElapsedClock();
   readonly leases = new Leases(this.clock);
   readonly history = new History();
   /**
-   * Counts the commits that changed a key, without the gaps of log indexes; etcd's protocol calls it the revision. 0 until the
-   * cluster has application version 2, under which alone leases and byte values exist.
+   * Counts the commits that changed a key, without the gaps of log indexes; etcd's protocol calls it the revision. 0
+   * until the cluster has application version 2, under which alone leases and byte values exist.
    */
   changeNumber = 0;
   /** The revision of the last compaction through etcd's protocol. */
@@ -48,7 +48,9 @@ export class Store {
   readonly clientUrls = new Map<string, string>();
   /** The number in the last appended key. */
   sequence = 0;
-  /** See `restoredAt`; 0 if the cluster was never restored. Core gives it with every snapshot, so it is in none. */
+  /**
+   * The log index of the last restore or recovery, or 0. Not stored in snapshots, because core passes it to `restore`.
+   */
   restoredRevision = 0;
   #pending: Change[] = [];
   readonly #pendingLeases: string[] = [];
@@ -84,8 +86,9 @@ export class Store {
   }
 
   /**
-   * The cluster was restored or recovered at this log index. Clients may have kept numbers that the lost cluster gave out after this
-   * state, so the counters continue above them, and no earlier revision can be read or watched. Repeating it changes nothing.
+   * The cluster was restored or recovered at this log index. Clients may have kept numbers that the lost cluster issued
+   * after this state, so the counters continue above them, and no earlier revision can be read or watched. Repeating it
+   * changes nothing.
    */
   restoredAt(index: number): void {
     this.restoredRevision = index;
@@ -98,7 +101,9 @@ export class Store {
     this.history.raiseStart(index, index + 1, this.changeNumber);
   }
 
-  /** Cluster time does not go back when a backup is restored. */
+  /**
+   * The next sequence number. It follows the cluster time, which never goes back, so a restore cannot repeat numbers.
+   */
   nextSequence(clusterTime: number): number {
     this.sequence = Math.max(this.sequence + 1, Math.floor(clusterTime * 1_000));
     return this.sequence;
@@ -107,7 +112,7 @@ export class Store {
   /** Returns the previous record. */
   put(given: string, text: string, version: number, lease = ''): KvRecord | undefined {
     const number = this.#nextNumber();
-    // With the tree's string, the history does not keep a copy of the key for each of its changes.
+    // Reuse the tree's string for the key, so that the history does not keep a copy per change.
     return this.tree.update(given, (previous, key) => {
       const record = this.isUpgraded
         ? recordOf(key, text, version, lease, number, previous?.created ?? number, (previous?.writes ?? 0) + 1)
@@ -192,7 +197,7 @@ export class Store {
 
 /** One change per key, so that a version never stands for two values. */
 function merged(changes: Change[]): Change[] {
-  // As after deleting a range, which can have very many keys.
+  // Fast path: strictly ascending keys have no duplicates. This matters after a large range deletion.
   if (changes.every(({ key }, i) => i === 0 || changes[i - 1]!.key < key)) return changes;
   const byKey = new Map<string, Change>();
   for (const change of changes) {

@@ -1,7 +1,7 @@
 /*
- * A value is stored as one string, which is immutable, and so can be shared by the tree, the history, answers and events. It is JSON
- * text, or `rawMark` and one character per byte. JSON cannot carry the second form, so commands, results and older snapshots have the
- * *portable* form instead: `base64Mark` and base64.
+ * A value is stored as one string, which is immutable, and so can be shared by the tree, the history, answers and
+ * events. It is JSON text, or `rawMark` and one character per byte. JSON cannot carry the second form, so commands,
+ * results and older snapshots have the *portable* form instead: `base64Mark` and base64.
  */
 
 export const rawMark = '\0';
@@ -11,10 +11,10 @@ export const isBytes = (stored: string): boolean => stored.charCodeAt(0) === 0;
 
 export const storedBytes = (bytes: Buffer): string => rawMark + bytes.toString('latin1');
 
-/** A value is checked, stored and summed up, and then read by its watchers, one after another. So they share one conversion. */
+/** Caches the last conversion, because validation, storage, hashing and watchers convert the same value in a row. */
 let last = { stored: rawMark, base64: '' };
 
-/** Undefined unless the text is base64 as Node writes it. */
+/** Converts base64 to the stored form. Undefined unless the base64 is canonical. */
 export function storedOfBase64(base64: string): string | undefined {
   if (base64 === last.base64) return last.stored;
   const bytes = Buffer.from(base64, 'base64');
@@ -48,7 +48,10 @@ export function byteStringOf(stored: string): string {
   return Buffer.byteLength(stored) === stored.length ? stored : Buffer.from(stored).toString('latin1');
 }
 
-/** The bytes of a text in memory or in a snapshot, whichever is more: V8 may need two for each character unless all are ASCII. */
+/**
+ * The bytes of a text in memory or in a snapshot, whichever is more: V8 may need two for each character unless all are
+ * ASCII.
+ */
 export function sizeOfText(text: string): number {
   const bytes = Buffer.byteLength(text);
   return bytes === text.length ? bytes : Math.max(bytes, 2 * text.length);

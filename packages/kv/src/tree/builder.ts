@@ -33,7 +33,7 @@ export class TreeBuilder<V> {
 
   #closeLeaf(): void {
     if (this.#leaves.length > 0) this.#separators.push(this.#keys[0]!);
-    // A copy has no spare capacity.
+    // Copy the arrays to release their spare capacity.
     this.#leaves.push(leafOf(0, this.#keys.slice(), this.#values.slice()));
     this.#keys = [];
     this.#values = [];

@@ -19,18 +19,18 @@ export interface CursorHost {
   readonly history: ReadableHistory;
   /** The cursor has reached the end of the history, or has left it. */
   setLive(cursor: Cursor, isLive: boolean): void;
-  /** The size of what the cursor holds has changed by `bytes`. */
+  /** Called when the size of the cursor's buffer has changed by `bytes`. */
   held(cursor: Cursor, bytes: number): void;
 }
 
 export interface Batch {
   /** Complete revisions, in order. */
   readonly changes: readonly Change[];
-  /** Set if more may follow at once: the revision up to which nothing is left. */
+  /** Set if more changes may be ready: the last revision that this batch covers. */
   readonly through?: number;
 }
 
-/** A batch ends with the revision at which it has this many changes or bytes, or has looked at this many changes. */
+/** A batch ends at the next revision boundary once it reaches one of these limits. */
 const perBatch = { changes: 2_000, bytes: 1024 * 1024, scanned: 20_000 };
 
 /** The previous value is usually the new one of an earlier change, so only the larger counts. */
@@ -39,16 +39,16 @@ function sizeOf({ record, previous }: Change): number {
 }
 
 /**
- * A watcher's position in the history. At its end the cursor is *live*: it is shown its changes as they happen, and holds on to them,
- * so it need not search for them and compaction cannot overtake it. If the member runs short of room for that, it falls behind, holds
- * nothing, and reads the history.
+ * A watcher's position in the history. A cursor that has caught up is *live*: new changes are pushed into its buffer,
+ * so it need not search for them and compaction cannot overtake it. If the member is short of memory, the cursor drops
+ * its buffer and reads from the history again.
  */
 export class Cursor {
   readonly scope: WatchScope;
   heldBytes = 0;
   #held: Change[] = [];
   #isLive = false;
-  /** No change below this revision is wanted. While the cursor is not live, it has got or holds every one below. */
+  /** The lowest revision still wanted. While the cursor is not live, all earlier changes are delivered or buffered. */
   #next: number;
   readonly #host: CursorHost;
   readonly #options: CursorOptions;
@@ -60,7 +60,7 @@ export class Cursor {
     this.#next = options.from;
   }
 
-  /** Whether it has given out every change so far. */
+  /** Whether the cursor has returned every change so far. */
   get isCurrent(): boolean {
     return this.#isLive && this.#held.length === 0;
   }
@@ -71,14 +71,14 @@ export class Cursor {
     if (this.#held.push(change) === 1) this.#options.notify();
   }
 
-  /** It is shown no changes from `next` on, and will read them from the history. */
+  /** Stops live delivery. The cursor will read the changes from `next` on from the history. */
   fallBehind(next: Pick<Change, Scale>): void {
     this.#setLive(false);
     this.#next = Math.max(this.#next, next[this.#options.scale]);
     this.#options.notify();
   }
 
-  /** Lets go of what it holds, to read that from the history too. */
+  /** Drops the buffered changes to free memory. The cursor will read them from the history instead. */
   release(): void {
     const [first] = this.#held;
     if (first === undefined) return;
@@ -114,7 +114,8 @@ export class Cursor {
     const { scale, needsPrevious } = this.#options;
     const start = scale === 'version' ? 'watch' : 'number';
     const compacted = (oldest: number): Refusal => new Refusal({ kind: 'compacted', revision: this.#next, oldest });
-    // `KvClient` is told where nothing at all is missing; etcd's clients expect the revision of their own compaction.
+    // Report to `KvClient` the oldest revision that has all its values. etcd clients expect their own compaction's
+    // revision.
     if (this.#next < history.reach[start]) throw compacted(history[scale === 'version' ? 'complete' : 'reach'][start]);
     const changes: Change[] = [];
     const first = history.find(scale, this.#next);

@@ -29,7 +29,9 @@ export class WatchIndex<W extends { readonly scope: WatchScope }> {
     if (!isOneKey && table?.size === 0) this.#byPrefix.delete(prefix.length);
   }
 
-  /** `visit` may delete the watch that it is given. Returns the number of look-ups and watches that it took. */
+  /**
+   * Visits the watches of a key, and returns the work done, in steps. `visit` may delete the watch that it is given.
+   */
   forEachOf(key: string, visit: (watch: W) => void): number {
     const ofKey = this.#byKey.size > 0 ? this.#byKey.get(key) : undefined;
     let steps = ofKey?.size ?? 0;

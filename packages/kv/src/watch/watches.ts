@@ -7,7 +7,9 @@ import { heapShares } from '../store/limits.js';
 import { Cursor, type CursorHost, type CursorOptions } from './cursor.js';
 import { WatchIndex } from './watch-index.js';
 
-/** Showing one entry's changes to the live cursors may take this many steps. Beyond, they all read it from the history, in slices. */
+/**
+ * The work limit for pushing one entry's changes to live cursors. Above it, they all read from the history, in batches.
+ */
 const maxStepsPerEntry = 2_000_000;
 
 export type OpenCursor = Pick<Cursor, 'isCurrent' | 'take' | 'close'>;
@@ -15,10 +17,10 @@ export type OpenCursor = Pick<Cursor, 'isCurrent' | 'take' | 'close'>;
 /** The watches on this member. They are not replicated state. */
 export class Watches implements CursorHost {
   readonly #live = new WatchIndex<Cursor>();
-  /** Of the cursors that have a principal. */
+  /** The options of the cursors whose permissions must be checked again when users or roles change. */
   readonly #guarded = new Set<CursorOptions>();
   readonly #holding = new Set<Cursor>();
-  /** A change counts once for each cursor that holds it. That is too much, and only makes them fall behind earlier. */
+  /** The size of all buffers. A shared change counts once per cursor; this overestimate only drops buffers earlier. */
   #heldBytes = 0;
   #entry = { version: 0, steps: 0 };
 
@@ -28,7 +30,10 @@ export class Watches implements CursorHost {
     return this.map.store.history;
   }
 
-  /** `keys` are those of the scope. A principal must be allowed to read them at every `take`, which otherwise throws a `Refusal`. */
+  /**
+   * `keys` are those of the scope. A principal must be allowed to read them at every `take`, which otherwise throws a
+   * `Refusal`.
+   */
   open(options: CursorOptions, keys: Keys, principal: KvPrincipal | undefined): OpenCursor {
     const cursor = new Cursor(this, options);
     if (principal === undefined) return cursor;
@@ -48,7 +53,9 @@ export class Watches implements CursorHost {
     };
   }
 
-  /** Makes the readers that have a principal call `take`, so that one which has lost its permission learns it at once. */
+  /**
+   * Makes the readers that have a principal call `take`, so that one which has lost its permission learns it at once.
+   */
   accessChanged(): void {
     for (const { notify } of this.#guarded) notify();
   }
@@ -85,7 +92,7 @@ export class Watches implements CursorHost {
     else this.#holding.delete(cursor);
   }
 
-  /** Those that hold the most let go first, so that a stalled reader of large values costs the others nothing. */
+  /** Drops the largest buffers first, so that one stalled reader does not slow down the others. */
   #makeRoom(): void {
     for (const cursor of [...this.#holding].sort((a, b) => b.heldBytes - a.heldBytes)) {
       if (this.#heldBytes <= heapShares.watchBytes / 2) return;

@@ -1,4 +1,7 @@
-/** What must not differ between the users of a directory. Each text continues a sentence about the member. */
+/**
+ * Finds conflicting options among the processes that share a directory. Each returned text completes the message "the
+ * member …".
+ */
 import type { Profile } from './profile.js';
 
 export const needsPeers = 'is one of several members, but this process has neither peers nor discovery';
@@ -8,8 +11,9 @@ export const isAlone = ({ ports }: Profile): boolean => !ports.includes('peers')
 const machineOf = ({ module }: Profile): string => (module === null ? 'the map' : `the state machine '${module}'`);
 
 /**
- * For a member that does not run. Addresses and secrets may change then, but a process that leaves them out has
- * probably forgotten them. The store itself rejects another id, cluster id, storage type or encryption key.
+ * Compares a process with the record of a stopped member. Addresses and secrets may change then, but a process that
+ * leaves them out has probably forgotten them. The store itself rejects another id, cluster id, storage type or
+ * encryption key.
  */
 export function conflictWithRecord(recorded: Profile, given: Profile, extendsMap = false): string | null {
   // A state machine that is given as an object has no name.
@@ -25,7 +29,10 @@ export function conflictWithRecord(recorded: Profile, given: Profile, extendsMap
   return lacksSecret && recorded.hasTls === given.hasTls ? 'has a secret, but this process has none' : null;
 }
 
-/** For a member that runs. The process may have to take it over at any time, and its peers must still reach it. */
+/**
+ * Compares a process with a running member. This check is stricter, because peers must still reach the member after a
+ * takeover.
+ */
 export function conflictWithRunning(running: Profile, given: Profile, isReload = false): string | null {
   if (running.fingerprint === given.fingerprint) return null;
   const conflict = conflictWithRecord(running, given);
@@ -42,7 +49,10 @@ export function conflictWithRunning(running: Profile, given: Profile, isReload =
   return moved === undefined ? null : `has ${moved.join('=')} in peers, not ${given.addresses[moved[0]]}`;
 }
 
-/** Whether the member would serve all of its ports and state machines, and more, in the other process, as in a service beside a script. */
+/**
+ * Whether the `given` process would serve a strict superset of the running member's ports and state machines. For
+ * example, a service starts while a script runs the member.
+ */
 export function servesMore(running: Profile, given: Profile): boolean {
   if (running.fingerprint === given.fingerprint) return false;
   const [has, wouldHave] = [servicesOf(running), servicesOf(given)];

@@ -6,7 +6,7 @@ import { conflictWithRecord, isAlone, needsPeers } from './conflicts.js';
 import { type Profile, profileOf } from './profile.js';
 import { checkMachines, readRecord, recordFileOf, writeRecord } from './record.js';
 
-/** Starts a node only if it agrees with its directory, and keeps the directory's record. */
+/** Starts a node only if its options match those recorded in its directory, and updates that record. */
 export class DirectoryGuard {
   readonly profile: Profile;
   readonly #node: Pick<ConfiguredNode, 'config' | 'access' | 'start'>;
@@ -32,14 +32,17 @@ export class DirectoryGuard {
     if (isNew) this.record();
   }
 
-  /** Call it once the member has caught up, which proves that the settings fit its data and its cluster. */
+  /**
+   * Writes the directory's record. Call it once the member has caught up, which proves that the settings fit its data
+   * and its cluster.
+   */
   record(neededMachines: readonly string[] = []): void {
     if (this.#settings.hasOwn?.storage === true || this.#node.config.storage.type === 'memory') return;
     const { dir } = this.#settings;
     try {
       writeRecord(dir, { ...this.profile, neededMachines });
     } catch (error) {
-      // A member must also start on a full disk.
+      // Only warn, because a member must be able to start on a full disk.
       this.#warn(
         `cannot write ${recordFileOf(dir)}, so wrong options may go unnoticed: ${RaftError.from(error).message}`,
       );
@@ -68,7 +71,7 @@ export class DirectoryGuard {
       return (await RaftNode.inspect(storage)).configuration.members.length;
     } catch (error) {
       if (RaftError.from(error).details.inUse === true) throw error;
-      // The node meets any other error too, and repairs or reports it.
+      // Leave any other error to the node, which repairs or reports it when it starts.
       return 0;
     }
   }

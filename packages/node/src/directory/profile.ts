@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { ResolvedConfig } from '@raft/config';
 import type { MemberSettings } from '../member/sources.js';
 
-/** It is stored, and sent to processes of other releases, so fields can only be added. */
+/** A profile is stored, and sent to processes of other releases, so fields can only be added. */
 export interface Profile {
   /** Equal for processes with the same options and `RAFT_…` variables. */
   readonly fingerprint: string;
@@ -12,10 +12,13 @@ export interface Profile {
   readonly isEncrypted: boolean;
   /** The name of the state machine's module; null for the map. */
   readonly module: string | null;
-  /** The state machines beside the map: those of the process, and in the record those that the cluster runs. */
+  /**
+   * `machines` names this process's state machines beside the map. `neededMachines`, only in the record, names the
+   * cluster's.
+   */
   readonly machines?: readonly string[] | undefined;
   readonly neededMachines?: readonly string[] | undefined;
-  /** It expects other members. */
+  /** Whether the configuration expects other members. */
   readonly hasPeers: boolean;
   /** The address of each of `peers`, by id. */
   readonly addresses: Readonly<Record<string, string>>;
@@ -27,7 +30,7 @@ export interface Profile {
   readonly isSilent: boolean;
 }
 
-/** Long enough to notice a mistake, and too short to identify a secret. */
+/** A truncated hash: long enough to detect a mismatch, and too short to identify a secret. */
 const digestOf = (value: unknown): string =>
   createHash('sha256')
     .update(JSON.stringify(value, (_, part) => (typeof part === 'bigint' ? String(part) : part)))
@@ -61,7 +64,10 @@ export function profileOf(settings: MemberSettings, config: ResolvedConfig): Pro
   };
 }
 
-/** Leaves out what a deploy changes: `/releases/7/bank-v2.3fa9.js` and `/src/bank.ts` are both `bank`. */
+/**
+ * The module's name without path, version or build hash: `/releases/7/bank-v2.3fa9.js` and `/src/bank.ts` are both
+ * `bank`.
+ */
 function moduleNameOf(url: string): string {
   const stem = url.startsWith('file:') ? new URL(url).pathname.replace(/^.*\//, '').replace(/\..*/, '') : '';
   return stem.replace(/^[\da-f]{8,}$|[-_](?=\w*[\dA-Z])\w+$|v?\d+$/, '');

@@ -1,4 +1,4 @@
-/** Connects the application's thread: to the member of its folder, or to members on other machines. */
+/** Connects the application's thread: to the member of its directory, or to members on other machines. */
 
 import cluster from 'node:cluster';
 import { clearInterval, setInterval } from 'node:timers';
@@ -13,12 +13,15 @@ import { patientReport } from '../member/until-current.js';
 import type { MemberPlan, Route } from '../thread/protocol.js';
 import type { Thread } from './thread.js';
 
-/** The thread has to load the configuration for this, unless the directory has recorded the very same options. */
+/**
+ * This process's profile. The recorded one is reused if the options are equal; otherwise the thread loads the
+ * configuration.
+ */
 export async function profileFor(plan: MemberPlan, thread: Thread): Promise<Profile | null> {
   const recorded = readRecord(plan.dir);
   if (recorded?.fingerprint === fingerprintOf(plan)) return recorded;
   const { id, hasStateMachine } = plan.hello;
-  // A member that runs rejects these differences without a profile.
+  // Skip the loading: a running member rejects another id or kind of state machine from the hello alone.
   if (recorded && ((id ?? recorded.id) !== recorded.id || hasStateMachine === (recorded.module === null))) return null;
   thread.send({ type: 'describe' });
   return new Promise((resolve) => thread.once('described', resolve));
@@ -64,7 +67,7 @@ export function connectLocally(
   thread.on('yielded', () => {
     isServing = false;
   });
-  // The thread reports its own waits, for the store and for the cluster.
+  // Report only waits for another process. The thread itself reports waits for the store and the cluster.
   const waiting = patientReport((why) => {
     if (logger !== undefined) logger.warn({}, why);
     else if (!profile?.isSilent) process.stderr.write(`${why}\n`);
@@ -94,7 +97,7 @@ export async function connectRemotely(options: JoinAsClient, codec: Codec<unknow
 export function routeOf({ endpoints }: Client, { token, tls }: JoinAsClient): Route {
   const current = tls !== undefined && 'current' in tls ? tls.current : tls;
   const fields = ['ca', 'cert', 'key', 'servername'] as const;
-  // A `Buffer` would arrive as a `Uint8Array`.
+  // Send PEM as text, because a `Buffer` would reach the thread as a `Uint8Array`.
   const texts = fields.flatMap((name) => {
     const value = current?.[name];
     return value === undefined ? [] : [[name, Buffer.isBuffer(value) ? value.toString() : value]];

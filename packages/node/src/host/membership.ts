@@ -25,7 +25,7 @@ export class Membership {
     this.#onEnd = resolve;
   });
 
-  /** Resolves at the end, with the failure if there was one. */
+  /** Resolves once the client and the thread have stopped, with the failure or null. */
   readonly ended = this.#ended.then(() => this.#failure);
 
   static async join(options: JoinOptions, loaded: Machines<LoadedMachine>): Promise<Membership> {
@@ -49,7 +49,7 @@ export class Membership {
     }
   }
 
-  /** Each use makes a promise that the program must handle. */
+  /** Each access creates a new promise. If it rejects unhandled, the process exits. */
   get closed(): Promise<void> {
     return this.#ended.then(() => {
       if (this.#failure === null) return;
@@ -65,7 +65,7 @@ export class Membership {
     return this.#stopping;
   }
 
-  /** Like the client's, but it ends without an error at a graceful stop. */
+  /** Like `client.watch`, but ends without an error at a graceful stop. */
   readonly watch = <E>(...args: [query: unknown, options?: WatchOptions]): AsyncGenerator<WatchBatch<E>> => {
     const { holdings } = this.client;
     const batches = this.client.watch<E>(...args);
@@ -126,7 +126,7 @@ export class Membership {
 
   #threadEnded(error: RaftError | null): void {
     this.#failure ??= error;
-    // The thread reads the configuration before there is a client.
+    // The thread can fail while it reads the configuration, before the client exists.
     if (this.client === undefined) return void this.#thread?.stop({ graceful: false }).then(this.#onEnd);
     const message = error === null ? 'the member was stopped' : `the member has failed: ${error.message}`;
     this.client.fail(new RaftError('RAFT_STOPPED', message, { cause: error ?? undefined }));

@@ -4,7 +4,10 @@ import { allOf, type LoadedMachine, type Machines, mapMachines } from '../machin
 import { Thread, type ThreadOptions } from './thread.js';
 import { bundlerAdvice, threadFile } from './thread-file.js';
 
-/** Gives a member its thread. If only the application can load its state machines, it runs in the application's event loop. */
+/**
+ * Gives a member its thread. If only the application can load its state machines, it runs in the application's event
+ * loop.
+ */
 export async function placeMember(
   options: JoinAsMember,
   loaded: Machines<LoadedMachine>,

@@ -4,13 +4,16 @@ import { notRenewed, type Renewal, type RenewalOrder, type Renewer, trustedShare
 import { type Route, received, sharedNow, sharedTime, timeOf } from '../thread/protocol.js';
 import type { Thread } from './thread.js';
 
-/** The first renewal of a lease from this TTL on is due long after the thread has started, so its grant does not wait for that. */
+/** From this TTL on, a grant does not wait for the thread to start, because the first renewal is due much later. */
 const longTtlMs = 8_000;
-/** The thread cannot ask a blocked host for new credentials, so it gets them ahead of need. */
+/** How often credentials are pushed to the thread, which could not request them while the application is blocked. */
 const routeEveryMs = 1_000;
 const longestTimerMs = 2 ** 31 - 1;
 
-/** Has the thread renew the host's leases. The host reads their deadlines from shared memory, so they are right after a stall. */
+/**
+ * Delegates lease renewals to the thread. Deadlines are in shared memory, so the application sees current ones after a
+ * stall.
+ */
 export class ThreadRenewer implements Renewer {
   readonly #losses = new Map<string, RenewalOrder['lost']>();
   #route: Route | undefined;
@@ -18,7 +21,7 @@ export class ThreadRenewer implements Renewer {
   readonly #thread: Thread;
   readonly #readRoute: (() => Route) | undefined;
 
-  /** `route` is for a cluster on other machines. */
+  /** `readRoute` returns the current endpoints and credentials. Only a client of a remote cluster has it. */
   constructor(thread: Thread, readRoute?: () => Route) {
     this.#thread = thread;
     this.#readRoute = readRoute;
@@ -55,7 +58,7 @@ export class ThreadRenewer implements Renewer {
     return { trustedMs, stop };
   }
 
-  /** Members move and credentials are rotated, and the functions that read those cannot cross to the thread. */
+  /** Sends the current endpoints and credentials to the thread, which cannot call the functions that provide them. */
   passRoute(isRequested = false): void {
     if (this.#losses.size === 0 && !isRequested) return;
     const before = this.#route;

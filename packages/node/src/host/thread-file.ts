@@ -5,9 +5,9 @@ import { fileURLToPath } from 'node:url';
 export const bundlerAdvice =
   "the file of the thread of @raft/node was not found, so a bundler has probably copied the package. Keep it out of the bundle: serverExternalPackages: ['@raft/node'] in Next.js, or --external:@raft/node in esbuild";
 
-/** The program of the thread; undefined if this module was bundled. */
+/** The path of the thread's entry file; undefined if this module was bundled. */
 export function threadFile(): string | undefined {
-  // A compiler to CommonJS, as under Jest, knows only this form.
+  // Do not destructure `import.meta`: compilers to CommonJS, as under Jest, only translate `import.meta.url`.
   const url = import.meta.url;
   // A bundle in CommonJS has no URL.
   if (typeof url !== 'string' || !url.startsWith('file:')) return undefined;

@@ -27,14 +27,14 @@ interface Events {
 }
 
 export interface ThreadOptions extends Pick<ThreadData, 'plan' | 'maxStallMs' | 'locations'> {
-  /** The program of the thread, or the parts of a member that runs in this event loop instead. */
+  /** The thread's entry file, or the parts of a member that runs in this event loop instead. */
   readonly runs: string | MemberParts;
   readonly logger: Logger | undefined;
   /** The thread or its member has ended by itself, with this error if it has failed. */
   ended(error: RaftError | null): void;
 }
 
-/** The host's end of its thread, which starts with the first message. */
+/** The application's handle to the member's thread. The thread starts lazily, with the first message. */
 export class Thread extends EventEmitter<Events> {
   readonly #data: ThreadData;
   readonly #heartbeat: NodeJS.Timeout;
@@ -53,7 +53,7 @@ export class Thread extends EventEmitter<Events> {
     const hostAliveAt = sharedTime(sharedNow());
     this.#data = { plan, locations, maxStallMs, hostAliveAt, unreadLines: new Int32Array(new SharedArrayBuffer(4)) };
     this.#heartbeat = setInterval(() => setTime(hostAliveAt, sharedNow()), Math.min(250, maxStallMs / 10));
-    // A process with a folder may have to run the member at any time, so it lives until it is stopped.
+    // With a directory, the timer keeps the process alive until `stop`, since it may have to take over the member.
     if (!('dir' in plan)) this.#heartbeat.unref();
   }
 
@@ -69,13 +69,13 @@ export class Thread extends EventEmitter<Events> {
     return (this.#online ?? Promise.resolve()).then(() => void (this.#isStopping || this.#worker?.unref()));
   }
 
-  /** Resolves when the thread needs no more files to take the member over. */
+  /** Resolves when the thread has loaded all modules that a takeover needs. */
   prepare(): Promise<void> {
     this.send({ type: 'prepare' });
     return new Promise((resolve) => this.once('prepared', resolve));
   }
 
-  /** The thread ends by itself: terminating it during a native call could abort the process. */
+  /** Asks the thread to exit. Terminating it during a native call could abort the process. */
   stop(options: StopOptions): Promise<void> {
     if (!this.#isStopping) this.#worker?.postMessage({ type: 'stop', options } satisfies ToThread);
     this.#isStopping = true;

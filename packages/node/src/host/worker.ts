@@ -9,7 +9,7 @@ const preloads = /^(-r|--require|--import|--(experimental-)?loader)$/;
 const takesValue = /^(-C|--conditions|--disable-warning|--experimental-default-type)$/;
 const switches =
   /^--(no-)?(warnings|deprecation|preserve-symlinks|enable-source-maps|(experimental-)?(strip-types|transform-types|detect-module|require-module|sqlite|wasm-modules))$/;
-/** Yarn's resolver is needed for any module, and a compiler for a state machine. */
+/** The preloads that the thread keeps: Yarn's resolver always, and a compiler if it has to load a state machine. */
 const resolvers = /\.pnp\./;
 const compilers = /(^|[\\/])(ts-node|tsconfig-paths|@swc-node|@swc|@babel|esbuild-register|sucrase|jiti)([\\/]|$)/;
 const tsxPackage = /(^|[\\/])tsx([\\/]|$)/;

@@ -1,4 +1,4 @@
-/** Where the member of a folder listens for the other processes that share it. */
+/** Where the member of a directory listens for the other processes that share it. */
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
@@ -10,14 +10,14 @@ import type { Dialed } from './socket.js';
 
 const socketName = 'member.sock';
 
-/** Only its owner can enter this folder, so nobody else can ever reach the socket. For Windows, see pipe.ts. */
+/** Only its owner can enter this directory, so nobody else can ever reach the socket. For Windows, see pipe.ts. */
 const folderOf = (dir: string): string => join(dir, 'local');
 
 /** Any failure arrives as an error of the socket. */
 export function connectTo(dir: string): Dialed {
   try {
     if (process.platform === 'win32') return connectToPipe(folderOf(dir));
-    // Node makes the system call before `connect` returns.
+    // The short name can be disposed on return, because `connect` makes its system call synchronously.
     using folder = shortName(folderOf(dir));
     const socket = connect(join(folder.path, socketName));
     const established = new Promise<boolean>((resolve) => {
@@ -38,7 +38,7 @@ export function isRemoved(dir: string): boolean {
   }
 }
 
-/** Whether some process listens. */
+/** Whether a process listens on the directory's socket. */
 export async function isServed(dir: string): Promise<boolean> {
   const { socket, established } = connectTo(dir);
   socket.on('error', () => {});
@@ -46,8 +46,8 @@ export async function isServed(dir: string): Promise<boolean> {
 }
 
 /**
- * Call it, and the function that it returns to remove the socket's file, only while holding the lock of the store. The file of a
- * member that has crashed is replaced.
+ * Listens on the directory's socket, replacing any stale one, and returns a function that removes the socket file. Call
+ * both only while holding the store's lock.
  */
 export async function listenIn(dir: string, server: Server, accept: (socket: Socket) => void): Promise<() => void> {
   const folder = folderOf(dir);
@@ -58,7 +58,8 @@ export async function listenIn(dir: string, server: Server, accept: (socket: Soc
   }
   server.on('connection', accept);
   chmodSync(folder, 0o700);
-  // Closing a server removes the path that it was bound to. That can happen after a successor has put its own socket in place.
+  // Bind to a temporary name, then rename. Closing a server unlinks its bound path, which could otherwise be a
+  // successor's socket.
   const ownName = randomBytes(7).toString('hex');
   using short = shortName(folder);
   await once(server.listen({ path: join(short.path, ownName), exclusive: true }), 'listening');

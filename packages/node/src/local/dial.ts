@@ -5,25 +5,25 @@ import { connectTo, isRemoved } from './address.js';
 import { portWire } from './port.js';
 import { FramedSocket, type Hello, socketWire } from './socket.js';
 
-/** What a client can do about the member in its own process. */
+/** Lets a client reach or start the member in its own process. */
 export interface OwnMember {
   /** Undefined unless this process runs the member. */
   connect(): MessagePort | undefined;
-  /** No process serves the folder, so this one should try to. */
+  /** Tries to start the member in this process. Called when no process serves the directory. */
   contend(): void;
-  /** Gets ready to contend, and says whether it will. */
+  /** Prepares a takeover, and resolves to whether this process is willing to run the member. */
   prepare?(): Promise<boolean>;
   /** Gets the reason why another process does not answer yet, or null if no process listens. */
   waitsFor?(why: string | null): void;
 }
 
-/** How long the others leave the store to the process that has agreed to take over. */
+/** How long other processes wait before they compete for the store, so that the chosen successor gets it. */
 export const headStartMs = 2_000;
 
 const unresponsive =
   'the process that runs it does not respond. If that process is suspended, as by Ctrl-Z or a debugger, resume or end it';
 
-/** Dials the member of a folder, in whichever process it runs. */
+/** Dials the member of a directory, in whichever process it runs. */
 export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'>, own: OwnMember): Dial {
   let contendFrom = 0;
   let wasServed = false;
@@ -34,7 +34,7 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
       return new RaftError('RAFT_FORBIDDEN', message, { cause });
     }
     if (cause === null) return new RaftError('RAFT_CONNECTION_FAILED', 'the connection was closed');
-    // A takeover would start an empty cluster where the data may be put back.
+    // Do not take over a removed directory. That would create an empty cluster where an operator may restore the data.
     if (wasServed && isRemoved(dir)) {
       const message =
         'the directory was removed while it was in use. If it was moved, put it back before the next start';

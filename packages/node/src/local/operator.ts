@@ -1,4 +1,4 @@
-/** Connections of a process that only visits a directory, and never runs its member. */
+/** Connections for the CLI, which uses a directory's member but never runs it. */
 import type { Socket } from 'node:net';
 import { type Client, localClient } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
@@ -8,7 +8,7 @@ import { FramedSocket } from './socket.js';
 
 const hello = { id: null, hasStateMachine: false, resultsInCodec: false } as const;
 
-/** A socket on which the member speaks the HTTP of its admin API. */
+/** Opens a socket that carries HTTP requests to the member's admin API. */
 export function adminSocket(dir: string, timeoutMs: number): Promise<Socket> {
   return new Promise((resolve, reject) => {
     const { socket, established } = connectTo(dir);
@@ -21,7 +21,7 @@ export function adminSocket(dir: string, timeoutMs: number): Promise<Socket> {
     });
     framed.onFrame = (frame) => {
       const [[, { code, message }]] = JSON.parse(frame);
-      // Version 0.2.0 takes the command for a process that wants to share the member.
+      // Version 0.2.0 mistakes the CLI for a process that wants to share the member.
       const isOld = code === undefined || code === 'RAFT_INVALID_CONFIG';
       fail(
         isOld
@@ -44,7 +44,7 @@ function problemOf(error: NodeJS.ErrnoException | null): string {
   return 'is not running: start the application, or check the path. For `raft start`, use --endpoint';
 }
 
-/** Its calls wait for the connection, up to `timeoutMs`. */
+/** A client for the map of a directory's member. Its calls wait up to `timeoutMs` for the connection. */
 export function mapClient(dir: string, timeoutMs: number): Client {
   const dial = localDial(dir, { ...hello, visit: 'map' }, { connect: () => undefined, contend() {} });
   const limits = { applyTimeoutMs: timeoutMs, readTimeoutMs: timeoutMs };

@@ -1,7 +1,7 @@
 /**
  * The named pipe of a directory's member on Windows. Every user can list pipes and create one under a free name, and
- * Node cannot set a pipe's access list. So each side proves that it can read the directory before anything else is sent:
- * the client sends its key, and the member responds with its own.
+ * Node cannot set a pipe's access list. So each side proves that it can read the directory before anything else is
+ * sent: the client sends its key, and the member responds with its own.
  *
  * The keys and the name are new for every listener. Whoever takes the name after the member has ended learns only a
  * client key that nothing accepts any more.
@@ -15,7 +15,9 @@ import { clearTimeout, setTimeout } from 'node:timers';
 import type { Dialed } from './socket.js';
 
 const keyBytes = 32;
-/** A silent listener under a stale name delays a takeover by this long. A client that times out dials again. */
+/**
+ * The timeout of the key exchange. It bounds how long an unresponsive listener on a stale pipe name delays a takeover.
+ */
 const keyTimeoutMs = 3_000;
 
 const keyFileOf = (folder: string): string => join(folder, 'pipe.key');

@@ -4,7 +4,9 @@ import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientServer, ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 
-/** A larger frame counts towards the member's budget until the client has read it, since a blocked client reads nothing. */
+/**
+ * A larger frame counts towards the member's budget until the client has read it, since a blocked client reads nothing.
+ */
 const smallLength = 8 * 1024;
 
 export function portWire(port: MessagePort, events: WireEvents): Wire {
@@ -27,7 +29,7 @@ export function portWire(port: MessagePort, events: WireEvents): Wire {
 /** Throws what `ClientServer.accept` does. */
 export function servePort(server: ClientServer, port: MessagePort, options: ConnectionOptions): void {
   const unconfirmed: (() => void)[] = [];
-  /** A port cannot be paused, but the client's windows bound what it sends. */
+  /** A port cannot be paused, so frames are buffered here. The client's flow control bounds their number. */
   const held: (string | Uint8Array)[] = [];
   let isPaused = false;
   const deliver = (): void => {

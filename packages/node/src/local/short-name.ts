@@ -4,7 +4,10 @@ import { join, resolve } from 'node:path';
 
 type ShortName = { readonly path: string } & Disposable;
 
-/** The shortest limit among the systems, less the longest name in the folder. Node would cut a longer path off. */
+/**
+ * The lowest limit on a Unix socket path among the platforms, minus the longest file name. Node would truncate a longer
+ * path.
+ */
 const maxFolderBytes = 103 - 16;
 
 const fits = (folder: string): boolean => Buffer.byteLength(folder) <= maxFolderBytes;

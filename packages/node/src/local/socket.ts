@@ -1,7 +1,7 @@
 /**
- * The client protocol between the processes that share a folder. Each frame has the length prefix of gRPC. A frame of the client
- * protocol is a JSON array or binary, and a JSON object is a notice of this carrier. Releases run side by side here during a deploy, so
- * unknown notices and fields are ignored.
+ * The client protocol between the processes that share a directory. Each frame has the length prefix of gRPC. A frame
+ * of the client protocol is a JSON array or binary, and a JSON object is a notice of this carrier. Releases run side by
+ * side here during a deploy, so unknown notices and fields are ignored.
  */
 
 import type { Socket } from 'node:net';
@@ -15,13 +15,13 @@ import type { Profile } from '../directory/profile.js';
 /** The first frame of a client. */
 export interface Hello {
   readonly type: 'hello';
-  /** The options that all processes of a folder must agree on. */
+  /** The options that all processes of a directory must agree on. */
   readonly id: string | null;
   readonly hasStateMachine: boolean;
   readonly resultsInCodec: boolean;
   /** Whether the client answers `prepare`. */
   readonly canTakeOver: boolean;
-  /** Version 0.2.0 sends neither, and nor does a thread that renews leases. */
+  /** `profile` and `pid` are absent from version 0.2.0, and from the connection that renews leases. */
   readonly profile?: Profile;
   readonly pid?: number;
   /** For a worker of `node:cluster`, as under pm2: the process id of its primary. */
@@ -38,10 +38,10 @@ export type Notice =
   | { readonly type: 'admin' }
   /** The member runs, but does not answer before it has caught up with its cluster. */
   | { readonly type: 'waiting'; readonly why: string }
-  /** The member is about to stop, and asks this process to load what it needs to run the next. */
+  /** The member is about to stop, and asks this process to prepare a takeover. */
   | { readonly type: 'prepare' }
   | { readonly type: 'prepared'; readonly isWilling: boolean }
-  /** The member stops now, and another process has agreed to run the next. */
+  /** The member stops now, and another process has agreed to take over. */
   | { readonly type: 'moving' };
 
 /** A client's socket, which can be written to at once. */

@@ -62,7 +62,8 @@ export function machineNode(node: MachineNode, name: string, loaded: LoadedMachi
       return { value: unpack(value as Packed, values), index };
     },
     watch<E>(query: unknown, options?: WatchOptions) {
-      // Not a generator function, which would start late, and could not end while it waits.
+      // Patch `next` instead of wrapping the watch in a generator, which would open it late and could not return while
+      // waiting.
       const batches = node.watch<E>(callOf(pack(query, values)), options);
       const next = batches.next.bind(batches);
       batches.next = async () => {
@@ -77,7 +78,9 @@ export function machineNode(node: MachineNode, name: string, loaded: LoadedMachi
   };
 }
 
-/** The map gets the calls that no state machine takes. Every release of it rejects them with one of these texts. */
+/**
+ * A call for an unknown state machine reaches the map. Every release of the map rejects it with one of these messages.
+ */
 const unknownToMap = /a (?:command's type must be set|query's type must be get|watch has no field 'type')/;
 
 function explained(error: unknown, name: string): unknown {

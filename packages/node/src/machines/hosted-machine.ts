@@ -19,7 +19,10 @@ import {
 } from './messages.js';
 import type { StateMachineParts } from './source.js';
 
-/** One state machine beside the map. It sees its own commands, and its own version as the cluster's. */
+/**
+ * Wraps one state machine that runs beside the map. It gets only its own commands, with its own version in
+ * `entry.version`.
+ */
 export class HostedMachine {
   readonly machine: StateMachine;
   readonly supported: number;

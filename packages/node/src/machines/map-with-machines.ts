@@ -104,7 +104,10 @@ export class MapWithMachines implements StateMachine {
     }
   }
 
-  /** Empty, and so not compared, unless every state machine has one: that is how a deploy changes a digest. */
+  /**
+   * Empty if any state machine has no digest. Empty digests are not compared, which lets a deploy change how one is
+   * computed.
+   */
   digest(): string {
     const digests = this.#active.map(({ machine }) => machine.digest?.());
     return digests.includes(undefined) ? '' : [this.map.digest(), ...digests].join(' ');

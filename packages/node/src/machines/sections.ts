@@ -1,7 +1,7 @@
 /**
- * The snapshot of the map with other state machines: `RAFTSET1`, and sections. The first section is the JSON of the state
- * machines' versions, the second is the map, and the state machines follow in the order of that JSON. A section is chunks,
- * each after its length (u32, little-endian), and then the length 0.
+ * The snapshot of the map with other state machines: `RAFTSET1`, and sections. The first section is the JSON of the
+ * state machines' versions, the second is the map, and the state machines follow in the order of that JSON. A section
+ * is chunks, each after its length (u32, little-endian), and then the length 0.
  */
 import { RaftError } from '@raft/core';
 import { ByteQueue, withMachinesMagic } from '@raft/kv/internal';
@@ -49,7 +49,7 @@ export class SectionReader {
     return result;
   }
 
-  /** The node verifies its checksum at the end of the input. */
+  /** Drains the input, because the node verifies the snapshot's checksum only at its end. */
   async end(): Promise<void> {
     while ((await this.#input.next()).done !== true);
   }

@@ -1,4 +1,4 @@
-/** Reads what the options `stateMachine` and `machines` give. */
+/** Loads the state machines given in the options `stateMachine` and `machines`. */
 import { createRequire } from 'node:module';
 import { isAbsolute } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -22,21 +22,21 @@ interface Definition {
 type MachineObject = Definition | AnyMachine | (new () => AnyMachine) | (() => AnyMachine | Promise<AnyMachine>);
 
 /**
- * The result of `defineStateMachine`, a class, a function that returns a state machine, an instance, or the URL of a module
- * whose default export is one of the first three.
+ * The result of `defineStateMachine`, a class, a function that returns a state machine, an instance, or the URL of a
+ * module whose default export is one of the first three.
  */
 export type MachineSource = string | URL | MachineObject;
 
 /** Where another thread finds a state machine. */
 export interface MachineLocation {
   readonly url: string;
-  /** It is the module's only result of `defineStateMachine`, under any name. Otherwise it is the default export. */
+  /** If true, use the module's only export made by `defineStateMachine`. Otherwise use its default export. */
   readonly isDefinition?: boolean;
 }
 
 export interface LoadedMachine extends Omit<StateMachineParts, 'stateMachine'> {
   readonly made: MachineObject;
-  /** Undefined if only this thread has it. */
+  /** Undefined if another thread cannot import the state machine. */
   readonly location: MachineLocation | undefined;
 }
 
@@ -52,7 +52,9 @@ export const isInstance = (made: unknown): made is AnyMachine =>
 export const isDefinition = (made: unknown): made is Definition =>
   typeof made === 'object' && !isInstance(made) && typeof Object(made).create === 'function';
 
-/** For the table of options: what the value must be, if it is not. */
+/**
+ * Validates an option for `OptionRules`. Returns a description of what is expected, or undefined if the value is valid.
+ */
 export function sourceProblem(source: unknown): string | undefined {
   if (isUrl(source) || typeof source === 'function' || isDefinition(source) || isInstance(source)) return undefined;
   return "a state machine, or the URL of a module: new URL('./machine.js', import.meta.url)";
@@ -97,12 +99,12 @@ export async function loadAt(location: MachineLocation): Promise<LoadedMachine> 
   return { made, location, ...(codec && { codec }), ...(resultCodec && { resultCodec }) };
 }
 
-/** For the application's thread. */
+/** Loads a state machine in the application's thread, and finds out where the member's thread can import it. */
 export async function loadMachine(source: MachineSource): Promise<LoadedMachine> {
   if (isUrl(source)) return loadAt({ url: urlOf(source) });
   if (!isDefinition(source) || source.module === undefined) return { made: source, location: undefined };
   const url = urlOf(source.module);
-  // As in a bundle. Loading that module would run the application a second time.
+  // The module may be the entry file, as in a bundle. Importing that in the thread would run the application twice.
   const isEntry = process.argv[1] !== undefined && url === pathToFileURL(resolveEntry(process.argv[1])).href;
   return { made: source, location: isEntry ? undefined : { url, isDefinition: true } };
 }
@@ -115,7 +117,7 @@ function resolveEntry(path: string): string {
   }
 }
 
-/** No class is instantiated for it: a constructor may open files. */
+/** The codec of a state machine. A class is not instantiated for this, because its constructor may open files. */
 export function codecOf({ made, codec }: LoadedMachine): Codec<unknown> | undefined {
   return isDefinition(made) ? (made.create() as StateMachineParts).codec : codec;
 }

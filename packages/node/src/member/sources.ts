@@ -36,7 +36,7 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
     !settings.hasOwn?.discovery
   ) {
     if (id !== undefined) throw idWithoutPeers();
-    // It has nobody to talk to, so it opens no port. The stored address follows `peers` once it has some.
+    // A single member opens no Raft port. This placeholder address is replaced once `peers` is given.
     const own = { id: node_id, address: '127.0.0.1', port: 7_000 };
     return [{ node_id, bind_addr: own.address, peers: [own], transport: { type: 'memory' } }, ...sources];
   }
@@ -65,7 +65,10 @@ function baseOf(settings: MemberSettings): Config {
   };
 }
 
-/** Every machine would otherwise run a cluster of its own, and each would hold the same lock. */
+/**
+ * An `id` without peers is rejected. Otherwise every machine would run its own cluster, and all could hold the same
+ * lock.
+ */
 function idWithoutPeers(): RaftError {
   const message =
     'id is set, but neither peers nor discovery is. Set one of them; for a cluster of one, leave out id too';

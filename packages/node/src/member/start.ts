@@ -20,10 +20,13 @@ export interface StartedMember {
   current(signal: AbortSignal | undefined): Promise<void>;
 }
 
-/** Time for the leader to start new state machines. It passes in vain while other members still lack them. */
+/**
+ * How long a start waits for the leader to activate new state machines. The wait times out while other members lack
+ * them.
+ */
 const deployWithinMs = 3_000;
 
-/** Rejects with everything closed. */
+/** Creates and starts a member. On failure, it closes everything before it rejects. */
 export async function startMember(
   settings: MemberSettings,
   parts: MemberParts,

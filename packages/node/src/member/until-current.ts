@@ -4,7 +4,7 @@ import type { RaftNode } from '@raft/core';
 const attemptMs = 1_000;
 const reportAfterMs = 3_000;
 
-/** Calls `report` at growing intervals from 3 seconds after its own call, whenever the result is called. */
+/** Returns a throttled `report` for use in a wait loop. It reports after 3 seconds, and then at growing intervals. */
 export function patientReport(report: (why: string) => void): (why: () => string) => void {
   const startedAt = performance.now();
   let reportAt = reportAfterMs;

@@ -28,7 +28,7 @@ export interface MemberStatus {
   readonly leader: string | null;
   /** True in every process that shares the leader's directory, and never with `endpoints`. */
   readonly isLeader: boolean;
-  /** The state of this process's place in the cluster. */
+  /** The lifecycle state of this process's handle to the cluster. */
   readonly state: NodeState;
   readonly failure: RaftError | null;
   /** What `@raft/middleware` needs without a round trip. `index` covers this process's writes. */
@@ -48,7 +48,7 @@ export interface ClusterService
   off<T extends RaftEventType>(type: T, listener: EventListener<T>): this;
 }
 
-/** How one shape of a cluster reaches its member. */
+/** The backend of the service API: a connection to a member, or the member of a test cluster. */
 export interface ServiceSource {
   status(): MemberStatus;
   call(

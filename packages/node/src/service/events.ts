@@ -9,7 +9,7 @@ export class RemoteEvents {
   readonly #emitter: Emitter;
   /** The subscription of the current connection, as JSON. */
   #subscribed = '[]';
-  /** The latest term whose leader the listeners know of. */
+  /** The latest term whose leader was announced to the listeners, or was known before they subscribed. */
   #ledTerm = 0;
   readonly #client: Client;
   readonly #logger: Logger;
@@ -34,7 +34,9 @@ export class RemoteEvents {
     return stream;
   };
 
-  /** A connection often ends because of an election, so the event that it missed is derived from the status. */
+  /**
+   * Derives `leader.elected` from a status, because an election often breaks the connection and the event is then lost.
+   */
   follow({ nodeId, clusterId, leader: leaderId, term }: NodeStatus, isFirst: boolean): void {
     if (isFirst) {
       this.#subscribed = '[]';
@@ -42,7 +44,7 @@ export class RemoteEvents {
     }
     if (leaderId === null || term <= this.#ledTerm) return;
     const data = { leaderId, term, votesReceived: null, votesTotal: null, electionDurationMs: null };
-    // The member's own event has more details, and follows its status at once.
+    // Wait briefly for the member's own event, which follows its status and has more details.
     if (this.#subscribed === '[]') this.#ledTerm = term;
     else
       setTimeout(
@@ -51,7 +53,7 @@ export class RemoteEvents {
       ).unref();
   }
 
-  /** The connection ends before the member does, so its last event is emitted here. */
+  /** Emits the final event locally, because the connection closes before the member could send it. */
   close(failure: RaftError | null): void {
     const { nodeId } = this.#client.service.lastStatus!;
     if (failure === null) this.#emitter.emit('node.stopped', {});

@@ -14,7 +14,7 @@ export async function remoteService(
   const logger = toLogger(options.logger ?? console);
   const events = new RemoteEvents(client, logger);
   const trace = commandTracing(client, logger);
-  /** Undefined until the end. */
+  /** Undefined while running, and null after a clean stop. */
   let failure: RaftError | null | undefined;
   void ended.then((error) => {
     failure = error;

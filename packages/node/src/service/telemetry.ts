@@ -9,6 +9,6 @@ export async function deliver(message: Telemetry, logger: Logger | undefined): P
     else if (message.type === 'stderr') process.stderr.write(message.line);
     else logger?.[message.level](JSON.parse(message.fields), message.message);
   } catch {
-    // The application could not catch what its logger or SDK throws here.
+    // Ignore errors of the application's logger or SDK, since the application could not catch them here.
   }
 }

@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import type { JsonValue, KvClient } from '@raft/kv';
 import { type MachineNode, type MachineSources, machineNode, type WithMachines } from '../machines/client.js';
@@ -16,7 +16,9 @@ import { VirtualTime } from './virtual-time.js';
 export interface TestCluster extends AsyncDisposable, ClusterService {
   /** The map, as the test's own process sees it. Calls complete without `advance`. */
   readonly kv: KvClient<JsonValue>;
-  /** Lets this many milliseconds pass. Resolves once the keys, leases, jobs and cron ticks that fell due are dealt with. */
+  /**
+   * Lets this many milliseconds pass. Resolves once the keys, leases, jobs and cron ticks that fell due are dealt with.
+   */
   advance(ms: number): Promise<void>;
   /** The virtual date. */
   now(): Date;
@@ -27,8 +29,8 @@ export interface TestCluster extends AsyncDisposable, ClusterService {
 }
 
 /**
- * Starts a cluster for a unit test: the real map on one member, with no port, file or native module. Its time stands still
- * between calls of `advance`, and is independent of a test runner's fake timers.
+ * Starts a cluster for a unit test: the real map on one member, with no port, file or native module. Its time stands
+ * still between calls of `advance`, and is independent of a test runner's fake timers.
  */
 export function createTestCluster<M extends MachineSources>(
   options: TestClusterOptions & { readonly machines: M },

@@ -4,11 +4,13 @@ import type { Member } from './member.js';
 import type { Renewals } from './renewals.js';
 import { type SimulatedProcess, stoppedError } from './simulated-process.js';
 
-/** The member as one process sees it: calls wait while the process is paused or partitioned, and get lost with it. */
+/**
+ * Connects a simulated process to the member. Calls wait during a pause or partition, and never settle after a crash.
+ */
 export function connect(simulated: SimulatedProcess, member: Member, renewals: Renewals): KvNode {
   const { applyTimeoutMs, readTimeoutMs } = defaultTuning;
   const apply: Member['apply'] = (command, options) => {
-    // The caller may change the command while the call waits.
+    // Copy a command that has to wait, because the caller may change it meanwhile.
     const sent = simulated.isConnected ? command : JSON.parse(JSON.stringify(command));
     return call(simulated, options, applyTimeoutMs, async () => {
       const result = await member.apply(sent, options);
@@ -68,14 +70,14 @@ function call<T>(
   });
 }
 
-/** Batches wait for the connection, and the end of a watch only for the process. */
+/** Delays a watch's batches during a pause or partition. Its end or error is delayed only by a pause. */
 function watch<E>(
   simulated: SimulatedProcess,
   source: AsyncGenerator<WatchBatch<E>>,
   signal: AbortSignal | undefined,
 ): AsyncGenerator<WatchBatch<E>> {
   type Step = IteratorResult<WatchBatch<E>>;
-  /** Each settles a `next` early: with an error, or else as done. */
+  /** One function per pending `next`, which rejects it with an error or resolves it as done. */
   const waiting = new Set<(error?: unknown) => void>();
   const interrupt = (error?: unknown): void => {
     for (const end of waiting) end(error);

@@ -9,8 +9,8 @@ interface Handler {
 const laterShare = 1 / 20;
 
 /**
- * Holds virtual time still while a handler may be waiting for real I/O. One that waits for virtual time or for the test looks
- * the same, so each is waited for only once, and for a limited time.
+ * Pauses virtual time while a handler may be doing real I/O. That cannot be distinguished from waiting for virtual time
+ * or for the test, so each handler is awaited only once, with a timeout.
  */
 export class Handlers {
   readonly #awaited = new Set<Handler>();

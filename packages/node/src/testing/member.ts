@@ -5,7 +5,9 @@ import type { VirtualTime } from './virtual-time.js';
 
 export type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 
-/** A lone member needs no heartbeats, and each would be a step of `advance`. The map's wake-ups have their own timers. */
+/**
+ * A lone member needs no heartbeats, and each would be a step of `advance`. The map's wake-ups have their own timers.
+ */
 const tickMs = 3_600_000;
 
 /** Starts a real node that is the only member of its cluster. The start takes a few ticks of virtual time. */

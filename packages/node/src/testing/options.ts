@@ -5,8 +5,8 @@ export interface TestClusterOptions {
   /** The date at which virtual time starts: a `Date`, an ISO 8601 text, or milliseconds since 1970. Default: now. */
   readonly now?: Date | string | number | undefined;
   /**
-   * How long `advance` waits, in real time, for a handler of a cron job, a queue or a lock that is doing real I/O. Once a handler
-   * has outlasted it, later ones get a twentieth. Default 500.
+   * How long `advance` waits, in real time, for a handler of a cron job, a queue or a lock that is doing real I/O.
+   * After one handler has exceeded this time, `advance` waits only 5% of it for each later handler. Default 500.
    */
   readonly handlerWaitMs?: number | undefined;
 }

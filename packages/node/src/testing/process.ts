@@ -1,4 +1,4 @@
-// biome-ignore-all lint/complexity/noArguments: a surplus argument is rejected, and must not appear in the signatures.
+// biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import { OptionRules, RaftError, type StopOptions } from '@raft/core';
 import { type JsonValue, KvClient } from '@raft/kv';
@@ -19,7 +19,9 @@ export interface TestProcess {
   pause(): void;
   /** Ends a pause. Resolves once the process has noticed what it missed. */
   resume(): Promise<void>;
-  /** Cuts the process off from the cluster. Its timers run, its watches wait, and its calls wait until they time out. */
+  /**
+   * Cuts the process off from the cluster. Its timers run, its watches wait, and its calls wait until they time out.
+   */
   partition(): void;
   /** Ends a partition. Resolves once the calls that waited are done. */
   heal(): Promise<void>;
@@ -27,17 +29,20 @@ export interface TestProcess {
   crash(): void;
   /** Stops the process gracefully, as at a deploy. Advances virtual time as far as that needs. */
   stop(options?: StopOptions): Promise<void>;
-  /** Starts the process again after `crash` or `stop`, and returns its new `kv`. Start the application's jobs again on that. */
+  /**
+   * Starts the process again after `crash` or `stop`, and returns its new `kv`. Start the application's jobs again on
+   * that.
+   */
   restart(): KvClient<JsonValue>;
 }
 
 export interface ProcessControl {
   readonly process: TestProcess & { readonly machines: object };
-  /** Stops it without waiting for its handlers, and for good. */
+  /** Stops the process permanently, without waiting for its handlers. */
   shutDown(): Promise<void>;
 }
 
-/** As for a real member. */
+/** The same default as for a real member. */
 const stopTimeoutMs = 5_000;
 
 export function startProcess(

@@ -1,4 +1,4 @@
-// Test runners replace every timer function, possibly before this module is loaded. They replace neither ports nor atomics.
+// Real-time scheduling with message ports and atomics, because test runners may have faked every timer function.
 import { MessageChannel } from 'node:worker_threads';
 
 /** Calls a function in an event-loop callback of its own, so after all pending promise callbacks. */
@@ -31,7 +31,7 @@ export class Turns {
   }
 }
 
-/** Node 20 has it, and the types of ES2023 do not. */
+/** Declares `Atomics.waitAsync`, which Node 20 has but the ES2023 types lack. */
 interface AsyncAtomics {
   waitAsync(cell: Int32Array, index: number, value: number, timeoutMs: number): { value: string | Promise<string> };
 }

@@ -4,9 +4,9 @@ import type { Member } from './member.js';
 import type { SimulatedProcess } from './simulated-process.js';
 
 /**
- * A lock that is held for a virtual month would be renewed a million times. So after its first renewal, the lease of a healthy
- * process rests: the map keeps it without renewals. Anything that could affect it wakes it with a real renewal, and the usual
- * timers take over again.
+ * Skips lease renewals in virtual time, since a lock held for a virtual month would need a million. After its first
+ * renewal, the lease of a healthy process is *resting*: the map keeps it without a deadline. A pause, partition, crash
+ * or command on the lease triggers a real renewal, and restarts the usual timers.
  */
 export class Renewals {
   /** The function that wakes each resting lease, by its id. */

@@ -7,7 +7,7 @@ export class SimulatedProcess implements Clock {
   readonly holdings: Holdings;
   state: 'running' | 'paused' | 'crashed' | 'stopped' = 'running';
   isPartitioned = false;
-  /** What waits for a change of `state` or `isPartitioned`, in order. */
+  /** The callbacks that wait for a change of `state` or `isPartitioned`, in order. */
   readonly #blocked = new Set<() => boolean>();
   readonly #endListeners = new Set<() => void>();
 

@@ -7,7 +7,7 @@ interface Armed {
 
 /** Timers by their time, and then in the order in which they were set. */
 export class TimerQueue {
-  /** The next one is last. */
+  /** Sorted in descending order, so that the next timer can be popped. */
   readonly #timers: Armed[] = [];
 
   get nextAt(): number {

@@ -3,16 +3,18 @@ import { Handlers } from './handlers.js';
 import { Turns } from './real-time.js';
 import { TimerQueue } from './timer-queue.js';
 
-/** Time advances only while there is a goal. */
+/** A pending call of `advance` or `through`. Time advances only while there is one. */
 interface Goal {
-  /** It is reached at this time, or earlier if `isMet`. */
+  /** The goal is reached at this time, or earlier if `isMet`. */
   readonly at: number;
   isMet(): boolean;
   resolve(): void;
   reject(error: unknown): void;
 }
 
-/** Turns at one instant, after which the work is taken for an endless loop. A write takes about three. */
+/**
+ * After this many event-loop iterations at one virtual instant, an endless loop is assumed. A write takes about three.
+ */
 const maxBusyTurns = 300_000;
 
 /** A clock that runs pending work by itself, and moves to its next timer only on request and once that work is done. */
@@ -89,7 +91,7 @@ export class VirtualTime implements Clock {
     if (!this.#isClosed) this.#turns.request();
   }
 
-  /** Does one thing, so that the promise callbacks that follow from it run before the next. */
+  /** Runs one step per event-loop iteration, so that its promise callbacks finish before the next step. */
   #turn(): void {
     if (this.#isClosed) return;
     if (this.#deferred.length > 0 || this.#timers.nextAt <= this.#now) this.#work();

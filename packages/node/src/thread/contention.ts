@@ -1,4 +1,4 @@
-/** Decides which of the processes that share a folder runs its member: the one that gets the lock of the store. */
+/** Decides which of the processes that share a directory runs its member: the one that gets the lock of the store. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError, type Storage } from '@raft/core';
 import { isServed } from '../local/address.js';
@@ -9,17 +9,17 @@ export interface Contender<Node> {
   readonly signal: AbortSignal;
   /** Whether another process is known to have run the member until now. */
   readonly isTakeover: boolean;
-  /** Rejects with everything closed. */
+  /** Starts the node. On failure, it closes everything before it rejects. */
   start(): Promise<Node>;
   storage(): Promise<Storage>;
   report(why: string): void;
 }
 
-/** A member opens its ports before the store and closes them after it, so a port can be taken for a moment while the store is free. */
+/** How long to retry a port that is in use. A member holds its ports slightly longer than its store's lock. */
 const portPatienceMs = 3_000;
 const pauseMs = { first: 10, last: 250 };
 
-/** Returns the started node, or null if another process serves the folder. */
+/** Returns the started node, or null if another process serves the directory. */
 export async function contend<Node>(contender: Contender<Node>): Promise<Node | null> {
   const { dir, signal } = contender;
   const waiting = patientReport(contender.report);
@@ -28,7 +28,7 @@ export async function contend<Node>(contender: Contender<Node>): Promise<Node | 
   for (let attempt = 0; ; attempt++) {
     signal.throwIfAborted();
     if (await isServed(dir)) return null;
-    // Opening the store alone is cheap, and logs nothing.
+    // Probe the store's lock first. Unlike starting a node, that is cheap and logs nothing.
     if (attempt > 0 || contender.isTakeover) storage ??= await contender.storage();
     if (storage !== undefined && (await isLocked(storage))) {
       portTakenSince = undefined;
@@ -50,7 +50,7 @@ async function isLocked(storage: Storage): Promise<boolean> {
   try {
     await storage.open();
   } catch (error) {
-    // The node meets any other error too, and repairs or reports it.
+    // Leave any other error to the node, which repairs or reports it when it starts.
     return isInUse(error);
   }
   await storage.close();

@@ -4,7 +4,10 @@ import { sharedNow, type ThreadData, timeOf } from './protocol.js';
 const stalledAfterMs = 2_000;
 const checkEveryMs = 500;
 
-/** The member's ports answer while the application is blocked, so its health and readiness have to say that. */
+/**
+ * Adds a health check for the application's event loop. Without it, the member would look healthy while the application
+ * is blocked.
+ */
 export function checkHost(node: Pick<RaftNode, 'addHealthCheck' | 'checkHealthSoon'>, data: ThreadData): Disposable {
   const silentMs = (): number => sharedNow() - timeOf(data.hostAliveAt);
   const isStalled = (): boolean => silentMs() >= Math.min(stalledAfterMs, data.maxStallMs);

@@ -15,7 +15,7 @@ const outdated: readonly RaftErrorCode[] = [
 
 let client: Promise<typeof import('@raft/client')> | undefined;
 
-/** Only a connection to other machines needs it. */
+/** Loads `@raft/client` lazily, because only a connection to a remote cluster needs it. */
 export function loadClient(): NonNullable<typeof client> {
   client ??= import('@raft/client');
   return client;
@@ -42,13 +42,16 @@ export class LeaseConnection {
   }
 
   use(route: Route): void {
-    // A token may be new at every reading, so that alone is no reason to connect again.
+    // Reconnect only for new endpoints. A token function may return a different token on every call.
     if (route.endpoints.some((url) => !this.#route?.endpoints.includes(url))) void this.close();
     this.#route = route;
     for (const resume of this.#awaitingRoute.splice(0)) resume();
   }
 
-  /** A rejection of the connection is final only if a new one, with the host's latest route, is rejected too. */
+  /**
+   * Renews a lease. If the connection is rejected, retries once with the application's latest endpoints and
+   * credentials.
+   */
   async keepAlive(id: string, options: CallOptions, mayRetry = !('dir' in this.#plan)): Promise<void> {
     options.signal?.throwIfAborted();
     this.#current ??= this.#open();

@@ -3,7 +3,9 @@ import { type Renewal, renewLease } from '@raft/kv';
 import type { LeaseConnection } from './lease-connection.js';
 import { sendable, setTime, sharedNow, type ThreadData, type ToHost, type ToThread, timeOf } from './protocol.js';
 
-/** Renews the host's leases through a connection of its own, for as long as the host shows life. */
+/**
+ * Renews the application's leases over a separate connection, until the application has been blocked for `maxStallMs`.
+ */
 export class LeaseKeeper {
   readonly #renewals = new Map<string, Renewal>();
   readonly #data: ThreadData;
@@ -18,7 +20,8 @@ export class LeaseKeeper {
 
   renew({ id, ttlMs, sentAt, trustedUntil }: Extract<ToThread, { type: 'renew' }>): void {
     const { hostAliveAt, maxStallMs } = this.#data;
-    // The last renewal must be committed by `maxStallMs`. The lease outlasts the margin, so a shorter stall still loses nothing.
+    // Stop renewing a little early, so that the last renewal commits by `maxStallMs`. The margin is below the TTL, so
+    // the lease survives any shorter stall.
     const patienceMs = maxStallMs - Math.min(ttlMs, maxStallMs) / 4;
     const lost = (why: string, cause: unknown): void => {
       this.#renewals.delete(id);

@@ -12,17 +12,17 @@ import { FramedSocket, type Hello, serveSocket } from '../local/socket.js';
 import { LocalAdmin } from './local-admin.js';
 import type { MemberPlan } from './protocol.js';
 
-/** How long a member that stops serves on while its successor loads. */
+/** How long a stopping member keeps serving while its successor prepares. */
 const prepareWithinMs = 3_000;
 
-/** Serves a member to its own process and to the others that share its folder. */
+/** Serves a member to its own process and to the others that share its directory. */
 export class LocalServer {
   readonly #clients: ClientServer;
   readonly #admin: LocalAdmin;
   readonly #listener = createServer();
-  /** In the order of their arrival. */
+  /** The other processes that share this member, in order of arrival. */
   readonly #sharers = new Map<FramedSocket, Hello>();
-  /** Connections that wait until the member is current; null once it is. */
+  /** The connections that wait until the member has caught up with its cluster; null afterwards. */
   #waiting: Set<() => void> | null = new Set();
   #removeFile = (): void => {};
   readonly #node: ConfiguredNode;
@@ -55,7 +55,7 @@ export class LocalServer {
     this.#listener.on('error', () => {});
   }
 
-  /** Starts to answer. */
+  /** Starts serving, including the connections that have waited. */
   open(): void {
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
@@ -73,8 +73,8 @@ export class LocalServer {
   }
 
   /**
-   * Has another process load what it needs to run the member, so that the gap between the two is short. The newest is asked first,
-   * because a reload stops it last.
+   * Asks another process to prepare a takeover, which shortens the downtime. The newest process is asked first, because
+   * a rolling reload stops it last.
    */
   async findSuccessor(): Promise<void> {
     const signal = AbortSignal.timeout(prepareWithinMs);
@@ -90,7 +90,7 @@ export class LocalServer {
     return true;
   }
 
-  /** `holdsLock`: the store is still open, so the socket's file is this member's own. */
+  /** Removes the socket file only with `holdsLock`. Without the store's lock, the file may already be a successor's. */
   close(holdsLock: boolean): void {
     if (holdsLock) this.#removeFile();
     this.#listener.close();

@@ -22,7 +22,8 @@ async function loadMachines(): Promise<Machines<LoadedMachine>> {
   return mapMachines(locations, loadAt);
 }
 
-// The store is closed by then, so no native call is cut short. A state machine's own timers must not keep the thread.
+// Exits the thread even if a state machine has timers left. The store is closed by then, so no native call is
+// interrupted.
 const exit = (): void => process.exit();
 
 await loadMachines().then(

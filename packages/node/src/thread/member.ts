@@ -15,7 +15,7 @@ import { preload } from './preload.js';
 import { type MemberPlan, sendable, type ThreadData, type ToHost } from './protocol.js';
 import { forwardSpans } from './spans.js';
 
-/** The member of this process, for the time that this process has the store. */
+/** Competes for the store's lock, and runs the member while this process holds it. */
 export class Member implements OwnMember {
   readonly #stopping = new AbortController();
   readonly #logger: LoggerLike | undefined;
@@ -23,7 +23,7 @@ export class Member implements OwnMember {
   #node: ConfiguredNode | undefined;
   #server: LocalServer | undefined;
   #yielding: Promise<void> | undefined;
-  /** Each process is given the member once, so that two can never pass it back and forth. */
+  /** The processes that the member was transferred to. Each gets it only once, so that it cannot bounce between two. */
   readonly #yieldedTo = new Set<string>();
   #contendFrom = 0;
   #isTakeover = false;
@@ -105,7 +105,7 @@ export class Member implements OwnMember {
     this.#isSilent = profile.isSilent;
     this.#node = node;
     forwardSpans(node, this.#data, this.#tell);
-    // Bytes take a third more in a frame.
+    // Leave room for base64, which makes a command a third larger.
     const maxFrameBytes = 2 * Math.max(node.config.raft.max_command_bytes, 1024 * 1024);
     const server = new LocalServer(node, plan, maxFrameBytes, profile, (hello, prepare) => {
       this.#yielding ??= this.#yield(hello, prepare).finally(() => {
@@ -130,7 +130,8 @@ export class Member implements OwnMember {
   async #yield({ pid, profile }: Hello, prepare: (signal: AbortSignal) => Promise<boolean>): Promise<void> {
     const [node, server, successor] = [this.#node, this.#server, `${pid} ${profile?.fingerprint}`];
     if (server === undefined || this.#stopping.signal.aborted || this.#yieldedTo.has(successor)) return;
-    // An object that has served one node could not serve the next, if the member came back.
+    // Keep the member if the application gave it instances. They could not be reused if this process had to take over
+    // again.
     const { transport, discovery } = this.#parts;
     if (transport || discovery || allOf(this.#parts).some(({ made }) => isInstance(made))) return;
     // No timeout: the member serves meanwhile, and a slow process would otherwise join without its ports.

@@ -6,8 +6,8 @@ import { KvStateMachine } from '@raft/kv';
 import { type MemberSettings, sourcesOf } from '../member/sources.js';
 
 /**
- * Loads all that a member needs, because a deploy may have removed the files by the time that this process takes it over.
- * It creates a node that is never started, and opens an empty store, since only that loads a native driver.
+ * Loads all that a member needs, because a deploy may have removed the files by the time that this process takes it
+ * over. It creates a node that is never started, and opens an empty store, since only that loads a native driver.
  */
 export async function preload(settings: MemberSettings): Promise<void> {
   try {
@@ -24,6 +24,6 @@ export async function preload(settings: MemberSettings): Promise<void> {
       await rm(path, { recursive: true, force: true });
     }
   } catch {
-    // The process can still share the member. A takeover meets any lasting error again, and reports it.
+    // The process can still share the member. If the error persists, a takeover reports it.
   }
 }

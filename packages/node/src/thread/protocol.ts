@@ -1,4 +1,4 @@
-/** What the application's thread, the host, and the thread that `joinCluster` starts beside it tell each other. */
+/** The messages between the application's thread (the *host*) and the thread that `joinCluster` starts. */
 
 import type { MessagePort } from 'node:worker_threads';
 import type { ClientTls } from '@raft/client';
@@ -30,9 +30,9 @@ export interface ThreadData {
   /** If the application runs under tsx: a path from which that package can be found. */
   readonly tsx?: string | undefined;
   readonly maxStallMs: number;
-  /** When the host has last shown life. */
+  /** The time of the host's last heartbeat. */
   readonly hostAliveAt: SharedTime;
-  /** Its one element counts the log lines that the host has not read. */
+  /** A shared counter of the log lines that the host has not read. */
   readonly unreadLines: Int32Array;
 }
 
@@ -68,7 +68,7 @@ export type ToHost =
   | Telemetry
   | { readonly type: 'failed'; readonly error: SentError };
 
-/** An error would lose its code and details on the way. */
+/** A serialized error. `postMessage` would drop the code and details of a `RaftError`. */
 export interface SentError {
   readonly json: string;
   readonly causeStack: string | undefined;
@@ -94,7 +94,7 @@ export function received({ json, causeStack }: SentError): RaftError {
 /** A value of `sharedNow` in memory that both threads see. */
 export type SharedTime = BigInt64Array;
 
-// Taken now, because a test runner may replace it later.
+// Captured at load time, because a test runner may fake `process.hrtime` later.
 const { bigint: nanoseconds } = process.hrtime;
 
 /** Monotonic milliseconds, with the same origin in every thread. */

@@ -16,7 +16,7 @@ export async function serveHost(
 
   const { plan } = data;
   const member = 'dir' in plan ? new (await import('./member.js')).Member(plan, data, tell, parts) : undefined;
-  // The files may be gone when the first lease needs a connection.
+  // Load the client now, because a deploy may remove its files before the first lease needs it.
   if (member === undefined) await loadClient();
   const connection = new LeaseConnection(plan, member, () => tell({ type: 'needsRoute' }));
   const leases = new LeaseKeeper(data, connection, tell);

@@ -13,7 +13,7 @@ interface Feature {
   outcomes: { usually: string } & Record<string, string>;
 }
 
-/** Of every TTL, delay, window and lease. */
+/** The duration of every TTL, delay, window and lease. */
 const spanMs = 20_000;
 const lease = { ttlMs: spanMs };
 

@@ -8,7 +8,7 @@ interface Item<V> {
   readonly bytes: number;
 }
 
-/** An item, and its slot in the `Map`. */
+/** The heap overhead of an item and its slot in the `Map`. */
 const bytesPerItem = 100;
 
 /** The keys and values of a mirror, within its size limit. */
@@ -52,7 +52,7 @@ export class Contents<V> {
   }
 }
 
-/** A value as a caller may have it. Bytes cannot be frozen, so they are copied. */
+/** Protects a stored value from changes by the caller. JSON is already frozen; bytes cannot be, so they are copied. */
 export function exposed<V>(value: V): V {
   return isUint8Array(value) ? (Buffer.from(value) as V) : value;
 }

@@ -11,7 +11,7 @@ export interface FeedOptions<V> {
   readonly prefix: string;
   readonly maxBytes: number;
   readonly progressIntervalMs: number;
-  /** For each read. The signal ends the feed. */
+  /** The options of each read. Aborting the signal also ends the feed. */
   readonly call: { readonly signal: AbortSignal; readonly timeoutMs?: number };
   /** The revision has advanced, with or without events. */
   advanced(events: readonly KvEvent<V>[]): void;
@@ -30,7 +30,7 @@ export class Feed<V> {
   /** The highest revision that a caller of `sync` has waited for. */
   #wanted = 0;
   #failures = 0;
-  /** Ends the current pause, or the current watch unless that already hurries. */
+  /** Ends the current retry delay, or the current watch unless `hurryTo` has already replaced it. */
   #interrupt: (() => void) | undefined;
 
   constructor(options: FeedOptions<V>) {
@@ -110,7 +110,8 @@ export class Feed<V> {
       this.revision = batch.index;
       this.#failures = 0;
       advanced(events);
-      // Only the first report of a watch needs no timer, and in a test cluster time stands still.
+      // Reopen the watch: only its first progress report needs no timer, and a test cluster's timers do not run by
+      // themselves.
       if (hurries && this.revision >= from) return;
     }
   }

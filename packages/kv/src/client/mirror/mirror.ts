@@ -9,14 +9,17 @@ import { Feed } from './feed.js';
 import type { KvMirror, KvMirrorEvents, KvMirrorOptions } from './types.js';
 
 interface Waiter {
-  /** The revision to reach; infinite until the cluster has named it. */
+  /** The revision to reach; infinity until the read of the cluster's revision returns. */
   revision: number;
   resolve(): void;
   reject(reason: unknown): void;
 }
 
 const defaults = { maxBytes: 64 * 1024 * 1024, staleAfterMs: 5_000, syncTimeoutMs: 10_000 };
-/** A confirmation lasts for two progress reports and the pause between them, which leaves two intervals to spare. */
+/**
+ * The number of check intervals in `staleAfterMs`. Two progress reports and the delay between them take up to three,
+ * which leaves a margin of two.
+ */
 const intervalsUntilStale = 5;
 
 /** Shows the contents of a `Feed`, and tracks how current they are. */
@@ -210,7 +213,10 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
     this.#notify('change', copies);
   }
 
-  /** An error that passes by itself is left to the timers. Any other needs an operator, and is reported at once. */
+  /**
+   * Reports a permanent error at once, since it needs an operator. Transient errors only show once `staleAfterMs` has
+   * passed.
+   */
   #failed(error: RaftError): void {
     if (error.retryable || error.code === 'RAFT_TIMEOUT' || error.code === 'RAFT_COMPACTED') return;
     for (const waiter of this.#waiters) waiter.reject(error);

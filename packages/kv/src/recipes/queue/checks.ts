@@ -32,7 +32,7 @@ const version3Options = ['delayMs', 'priority', 'dedupeKey', 'group', 'attempts'
 export const jobOptionNames = [...version3Options, 'id', 'runAt', 'runTimeoutMs', 'maxStalls'] as const;
 const scheduledJobOptions = ['priority', 'dedupeKey', 'group', 'attempts', 'backoff', 'runTimeoutMs', 'maxStalls'];
 
-/* A rejection lists the known fields, and is a result. So a step of version 3 is told only those of that version. */
+/* A rejection's message lists the known fields and is a replicated result, so the list of version 3 must not change. */
 const pushFields = ['type', 'queue', 'namespace', 'value', 'encoding'];
 const fieldsOfPush = { 3: [...pushFields, ...version3Options], 4: [...pushFields, ...jobOptionNames, 'trace'] };
 
@@ -67,7 +67,7 @@ export function jobOptionsProblem(options: Fields): Problem {
 export const isTraceparent = (text: unknown): text is string =>
   typeof text === 'string' && /^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/.test(text);
 
-/** Of a job or a schedule. */
+/** Validates the caller-chosen id of a job or schedule. */
 export function ownIdProblem(id: unknown): Problem {
   const isValid = typeof id === 'string' && /^[^\p{Surrogate}]{1,256}$/u.test(id);
   return isValid ? undefined : 'id must be well-formed text of 1 to 256 characters';

@@ -59,7 +59,7 @@ function shareOf(editor: QueueEditor, waiter: string): number {
   const own = editor.get(`waiters/${waiter}`);
   const woken = own === undefined ? 0 : waiterOf(own).woken;
   const even = editor.host.rules.jobs.shareOf(available, asleep.size + awake + Number(own === undefined));
-  // It leaves the jobs for which others were woken, but takes one, because those others may be dead.
+  // Leave the jobs that are reserved for other woken workers, but take at least one, because those workers may be dead.
   return Math.min(available, Math.max(even, woken), Math.max(1, available - promised + woken));
 }
 
@@ -86,7 +86,8 @@ function wait(editor: QueueEditor, step: Omit<Action<'wait'>, 'action'>, place: 
     editor.delete(`waiters/${waiter}`);
     return { woken: false };
   }
-  // The quota would reject the whole command, with the jobs that it has claimed or finished. So the worker asks again.
+  // Without room for the waiter's key, make the worker claim again. Writing the key would fail the whole command,
+  // including its claims and acknowledgements.
   const hasRoom = editor.host.quota.hasRoomForWaiter(waiterCostOf(queue.jobs.keyCost, waiter));
   if (!hasRoom && editor.store.hasPendingChanges && editor.get(`waiters/${waiter}`) === undefined)
     return { woken: true };
@@ -94,13 +95,19 @@ function wait(editor: QueueEditor, step: Omit<Action<'wait'>, 'action'>, place: 
   return { woken: queue.asleep.size === 1 && queue.available > queue.promised };
 }
 
-/** A worker that was woken meanwhile is about to claim. It keeps its jobs, or a second worker would be woken for them. */
+/**
+ * Like `wait`, but a worker that was woken meanwhile keeps its reserved jobs. Otherwise a second worker would be woken
+ * for them.
+ */
 export function waitAgain(editor: QueueEditor, step: Action<'wait'>, place: number): KvQueueResult {
   const own = step.count > 0 && editor.store.level >= 4 ? editor.get(`waiters/${step.waiter}`) : undefined;
   return own !== undefined && waiterOf(own).woken > 0 ? { woken: true } : wait(editor, step, place);
 }
 
-/** A lease that has ended must not fail the command, which may also acknowledge jobs. */
+/**
+ * The lease for a waiter's key. An unusable lease is replaced instead of failing the command, which may also
+ * acknowledge jobs.
+ */
 function leaseOf(editor: QueueEditor, { lease, idleMs }: Liveness, place: number): string {
   const { leases } = editor.store;
   const isUsable =

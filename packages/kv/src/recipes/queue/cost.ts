@@ -1,6 +1,6 @@
 /**
- * What the quota counts for a queue. A push pays for all that its job can need later: a claim, a count of attempts and a
- * failure record. So claiming, failing and retrying never grow the map, and need no exception from its quota.
+ * What the quota counts for a queue. A push pays for all that its job can need later: a claim, a count of attempts and
+ * a failure record. So claiming, failing and retrying never grow the map, and need no exception from its quota.
  *
  * These numbers decide the results of commands, so they must be equal in every release that has application version 4.
  */
@@ -9,12 +9,12 @@ import type { KvRecord } from '../../store/record.js';
 import { sizeOfText, sizeOfValue } from '../../store/value.js';
 import type { Meta } from './records.js';
 
-/** How much of an error and of a worker's name a push pays for. */
+/** The bytes that a push reserves for an error message and for a worker's name. */
 export const paidBytes = { error: 100, worker: 64 };
 
-/** What the indexes need for each of these. */
+/** The heap overhead in the indexes, per item of each kind. */
 const indexBytes = { queue: 5_000, job: 250, name: 100, waiter: 200, result: 250, schedule: 300 };
-/** The longest JSON that the map writes for each of these, without the texts in it. */
+/** The maximum length of the JSON of each kind of record, excluding names and error messages. */
 const jsonBytes = { attempts: 16, claim: 13, meta: 350, backoff: 130, queueKey: 120, window: 2_400 };
 
 /** What any key of a job costs without its value. It is the same in every directory, so moving a job costs nothing. */
@@ -34,30 +34,33 @@ export function valueCostOf(keyCost: number, record: KvRecord | undefined): numb
   return keyCost + sizeOfValue(record.text) + (record.lease === '' ? 0 : leaseOverheadBytes);
 }
 
-/** What a job costs besides its value. `sideBytes` exceeds what was paid only with a long worker name or edited keys. */
+/**
+ * The cost of a job without its value. `sideBytes` exceeds the reserved amount only with a long worker name or
+ * hand-edited keys.
+ */
 export function jobCostOf(keyCost: number, job: { folders: number; sideBytes: number; meta: Meta }): number {
   if (job.folders === 0) return indexBytes.job + job.sideBytes;
   const { group, dedupeKey, error, backoff, id, schedule, trace } = job.meta;
   const claim = leaseOverheadBytes + jsonBytes.claim + paidBytes.worker;
   let options = backoff === undefined ? 0 : jsonBytes.backoff;
-  // An own id counts twice, because the claim repeats it.
+  // A caller-chosen id counts twice, because the claim repeats it.
   for (const name of [group, dedupeKey, id, id, schedule, trace]) if (name !== undefined) options += nameCostOf(name);
   const paid = 3 * keyCost + jsonBytes.attempts + claim + jsonBytes.meta + errorCostOf(error) + options;
   return indexBytes.job + Math.max(paid, job.sideBytes);
 }
 
-/** A name is in the stored JSON, in its parsed form, and in the key of an index. */
+/** A name counts three times: in the stored JSON, in its parsed form, and in the key of an index. */
 function nameCostOf(name: string): number {
   return indexBytes.name + 3 * sizeOfText(JSON.stringify(name));
 }
 
-/** An error is in the stored JSON and in its parsed form. */
+/** A long error counts twice: in the stored JSON and in its parsed form. */
 function errorCostOf(error: string | undefined): number {
   const json = error === undefined ? '' : JSON.stringify(error);
   return Buffer.byteLength(json) <= paidBytes.error + 2 ? paidBytes.error : 2 * sizeOfText(json);
 }
 
-/** It includes the lease that a waiter gets when it is woken. */
+/** The cost of an idle worker's key, including the lease that the key gets when the worker is woken. */
 export const waiterCostOf = (keyCost: number, name: string): number =>
   keyCost + leaseOverheadBytes + indexBytes.waiter + 2 * sizeOfText(name);
 
@@ -65,7 +68,10 @@ export const scheduleIndexCostOf = (id: string): number => indexBytes.schedule +
 
 export const resultIndexBytes = indexBytes.result;
 
-/** The indexes of a queue, and what it has paid for the keys `settings`, `retention`, `failures` and `window`. */
+/**
+ * The fixed cost of a queue: its indexes, and reserved room for the keys `settings`, `retention`, `failures` and
+ * `window`.
+ */
 export function queueCostOf(keyCost: number, ownKeyBytes: number): number {
   const paid = 4 * keyCost + 4 * jsonBytes.queueKey + jsonBytes.window;
   return indexBytes.queue - jsonBytes.window + 2 * keyCost + Math.max(paid, ownKeyBytes);

@@ -5,20 +5,22 @@ const toleranceMs = 250;
 const maxMarks = 256;
 
 /**
- * Tells when a sequence number, such as the id of a job, was given out, so that a job needs no key for its date. The numbers follow
- * the cluster time, so one mark lasts until the cluster stands still or the clock is set. After a restore they run ahead of it, and old
- * marks are thinned out. It is replicated state, but no command's result depends on it.
+ * Maps a sequence number, such as a job id, to the date on which it was issued, so that jobs need not store that date.
+ *
+ * Sequence numbers follow the cluster time, so one mark stays valid until the cluster is down or the wall clock is set.
+ * After a restore they run ahead of the cluster time, which needs more marks, so old marks are thinned out. The marks
+ * are replicated state, but no command's result depends on them.
  */
 export class SequenceDates {
   marks: DateMark[] = [];
 
-  /** The numbers from `first` to `last` were given out at this date. */
+  /** Records that the numbers from `first` to `last` were issued at `wallTime`. */
   note(first: number, last: number, wallTime: number): void {
     const { marks } = this;
     const offset = Math.round(wallTime - last / 1_000);
     if (Math.abs(offset - (marks.at(-1)?.[1] ?? Number.POSITIVE_INFINITY)) <= toleranceMs) return;
     if (marks.push([first, offset]) <= maxMarks) return;
-    // Drops the mark whose loss changes ages by the smallest share.
+    // Drop the mark whose removal causes the smallest relative error in the ages of jobs.
     const losses = marks.map(([from, own], i) =>
       i === 0 || i === maxMarks
         ? Number.POSITIVE_INFINITY
@@ -27,7 +29,7 @@ export class SequenceDates {
     marks.splice(losses.indexOf(Math.min(...losses)), 1);
   }
 
-  /** Undefined if no job was ever pushed under application version 3, or waited when that began. */
+  /** The date of a sequence number. Undefined if the map has had no job since it reached application version 3. */
   dateOf(sequence: number): number | undefined {
     const mark = this.marks.findLast(([from]) => from <= sequence) ?? this.marks[0];
     return mark === undefined ? undefined : Math.round(mark[1] + sequence / 1_000);

@@ -19,7 +19,7 @@ export const defaultAttempts = 5;
 export const defaultBackoff: KvBackoff = { delayMs: 1_000 };
 const defaultMaxBackoffMs = 3_600_000;
 
-/** What differs between application versions in the life of a job. */
+/** The parts of the job lifecycle that differ between application versions. */
 export interface JobRules {
   /** `value` is the stored form of the result. */
   complete(editor: QueueEditor, job: Job, step: Action<'ack'>, value: string | undefined): KvQueueResult;
@@ -29,9 +29,9 @@ export interface JobRules {
   remove(editor: QueueEditor, job: Job, outcome: 'removed' | 'cancelled'): void;
   /** Whether a dead letter may be retried. */
   mayRetry(queue: QueueIndex, job: Job): boolean;
-  /** Deletes one thing that has expired, or returns false. */
+  /** Deletes one expired result, notice or dead letter. Returns false if there is none. */
   expire(editor: QueueEditor): boolean;
-  /** The most of these jobs that one of these workers gets. */
+  /** The most jobs that one worker gets when `jobs` are divided among `workers`. */
   shareOf(jobs: number, workers: number): number;
 }
 
@@ -81,12 +81,14 @@ export class QueueEditor {
     this.store.delete(flatKey(this.queue.prefix, path), this.moment.index);
   }
 
-  /** Not metered, since an acknowledgement must not fail for it. Each result is deleted once. */
+  /** Deletes a result. Not metered, because eviction must not make an acknowledgement fail. */
   evict(result: { readonly name: string }): void {
     this.store.delete(flatKey(this.queue.prefix, `results/${result.name}`), this.moment.index);
   }
 
-  /** When something that is kept for this long expires. It is rounded up, so that one wake-up deletes many. */
+  /**
+   * The expiry time of a record that is kept for `keepMs`. It is rounded up, so that one wake-up deletes many records.
+   */
   keptUntil(keepMs: number, stepMs = Math.ceil(keepMs / 8)): number {
     return Math.ceil((this.store.clock.startDelay(this.moment.clusterTime) + keepMs) / stepMs) * stepMs;
   }
@@ -98,7 +100,7 @@ export class QueueEditor {
     return id;
   }
 
-  /** An imported job has its id from another cluster's sequence, and must not be overwritten. */
+  /** The next unused job id. Ids can be taken by jobs that were imported from another cluster. */
   newId(): string {
     for (;;) {
       const id = sortable(this.store.nextSequence(this.moment.clusterTime));
@@ -131,7 +133,7 @@ export class QueueEditor {
     if (job.claim !== 'none') this.delete(`claims/${job.id}`);
   }
 
-  /** The part of an error that the job has room for, with its date. */
+  /** The fields that record a failure: its date, and the error, truncated if the map is short of room. */
   failure(error: string): Meta {
     return { failedAt: this.date, error: this.host.quota.keptOf('error', error, paidBytes.error, 2) };
   }
@@ -146,7 +148,7 @@ export class QueueEditor {
     if (job.hasProgress) this.delete(`progress/${id}`);
   }
 
-  /** Returns the bytes that it has moved. */
+  /** Moves the job's value to another directory, and returns the number of bytes moved. */
   move(job: Job, to: ValueFolder): number {
     if (job.folder === to) return 0;
     const { text, bytes } = this.get(`${job.folder}/${job.id}`)!;
@@ -168,7 +170,7 @@ export function backoffOf({ id }: Job, backoff: KvBackoff, failures = 1): number
   const { delayMs, factor = 2, maxDelayMs = Math.max(delayMs, defaultMaxBackoffMs), jitter = 0 } = backoff;
   let delay = delayMs;
   for (let i = 1; i < Math.min(failures, 1_000) && delay < maxDelayMs; i++) delay *= factor;
-  // The checksums of similar texts share bits, which the multiplication mixes.
+  // Deterministic jitter. The multiplication mixes the bits, because similar texts have similar checksums.
   const share = (Math.imul(crc32(`${id}:${failures}`), 0x9e3779b1) >>> 0) / 2 ** 32;
   return Math.ceil(Math.min(delay, maxDelayMs) * (1 - jitter * share));
 }

@@ -7,7 +7,7 @@ import { type Meta, metaOf, noMeta } from './records.js';
 import { Sorted } from './sorted.js';
 import type { KvJobState } from './types.js';
 
-/** What the keys of one job say. */
+/** The in-memory state of one job, derived from its keys. */
 export class Job {
   /** One bit for each of `valueFolders` that has the job. */
   folders = 0;
@@ -16,9 +16,9 @@ export class Job {
   token = 0;
   meta: Meta = noMeta;
   hasProgress = false;
-  /** Undefined if only the job's other keys are left. */
+  /** Undefined if the job's value is deleted, and only keys such as `meta/ID` remain. */
   state: KvJobState | undefined;
-  /** The size of its keys other than its value, and what the quota counts for them. */
+  /** `sideBytes` is the size of the job's keys other than its value, and `cost` is what the quota counts for them. */
   sideBytes = 0;
   cost = 0;
 
@@ -28,7 +28,7 @@ export class Job {
     return valueFolders[31 - Math.clz32(this.folders & -this.folders)];
   }
 
-  /** It was removed while its handler ran, and holds up its group until that delivery ends. */
+  /** Whether the job was removed while its handler ran. It blocks its group until that delivery ends. */
   get isAborting(): boolean {
     return this.folders === 0 && this.claim === 'held' && this.meta.event === 'removed';
   }
@@ -40,7 +40,7 @@ function stateOf({ folder, claim }: Job): KvJobState | undefined {
   return claim === 'held' ? 'active' : 'delayed';
 }
 
-/** Sorts after every due time. A worker of application version 2 has delayed such a job, with a lease. */
+/** The sort key of a job that a version 2 worker has delayed with a lease. It sorts after every due time. */
 const noDueTime = '~';
 
 /**
@@ -61,13 +61,13 @@ export class JobIndex {
     active: new Sorted(),
     dead: new Sorted(),
   };
-  /** The waiting jobs that no other job of their group holds up, in the order of delivery. */
+  /** The waiting jobs that are not blocked by another job of their group, in delivery order. */
   readonly ready = new Sorted<Job>();
   /** Jobs without a value whose other keys are left, as after the acknowledgement of a worker of version 2. */
   readonly orphans = new Sorted<Job>();
   /** Unfinished jobs by group, an active one first, and then by id. */
   readonly #byGroup = new Sorted<Job>();
-  /** These begin their keys with the JSON of a name, which is the prefix of no other name's JSON. */
+  /** The keys of these two indexes begin with a JSON-quoted name, so a prefix search never matches a longer name. */
   readonly #byDedupeKey = new Sorted<Job>();
   readonly #byOwnId = new Sorted<Job>();
   /** Dead letters, the oldest first. */
@@ -106,7 +106,7 @@ export class JobIndex {
   /** `folder` is one of `jobFolders`. */
   changed(folder: string, id: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     let job = this.#byId.get(id);
-    // Attempts and progress decide no order, unless the job has no value.
+    // Attempts and progress do not affect a job's position in the indexes, unless the job has no value.
     const moves = (folder !== 'attempts' && folder !== 'progress') || job === undefined || job.folders === 0;
     if (job === undefined) {
       job = new Job(flatCopy(id));
@@ -178,7 +178,9 @@ function stateKey(job: Job, state: KvJobState): string {
   return state === 'waiting' && meta.since !== undefined ? flatKey(sortable(meta.since), id) : id;
 }
 
-/** `!` sorts before the digits of an id, and `~` after them, so the usual job needs no string of its own. */
+/**
+ * The sort key by priority, then id. `!` sorts before digits and `~` after them, so priority 0 can use the id itself.
+ */
 function readyKey({ id, meta: { priority = 0 } }: Job): string {
   return priority === 0 ? id : flatKey((priority > 0 ? '!' : '~') + sortable(maxPriority - priority), id);
 }

@@ -1,14 +1,16 @@
 /**
- * All state of a queue is ordinary keys under its `queuePrefix`. A job's value is in one of four folders:
+ * All state of a queue is ordinary keys under its `queuePrefix`. A job's value is in one of four directories:
  *
- *     jobs/ID      waiting or active. Workers of application version 2 see only these, and claim them with plain transactions.
+ *     jobs/ID      waiting or active. Workers of application version 2 see only these, and claim them with plain
+ *                  transactions.
  *     grouped/ID   the same, for a job with a group
  *     delayed/ID   until it is due
  *     dead/ID      after its last attempt
  *
  *     meta/ID      its options and failures; absent if it has none
  *     attempts/ID  the number of its deliveries
- *     claims/ID    who has it, with a lease. Workers of version 2 write a string, and `false` to delay the next delivery.
+ *     claims/ID    who has it, with a lease. Workers of version 2 write a string, and `false` to delay the next
+ *                  delivery.
  *     progress/ID  what its handler has last reported
  *     results/ID   the record of a completed job. The other keys there are short-lived notices:
  *                    ID-ended  the outcome of a job that leaves no record
@@ -29,7 +31,7 @@ import type { InNamespace } from './types.js';
 
 export const queuesPrefix = kindPrefix('queue');
 
-/** If hand-edited keys put a job into several, the first one counts. */
+/** The directories that can hold a job's value. If hand-edited keys put a job into several, the first one counts. */
 export const valueFolders = ['jobs', 'grouped', 'delayed', 'dead'] as const;
 export type ValueFolder = (typeof valueFolders)[number];
 
@@ -44,7 +46,10 @@ export function queuePrefix({ queue, namespace = '' }: InNamespace & { readonly 
   return namespace + recipePrefix('queue', queue);
 }
 
-/** The parts of a queue's key, in any namespace; undefined for any other key. `name` is empty for `settings` and the like. */
+/**
+ * The parts of a queue's key, in any namespace; undefined for any other key. `name` is empty for `settings` and the
+ * like.
+ */
 export function queueKeyOf(
   key: string,
 ): { readonly prefix: string; readonly folder: string; readonly name: string } | undefined {
@@ -60,5 +65,5 @@ export function isClaimKey(key: string): boolean {
   return folder === 'claims' || folder === 'waiters';
 }
 
-/** Text that sorts as the safe, non-negative integer does. */
+/** Pads a non-negative safe integer, so that string order equals numeric order. */
 export const sortable = (number: number): string => String(number).padStart(16, '0');

@@ -1,4 +1,4 @@
-/** What the state machine does for queues by itself: after each command that changes their keys, and when their time has come. */
+/** Automatic queue maintenance. It runs after each command that changes a queue's keys, and at wake-ups. */
 import { maxOperations } from '../../checks/fields.js';
 import type { Moment } from '../../engine/lease-times.js';
 import { QueueEditor, type QueueHost } from './editor.js';
@@ -7,11 +7,11 @@ import type { Lapse } from './queues.js';
 import { noRetention, waiterOf, workerOf } from './records.js';
 import { runSchedule } from './schedules.js';
 
-/** A woken worker has this long to claim. After that it is taken for dead, and others are woken. */
+/** How long a woken worker has to claim. After that it is presumed dead, and other workers are woken. */
 const answerWithinMs = 500;
-/** How many are woken for each that did not answer, so that a few rounds get past any number of dead workers. */
+/** How many workers are woken for each one that did not respond, so that a few rounds skip many dead workers. */
 const wokenPerLapse = 4;
-/** An entry does about this much, and leaves the rest to a wake-up, so that it does not block the node. */
+/** The maintenance budget of one log entry. The rest is left to a wake-up, so that the node is not blocked. */
 const perEntry = { steps: 5_000, bytes: 16 * 1024 * 1024 };
 const stepsPerTick = 8;
 const maxEvictions = 20_000;
@@ -33,12 +33,12 @@ class Maintenance {
     return this.#steps < perEntry.steps && this.#bytes < perEntry.bytes;
   }
 
-  /** `extra` waiters are woken beyond those that the jobs need. */
+  /** Deletes leftover keys, and wakes enough workers for the available jobs, but at least `extra` of them. */
   settle(queue: QueueIndex, extra = 0): void {
     const editor = new QueueEditor(this.#host, queue, this.#moment);
     const { orphans } = queue.jobs;
     for (; orphans.size > 0 && this.hasTime; this.#steps++) editor.erase(orphans.first()![1]);
-    // A busy queue thus keeps to its retention without wake-ups.
+    // Enforce the retention here too, so that a busy queue needs no wake-ups for it.
     if (queue.retention !== noRetention) this.#expire(editor);
     const { awake } = queue;
     for (let left = extra; queue.asleep.size > 0 && queue.available > 0 && this.hasTime; left--, this.#steps++) {
@@ -86,7 +86,10 @@ function evictResults({ store, queues, quota }: QueueHost, moment: Moment): void
   }
 }
 
-/** Ends a command, before it commits. It is never refused. `sequence` is the store's from before the command. */
+/**
+ * Runs maintenance just before a command commits. No limit can reject it. `sequence` is `store.sequence` from before
+ * the command.
+ */
 export function settleQueues(host: QueueHost, moment: Moment, sequence: number): void {
   const { store, queues } = host;
   evictResults(host, moment);
@@ -96,7 +99,7 @@ export function settleQueues(host: QueueHost, moment: Moment, sequence: number):
   if (store.sequence > sequence) queues.dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);
 }
 
-/** Counts the deliveries that ended with their leases, and does what else is due in queues. */
+/** Handles the claims and waiters whose leases have expired, and then runs the other queue work that is due. */
 export function wakeQueues(host: QueueHost, moment: Moment, lapses: readonly Lapse[]): void {
   const { store, queues } = host;
   const { sequence } = store;
@@ -132,8 +135,8 @@ function countTimeout(editor: QueueEditor, { path, record }: Lapse): void {
 }
 
 /**
- * Drops the claims that have left the window of the rate limit, and adds new ones. Claims that are close in time share one part, with
- * the time of the latest, so the window has a bounded size and never allows too many.
+ * Drops the claims that have left the window of the rate limit, and adds new ones. Claims that are close in time share
+ * one part, with the time of the latest, so the window has a bounded size and never allows too many.
  */
 export function countInWindow(editor: QueueEditor, claims: number): void {
   const { settings, window } = editor.queue;

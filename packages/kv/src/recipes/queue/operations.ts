@@ -9,7 +9,7 @@ import type { Action, KvQueueResult } from './types.js';
 
 const freshStart: Meta = { failures: undefined, stalls: undefined, nacks: undefined, diedAt: undefined };
 
-/** Returns the bytes that it has moved; undefined if the job cannot be retried. */
+/** Makes a delayed or dead job due. Returns the number of bytes moved; undefined if the job cannot be retried. */
 export function retry(editor: QueueEditor, job: Job | undefined): number | undefined {
   if (job?.state === 'delayed') return editor.makeDue(job);
   const mayRetry = job?.state === 'dead' && editor.host.rules.jobs.mayRetry(editor.queue, job);
@@ -47,7 +47,8 @@ export function remove(editor: QueueEditor, id: string): boolean {
     editor.host.rules.jobs.remove(editor, job, 'removed');
     return true;
   }
-  // Released programs take `true` to mean that the job has not completed. They have no own ids, which a record blocks.
+  // Remove a completed job's record only by a caller-chosen id, to free that id. For generated ids, programs of earlier
+  // releases rely on `true` meaning that the job had not completed.
   const name = completedName(editor.queue, id, (path) => editor.get(path));
   if (name === undefined || name === id) return false;
   editor.evict({ name });

@@ -14,7 +14,7 @@ import { isJobId } from './version.js';
 export const maxResults = 10_000;
 export const noRoomForResult = 'the map was at its quota';
 const maxNotices = 3_000;
-/** For the acknowledgements of earlier releases, which may name no time. */
+/** How long a result is kept if the acknowledgement has no `keepMs`, as with earlier releases. */
 const defaultKeepMs = 3_600_000;
 /** A record includes the job's own value up to this length. */
 const maxKeptValueLength = 1_024;
@@ -25,7 +25,7 @@ const briefMs = 1_000;
 export const maxResultBytesOf = ({ host }: QueueEditor): number =>
   Math.min(16 * 1024 * 1024, host.settings.quotaBytes / 16);
 
-/** What a record needs of a job, read before its keys are deleted. */
+/** The fields of a job that its completion record needs. They are read before the job's keys are deleted. */
 interface JobFacts {
   readonly id: string;
   readonly ownId: string | undefined;
@@ -91,7 +91,7 @@ export function recordRemoval(editor: QueueEditor, job: Job, outcome: 'removed' 
   if (!isMarked) putNotice(editor, removalMarker, textOf());
 }
 
-/** The fields that `ResultIndex` reads, in its order. */
+/** The start of a record's JSON. `ResultIndex` matches these fields with a pattern, so their order is fixed. */
 function headOf({ now }: QueueEditor, until: number, ownId: string | undefined): string {
   return `{"until":${until},"at":${Math.floor(now)}${ownId === undefined ? '' : `,"id":${JSON.stringify(ownId)}`}`;
 }

@@ -23,7 +23,7 @@ const queuesPerPage = 1_000;
 /** A page of jobs ends after the one with which it exceeds this size. */
 const bytesPerPage = 2 * 1024 * 1024;
 
-/** Each answer is bounded, and is made in one slice, because the indexes have no immutable views. */
+/** Answers a query without yielding, because the indexes have no immutable views. So every response must be bounded. */
 export function answerQueue(
   map: QueriedMap & { readonly directories: Pick<RecipeDirectories, 'entries'> },
   query: KvQueueQuery & InNamespace,
@@ -151,7 +151,7 @@ function jobPage(
   return { jobs: items, next };
 }
 
-/** Its `value` is the whole record, which the client takes apart. */
+/** A completed job as it is listed. `value` is the whole stored record, which the client unpacks. */
 function completedOf(map: QueriedMap, queue: QueueIndex, id: string): object {
   return withValue(
     { id, pushedAt: map.queues.dates.dateOf(Number(id)) ?? 0 },

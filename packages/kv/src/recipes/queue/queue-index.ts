@@ -25,17 +25,17 @@ export interface Waiter {
   readonly wants: number;
 }
 
-/** What the keys of one queue say. Like `JobIndex`, it follows from the keys alone. */
+/** The in-memory index of one queue. Like `JobIndex`, it is derived from the keys alone. */
 export class QueueIndex {
   readonly jobs: JobIndex;
   /** The waiters that were not woken, the one that has waited longest first. */
   readonly asleep = new Sorted<Waiter>();
-  /** The number of jobs for which waiters were woken that have not answered yet. */
+  /** The number of jobs reserved for woken workers that have not claimed yet. */
   promised = 0;
-  /** The number of those waiters. */
+  /** The number of woken workers that have not claimed yet. */
   awake = 0;
   readonly results = new ResultIndex();
-  /** By the elapsed time at which they are due. */
+  /** The queue's schedules, ordered by their due time. */
   readonly schedules = new Sorted<{ readonly id: string; readonly due: number }>();
   retention = noRetention;
   settings = noSettings;
@@ -79,7 +79,10 @@ export class QueueIndex {
     } else this.#bytes.unknown += growthOf(key, previous, record);
   }
 
-  /** Adds the queue's size to the account, or subtracts it. Its indexes count with what keeps the queue in existence. */
+  /**
+   * Adds the queue's size to the account, or subtracts it. The fixed cost goes to `data` if the queue has jobs or
+   * schedules, to `results` if it has only results, and otherwise to `recipes`.
+   */
   charge(account: Account, sign: 1 | -1): void {
     if (this.keys === 0) return;
     const { waiters, results, schedules, unknown } = this.#bytes;
@@ -97,7 +100,7 @@ export class QueueIndex {
     return Math.max(0, Math.min(this.#availableAtAnyRate(), this.#allowedByRate()));
   }
 
-  /** The elapsed time at which the window next has room, if jobs wait for that. */
+  /** The elapsed time at which the rate limit next allows a claim; infinity if it blocks no job. */
   get windowOpens(): number {
     const { rate } = this.settings;
     const isLimited =
@@ -105,7 +108,7 @@ export class QueueIndex {
     return isLimited ? this.window[0]![0] + rate.windowMs : Number.POSITIVE_INFINITY;
   }
 
-  /** The elapsed time at which the queue has something to do; 0 if an entry has left work, because its own is bounded. */
+  /** The elapsed time at which the queue next needs maintenance; 0 if the last entry ran out of budget for it. */
   get wakeTime(): number {
     if (this.jobs.orphans.size > 0 || (this.asleep.size > 0 && this.available > this.promised)) return 0;
     const { nextTick, windowOpens, completedExpiry, deadExpiry, noticeExpiry } = this;
@@ -116,7 +119,9 @@ export class QueueIndex {
     return this.schedules.first()?.[1].due ?? Number.POSITIVE_INFINITY;
   }
 
-  /** These are the elapsed times at which the first of each kind is deleted. */
+  /**
+   * The elapsed time at which the first notice expires. The next two getters do the same for completed and dead jobs.
+   */
   get noticeExpiry(): number {
     return this.results.notices.first()?.[1].until ?? Number.POSITIVE_INFINITY;
   }
@@ -146,7 +151,7 @@ export class QueueIndex {
     return rate === null ? Number.POSITIVE_INFINITY : this.window.reduce((left, [, count]) => left - count, rate.limit);
   }
 
-  /** Returns false for any other key. */
+  /** Parses a key that belongs to the queue as a whole. Returns false for any other key. */
   #readOwnKey(path: string, record: KvRecord | undefined): boolean {
     if (path === 'settings') this.settings = settingsOf(record);
     else if (path === 'retention') this.retention = retentionOf(record);
@@ -173,7 +178,10 @@ export class QueueIndex {
   }
 }
 
-/** It is always after `endedAt`, because watchers would not see a key that one entry writes and deletes. */
+/**
+ * When a finished job expires. That is always after `endedAt`, because watchers would not see a key that one entry
+ * writes and deletes.
+ */
 function expiryOf(
   { maxAgeMs, maxCount = Number.POSITIVE_INFINITY }: KvRetentionRule,
   endedAt: number,

@@ -13,7 +13,7 @@ export interface Lapse {
   readonly record: KvRecord;
 }
 
-/** The indexes of all queues. The store reports every write to them, and every undoing of one. */
+/** The indexes of all queues. The store reports every write and every rollback to them. */
 export class Queues {
   readonly dates = new SequenceDates();
   readonly byPrefix = new Sorted<QueueIndex>();
@@ -32,8 +32,8 @@ export class Queues {
   }
 
   /**
-   * The key of the result to evict, from the queue with the most, so that a busy queue does not push out the results of
-   * a quiet one. It is never one of the current entry, since callers that wait must see their jobs' outcomes.
+   * The key of the next result to evict. It comes from the queue with the most result bytes, so that a busy queue
+   * cannot evict a quiet one's results. Results of the current entry are spared, because waiting callers must see them.
    */
   resultToEvict(index: number): string | undefined {
     for (const [, { prefix, results }] of this.#byResults.entries()) {
@@ -57,7 +57,7 @@ export class Queues {
     return this.#timers.first()?.[1];
   }
 
-  /** The index stays valid until `flush`, also if the queue has no keys. */
+  /** Finds or creates a queue's index. It stays valid until `flush`, even if the queue has no keys. */
   open(prefix: string): QueueIndex {
     let queue = this.#last?.prefix === prefix ? this.#last : this.byPrefix.get(prefix);
     if (queue === undefined) {

@@ -1,4 +1,7 @@
-/** Reads the values of a queue's keys. Anyone can write those, so a value that is not valid counts as absent, and nothing throws. */
+/**
+ * Reads the values of a queue's keys. Anyone can write those, so a value that is not valid counts as absent, and
+ * nothing throws.
+ */
 
 import { type Fields, isObject, valueProblem } from '../../checks/fields.js';
 import type { JsonValue } from '../../json.js';
@@ -7,7 +10,7 @@ import { jobOptionsProblem, queueSettingsProblem, retentionProblem, scheduleProb
 import type { KvJobOptions, KvQueueLimits, KvRetention, KvScheduleRule } from './types.js';
 
 export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
-  /** The elapsed time at which a delayed job is due, and the date that this was expected to be. */
+  /** `due` is the elapsed time at which a delayed job is due, and `dueAt` the corresponding estimated date. */
   readonly due?: number | undefined;
   readonly dueAt?: number | undefined;
   /** The map's sequence number when the job last became due. Default: its id. */
@@ -16,16 +19,16 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   readonly failures?: number | undefined;
   readonly error?: string | undefined;
   readonly failedAt?: number | undefined;
-  /** Deliveries up to this token were given back, and can no longer be acknowledged. */
+  /** Deliveries up to this token have failed or were released, and can no longer be acknowledged. */
   readonly ended?: number | undefined;
-  /** The claims that have expired, and whether the last delivery that ended was one of those. */
+  /** The number of expired claims, and whether the latest delivery ended that way. */
   readonly stalls?: number | undefined;
   readonly hasStalled?: true | undefined;
   /** The number of deliveries in a row that have ended by `nack`. */
   readonly nacks?: number | undefined;
   /** The token of a delivery whose worker is shutting down. */
   readonly excused?: number | undefined;
-  /** The elapsed time at which it became a dead letter. */
+  /** The elapsed time at which the job became a dead letter. */
   readonly diedAt?: number | undefined;
   /** The transition that wrote this value, for watchers. */
   readonly event?: 'failed' | 'stalled' | 'released' | 'removed' | undefined;
@@ -35,7 +38,9 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
 }
 
 export interface Retention extends KvRetention {
-  /** The elapsed time at which it was set. Dead letters of application version 3 count their age from then. */
+  /**
+   * The elapsed time at which the retention was set. Dead letters of application version 3 count their age from then.
+   */
   readonly since: number;
 }
 
@@ -58,7 +63,7 @@ export const noRetention: Retention = Object.freeze({ completed: null, dead: nul
 export const noMeta: Meta = Object.freeze({});
 export const noSettings: Settings = Object.freeze({ paused: false, concurrency: null, rate: null });
 
-/** Above all that the queue writes. It bounds the work, which no meter counts. */
+/** Longer values are not parsed, because this work is not metered. The queue itself never writes that much. */
 const maxParsedLength = 32 * 1024;
 const counts = ['due', 'dueAt', 'since', 'failures', 'failedAt', 'ended', 'stalls', 'nacks', 'diedAt', 'tick'] as const;
 

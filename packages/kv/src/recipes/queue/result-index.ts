@@ -8,19 +8,19 @@ import { isJobId } from './version.js';
 export interface ResultEntry {
   readonly name: string;
   readonly version: number;
-  /** The elapsed times until which it is kept, and at which it was written. Application version 3 has only the first. */
+  /** When the result expires and when it was written, in elapsed time. Application version 3 stores only `until`. */
   readonly until: number;
   readonly at: number | undefined;
 }
 
-/** These fields come first, so that a large result is not parsed. */
+/** Matches the leading fields of a record, so that a large result need not be parsed. */
 const head = /^\{"until":(\d{1,15})(?:,"at":(\d{1,15}))?(?:,"id":("(?:[^"\\]|\\.){1,1600}"))?[,}]/;
 
 /** The records of one queue's completed jobs, and its notices. Each is ordered by `until`. */
 export class ResultIndex {
   readonly completed = new Sorted<ResultEntry>();
   readonly notices = new Sorted<ResultEntry>();
-  /** By the JSON of an own id, and then the latest first. */
+  /** The records by caller-chosen id (as JSON), newest first. */
   readonly #byOwnId = new Sorted<ResultEntry>();
   size = 0;
   bytes = 0;
@@ -33,7 +33,9 @@ export class ResultIndex {
     return (record === undefined || (notice !== undefined && notice[0] < record[0]) ? notice : record)?.[1];
   }
 
-  /** The first to be evicted. A new notice expires before the records, but its watchers have yet to see it. */
+  /**
+   * The next entry to evict. It is chosen by age, since a new notice expires first but its watchers have yet to see it.
+   */
   get oldest(): ResultEntry | undefined {
     const [record, notice] = [this.completed.first()?.[1], this.notices.first()?.[1]];
     return record === undefined || (notice !== undefined && notice.version < record.version) ? notice : record;

@@ -1,4 +1,7 @@
-/** Schedules as data. The state machine pushes their jobs itself, so they need no process and cost nothing between ticks. */
+/**
+ * Schedules as data. The state machine pushes their jobs itself, so they need no process and cost nothing between
+ * ticks.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { dayMs, searchMs } from '../cron-ticks.js';
 import { jobCostOf, valueCostOf } from './cost.js';

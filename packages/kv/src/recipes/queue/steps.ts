@@ -42,13 +42,16 @@ export function runQueueStep(
   }
 }
 
-/** The job, if it has this delivery, or has none and this one has only timed out. */
+/**
+ * Returns the job if this delivery may acknowledge it: the delivery is current, or it has timed out and no other worker
+ * holds the job.
+ */
 export function acknowledgeable({ jobs }: QueueIndex, { id, token }: Delivery): Job | undefined {
   const job = jobs.get(id);
   if (job?.state === 'active') return job.token === token ? job : undefined;
   if (job?.state === undefined || job.claim !== 'none' || token > job.token) return undefined;
   const { ended = 0, group } = job.meta;
-  // Once its group has gone on, the job's effects would be out of order.
+  // A grouped job must still be first in its group. Otherwise its effects would be applied out of order.
   return token > ended && (group === undefined || jobs.headOf(group) === job) ? job : undefined;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The life of a job: docs/internals/queue.md has the diagram. Only the job's own failure counts against it. A throw uses
- * an attempt, an expired claim is a stall, and a release or a shutdown costs nothing.
+ * The job lifecycle: docs/internals/queue.md has the diagram. Only the job's own failure counts against it. A throw
+ * uses an attempt, an expired claim is a stall, and a release or a shutdown costs nothing.
  *
  * All of it decides the results of commands, so it must be equal in every release that has application version 4.
  */
@@ -12,7 +12,7 @@ import type { Action } from './types.js';
 
 type Requeue = Action<'fail' | 'nack' | 'release'>;
 
-/** From the second `nack` in a row, for a job that would otherwise be due at once. */
+/** The backoff from the second consecutive `nack` on, for a job that would otherwise be redelivered at once. */
 const nackBackoff = { delayMs: 100, maxDelayMs: 30_000 };
 
 const plusOne = (count = 0): number => Math.min(count + 1, Number.MAX_SAFE_INTEGER);
@@ -20,7 +20,7 @@ const plusOne = (count = 0): number => Math.min(count + 1, Number.MAX_SAFE_INTEG
 export const jobTransitions: JobRules = {
   complete(editor, job, step, value) {
     const facts = factsOf(job, (path) => editor.get(path));
-    // Without this key, the usual job never enters the index of orphans while it is erased.
+    // Delete this key first, so that a job without options is not indexed as an orphan while it is being erased.
     editor.delete(`attempts/${job.id}`);
     editor.erase(job);
     editor.host.quota.openJobReserve(1);
@@ -79,7 +79,10 @@ export const jobTransitions: JobRules = {
   shareOf: (jobs, workers) => Math.ceil(jobs / Math.max(1, workers)),
 };
 
-/** Programs rely on `attempts: 1` for at most one start, and on many attempts for a job that must not die. */
+/**
+ * The default follows `attempts`: with 1 a job must start at most once, and with many it must not become a dead letter
+ * early.
+ */
 function maxStallsOf({ maxStalls, attempts = defaultAttempts }: Meta): number {
   return maxStalls ?? (attempts === 1 ? 0 : Math.max(attempts, defaultAttempts) - 1);
 }

@@ -3,14 +3,19 @@ import type { JsonValue } from '../../json.js';
 import type { CronFields } from '../cron-types.js';
 import type { RecipeKind } from '../layout.js';
 
-/** The delay before the next attempt: `delayMs` after the first failure, and `factor` times the previous delay after each other. */
+/**
+ * The delay before the next attempt: `delayMs` after the first failure, and `factor` times the previous delay after
+ * each other.
+ */
 export interface KvBackoff {
   readonly delayMs: number;
   /** From 1, which keeps the delay constant, to 100. Default 2. */
   readonly factor?: number | undefined;
   /** Default: an hour, or `delayMs` if that is more. */
   readonly maxDelayMs?: number | undefined;
-  /** Shortens each delay by up to this share, from 0 to 1, so that jobs that failed together are spread out. Default 0. */
+  /**
+   * Shortens each delay by up to this share, from 0 to 1, so that jobs that failed together are spread out. Default 0.
+   */
   readonly jitter?: number | undefined;
 }
 
@@ -40,7 +45,9 @@ export interface KvPushStep<V = JsonValue> extends InNamespace {
 
 export type KvJobOptions = Omit<KvPushStep, 'type' | 'queue' | 'namespace' | 'value'>;
 
-/** A cron expression, parsed by the client: the members' parsers and time zone data may differ, and must decide nothing. */
+/**
+ * A cron expression, parsed by the client. Members may differ in their parsers and time zone data, and would diverge.
+ */
 export interface KvScheduleRule {
   readonly expression: string;
   readonly timeZone: string;
@@ -88,19 +95,27 @@ export interface Delivery {
  * @internal
  */
 export type KvQueueAction =
-  /** Claims up to `count` jobs under one lease. `waiter` then waits for the rest; without one, the result names a new one. */
+  /**
+   * Claims up to `count` jobs under one lease, and registers `waiter` for the rest. Without `waiter`, a name is
+   * generated.
+   */
   | (Liveness & {
       readonly action: 'claim';
       readonly count: number;
       readonly ttlMs: number;
       readonly worker: string;
       readonly waiter?: string | undefined;
-      /** What to do at a job that has stalled: `stop` before it, or take it `alone`. Default: take it like any other. */
+      /**
+       * What to do at a job that has stalled: `stop` before it, or take it `alone`. Default: take it like any other.
+       */
       readonly stalled?: 'stop' | 'alone' | undefined;
     })
   /** Makes `waiter` wait for `count` jobs, or with 0 ends its wait. */
   | (Liveness & { readonly action: 'wait'; readonly waiter: string; readonly count: number })
-  /** The result is `value`, or why there is none. With a `keepMs` of 1, only callers that already wait get it. */
+  /**
+   * `value` is the job's result, or `dropped` says why it has none. With a `keepMs` of 1, only callers that already
+   * wait get it.
+   */
   | (Delivery & {
       readonly action: 'ack';
       readonly keepMs?: number | undefined;
@@ -115,7 +130,7 @@ export type KvQueueAction =
       /** Uses up all attempts. */
       readonly isFinal?: boolean | undefined;
     })
-  /** The worker is shutting down, so it is no stall if this claim expires. */
+  /** Marks the worker as shutting down, so that the expiry of this claim does not count as a stall. */
   | (Delivery & { readonly action: 'excuse' })
   | (Delivery & { readonly action: 'progress'; readonly value: unknown })
   | {
@@ -128,7 +143,7 @@ export type KvQueueAction =
   | ({ readonly action: 'retain' } & Partial<KvRetention>)
   | (Delivery & { readonly action: 'extend'; readonly ttlMs: number })
   | { readonly action: 'retry' | 'remove' | 'cancel' | 'unschedule'; readonly id: string }
-  /** Each takes a bounded number of jobs. */
+  /** `retryAll` and `removeAll` handle a bounded number of jobs per step, so the client repeats them. */
   | { readonly action: 'retryAll'; readonly after?: string | undefined }
   | { readonly action: 'removeAll'; readonly state: KvJobState | 'completed' }
   | ({ readonly action: 'configure'; readonly paused?: boolean } & Partial<KvQueueLimits>);
@@ -179,7 +194,7 @@ export interface KvQueueResult {
   readonly isStalledNext?: boolean;
   /** Why the map has not kept the result of an acknowledgement. */
   readonly dropped?: string;
-  /** Of a claim, from application version 4: that version. */
+  /** The cluster's application version. Only in the result of a claim, from version 4. */
   readonly version?: number;
 }
 
@@ -221,11 +236,11 @@ export interface KvJobInfo<V = unknown> {
 export interface KvJobTrace {
   /** The key of its value; absent if the queue does not have the job. */
   readonly key?: string;
-  /** From application version 4: how the name of its record or notice under `results/` begins. */
+  /** From application version 4: the name prefix of the job's record or notice under `results/`. */
   readonly record?: string;
   readonly isDead?: boolean;
   readonly error?: string | undefined;
-  /** Before version 4, for a job that has left no trace, in a queue that has no results: when its id was given out. */
+  /** Before version 4: the date of the job's id. Set only if the job is gone and the queue has no results. */
   readonly pushedAt?: number;
 }
 

@@ -4,7 +4,7 @@ export const isJobId = (id: unknown): id is string => typeof id === 'string' && 
 
 const version4Actions: readonly unknown[] = ['cancel', 'excuse', 'progress', 'retain', 'schedule', 'unschedule'];
 
-/** The application version that a step or condition of a queue needs. It has not been checked. */
+/** The application version that a step or condition of a queue needs. The item may be malformed. */
 export function queueVersionOf(item: object): 3 | 4 {
   const step = item as Fields;
   return isNew(step) || version4Actions.includes(step.action) ? 4 : 3;

@@ -13,13 +13,13 @@ import {
  * @internal
  */
 export interface KvRateCall {
-  /** Of the keys of this window. */
+  /** The prefix of this window's keys. */
   readonly prefix: string;
   /** Each key that continues this prefix with a digit counts as one call too. Earlier releases write them. */
   readonly shared: string;
   readonly limit: number;
   readonly windowMs: number;
-  /** With 0, nothing is counted, and the result is that of a cost of 1 before it is counted. */
+  /** A cost of 0 counts nothing, and only reports whether a call with a cost of 1 would be allowed. */
   readonly cost: number;
 }
 

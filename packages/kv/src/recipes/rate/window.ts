@@ -1,6 +1,7 @@
 /**
- * A sliding window has two kinds of keys. A key that continues its prefix with a digit is one call, and ends with its lease. The key
- * `batches` holds any number of calls in at most 65 batches, each as `[ms, cost]`: it leaves the window `ms` before that key's lease ends.
+ * A sliding window stores calls in two ways. A key whose name begins with a digit is one call, and expires with its
+ * lease. The key `batches` holds any number of calls in at most 65 pairs `[ms, cost]`. Each pair leaves the window `ms`
+ * before that key's lease expires.
  */
 
 import { type GuardedMap, guardOf } from '../../access/guard.js';
@@ -19,11 +20,16 @@ interface RateHost extends GuardedMap {
 /** Calls that leave the window together, at a cluster time. */
 type Batch = readonly [leavesAt: number, cost: number];
 
-/** Calls are merged only within one of these parts of the window, so none counts for more than that much too long. */
+/**
+ * Calls are merged only within one slice of the window, so a call is counted for at most 1/64 of the window too long.
+ */
 const slices = 64;
-/** Earlier releases can only count keys. So up to this limit, and while they make calls, a cost is stored as that many keys. */
+/**
+ * Earlier releases can only count keys. So a call is stored as one key per unit of cost if its limit is at most this
+ * number, or if its cost is and such a release is using the window.
+ */
 const maxKeysPerCall = 16;
-/** To find when a call fits, no more keys of a prefix are read. */
+/** The most keys of a prefix that are read to compute `retryAfterMs`. */
 const maxKeysRead = 256;
 
 const batchText = String.raw`\[(0|[1-9]\d{0,15}),[1-9]\d{0,15}\]`;
@@ -32,7 +38,7 @@ const batchesText = new RegExp(String.raw`^\[${batchText}(,${batchText}){0,99}\]
 export function applyRate(map: RateHost, command: RateCommand, moment: Moment): KvRateResult {
   const { prefix, shared, limit, windowMs, cost } = command;
   const { store } = map;
-  // The window is read without the engine, and its answer needs no write.
+  // Check permissions here: the window is read without the engine, and a denied call never reaches it.
   const guard = guardOf(map, moment.principal);
   guard?.prefix('write', prefix);
   for (const read of [prefix, shared]) guard?.prefix('read', read);
@@ -55,7 +61,7 @@ export function applyRate(map: RateHost, command: RateCommand, moment: Moment): 
   return { allowed: true, remaining: limit - used - cost, retryAfterMs: 0 };
 }
 
-/** `:` follows the digits. */
+/** Counts the keys that continue the prefix with a digit. `:` is the character after `9`. */
 function countKeys({ tree }: Store, prefix: string): number {
   const [view, start, end] = [tree.peek(), `${prefix}0`, `${prefix}:`];
   return view.rank((key) => key < end) - view.rank((key) => key < start);
@@ -70,7 +76,7 @@ function firstKeys({ tree, leases }: Store, prefix: string, count: number): Batc
   return batches;
 }
 
-/** When calls with this cost in all will have left; infinity if there are not that many. */
+/** The time by which calls with a total of `cost` will have left the window; infinity if there are not that many. */
 function timeOf(batches: Batch[], cost: number): number {
   let left = 0;
   for (const batch of batches.sort((a, b) => a[0] - b[0])) {
@@ -80,7 +86,10 @@ function timeOf(batches: Batch[], cost: number): number {
   return Infinity;
 }
 
-/** Those that are still in the window, oldest first. Anyone may write to the key, so another value counts as none. */
+/**
+ * The batches that are still in the window, oldest first. Anyone can write the key, so an invalid value counts as
+ * empty.
+ */
 function batchesOf({ tree, leases }: Store, key: string, now: number): Batch[] {
   const record = tree.peek().get(key);
   const deadline = leases.deadlineOf(record && leases.get(record.lease));
