@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it, vi } from 'vitest';
 import { freePorts } from '../processes/ports.mjs';
 
@@ -25,15 +25,18 @@ export async function stubFreePorts(name: string, count: number): Promise<number
   return ports;
 }
 
-/** The README's table of options has a row for each member of the options in `source`. */
-export function optionsTest(packageFolder: URL, source: string): void {
+/** The API reference is made of doc comments, so each member of an exported `…Options` or `…Files` needs one. */
+export function optionsTest(packageFolder: URL, entry = 'src/index.ts'): void {
   const read = (path: string): string => readFileSync(new URL(path, packageFolder), 'utf8');
 
-  it('the README has a row for every option', () => {
-    const declared = /export interface \w+(?:Discovery|Storage)Options \{([\s\S]*?)\n\}/.exec(read(source))?.[1] ?? '';
-    const names = [...declared.matchAll(/^ {2}readonly (\w+)\??:/gm)].map(([, name]) => name);
-    const section = read('README.md').split('## Options')[1]?.split('\n## ')[0] ?? '';
-    expect(names.length).toBeGreaterThan(0);
-    expect([...section.matchAll(/^\| `(\w+)` +\|/gm)].map(([, name]) => name)).toEqual(names);
+  it('the API reference describes every option', () => {
+    const exported = new Set(read(entry).match(/\w+(?:Options|Files)\b/g));
+    const options = readdirSync(new URL('src', packageFolder), { recursive: true, encoding: 'utf8' })
+      .filter((file) => file.endsWith('.ts'))
+      .flatMap((file) => [...read(`src/${file}`).matchAll(/export interface (\w+)[^{]*\{(.*?)\n\}/gs)])
+      .filter(([, name = '']) => exported.has(name))
+      .flatMap(([, , body = '']) => [...body.matchAll(/(\*\/)?\n {2}(?:readonly )?(\w+)\??[:(]/g)]);
+    expect(options.length).toBeGreaterThan(0);
+    expect(options.filter(([, comment]) => comment === undefined).map(([, , name]) => name)).toEqual([]);
   });
 }

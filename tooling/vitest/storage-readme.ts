@@ -6,7 +6,7 @@ import { optionsTest } from './readme.ts';
 
 /**
  * What holds for the README of every storage package: its quick start is `test/quick-start.ts`, whose node counts its runs
- * in the store, and it has a row for every option of `src/options.ts`.
+ * in the store. Its options are left to the API reference.
  */
 export function readmeTests(packageFolder: URL, quickStart: () => Promise<unknown>): void {
   const read = (path: string): string => readFileSync(new URL(path, packageFolder), 'utf8');
@@ -30,5 +30,5 @@ export function readmeTests(packageFolder: URL, quickStart: () => Promise<unknow
       expect(log.mock.calls).toEqual([['run 1'], ['run 2']]);
     }, 120_000);
   });
-  optionsTest(packageFolder, 'src/options.ts');
+  optionsTest(packageFolder);
 }

@@ -6,6 +6,7 @@ import { rejectionOf } from './support/problems.js';
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const readme = read('../README.md');
+const reference = read('../../../docs/reference/configuration.md');
 const here = process.cwd();
 
 afterEach(() => {
@@ -26,8 +27,8 @@ it('the quick start of the README is test/quick-start.ts, and works with its fil
   expect(log.mock.calls).toEqual([['hello']]);
 }, 60_000);
 
-it('the error messages in the README are exact', async () => {
-  const [, message = ''] = /```\nRAFT_INVALID_CONFIG: ([\s\S]*?)\n```/.exec(readme) ?? [];
+it('the error messages in the reference are exact', async () => {
+  const [, message = ''] = /```\nRAFT_INVALID_CONFIG: ([\s\S]*?)\n```/.exec(reference) ?? [];
   const file = join(temporaryDirectory(), 'node-1.yaml');
   const keys = ['raft:', '  hartbeat_interval: 1s', '  pre_vote: true', '  election_timeout_min: 200ms'];
   writeFileSync(
@@ -41,7 +42,7 @@ it('the error messages in the README are exact', async () => {
 it('the example in docs/reference/configuration.md is accepted', async () => {
   const { loadConfig } = await import('@raft/config');
   const file = join(temporaryDirectory(), 'node-1.yaml');
-  writeFileSync(file, /```yaml\n([\s\S]*?)```/.exec(read('../../../docs/reference/configuration.md'))![1]!);
+  writeFileSync(file, /```yaml\n([\s\S]*?)```/.exec(reference)![1]!);
   const { config, warnings } = await loadConfig(file, { env: { ADMIN_KEY: 'x' } });
   expect(config).toMatchObject({
     node_id: 'node-1',

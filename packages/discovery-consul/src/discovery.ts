@@ -11,8 +11,9 @@ export interface ConsulDiscoveryOptions {
   readonly token?: string;
   /** The trusted CA certificates, as PEM text. Default: the system's. */
   readonly ca?: string;
-  /** This client's certificate and key, as PEM text. Default: none. */
+  /** This client's certificate, as PEM text; needs `key`. Default: none. */
   readonly cert?: string;
+  /** The private key of `cert`, as PEM text. */
   readonly key?: string;
   /** Default: the agent's own. */
   readonly datacenter?: string;

@@ -7,12 +7,15 @@ export interface EtcdDiscoveryOptions {
   readonly endpoints?: readonly string[];
   /** The key prefix of the registrations; one per cluster. Default `/raft/default/`. */
   readonly prefix?: string;
+  /** The etcd user; needs `password`. Default: none. */
   readonly username?: string;
+  /** The password of `username`. */
   readonly password?: string;
   /** The trusted CA certificates, as PEM text. Default: the system's. */
   readonly ca?: string;
-  /** This client's certificate and key, as PEM text. Default: none. */
+  /** This client's certificate, as PEM text; needs `key`. Default: none. */
   readonly cert?: string;
+  /** The private key of `cert`, as PEM text. */
   readonly key?: string;
   /** How long a registration outlives its node, in whole seconds. Default 60,000. */
   readonly ttlMs?: number;

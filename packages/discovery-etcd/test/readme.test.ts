@@ -1,3 +1,3 @@
 import { optionsTest } from '../../../tooling/vitest/readme.js';
 
-optionsTest(new URL('..', import.meta.url), 'src/discovery.ts');
+optionsTest(new URL('..', import.meta.url));

@@ -1,16 +1,16 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, vi } from 'vitest';
-import { quickStartTest } from '../../../tooling/vitest/readme.js';
+import { optionsTest, quickStartTest } from '../../../tooling/vitest/readme.js';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const readme = read('../README.md');
+const reference = read('../../../docs/reference/retries.md');
 
 quickStartTest(new URL('..', import.meta.url), () => import('./quick-start.js'), ['hello']);
 
-it('the circuit breaker example of the README is test/circuit-example.ts, and gets an answer at the third attempt', async () => {
-  expect(readme).toContain(`\`\`\`ts\n${read('./circuit-example.ts')}\`\`\``);
+it('the circuit breaker example of the reference is test/circuit-example.ts, and gets an answer at the third attempt', async () => {
+  expect(reference).toContain(`\`\`\`ts\n${read('./circuit-example.ts')}\`\`\``);
   vi.spyOn(console, 'log').mockReturnValue();
   let requests = 0;
   const server = createServer((request, response) => {
@@ -24,13 +24,4 @@ it('the circuit breaker example of the README is test/circuit-example.ts, and ge
   server.close();
 });
 
-it('the README has a row for every option', () => {
-  const sources = readdirSync(new URL('../src', import.meta.url)).map((file) => read(`../src/${file}`));
-  const interfaces = sources.flatMap((source) => source.match(/export interface \w+Options [\s\S]*?\n\}/g) ?? []);
-  const names = interfaces.flatMap((text) =>
-    [...text.matchAll(/^ {2}(?:readonly )?(\w+)\??[:(]/gm)].map(([, name]) => name),
-  );
-  const section = readme.slice(readme.indexOf('## Options'), readme.indexOf('## Votes and heartbeats'));
-  const rows = [...section.matchAll(/^\| `(\w+)` +\|/gm)].map(([, name]) => name);
-  expect(new Set(rows)).toStrictEqual(new Set(names));
-});
+optionsTest(new URL('..', import.meta.url));

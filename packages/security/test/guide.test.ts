@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { TlsCredentials } from '@raft/core';
-import { createAuthority, issueCertificate } from '@raft/security';
+import { createAuthority, issueCertificate, tlsFiles } from '@raft/security';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { sharedAuthority, sharedNode } from './support/authority.js';
 import { temporaryDirectory } from './support/directory.js';
@@ -9,7 +9,7 @@ import { handshake } from './support/handshake.js';
 // Key generation can be slow.
 vi.setConfig({ testTimeout: 120_000 });
 
-const guide = readFileSync(new URL('../../../docs/guides/security.md', import.meta.url), 'utf8');
+const reference = readFileSync(new URL('../../../docs/reference/security.md', import.meta.url), 'utf8');
 const program = (name: string) => readFileSync(new URL(`./guide-${name}.ts`, import.meta.url), 'utf8');
 
 const credentialsOf = (node: string): TlsCredentials => ({
@@ -18,9 +18,9 @@ const credentialsOf = (node: string): TlsCredentials => ({
   ca: readFileSync(`${node}/ca.crt`, 'utf8'),
 });
 
-it('the programs of the guide make certificates that nodes accept, and renew one', async () => {
+it('the programs of the reference make certificates that nodes accept, and renew one', async () => {
   for (const name of ['make-certificates', 'renew-certificate']) {
-    expect(guide).toContain(`\`\`\`ts\n${program(name)}\`\`\``);
+    expect(reference).toContain(`\`\`\`ts\n${program(name)}\`\`\``);
   }
   const before = process.cwd();
   process.chdir(temporaryDirectory());
@@ -32,6 +32,9 @@ it('the programs of the guide make certificates that nodes accept, and renew one
   expect(renewed.cert).not.toBe(old.cert);
   const seen = await handshake(renewed, credentialsOf('node-2'), 'node-1');
   expect(seen.client.subject.CN).toBe('node-2');
+  const files = tlsFiles({ certFile: 'node-1/tls.crt', keyFile: 'node-1/tls.key', caFile: 'node-1/ca.crt' });
+  onTestFinished(() => files.close());
+  expect(files.expiry().map(({ daysLeft }) => daysLeft)).toEqual([364, 3649]);
 });
 
 it('nodes can connect at each step of changing the authority', async () => {

@@ -1,5 +1,5 @@
 import { text } from 'node:stream/consumers';
-import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type StateMachine } from '@raft/core';
+import type { StateMachine } from '@raft/core';
 import { simulate } from '@raft/testing/state-machine';
 
 class Counter implements StateMachine<number, number, null, number> {
@@ -26,16 +26,4 @@ const { failures } = await simulate({
   seeds: 2,
   durationMs: 10_000,
 });
-for (const { seed, invariant, message } of failures) console.log(seed, invariant, message);
-
-// Then run it on a node.
-const node = new RaftNode({
-  nodeId: 'node-1',
-  peers: [{ id: 'node-1', address: 'memory', port: 1 }],
-  stateMachine: new Counter(),
-  storage: memoryStorage(),
-  transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
-});
-await node.start();
-console.log(failures.length, (await node.apply(42)).value); // 0 42
-await node.stop();
+console.log(failures); // []

@@ -1,18 +1,15 @@
-import { readFileSync } from 'node:fs';
 import { memoryStorage, RaftNode } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
 import { expect, it } from 'vitest';
-import { quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
+import { optionsTest, quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
 import { grpcTransport } from '../src/index.js';
 import { caller, ForeignClient } from './support/foreign-client.js';
-
-const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
 quickStartTest(new URL('..', import.meta.url), () => stubFreePorts('PORTS', 3).then(() => import('./quick-start.js')), [
   'hello',
 ]);
 
-it('an empty RequestVote returns the term of a node, as the README says', async () => {
+it('an empty RequestVote returns the term of a node, as the reference says', async () => {
   const [port = 0] = await stubFreePorts('PORTS', 1);
   const self = { id: 'node-1', address: '127.0.0.1', port };
   const parts = { stateMachine: new KvStateMachine(), storage: memoryStorage() };
@@ -33,10 +30,4 @@ it('an empty RequestVote returns the term of a node, as the README says', async 
   await node.stop();
 });
 
-it('the README describes the shared options as the TCP transport does', () => {
-  const rows = (path: string) => read(path).match(/^\| `\w+` .*$/gm) ?? [];
-  const [own, others] = [rows('../README.md'), rows('../../transport-tcp/README.md')].map((all) =>
-    all.map((row) => row.replace(/ +/g, ' ')),
-  );
-  expect(own?.filter((row) => !row.startsWith('| `reflection`'))).toStrictEqual(others);
-});
+optionsTest(new URL('..', import.meta.url));

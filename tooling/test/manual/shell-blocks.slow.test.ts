@@ -1,9 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { root } from '../../scripts/lib/workspace.mjs';
+import { whyNoService } from '../../services/index.mjs';
+import { locate } from '../../services/install.mjs';
 import { Project } from '../../verify/install/project.mjs';
 import { thisNode } from '../../verify/install/site.mjs';
 import { blockMark, scriptOf } from './page-script.ts';
@@ -22,11 +24,14 @@ const runs = [['the tutorial', tutorial.join('\n')], ...guides]
 
 it.for(runs)('%s runs as printed', { timeout: 300_000 }, async ([, { script, expected }], { skip }) => {
   skip(!canIsolate && process.env.RAFT_REQUIRE_SERVICES === undefined, 'it needs Linux, root, ip and curl');
+  const usesEtcd = script.includes('etcdctl ');
+  skip(usesEtcd && (await whyNoService('etcdctl')) !== undefined, 'it needs etcd');
   const folder = mkdtempSync(join(tmpdir(), 'raft-manual-'));
   const modules = join(root, 'tooling', 'node_modules');
   symlinkSync(join(root, 'packages/cli/dist/cli.js'), join(folder, 'raft.mjs'));
   const project = new Project({ folder, registry: '', tools: folder }, 'reader', thisNode);
   symlinkSync(modules, join(project.folder, 'node_modules'));
+  if (usesEtcd) project.env.PATH += `:${dirname(locate('etcdctl').file)}`;
   project.write('../raft', `#!/bin/sh\nexec node "${folder}/raft.mjs" "$@"\n`);
   project.write('../page.sh', `${read('tooling/test/manual/fixtures.sh')}\n${script}\n`);
   const program = project.start(`chmod +x ../raft; exec timeout -s KILL 280 ${isolated} bash ../page.sh </dev/null`);

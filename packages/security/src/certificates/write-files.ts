@@ -9,6 +9,7 @@ import { invalid } from '../errors.js';
 export interface CertificateFiles {
   /** The certificate and any intermediates. */
   readonly certFile: string;
+  /** The private key. For `tlsFiles`, it may be the same file as `certFile`. */
   readonly keyFile: string;
   /** The trusted authorities. */
   readonly caFile?: string;

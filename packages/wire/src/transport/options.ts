@@ -66,6 +66,7 @@ export interface TransportOptions {
    * of one type stay in order. Default true.
    */
   readonly multiplexing?: boolean;
+  /** Deflates large messages, for peers that support it. Worth its CPU time on slow networks only. Default: off. */
   readonly compression?: CompressionOptions;
   /** Encrypts connections and authenticates peers by certificate. Default: plain connections. */
   readonly tls?: TlsOptions;
