@@ -49,7 +49,8 @@ export class RaftSessionStore extends session.Store {
 
   /** A touch leaves the stored date behind. A request that saved its session with that date would end it early. */
   override createSession(
-    ...[request, data]: Parameters<session.Store['createSession']>
+    request: Parameters<session.Store['createSession']>[0],
+    data: SessionData,
   ): session.Session & SessionData {
     const lifetimeMs = this.#lifetimeOf(data);
     if (this.#isSliding(data) && this.#ttlOf(data) < lifetimeMs / 2)

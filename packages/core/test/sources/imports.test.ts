@@ -102,7 +102,9 @@ it('the recipes of coordination import only from lower layers', () => {
   const rows = [['.'], ['calendar'], ['locks', 'queue', 'rate-limit'], ['cron'], ['index.ts']];
   // A file of compat/ is named for its recipe, and is in that recipe's layer.
   const partOf = (file) =>
-    file === 'index.ts' ? file : (/^compat\/(queue|rate-limit|cron)-/.exec(file)?.[1] ?? posix.dirname(file));
+    /^(index|internal)\.ts$/.test(file)
+      ? 'index.ts'
+      : (/^compat\/(queue|rate-limit|cron)-/.exec(file)?.[1] ?? posix.dirname(file));
   expectLayers('coordination', rows, partOf);
 });
 

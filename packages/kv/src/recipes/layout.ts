@@ -1,17 +1,8 @@
+import type { RecipeKind } from './types.js';
+
+export type { RecipeKind };
 /** `@raft/coordination` keeps its keys under `_coordination/KIND/NAME/`, after the prefix of the client's namespace. */
 export const recipesPrefix = '_coordination/';
-
-export type RecipeKind =
-  | 'lock'
-  | 'read-write-lock'
-  | 'semaphore'
-  | 'semaphore-permits'
-  | 'election'
-  | 'counter'
-  | 'rate'
-  | 'queue'
-  | 'cron'
-  | 'node-cron';
 
 /** The prefix of all recipes of one kind. */
 export const kindPrefix = (kind: RecipeKind): string => `${recipesPrefix}${kind}/`;

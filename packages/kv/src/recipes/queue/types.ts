@@ -1,7 +1,7 @@
 /** What `@raft/coordination` and the map exchange about queues, as JSON. `version.ts` says what needs which version. */
 import type { JsonValue } from '../../json.js';
 import type { CronFields } from '../cron-types.js';
-import type { RecipeKind } from '../layout.js';
+import type { RecipeKind } from '../types.js';
 
 /**
  * The delay before the next attempt: `delayMs` after the first failure, and `factor` times the previous delay after
