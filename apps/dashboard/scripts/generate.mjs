@@ -78,6 +78,8 @@ async function bundled(entry) {
     build: {
       write: false,
       target: 'es2022',
+      // Unused parts of the packages import Node's modules. Vite's stubs for those would make the page depend on NODE_ENV.
+      rolldownOptions: { external: /^node:/, treeshake: { moduleSideEffects: 'no-external' } },
       lib: { entry: fileURLToPath(new URL(entry, folder)), formats: ['iife'], name: 'dashboard' },
     },
   });

@@ -126,7 +126,8 @@ it('runs every recipe in a namespace, apart from those of another', async () => 
   await kv.txn({ then: [{ type: 'set', key: 'order', value: 1 }, jobs.pushStep('own', { priority: 1 })] });
   const job = await taking;
   await job.ack({ then: [{ type: 'set', key: 'done', value: job.value }, next.pushStep(20)] });
-  expect([(await whole.get('a/app/done')).value, await listQueues(kv)]).toEqual(['own', []]);
+  expect((await whole.get('a/app/done')).value).toBe('own');
+  expect(await listQueues(kv)).toMatchObject([{ name: 'q', waiting: 0, completed: 1 }]);
   const worker = next.work(({ value }) => value + 1);
   expect(await next.finished(await next.push(1, { delayMs: 5 }))).toBe(2);
   await worker.stop();
@@ -138,7 +139,12 @@ it('runs every recipe in a namespace, apart from those of another', async () => 
   await schedule.stop();
   expect(await outside()).toEqual(before);
   const { queues, schedules } = cluster.leader.node.jobFigures();
-  expect([...queues, ...schedules].map(({ name }) => name)).toEqual(['q@a/app/inner/', 'q@b/', 'nightly@a/app/']);
+  expect([...queues, ...schedules].map(({ name }) => name)).toEqual([
+    'q@a/app/',
+    'q@a/app/inner/',
+    'q@b/',
+    'nightly@a/app/',
+  ]);
 });
 
 it('gives a user the commands of the map with --namespace', async () => {

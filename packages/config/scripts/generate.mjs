@@ -14,7 +14,9 @@ export function generate() {
   const text = readFileSync(new URL('configuration.md', import.meta.url), 'utf8');
   return {
     '../schema.json': `${JSON.stringify(configJsonSchema(), null, 2)}\n`,
-    '../../../docs/reference/configuration.md': text.replace('<!-- keys -->\n', () => configReference().map(section).join('\n')),
+    '../../../docs/reference/configuration.md': text.replace('<!-- keys -->\n', () =>
+      configReference().map(section).join('\n'),
+    ),
   };
 }
 

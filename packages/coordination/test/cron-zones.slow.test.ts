@@ -55,7 +55,7 @@ it('the parser is loaded by the first call of cron, and not by the import', () =
   const program = `
     import { createRequire } from 'node:module';
     import { cron } from '${new URL('../dist/index.js', import.meta.url)}';
-    const isLoaded = () => Object.keys(createRequire(process.argv[0]).cache).some((path) => path.includes('luxon'));
+    const isLoaded = () => Object.keys(createRequire(process.argv[0]).cache).some((path) => path.includes('cron-parser'));
     const before = isLoaded();
     try { cron({ txn() {}, clock: { wallNow: Date.now } }, 'job', '61 * * * *', () => {}); } catch (error) { console.log(before, isLoaded(), error.code); }`;
   const output = execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8', env: {} });

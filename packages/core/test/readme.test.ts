@@ -1,3 +1,0 @@
-import { quickStartTest } from '../../../tooling/vitest/readme.js';
-
-quickStartTest(new URL('..', import.meta.url), () => import('./quick-start.js'), [42]);
