@@ -17,6 +17,13 @@ const targets = {
   client: { sources: /^client\//, tests: /^client\// },
   coordination: { sources: /^coordination\//, tests: /^coordination\// },
   'state-machine': { sources: /^state-machine\//, tests: /^state-machine\// },
+  node: { sources: /^node\//, tests: /^node\// },
+  adapters: { sources: /^adapters\//, tests: /^adapters\// },
+  // The map applies the queue's operations, but most tests of them use the recipe.
+  queue: {
+    sources: /^(kv\/src\/recipes|coordination\/src)\/queue\//,
+    tests: /^(kv\/test\/(queue|replay|confinement)|coordination\/test\/(?!cron|lock|rate-limit|read-write|semaphore))/,
+  },
 };
 const usage = `npm run verify -- mutation [${Object.keys(targets).join('|')}] [--sample N] [--seed S] [--seconds S]
   [--mutant-ms MS] [--sources REGEXP] [--tests REGEXP] [--resume]`;
