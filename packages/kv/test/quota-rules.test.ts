@@ -1,0 +1,135 @@
+/** Members that differ in these rules by one byte would diverge, so each limit is tested exactly. */
+import { describe, expect, it } from 'vitest';
+import { Refusal } from '../src/engine/refusal.ts';
+import { Account, growthOf, MapQuota } from '../src/quota.ts';
+
+const [KiB, MiB] = [1024, 1024 * 1024];
+
+/** The quota during a command that has found the sizes `before`, and has added `growth` to them. */
+function during(quotaBytes, before, growth = {}) {
+  const account = Object.assign(new Account(), before);
+  const store = { leases: { granted: 0 } };
+  const quota = new MapQuota({ account, settings: { quotaBytes }, store });
+  quota.begin();
+  const { leases = 0, ...parts } = growth;
+  store.leases.granted = leases;
+  for (const [part, bytes] of Object.entries(parts)) account[part] += bytes;
+  return quota;
+}
+
+function admits(quota) {
+  try {
+    quota.admit();
+    return true;
+  } catch (error) {
+    if (error instanceof Refusal) return false;
+    throw error;
+  }
+}
+
+function expectLimit(limit, fits) {
+  expect(fits(limit)).toBe(true);
+  expect(fits(limit + 1)).toBe(false);
+}
+
+/** 600 bytes that cannot be evicted, and 50 that can. */
+const mixed = { data: 100, locks: 200, recipes: 300, results: 50 };
+
+it.each([
+  ['a new key', 'k', undefined, { bytes: 10, lease: '' }, 180],
+  ['a new key that is not ASCII', 'é', undefined, { bytes: 10, lease: '' }, 222],
+  ['a longer value', 'k', { bytes: 10, lease: '' }, { bytes: 15, lease: '' }, 5],
+  ['attaching a lease', 'k', { bytes: 10, lease: '' }, { bytes: 10, lease: '1' }, 250],
+  ['a deletion', 'k', { bytes: 10, lease: '1' }, undefined, -430],
+])('%s changes the size of the map', (_, key, previous, record, bytes) => {
+  expect(growthOf(key, previous, record)).toBe(bytes);
+});
+
+it('the size of the map includes leases and results', () => {
+  expect(during(1_000, mixed, { leases: 2 }).bytes).toBe(1_150);
+});
+
+it('data fits up to the quota, whatever the results take', () => {
+  expectLimit(400, (data) => admits(during(1_000, mixed, { data })));
+  expectLimit(400, (bytes) => during(1_000, mixed).hasRoomForData(bytes));
+});
+
+it('above the quota, a command may add as much as it frees', () => {
+  expectLimit(30, (data) => admits(during(1, mixed, { data, locks: -30 })));
+});
+
+describe.each([
+  { quota: MiB, locks: MiB, recipes: 512 * KiB, jobs: 256 * KiB, results: 2 * MiB },
+  { quota: 64 * MiB, locks: 4 * MiB, recipes: 2 * MiB, jobs: 2 * MiB, results: 8 * MiB },
+])('with a quota of $quota bytes', ({ quota, ...limits }) => {
+  describe.each([
+    ['locks', 'recipes'],
+    ['recipes', 'locks'],
+  ])('the reserve for %s', (part, other) => {
+    it.each([
+      ['is full', { data: quota }],
+      ['is full of them', { [part]: quota }],
+      ['is far above its quota', { data: 9 * quota }],
+      ['has used up the other reserve', { data: quota, [other]: 9 * quota }],
+    ])('is available in a map that %s', (_, before) => {
+      expectLimit(limits[part], (bytes) => admits(during(quota, before, { [part]: bytes })));
+    });
+  });
+
+  it('an idle worker gets what is left of its reserve', () => {
+    const full = during(quota, { data: quota, recipes: 100 });
+    expectLimit(limits.recipes - 100, (bytes) => full.hasRoomForWaiter(bytes));
+  });
+
+  it.each([[[1]], [[0.5]], [[1, 0.5]]])('running jobs get the largest of the shares %j of their reserve', (shares) => {
+    expectLimit(shares[0] * limits.jobs, (data) => {
+      const full = during(quota, { data: quota }, { data });
+      for (const share of shares) full.openJobReserve(share);
+      return admits(full);
+    });
+  });
+
+  it('results are evicted beyond their budget', () => {
+    expectLimit(limits.results, (results) => !during(quota, { results }).needsEviction);
+  });
+
+  it('one result may take half of that budget', () => {
+    expectLimit(limits.results / 2, (bytes) => during(quota, {}).hasRoomForResult('', bytes));
+  });
+});
+
+describe('results', () => {
+  it('are evicted when the map grows beyond its quota', () => {
+    expectLimit(350, (data) => !during(1_000, mixed, { data }).needsEviction);
+  });
+
+  it('stay in a full map that does not grow', () => {
+    expectLimit(0, (locks) => !during(1, mixed, { locks }).needsEviction);
+  });
+
+  it('are stored if they fit into the quota', () => {
+    expectLimit(400, (bytes) => during(1_000, mixed).hasRoomForResult('', bytes));
+  });
+
+  it('are stored in a full map if their job has freed the room', () => {
+    expectLimit(70, (bytes) => during(1, mixed, { data: -70 }).hasRoomForResult('', bytes));
+  });
+});
+
+describe('an error', () => {
+  it('is kept whole while its copies fit into three quarters of the quota', () => {
+    const quota = during(4_000, mixed);
+    expectLimit(200, (length) => quota.keptOf('error', 'x'.repeat(length), 10, 2).length === length);
+  });
+
+  it.each([
+    ['abcdefghijkl', 'abcdefghij'],
+    ['€€€€', '€€€'],
+    ['\0\0', '\0'],
+    ['💀💀💀', '💀💀'],
+    ['a\ud83d', 'a'],
+    ['\ud83da', '\ud83da'],
+  ])('%j is otherwise cut to whole characters within the reserved bytes', (text, kept) => {
+    expect(during(1, mixed).keptOf('error', text, 10)).toBe(kept);
+  });
+});
