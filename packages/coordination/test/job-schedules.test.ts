@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { LoneMap } from '../../kv/test/lone-map.ts';
 import { Schedule } from '../src/calendar/schedule.ts';
@@ -73,10 +73,35 @@ it('a schedule continues after a clock that was ahead is corrected', async () =>
   const { map, pass, jobs } = calendar();
   map.date += 1_000 * hourMs;
   await jobs.schedule('id', '@hourly', 1);
+  pass(hourMs);
   map.date -= 1_000 * hourMs;
   pass(hourMs);
   pass(hourMs);
-  expect(await jobs.size()).toBe(1);
+  expect(await jobs.size()).toBe(2);
+});
+
+describe('a leader whose clock is behind repeats no tick', () => {
+  const ticksOf = async (jobs) => (await jobs.list('waiting')).jobs.map(({ schedule }) => schedule.tick);
+
+  it('of a frequent schedule', async () => {
+    const { map, pass, jobs } = calendar();
+    const start = map.date;
+    await jobs.schedule('id', '* * * * * *', 1);
+    pass(1_000);
+    map.date -= 3_000;
+    for (let i = 0; i < 4; i++) pass(1_000);
+    expect(await ticksOf(jobs)).toEqual([start + 1_000, start + 2_000]);
+  });
+
+  it('of a schedule that is set again', async () => {
+    const { map, pass, jobs } = calendar();
+    await jobs.schedule('id', '@daily', 1);
+    pass(24 * hourMs);
+    map.date -= 3_000;
+    for (let i = 0; i < 2; i++) await jobs.schedule('id', '@daily', 1);
+    pass(hourMs);
+    expect(await ticksOf(jobs)).toHaveLength(1);
+  });
 });
 
 it.each([

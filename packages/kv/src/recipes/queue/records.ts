@@ -48,6 +48,8 @@ export interface StoredSchedule {
   /** The elapsed time at which the map next checks it, and the date of its next tick. */
   readonly due: number;
   readonly tick: number;
+  /** The date on which it last pushed a job; 0 before the first. */
+  readonly ranAt: number;
   readonly rule: KvScheduleRule;
   readonly job: KvJobOptions;
 }
@@ -108,9 +110,9 @@ export function retentionOf(record: KvRecord | undefined): Retention {
 }
 
 export function scheduleOf(record: KvRecord | undefined): StoredSchedule | undefined {
-  const { due, tick, rule, job } = fieldsOf(record);
-  const schedule = { due, tick, rule, job };
-  const isValid = isCount(due) && isCount(tick) && scheduleProblem(schedule) === undefined;
+  const { due, tick, ranAt = 0, rule, job } = fieldsOf(record);
+  const schedule = { due, tick, ranAt, rule, job };
+  const isValid = [due, tick, ranAt].every(isCount) && scheduleProblem(schedule) === undefined;
   return isValid ? (schedule as StoredSchedule) : undefined;
 }
 

@@ -15,6 +15,8 @@ import type { Action, KvQueueResult } from './types.js';
 const retryWhenFullMs = 30_000;
 /** Searching this many days for a tick counts as much work as visiting a key. */
 const daysPerVisit = 8;
+/** No tick is repeated if the leader's clock goes back by up to this much. A larger step corrects a wrong clock. */
+const maxClockSkewMs = 3_600_000;
 
 export function schedule(editor: QueueEditor, { id, rule, job }: Action<'schedule'>, value: string): KvQueueResult {
   const old = scheduleOf(editor.get(`schedules/${id}`));
@@ -26,7 +28,7 @@ export function schedule(editor: QueueEditor, { id, rule, job }: Action<'schedul
     isDeepStrictEqual(old.rule.fields, rule.fields);
   editor.put(`schedule-values/${id}`, value);
   if (isDue) editor.put(`schedules/${id}`, JSON.stringify({ ...old, rule, job }));
-  else editor.meter.visit(plan(editor, id, { rule, job }));
+  else editor.meter.visit(plan(editor, id, { rule, job, ranAt: old?.ranAt ?? 0 }));
   return { ok: true };
 }
 
@@ -54,14 +56,15 @@ export function runSchedule(editor: QueueEditor, id: string): { readonly steps: 
     return { steps: 1, bytes: 0 };
   }
   push(editor, meta, value.text);
-  return { steps: plan(editor, id, stored), bytes: value.bytes };
+  return { steps: plan(editor, id, { ...stored, ranAt: editor.date }), bytes: value.bytes };
 }
 
 /** Stores the schedule with its next tick, and returns the work of the search. */
-function plan(editor: QueueEditor, id: string, { rule, job }: Pick<StoredSchedule, 'rule' | 'job'>): number {
-  const tick = tickAfter(rule, editor.date);
+function plan(editor: QueueEditor, id: string, { rule, job, ranAt }: Omit<StoredSchedule, 'due' | 'tick'>): number {
+  const isClockBehind = editor.date < ranAt && ranAt - editor.date <= maxClockSkewMs;
+  const tick = tickAfter(rule, isClockBehind ? ranAt : editor.date);
   const delayMs = Math.min(tick - editor.date, searchMs);
   if (tick === Number.POSITIVE_INFINITY) unschedule(editor, id);
-  else editor.put(`schedules/${id}`, JSON.stringify({ due: editor.dueAfter(delayMs).due, tick, rule, job }));
+  else editor.put(`schedules/${id}`, JSON.stringify({ due: editor.dueAfter(delayMs).due, tick, ranAt, rule, job }));
   return Math.ceil(delayMs / dayMs / daysPerVisit);
 }
