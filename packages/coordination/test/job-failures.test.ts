@@ -73,6 +73,18 @@ describe('a job that crashes its process', () => {
   });
 });
 
+it('a worker waits for its long job once, however many stalled jobs follow each other', async () => {
+  await using one = await alone();
+  await one.jobs.pushMany(times(5, () => 'stalled'));
+  await Promise.all(times(5, () => queue(one.kv, 'q', { ackWithinMs: 1_000 }).take()));
+  await one.jobs.push('long');
+  one.jobs.work((job) => job.value === 'long' && untilAborted(job), { concurrency: 5, ...quiet });
+  await after(60_000);
+  expect(await one.jobs.counts()).toMatchObject({ completed: 0 });
+  await after(4_000);
+  expect(await one.jobs.counts()).toMatchObject({ completed: 5 });
+});
+
 describe('a job loses nothing', () => {
   const untouched = { state: 'waiting', failures: 0, stalls: 0 };
 
@@ -198,6 +210,18 @@ it('a worker does not start a job that it is still running', async () => {
   await using _ = one.jobs.work(handler, { concurrency: 2 });
   await one.jobs.finished(await one.jobs.push(1));
   expect(log).toEqual(['start 1', 'end 1', 'start 2', 'end 2']);
+});
+
+it('a run that has waited for the previous one gets its whole runTimeoutMs', async () => {
+  await using one = await alone({ attempts: 2, backoff: 0, runTimeoutMs: 1_000 });
+  await using _ = one.jobs.work(({ attempt }) => after(attempt === 1 ? 2_800 : 800).then(() => attempt), quiet);
+  expect(await one.jobs.finished(await one.jobs.push(1))).toBe(2);
+});
+
+it('a job whose first run hangs beyond its runTimeoutMs uses up its attempts', async () => {
+  await using one = await alone({ attempts: 3, backoff: 0, runTimeoutMs: 1_000 });
+  await using _ = one.jobs.work(never, quiet);
+  expect(await reasonOf(one.jobs.finished(await one.jobs.push(1)))).toBe('dead');
 });
 
 it.each([{}, { attempts: 1_000 }, { backoff: 0 }])('repeated nacks back off, and others pass: %j', async (options) => {

@@ -54,3 +54,18 @@ it('one worker is paused and gets another concurrency, also from another process
   await worker.stop({ timeoutMs: 100 });
   expect(await jobs.configureWorker(id, { paused: true })).toBe(false);
 });
+
+it.each([
+  ['a lower concurrency', (worker) => worker.setConcurrency(2), 2],
+  ['a pause', (worker) => worker.pause(), 1],
+])('%s also holds for jobs that are claimed and not yet started', async (_, change, active) => {
+  await using one = await alone({ attempts: 1 });
+  await one.jobs.pushMany(times(5, (i) => i));
+  const handler = (job) => {
+    change(worker);
+    return untilAborted(job);
+  };
+  const worker = one.jobs.work(handler, { concurrency: 5, ...quiet });
+  await after(100);
+  expect(await one.jobs.counts()).toMatchObject({ active, waiting: 5 - active });
+});

@@ -107,14 +107,11 @@ export class JobExecution<T> {
    */
   async run(earlier: Promise<void> | undefined, onFinish: (step: Ending | undefined) => void): Promise<void> {
     this.#onFinish = onFinish;
-    if (this.#timeoutMs !== undefined) {
-      const message = `the job did not end within its runTimeoutMs of ${this.#timeoutMs}`;
-      this.#after(this.#timeoutMs, () => this.abort(new RaftError('RAFT_TIMEOUT', message), 'timeout'));
-    }
     if (earlier !== undefined && this.#abort === undefined) await this.#waitFor(earlier);
     if (this.#abort !== undefined) this.#fail(this.#abort.reason);
     if (this.#onFinish === undefined) return earlier;
     this.#hasStarted = true;
+    this.#startTimeout();
     try {
       const result = await traced(this.#source.api.name, this.job, this.#owner.handler);
       this.cancelTimers();
@@ -129,12 +126,22 @@ export class JobExecution<T> {
     }
   }
 
-  /** If the earlier handler hangs, the job is released so that another worker can take it. */
-  #waitFor(earlier: Promise<void>): Promise<void> {
-    this.#after(this.#source.settings.ackWithinMs, () => {
-      if (!this.#hasStarted) this.#finish(this.delivery.requeueStep('release', undefined, troublePauseMs.first));
-    });
-    return earlier;
+  /**
+   * If the earlier handler hangs, the job fails after its `runTimeoutMs`, or is released after `ackWithinMs` so that
+   * another worker can take it.
+   */
+  async #waitFor(earlier: Promise<void>): Promise<void> {
+    this.#startTimeout();
+    const release = this.delivery.requeueStep('release', undefined, troublePauseMs.first);
+    this.#after(this.#source.settings.ackWithinMs, () => this.#finish(release));
+    await earlier;
+    this.cancelTimers();
+  }
+
+  #startTimeout(): void {
+    if (this.#timeoutMs === undefined) return;
+    const message = `the job did not end within its runTimeoutMs of ${this.#timeoutMs}`;
+    this.#after(this.#timeoutMs, () => this.abort(new RaftError('RAFT_TIMEOUT', message), 'timeout'));
   }
 
   /**

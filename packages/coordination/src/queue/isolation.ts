@@ -1,4 +1,5 @@
 import type { Holdings } from '@raft/core/internal';
+import type { KvQueueResult } from '@raft/kv';
 import type { Kv } from '../keys.js';
 
 /**
@@ -49,8 +50,9 @@ export class Isolation {
     return 'alone';
   }
 
-  claimed(isStalledNext: boolean): void {
-    if (!isStalledNext) this.#found = undefined;
+  /** Stalled jobs in a row share one wait. Otherwise a long job would hold up the queue for a minute before each. */
+  claimed({ isStalledNext, jobs }: KvQueueResult): void {
+    if (isStalledNext !== true && jobs?.[0]?.stalls === undefined) this.#found = undefined;
     else this.#found = { since: this.#found?.since ?? this.#kv.clock.now(), at: this.#kv.clock.now() };
   }
 

@@ -11,7 +11,8 @@ import { Removals } from './removals.js';
 export interface RunnerOwner<T> extends Omit<ExecutionOwner<T>, 'ended'> {
   /** Aborts when no more handlers are to be started. */
   readonly draining: AbortSignal;
-  isPaused(): boolean;
+  /** The worker's settings may have changed since it sent the claim. */
+  mayStart(): boolean;
   /** An execution has freed its slot. `step` ends its delivery, unless the handler has done that. */
   finished(execution: JobExecution<T>, step: Ending | undefined): void;
 }
@@ -59,7 +60,7 @@ export class Runner<T> {
     if (!owner.draining.aborted) this.#keep(claim.lease, sentAt, open);
     const { stalls } = claim.jobs[0]!;
     for (const execution of executions) {
-      if (owner.draining.aborted || owner.isPaused()) {
+      if (owner.draining.aborted || !owner.mayStart()) {
         owner.finished(execution, execution.delivery.requeueStep('release'));
         continue;
       }

@@ -55,7 +55,7 @@ export class Worker<T> {
       handler,
       draining,
       report: this.#report,
-      isPaused: () => this.settings.paused,
+      mayStart: () => !this.settings.paused && this.#runner.running.size < this.settings.concurrency,
       // The handler that calls `ack` is about to free its slot.
       wants: () => (this.#runner.isolation.isPending ? 0 : this.#freeSlots(1)),
       finished: (execution, step) => {
@@ -198,7 +198,7 @@ export class Worker<T> {
     if (batch.length + count === 0) return this.#sendEach(this.#finished.length);
     const stalled = count > 0 ? isolation.nextClaim(running.size) : 'stop';
     const onResults = (results: readonly KvQueueResult[]): void => {
-      if (count > 0) isolation.claimed(results.at(-1)!.isStalledNext === true);
+      if (count > 0) isolation.claimed(results.at(-1)!);
       for (const [i, { execution }] of this.#finished.splice(0, batch.length).entries()) {
         const { dropped } = results[i]!;
         if (dropped !== undefined) execution.delivery.reportDropped(dropped);
