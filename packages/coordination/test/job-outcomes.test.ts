@@ -70,6 +70,12 @@ it('runAt is a date', async () => {
   await expect(one.jobs.push(1, { runAt, delayMs: 1 })).rejects.toThrow('either');
 });
 
+it('a runAt in the distant past is due at once, also with options for each job', async () => {
+  await using one = await alone();
+  await one.jobs.pushMany([1, 2], { runAt: new Date(0), each: (priority) => ({ priority }) });
+  expect(await drain(one.jobs, 2)).toEqual([2, 1]);
+});
+
 describe.each([
   ['cancel', 'cancelled'],
   ['remove', 'removed'],
@@ -123,6 +129,32 @@ it('a retention by age also applies to jobs that have finished before it', async
   await after(9_000);
   expect(await one.jobs.counts()).toMatchObject({ dead: 0 });
   await expect(one.jobs.setRetention({ dead: { age: 1 } })).rejects.toThrow("no field 'age'");
+});
+
+describe('with workers that differ in keepResultsMs', () => {
+  async function completeBoth({ kv, jobs }) {
+    await jobs.pushMany(['older', 'newer']);
+    await drain(queue(kv, 'q', { keepResultsMs: 1e9 }), 1);
+    await after(5_000);
+    await drain(queue(kv, 'q', { keepResultsMs: 1_000 }), 1);
+  }
+  const keptBy = async ({ jobs }) => (await jobs.list('completed')).jobs.map(({ value }) => value);
+
+  it.each([{ maxCount: 1 }, { maxAgeMs: 6_000 }])('the retention %j deletes the oldest record', async (completed) => {
+    await using one = await alone();
+    await one.jobs.setRetention({ completed });
+    await completeBoth(one);
+    await after(2_000);
+    expect(await keptBy(one)).toEqual(['newer']);
+  });
+
+  it('records are listed by age, and each expires at its own time', async () => {
+    await using one = await alone();
+    await completeBoth(one);
+    expect(await keptBy(one)).toEqual(['older', 'newer']);
+    await after(2_000);
+    expect(await keptBy(one)).toEqual(['older']);
+  });
 });
 
 it('progress is coalesced, and the next attempt gets the last value', async () => {

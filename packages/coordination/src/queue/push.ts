@@ -95,7 +95,7 @@ export async function pushMany(
   const each = options?.each ?? undefined;
   const writes = split(
     Array.from(values, (value, i) => {
-      const own = each === undefined ? shared : jobOptionsOf(shared, rules.each.check(each(value, i)));
+      const own = each === undefined ? shared : jobOptionsOf(defaults, options, rules.each.check(each(value, i)));
       return stepOf(api, value, own, `values[${i}]`);
     }),
   );

@@ -13,7 +13,7 @@ import type { Meta } from './records.js';
 export const paidBytes = { error: 100, worker: 64 };
 
 /** The heap overhead in the indexes, per item of each kind. */
-const indexBytes = { queue: 5_000, job: 250, name: 100, waiter: 200, result: 250, schedule: 300 };
+const indexBytes = { queue: 5_000, job: 250, name: 100, waiter: 200, result: 330, schedule: 300 };
 /** The maximum length of the JSON of each kind of record, excluding names and error messages. */
 const jsonBytes = { attempts: 16, claim: 13, meta: 350, backoff: 130, queueKey: 120, window: 2_400 };
 

@@ -15,7 +15,7 @@ import {
   waiterOf,
   windowOf,
 } from './records.js';
-import { ResultIndex } from './result-index.js';
+import { type ResultEntry, ResultIndex } from './result-index.js';
 import { Sorted } from './sorted.js';
 import type { KvRetentionRule } from './types.js';
 import { isJobId } from './version.js';
@@ -128,7 +128,7 @@ export class QueueIndex {
 
   get completedExpiry(): number {
     const { completed: rule, since } = this.retention;
-    const first = this.results.completed.first()?.[1];
+    const first = this.nextRecordToExpire;
     if (first === undefined) return Number.POSITIVE_INFINITY;
     return rule === null ? first.until : expiryOf(rule, first.at ?? since, this.results.completed.size);
   }
@@ -138,6 +138,12 @@ export class QueueIndex {
     const { byDeath } = this.jobs;
     if (rule === null || byDeath.size === 0) return Number.POSITIVE_INFINITY;
     return expiryOf(rule, byDeath.first()![1].meta.diedAt ?? since, byDeath.size);
+  }
+
+  /** A retention replaces the expiry times that the records were written with. */
+  get nextRecordToExpire(): ResultEntry | undefined {
+    const { byExpiry, completed } = this.results;
+    return (this.retention.completed === null ? byExpiry : completed).first()?.[1];
   }
 
   #availableAtAnyRate(): number {

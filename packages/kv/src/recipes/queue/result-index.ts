@@ -16,9 +16,13 @@ export interface ResultEntry {
 /** Matches the leading fields of a record, so that a large result need not be parsed. */
 const head = /^\{"until":(\d{1,15})(?:,"at":(\d{1,15}))?(?:,"id":("(?:[^"\\]|\\.){1,1600}"))?[,}]/;
 
-/** The records of one queue's completed jobs, and its notices. Each is ordered by `until`. */
+/** The records of one queue's completed jobs, and its notices. */
 export class ResultIndex {
+  /** The records, oldest first. */
   readonly completed = new Sorted<ResultEntry>();
+  /** The same records by `until`. The orders differ if the workers differ in `keepResultsMs`. */
+  readonly byExpiry = new Sorted<ResultEntry>();
+  /** The notices by `until`. */
   readonly notices = new Sorted<ResultEntry>();
   /** The records by caller-chosen id (as JSON), newest first. */
   readonly #byOwnId = new Sorted<ResultEntry>();
@@ -29,7 +33,7 @@ export class ResultIndex {
 
   /** The first to expire. */
   get first(): ResultEntry | undefined {
-    const [record, notice] = [this.completed.first(), this.notices.first()];
+    const [record, notice] = [this.byExpiry.first(), this.notices.first()];
     return (record === undefined || (notice !== undefined && notice[0] < record[0]) ? notice : record)?.[1];
   }
 
@@ -49,7 +53,10 @@ export class ResultIndex {
     const [, until = 0, at, ownId] = head.exec(text) ?? [];
     const entry = { name, version, until: Number(until), at: at === undefined ? undefined : Number(at) };
     const key = flatKey(sortable(entry.until) + sortable(version), name);
-    (isJobId(name) ? this.completed : this.notices).toggle(key, entry, isPresent);
+    if (isJobId(name)) {
+      this.completed.toggle(flatKey(sortable(version), name), entry, isPresent);
+      this.byExpiry.toggle(key, entry, isPresent);
+    } else this.notices.toggle(key, entry, isPresent);
     const sign = isPresent ? 1 : -1;
     this.size += sign;
     this.bytes += sign * (bytes + recordOverheadBytes);

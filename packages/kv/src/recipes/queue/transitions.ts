@@ -70,7 +70,7 @@ export const jobTransitions: JobRules = {
   expire(editor) {
     const { queue, now } = editor;
     if (queue.noticeExpiry <= now) editor.evict(queue.results.notices.first()![1]);
-    else if (queue.completedExpiry <= now) editor.evict(queue.results.completed.first()![1]);
+    else if (queue.completedExpiry <= now) editor.evict(queue.nextRecordToExpire!);
     else if (queue.deadExpiry <= now) editor.erase(queue.jobs.byDeath.first()![1]);
     else return false;
     return true;
