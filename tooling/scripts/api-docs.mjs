@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Application, Converter, TSConfigReader } from 'typedoc';
+import { Application, Converter, IndexEvent, PageEvent, TSConfigReader } from 'typedoc';
 import { packages } from './lib/packages.mjs';
 import { stagePages } from './lib/site-pages.mjs';
 import { root } from './lib/workspace.mjs';
@@ -26,6 +26,8 @@ const typedoc = await Application.bootstrap(
     tsconfig: join(root, 'tooling', 'tsconfig', 'api-docs.json'),
     readme: index,
     projectDocuments: parents,
+    customCss: join(root, 'tooling', 'scripts', 'lib', 'site.css'),
+    headings: { readme: false },
     searchInDocuments: true,
     sortEntryPoints: false,
     sort: ['documents-first', 'kind', 'alphabetical-ignoring-documents'],
@@ -44,6 +46,25 @@ typedoc.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) =
   if (reflection.parent !== context.project) return;
   const file = context.getSymbolFromReflection(reflection)?.declarations?.[0]?.getSourceFile().fileName;
   reflection.name = entryPoints.get(file ?? '') ?? reflection.name;
+});
+
+// The search shows ten results. Without these weights, properties named `backup` hide the manual's section on backups.
+typedoc.renderer.on(IndexEvent.PREPARE_INDEX, ({ searchResults, searchFields, searchFieldWeights }) => {
+  searchFieldWeights.headings = 100;
+  for (const [i, result] of searchResults.entries()) {
+    if (result.isDocument()) {
+      const text = result.content.map((part) => part.text).join('');
+      searchFields[i] = { headings: text.match(/^#+ .*/gm)?.join(' ') ?? '' };
+      result.relevanceBoost = result.parent?.name === 'Guides' ? 2 : 1;
+    } else {
+      const isExport = result.parent?.parent?.isProject() ?? true;
+      result.relevanceBoost = isExport ? 0.2 : 0.02;
+    }
+  }
+});
+// TypeDoc links to the index by its directory, which a browser opens only through a web server.
+typedoc.renderer.on(PageEvent.END, (page) => {
+  page.contents = page.contents?.replace(/href="\.\.\/?(?=[#"])/g, 'href="../index.html') ?? '';
 });
 
 const project = await typedoc.convert();

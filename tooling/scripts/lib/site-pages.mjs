@@ -17,7 +17,7 @@ export function stagePages() {
   /** @type {Map<string, string[]>} */
   const sections = new Map();
   for (const page of pages) {
-    const text = readFileSync(join(root, page), 'utf8').replace(links, (_, label, file, anchor) => {
+    const text = read(page).replace(links, (_, label, file, anchor) => {
       const target = fileOf(join(dirname(page), file));
       if (target === undefined) return label;
       const isPage = target.endsWith('.md');
@@ -25,17 +25,28 @@ export function stagePages() {
       const path = relative(dirname(join(staging, page)), join(isPage ? staging : root, target));
       return `[${label}](${path.replaceAll(sep, '/')}${anchor})`;
     });
-    const title = /^# (.*)/m.exec(text)?.[1]?.replaceAll('`', '') ?? page;
-    write(page, page === index ? text : `---\ntitle: ${JSON.stringify(title)}\n---\n${text}`);
+
+    write(page, page === index ? text : `---\ntitle: ${JSON.stringify(titleOf(page))}\n---\n${text}`);
     const [top, folder = ''] = page.split(sep);
     const section = top === 'docs' ? folder.replace(/^./, (first) => first.toUpperCase()) : 'Packages and project';
     if (!section.endsWith('.md')) sections.set(section, [...(sections.get(section) ?? []), page]);
   }
   const parents = [...sections].map(([title, children], i) => {
     const paths = children.map((page) => `./${page.replaceAll(sep, '/')}`);
-    return write(`${i}.md`, `---\ntitle: ${title}\nchildren: ${JSON.stringify(paths)}\n---\n# ${title}\n`);
+    const list = paths.map((path) => `- [${titleOf(path)}](${path})\n`).join('');
+    return write(`${i}.md`, `---\ntitle: ${title}\nchildren: ${JSON.stringify(paths)}\n---\n# ${title}\n\n${list}`);
   });
   return { index: join(staging, index), parents };
+}
+
+/** Makes headings plain text, because TypeDoc leaves code out of their anchors and menu entries. @param {string} page */
+function read(page) {
+  return readFileSync(join(root, page), 'utf8').replace(/^#+ .*/gm, (heading) => heading.replaceAll('`', ''));
+}
+
+/** @param {string} page */
+function titleOf(page) {
+  return /^# (.*)/m.exec(read(page))?.[1] ?? page;
 }
 
 /** A link to a directory stands for its README. @param {string} path */
