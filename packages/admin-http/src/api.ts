@@ -79,7 +79,9 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     const hint = req.path.startsWith(base)
       ? ''
       : '. This is the admin API: to route requests to your application, set appUrl';
-    const message = `there is no route ${req.path}; GET ${base}/openapi.json lists the routes${hint}`;
+    const lacksPrefix = routes.some(({ path }) => path === req.path);
+    const next = lacksPrefix ? `use ${base}${req.path}` : `GET ${base}/openapi.json lists the routes`;
+    const message = `there is no route ${req.path}; ${next}${hint}`;
     throw new RaftError('RAFT_NODE_NOT_FOUND', message);
   });
   app.onError((error) => errorResponse(node, reworded(error, options)));

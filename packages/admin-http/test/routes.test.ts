@@ -102,6 +102,7 @@ describe('errors', () => {
     ['a number without its session', 400, 'POST', '/apply', { type: 'set', sequence: 1 }, /go together/],
     ['an odd timeout', 400, 'GET', '/status?timeout=soon', undefined, /timeout/],
     ['an unknown path', 404, 'GET', '/nothing', undefined, /openapi/],
+    ['a route without the prefix', 404, 'GET', '/../metrics', undefined, /use \/consensus\/metrics/],
     ['an unknown member', 404, 'POST', '/nodes/promote', { node_id: 'z' }, /z/],
     ['a member at another address', 409, 'POST', '/nodes/add', { node_id: 'a', address: 'h', port: 9 }, /updateNode/],
     ['an old configuration', 412, 'POST', '/nodes/remove', { node_id: 'a', expected_index: 99 }, /99/],

@@ -80,6 +80,15 @@ describe('--dir with a stopped member', () => {
     expect(await app.kv.count()).toBe(2);
   });
 
+  it('says which id a restore without --id has assumed', async () => {
+    const [dir, file] = [newFolder(), newFile()];
+    const { stop } = await joinCluster({ dir });
+    await stop();
+    await outputIn(dir, `backup ${file}`);
+    expect(await outputIn(newFolder(), `restore ${file}`)).toContain("Only the id 'a' can use this directory");
+    expect(await outputIn(newFolder(), `restore ${file} --id b`)).not.toContain('--id');
+  });
+
   it('restores a cluster from one of its members, and recovers that member', async () => {
     const [ports, file] = [await freePorts(2), newFile()];
     const peers = `x=127.0.0.1:${ports[0]},y=127.0.0.1:${ports[1]}`;

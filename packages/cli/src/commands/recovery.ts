@@ -65,10 +65,14 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         if (!(await invocation.confirms(`restore ${nameOfInput(name)} into the storage of ${nodeId}`)))
           return ExitCode.healthy;
         const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
+        const isIdAssumed = path === undefined && id === undefined;
+        const advice = isIdAssumed
+          ? `. Only the id '${nodeId}' can use this directory: for another member, restore into a new one with --id`
+          : '';
         invocation.print.one(
           'restore',
           result,
-          `${nodeId} has the state of entry ${result.index}: start it. Restore the same backup on its peers, or add them empty`,
+          `${nodeId} has the state of entry ${result.index}: start it. Restore the same backup on its peers, or add them empty${advice}`,
         );
         return ExitCode.healthy;
       }),
