@@ -21,7 +21,7 @@ export class Clients {
   watchers;
   #isStopped = false;
   #isLimited = false;
-  /** @type {WeakMap<import('./kv.mjs').Run, Process>} */
+  /** @type {WeakMap<import('./kv.mjs').SimulatedProcess, Process>} */
   #processes = new WeakMap();
 
   /**

@@ -6,7 +6,7 @@ import { Oracle } from './oracle.mjs';
 /**
  * @typedef {import('../../packages/testing/src/simulator/model.js').World} World
  * @typedef {import('../../packages/testing/src/simulator/model.js').Host} Host
- * @typedef {import('../../packages/testing/src/simulator/run.js').Run} Run
+ * @typedef {import('../../packages/testing/src/simulator/run.js').SimulatedProcess} SimulatedProcess
  */
 
 /** These need the simulator's own state machine. */

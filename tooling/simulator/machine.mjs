@@ -23,7 +23,7 @@ export class Machine {
   /** @type {import('@raft/core').MachineHooks} */
   raftHooks = { onClock: (entry) => this.#step(entry.index, true, () => this.map.raftHooks.onClock?.(entry)) };
 
-  /** @param {import('./kv.mjs').Host} host @param {import('./kv.mjs').Run} run @param {import('./oracle.mjs').Oracle} oracle */
+  /** @param {import('./kv.mjs').Host} host @param {import('./kv.mjs').SimulatedProcess} run @param {import('./oracle.mjs').Oracle} oracle */
   constructor(host, run, oracle) {
     this.host = host;
     this.run = run;

@@ -4,7 +4,7 @@ import { KvClient } from '@raft/kv';
 export class Process {
   /** @param {import('./kv.mjs').Host} host */
   constructor(host) {
-    const run = /** @type {import('./kv.mjs').Run} */ (host.run);
+    const run = /** @type {import('./kv.mjs').SimulatedProcess} */ (host.run);
     this.host = host;
     this.run = run;
     this.machine = /** @type {import('./machine.mjs').Machine} */ (run.machine);

@@ -8,7 +8,7 @@ interface Hits {
 
 const rules = storeRules.with({
   call: 'RaftRateLimitStore',
-  requests: [{ names: /^(window|limit|max|expiry)$/, advice: 'give it to rateLimit' }],
+  lacks: { 'window limit max expiry': 'give it to rateLimit' },
 });
 
 /**

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
-import { type CallOptions, OptionRules, RaftError } from '@raft/core';
+import { type CallOptions, OptionRules } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type JsonValue, type KvClient, maxKeyBytes } from '@raft/kv';
 
 /** A `KvClient` with any type of values. */
@@ -33,10 +34,7 @@ export const storeRules: OptionRules = new OptionRules({
 
 export function checkKv(kv: Kv): void {
   if (typeof kv?.txn === 'function') return;
-  throw new RaftError(
-    'RAFT_VALIDATION',
-    'the first argument must be a KvClient, such as the kv of await joinCluster()',
-  );
+  throw invalidArgument('the first argument must be a KvClient, such as the kv of await joinCluster()');
 }
 
 /** A time to live as the map takes it. Those of libraries may be fractions, or infinite. */

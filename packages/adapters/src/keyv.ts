@@ -1,12 +1,12 @@
 import { EventEmitter } from 'node:events';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { inWaves } from '@raft/kv/internal';
 import { Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
 import { KeyvNamespaces } from './keyv-namespaces.js';
 
 const rules = storeRules.with({
   call: 'KeyvRaft',
-  requests: [{ names: /^(ttl|namespace)$/, advice: 'give it to Keyv' }],
+  lacks: { 'ttl namespace': 'give it to Keyv' },
 });
 
 /** A store for Keyv, and so for cache-manager. The default `prefix` is `keyv/`. */
@@ -91,7 +91,7 @@ export class KeyvRaft extends EventEmitter {
         'nothing was cleared: Keyv 5 does not tell a shared store which namespace to clear. Give each Keyv its own KeyvRaft';
       // Keyv 5 only emits the error, which few programs listen for.
       process.emitWarning(message);
-      throw new RaftError('RAFT_VALIDATION', message, { fatal: false });
+      throw invalidArgument(message);
     }
     await this.all.inner(this.namespace ?? '').clear();
   }

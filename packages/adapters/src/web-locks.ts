@@ -55,11 +55,7 @@ const requestRules = new OptionRules({
   call: 'request',
   code,
   types: { mode: 'unknown', ifAvailable: 'unknown', signal: 'unknown', steal: 'unknown' },
-  requests: [
-    { names: /^timeout$/, advice: 'use signal: AbortSignal.timeout(ms)' },
-    { names: /^ttl$/, advice: 'give ttlMs to the LockManager' },
-    { option: 'mode', names: /^(shared|exclusive)$/ },
-  ],
+  lacks: { timeout: 'use signal: AbortSignal.timeout(ms)', ttl: 'give ttlMs to the LockManager' },
 });
 
 const notSupported = (message: string): Error => new DOMException(message, 'NotSupportedError');

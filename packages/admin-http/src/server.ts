@@ -61,58 +61,59 @@ export function adminServer(node: AnyNode, options: AdminServerOptions = {}): Ad
 const portProperty = Symbol.for('@raft/admin-http.port');
 
 class Server implements AdminServer {
-  private readonly api;
-  private readonly clients: ClientGateway;
-  private readonly connections: Connections;
-  private readonly server;
-  private readonly logger: Logger;
-  private stopping: Promise<void> | undefined;
-  private readonly endTls: () => void;
+  readonly #api;
+  readonly #clients: ClientGateway;
+  readonly #connections: Connections;
+  readonly #server;
+  readonly #logger: Logger;
+  #stopping: Promise<void> | undefined;
+  readonly #endTls: () => void;
   /** The latest response on each connection. */
-  private readonly responses = new WeakMap<object, ServerResponse>();
+  readonly #responses = new WeakMap<object, ServerResponse>();
+  readonly #node: AnyNode;
+  readonly #options: AdminServerOptions;
 
-  constructor(
-    private readonly node: AnyNode,
-    private readonly options: AdminServerOptions,
-  ) {
+  constructor(node: AnyNode, options: AdminServerOptions) {
+    this.#node = node;
+    this.#options = options;
     const { tls, logger = silentLogger, headersTimeoutMs = 10_000, requestTimeoutMs = 60_000 } = options;
     const headersTimeout = Math.ceil(Math.min(headersTimeoutMs, requestTimeoutMs));
     const connectionsCheckingInterval = Math.ceil(Math.min(1_000, headersTimeout / 4));
     const timeouts = { headersTimeout, requestTimeout: Math.ceil(requestTimeoutMs), connectionsCheckingInterval };
-    this.logger = boundedLogger(toLogger(logger));
+    this.#logger = boundedLogger(toLogger(logger));
     const { maxConnections = 4_096, maxClientConnections = 4_096 } = options;
     const budget = new ByteBudget(options);
-    this.api = adminApi(node, options);
-    this.connections = new Connections(budget, maxConnections);
-    this.clients = new ClientGateway(node, options, budget, (request) => this.checkName(request));
+    this.#api = adminApi(node, options);
+    this.#connections = new Connections(budget, maxConnections);
+    this.#clients = new ClientGateway(node, options, budget, (request) => this.#checkName(request));
     const common = { ...timeouts, IncomingMessage: AdminMessage };
     const onRequest = (request: IncomingMessage, response: ServerResponse): void =>
-      void this.respond(request, response);
+      void this.#respond(request, response);
     if (tls === undefined) {
-      this.server = createServer(common, onRequest);
-      this.endTls = () => {};
+      this.#server = createServer(common, onRequest);
+      this.#endTls = () => {};
     } else {
       const server = createSecureServer(
         { ...secureOptions(tls), ...common, handshakeTimeout: headersTimeout },
         onRequest,
       );
-      this.server = server;
+      this.#server = server;
       const { credentials } = tls;
       const renew = (): void => server.setSecureContext(secureOptions(tls));
-      this.endTls = 'onChange' in credentials ? credentials.onChange(renew) : () => {};
+      this.#endTls = 'onChange' in credentials ? credentials.onChange(renew) : () => {};
     }
     // Those beyond a limit are told so. Only when there are many of them are they dropped without a word.
-    this.server.maxConnections = maxConnections + maxClientConnections + 1_024;
-    this.server.on('upgrade', (message, socket, head) => void this.clients.upgrade(message, socket, head));
-    this.server.on('clientError', (error, socket) => {
-      const response = this.responses.get(socket);
+    this.#server.maxConnections = maxConnections + maxClientConnections + 1_024;
+    this.#server.on('upgrade', (message, socket, head) => void this.#clients.upgrade(message, socket, head));
+    this.#server.on('clientError', (error, socket) => {
+      const response = this.#responses.get(socket);
       rejectClient(error, socket, timeouts, response?.headersSent === true && !response.writableFinished);
     });
   }
 
   get url(): string {
-    const { host = '127.0.0.1', tls, pathPrefix = '/consensus' } = this.options;
-    const bound = this.server.address();
+    const { host = '127.0.0.1', tls, pathPrefix = '/consensus' } = this.#options;
+    const bound = this.#server.address();
     if (bound === null || typeof bound === 'string') {
       throw new RaftError('RAFT_NOT_STARTED', 'the URL of the admin API is not known until it has started');
     }
@@ -121,9 +122,9 @@ class Server implements AdminServer {
   }
 
   start(): Promise<void> {
-    const { host = '127.0.0.1', port = 8_080 } = this.options;
+    const { host = '127.0.0.1', port = 8_080 } = this.#options;
     return new Promise((resolve, reject) => {
-      this.server.once('error', (cause: NodeJS.ErrnoException) => {
+      this.#server.once('error', (cause: NodeJS.ErrnoException) => {
         const why = cause.code === 'EADDRINUSE' ? 'the port is in use; choose another one' : cause.message;
         reject(
           new RaftError('RAFT_TRANSPORT_UNAVAILABLE', `the admin API cannot listen on ${host}:${port}: ${why}`, {
@@ -131,59 +132,59 @@ class Server implements AdminServer {
           }),
         );
       });
-      this.server.listen(port, host, () => {
-        const value = (this.server.address() as AddressInfo).port;
-        Reflect.defineProperty(this.node, portProperty, { value, configurable: true });
+      this.#server.listen(port, host, () => {
+        const value = (this.#server.address() as AddressInfo).port;
+        Reflect.defineProperty(this.#node, portProperty, { value, configurable: true });
         resolve();
       });
     });
   }
 
   accept(socket: Socket): void {
-    this.server.emit('connection', socket);
+    this.#server.emit('connection', socket);
   }
 
   stop({ timeoutMs = 5_000 } = {}): Promise<void> {
-    this.stopping ??= this.close(timeoutMs);
-    return this.stopping;
+    this.#stopping ??= this.#close(timeoutMs);
+    return this.#stopping;
   }
 
-  private async close(timeoutMs: number): Promise<void> {
-    this.endTls();
-    this.clients.close();
-    await this.api.close();
-    if (!this.server.listening) return;
-    const closed = new Promise<void>((resolve) => this.server.close(() => resolve()));
-    this.server.closeIdleConnections();
-    const timer = setTimeout(() => this.server.closeAllConnections(), timeoutMs);
+  async #close(timeoutMs: number): Promise<void> {
+    this.#endTls();
+    this.#clients.close();
+    await this.#api.close();
+    if (!this.#server.listening) return;
+    const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
+    this.#server.closeIdleConnections();
+    const timer = setTimeout(() => this.#server.closeAllConnections(), timeoutMs);
     await closed;
     clearTimeout(timer);
   }
 
-  private checkName(request: Request): void {
-    const { host = '127.0.0.1', access, allowUnauthenticated = false } = this.options;
+  #checkName(request: Request): void {
+    const { host = '127.0.0.1', access, allowUnauthenticated = false } = this.#options;
     if (access === undefined && isLoopback(host) && !allowUnauthenticated) rejectForeignNames(request);
   }
 
-  private async responseTo(message: IncomingMessage, response: ServerResponse): Promise<Response> {
+  async #responseTo(message: IncomingMessage, response: ServerResponse): Promise<Response> {
     const request = nodeRequest(message, response);
     try {
-      this.checkName(request);
-      exchanges.set(request, this.connections.exchangeOf(message, response));
+      this.#checkName(request);
+      exchanges.set(request, this.#connections.exchangeOf(message, response));
     } catch (error) {
-      return problemResponse(reworded(RaftError.from(error), this.options), { leader: null, leaderUrl: null });
+      return problemResponse(reworded(RaftError.from(error), this.#options), { leader: null, leaderUrl: null });
     }
-    return this.api.fetch(request, callerOf(message));
+    return this.#api.fetch(request, callerOf(message));
   }
 
-  private async respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
-    this.responses.set(message.socket, response);
+  async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
+    this.#responses.set(message.socket, response);
     try {
-      await sendResponse(await this.responseTo(message, response), response);
+      await sendResponse(await this.#responseTo(message, response), response);
     } catch (error) {
       // Truncated, because the client chooses the URL, and the error quotes it.
       const [path, reason] = [message.url, String(error)].map((text) => text?.slice(0, 200));
-      this.logger.warn({ path, reason }, 'a request failed');
+      this.#logger.warn({ path, reason }, 'a request failed');
       if (!response.headersSent) response.writeHead(400);
       response.end();
     }

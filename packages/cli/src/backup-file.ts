@@ -1,6 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { decryptBackup, type EncryptionKey, parseEncryptionKey } from '@raft/security';
 import { type Command, Option } from 'commander';
 import { isStandardInput } from './input.js';
@@ -18,10 +19,7 @@ export async function backupKeysOf(command: Command, env: Io['env']): Promise<En
   const text = await readFile(file, 'utf8').catch(({ code }: NodeJS.ErrnoException) => {
     // The name is not printed, because it may be the key itself.
     const next = 'name a file that holds the key, which `openssl rand -base64 32` generates';
-    throw new RaftError(
-      'RAFT_VALIDATION',
-      `the file of --backup-key or RAFT_BACKUP_KEY cannot be read (${code}): ${next}`,
-    );
+    throw invalidArgument(`the file of --backup-key or RAFT_BACKUP_KEY cannot be read (${code}): ${next}`);
   });
   return text.trim().split(/\s+/).map(parseEncryptionKey);
 }
@@ -37,6 +35,6 @@ export async function* readBackup(
     yield* decryptBackup(withProgress(isStandardInput(file) ? io.input() : createReadStream(file), io, size), keys);
   } catch (error) {
     if (!(error instanceof RaftError) || error.details.keyId === undefined) throw error;
-    throw new RaftError('RAFT_VALIDATION', `${error.message}: pass the file of that key with --backup-key`);
+    throw invalidArgument(`${error.message}: pass the file of that key with --backup-key`);
   }
 }

@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { TlsPaths } from './connection/tls.js';
 import { checkWritable } from './files.js';
 import type { Io } from './io.js';
@@ -38,14 +38,13 @@ export function readContexts(env: Io['env']): Contexts {
   try {
     return { ...none, ...(JSON.parse(text.trimStart()) as Partial<Contexts>) };
   } catch (cause) {
-    throw new RaftError('RAFT_VALIDATION', `${file} cannot be read as JSON; correct it, or move it aside`, { cause });
+    throw invalidArgument(`${file} cannot be read as JSON; correct it, or move it aside`, { cause });
   }
 }
 
 function requiredFileOf(env: Io['env']): string {
   const file = fileOf(env);
-  if (file === null)
-    throw new RaftError('RAFT_VALIDATION', 'cannot locate the contexts file: set HOME or XDG_CONFIG_HOME');
+  if (file === null) throw invalidArgument('cannot locate the contexts file: set HOME or XDG_CONFIG_HOME');
   return file;
 }
 
@@ -69,5 +68,5 @@ export function contextNamed({ contexts }: Contexts, name: string): Context {
   const found = Object.hasOwn(contexts, name) ? contexts[name] : undefined;
   if (found !== undefined) return found;
   const known = Object.keys(contexts).join(', ') || 'there are none yet';
-  throw new RaftError('RAFT_VALIDATION', `there is no context '${name}'; known: ${known}`);
+  throw invalidArgument(`there is no context '${name}'; known: ${known}`);
 }

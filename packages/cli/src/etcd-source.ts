@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Etcd3, IKeyValue, IOptions } from 'etcd3';
 import type { Io } from './io.js';
 
@@ -13,20 +14,23 @@ export interface SourceFlags {
 
 const pageKeys = 500;
 const timeoutMs = 60_000;
-const invalid = (message: string): RaftError => new RaftError('RAFT_VALIDATION', message);
 
 /** The etcd cluster that an import reads. */
 export class EtcdSource {
-  private constructor(
-    private readonly client: Etcd3,
-    private readonly url: string,
-    private readonly range: { readonly key: Buffer; readonly range_end: Buffer },
-  ) {}
+  readonly #client: Etcd3;
+  readonly #url: string;
+  readonly #range: { readonly key: Buffer; readonly range_end: Buffer };
+
+  private constructor(client: Etcd3, url: string, range: { readonly key: Buffer; readonly range_end: Buffer }) {
+    this.#client = client;
+    this.#url = url;
+    this.#range = range;
+  }
 
   static async open(flags: SourceFlags, env: Io['env']): Promise<EtcdSource> {
     const { fromEtcd: url, prefix } = flags;
     if (!/^https?:\/\/[^\s/@]+:\d+\/?$/.test(url))
-      throw invalid('--from-etcd must be a URL such as http://127.0.0.1:2379');
+      throw invalidArgument('--from-etcd must be a URL such as http://127.0.0.1:2379');
     const [username, ...password] = env.ETCDCTL_USER?.split(':') ?? [];
     const credentials = await credentialsOf(flags);
     const { Etcd3, Range } = await import('etcd3');
@@ -42,13 +46,13 @@ export class EtcdSource {
   }
 
   async count(): Promise<{ readonly revision: number; readonly count: number }> {
-    const { header, count } = await this.#answer(this.client.kv.range({ ...this.range, count_only: true }));
+    const { header, count } = await this.#answer(this.#client.kv.range({ ...this.#range, count_only: true }));
     return { revision: Number(header.revision), count: Number(count) };
   }
 
   async *pages(revision: number): AsyncGenerator<readonly IKeyValue[], void> {
-    for (let { key } = this.range, more = true; more; ) {
-      const page = await this.#answer(this.client.kv.range({ ...this.range, key, revision, limit: pageKeys }));
+    for (let { key } = this.#range, more = true; more; ) {
+      const page = await this.#answer(this.#client.kv.range({ ...this.#range, key, revision, limit: pageKeys }));
       const last = page.kvs.at(-1);
       if (last === undefined) return;
       yield page.kvs;
@@ -59,12 +63,12 @@ export class EtcdSource {
 
   /** The time that a lease was granted for; null if it has ended. */
   async ttlMsOf(lease: string): Promise<number | null> {
-    const { TTL, grantedTTL } = await this.#answer(this.client.leaseClient.leaseTimeToLive({ ID: lease }));
+    const { TTL, grantedTTL } = await this.#answer(this.#client.leaseClient.leaseTimeToLive({ ID: lease }));
     return Number(TTL) < 0 ? null : Math.max(1, Number(grantedTTL)) * 1_000;
   }
 
   close(): void {
-    this.client.close();
+    this.#client.close();
   }
 
   #answer<T>(request: Promise<T>): Promise<T> {
@@ -72,7 +76,7 @@ export class EtcdSource {
       const next = /compacted/.test(cause.message)
         ? 'Import again, with its compaction paused'
         : 'Check --from-etcd, the --etcd-… certificates and ETCDCTL_USER';
-      throw new RaftError('RAFT_CONNECTION_FAILED', `cannot read etcd at ${this.url}: ${cause.message}. ${next}`, {
+      throw new RaftError('RAFT_CONNECTION_FAILED', `cannot read etcd at ${this.#url}: ${cause.message}. ${next}`, {
         cause,
       });
     });
@@ -86,12 +90,13 @@ async function credentialsOf({
   etcdKey,
 }: SourceFlags): Promise<IOptions['credentials']> {
   if ((etcdCacert ?? etcdCert ?? etcdKey) === undefined) return undefined;
-  if (!fromEtcd.startsWith('https:')) throw invalid('certificates for etcd need an https:// URL in --from-etcd');
+  if (!fromEtcd.startsWith('https:'))
+    throw invalidArgument('certificates for etcd need an https:// URL in --from-etcd');
   if (etcdCacert === undefined || (etcdCert === undefined) !== (etcdKey === undefined)) {
-    throw invalid('give --etcd-cacert alone, or with both --etcd-cert and --etcd-key');
+    throw invalidArgument('give --etcd-cacert alone, or with both --etcd-cert and --etcd-key');
   }
   const read = (file: string): Promise<Buffer> =>
-    readFile(file).catch((error: Error) => Promise.reject(invalid(`cannot read ${file}: ${error.message}`)));
+    readFile(file).catch((error: Error) => Promise.reject(invalidArgument(`cannot read ${file}: ${error.message}`)));
   const own = etcdCert && etcdKey && { certChain: await read(etcdCert), privateKey: await read(etcdKey) };
   return { rootCertificate: await read(etcdCacert), ...own };
 }

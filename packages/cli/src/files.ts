@@ -2,7 +2,7 @@ import { constants, existsSync } from 'node:fs';
 import { access, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { ConfiguredStorage } from '@raft/config';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 
 /** Rejects unless an embedded store can be created, or written, where its configuration puts it. */
 export async function checkStoragePlace({ path }: ConfiguredStorage): Promise<void> {
@@ -14,6 +14,6 @@ export async function checkStoragePlace({ path }: ConfiguredStorage): Promise<vo
 export async function checkWritable(folder: string, { mayCreate = false } = {}): Promise<void> {
   let nearest = resolve(folder);
   while (mayCreate && !existsSync(nearest) && dirname(nearest) !== nearest) nearest = dirname(nearest);
-  if (!(await stat(nearest)).isDirectory()) throw new RaftError('RAFT_VALIDATION', `${nearest} is not a directory`);
+  if (!(await stat(nearest)).isDirectory()) throw invalidArgument(`${nearest} is not a directory`);
   await access(nearest, constants.W_OK);
 }

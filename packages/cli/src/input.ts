@@ -1,5 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Terminal } from './output/terminal.js';
 
 /** `/dev/stdin` cannot be opened where standard input is a socket, as it is in a child process of Node.js. */
@@ -14,7 +15,7 @@ export async function* chunksOf(file: string, io: Terminal): AsyncGenerator<Uint
   } catch (cause) {
     if (cause instanceof RaftError) throw cause;
     const message = `nothing was sent: cannot read ${nameOfInput(file)}: ${(cause as Error).message}`;
-    throw new RaftError('RAFT_VALIDATION', message, { cause });
+    throw invalidArgument(message, { cause });
   }
 }
 

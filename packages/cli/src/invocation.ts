@@ -1,6 +1,7 @@
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import type { RemoteNode } from '@raft/client';
-import { type NodeInfo, RaftError } from '@raft/core';
+import type { NodeInfo } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { Connection } from './connection/connection.js';
 import type { Reached } from './connection/endpoint.js';
@@ -21,7 +22,7 @@ export interface Flags extends TargetFlags {
 function formatOf({ output }: Flags, { RAFT_OUTPUT: text }: Io['env']): Format {
   const format = output ?? formats.find((one) => one === (text || 'table'));
   if (format !== undefined) return format;
-  throw new RaftError('RAFT_VALIDATION', `RAFT_OUTPUT '${text}' must be one of ${formats.join(', ')}`);
+  throw invalidArgument(`RAFT_OUTPUT '${text}' must be one of ${formats.join(', ')}`);
 }
 
 /** One run of a command: its options, its output, and its connection to the cluster. */
@@ -70,7 +71,7 @@ export class Invocation {
     if (this.isDry(what)) return false;
     if (this.options.yes) return true;
     const answer = await this.io.ask(`${what}? [y/N] `).catch(() => {
-      throw new RaftError('RAFT_VALIDATION', `${what}? Cannot prompt for confirmation: pass --yes`);
+      throw invalidArgument(`${what}? Cannot prompt for confirmation: pass --yes`);
     });
     if (/^y(es)?$/i.test(answer.trim())) return true;
     this.io.noteLine('nothing was changed');

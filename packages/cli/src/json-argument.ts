@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { readJson } from '@raft/middleware';
 
 export const looksLikeJson = (text: string): boolean => /^\s*[[{]/.test(text);
@@ -16,7 +17,7 @@ export async function jsonArgument(name: string, text: string, { isFromFile = fa
       isSyntax && !isFromFile
         ? `. Put JSON in single quotes for the shell; write a string that begins with a bracket as '"[like this]"'`
         : '';
-    throw new RaftError('RAFT_VALIDATION', `nothing was sent: ${message.replace('the body', `the ${name}`)}${hint}`, {
+    throw invalidArgument(`nothing was sent: ${message.replace('the body', `the ${name}`)}${hint}`, {
       cause,
     });
   }

@@ -1,5 +1,6 @@
 import { forOperators } from '@raft/config';
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { Command, CommanderError, Option } from 'commander';
 import { endpoints, milliseconds } from './arguments.js';
 import { addCertificateCommands } from './commands/certs.js';
@@ -37,7 +38,7 @@ import { cliVersion } from './version.js';
 function checkNamespace(program: Command, command: Command): void {
   if (program.opts().namespace === undefined || ['kv', 'lease', 'lock', 'queue', 'cron'].includes(command.name()))
     return;
-  throw new RaftError('RAFT_VALIDATION', `\`raft ${command.name()}\` has no namespaces: leave out --namespace`);
+  throw invalidArgument(`\`raft ${command.name()}\` has no namespaces: leave out --namespace`);
 }
 
 /** `init` and `certs` have a `--dir` of their own, which the parser gives to the program. */
@@ -45,12 +46,9 @@ function passDir(program: Command, command: Command): void {
   const { dir } = program.opts();
   if (dir === undefined) return;
   if (command.options.some(({ long }) => long === '--dir')) command.setOptionValueWithSource('dir', dir, 'cli');
-  else if (dir === '') throw new RaftError('RAFT_VALIDATION', '--dir is empty: name the data directory');
+  else if (dir === '') throw invalidArgument('--dir is empty: name the data directory');
   else if (['start', 'dev'].includes(command.name()) || command.opts().config !== undefined)
-    throw new RaftError(
-      'RAFT_VALIDATION',
-      '--dir is for a member of joinCluster, and does not go with start, dev or --config',
-    );
+    throw invalidArgument('--dir is for a member of joinCluster, and does not go with start, dev or --config');
 }
 
 export function makeProgram(shell: Shell): Command {

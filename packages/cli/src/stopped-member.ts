@@ -1,7 +1,9 @@
 /** The store in a directory of `joinCluster`, found without a configuration file. */
+
 import { resolve } from 'node:path';
 import { type ConfiguredStorage, createStorage } from '@raft/config';
-import { MemoryNetwork, memoryStorage, memoryTransport, RaftError, RaftNode, type Storage } from '@raft/core';
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type Storage } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { storeTypesIn } from '@raft/core/storage';
 import { KvStateMachine } from '@raft/kv';
 import type { Io } from './io.js';
@@ -11,8 +13,6 @@ interface Identity {
   readonly nodeId: string | null;
   readonly clusterId: string | null;
 }
-
-const invalid = (message: string): RaftError => new RaftError('RAFT_VALIDATION', message);
 
 export async function isRunningIn(dir: string): Promise<boolean> {
   return (await import('@raft/node/local')).isServed(dir);
@@ -29,20 +29,21 @@ async function configure(
   env: Io['env'],
   existing: boolean,
 ): Promise<ConfiguredStorage> {
-  if (await isRunningIn(dir)) throw invalid(`the member in ${dir} is running: first stop all its processes`);
+  if (await isRunningIn(dir)) throw invalidArgument(`the member in ${dir} is running: first stop all its processes`);
   // Unlike `raft start`, `joinCluster` never falls back to LevelDB.
   const [type = 'sqlite'] = storeTypesIn(dir);
   const source = { node_id: nodeId ?? 'a', cluster_id: clusterId ?? 'default', storage: { type, path: resolve(dir) } };
   const configured = await createStorage(source, { env, existing });
   if ((await recordIn(dir))?.isEncrypted && !configured.config.security.enable_encryption)
-    throw invalid(
+    throw invalidArgument(
       `the store in ${dir} is encrypted: set RAFT_SECURITY__ENABLE_ENCRYPTION and RAFT_SECURITY__ENCRYPTION_KEY`,
     );
   return { ...configured, reachedAt: {} };
 }
 
 export async function storageIn(dir: string, env: Io['env']): Promise<ConfiguredStorage> {
-  if (storeTypesIn(dir).length === 0) throw invalid(`${dir} has no store that this user can read: check the path`);
+  if (storeTypesIn(dir).length === 0)
+    throw invalidArgument(`${dir} has no store that this user can read: check the path`);
   const { id: nodeId = null, clusterId = null } = (await recordIn(dir)) ?? {};
   const { storage } = await configure(dir, { nodeId, clusterId }, env, true);
   return configure(dir, await RaftNode.inspect(storage), env, true);
@@ -75,13 +76,13 @@ export async function* backupOfStopped(
       record === undefined
         ? 'does not record its state machine'
         : 'has a state machine that only the application can run';
-    throw invalid(`${dir} ${why}: start the application and repeat the command, or copy the directory`);
+    throw invalidArgument(`${dir} ${why}: start the application and repeat the command, or copy the directory`);
   }
   const { node_id: nodeId, cluster_id: clusterId } = config;
   const storage = await copyOf(original);
   const { configuration, lostUpTo, damaged } = await RaftNode.inspect(storage);
   if (lostUpTo !== null || damaged.length > 0)
-    throw invalid(`the store in ${dir} is damaged: back up another member, or copy the directory`);
+    throw invalidArgument(`the store in ${dir} is damaged: back up another member, or copy the directory`);
   if (configuration.members.length > 1) {
     io.noteLine(
       `this is the log of ${nodeId} alone: it may lack acknowledged writes, and have some that were never committed`,

@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type ExitCode, exitCodeOf } from './exit-codes.js';
 import type { Invocation } from './invocation.js';
 
@@ -12,7 +13,7 @@ export async function repeated(
 ): Promise<ExitCode> {
   if (every === undefined) return poll();
   const seconds = every === true ? 2 : Number(every);
-  if (!(seconds > 0)) throw new RaftError('RAFT_VALIDATION', `--watch '${every}' must be a number of seconds`);
+  if (!(seconds > 0)) throw invalidArgument(`--watch '${every}' must be a number of seconds`);
   let code: ExitCode;
   do {
     if (io.isTerminal) io.styled('\u001b[H\u001b[2J');

@@ -2,7 +2,7 @@ import type { KeepAlive } from './keep-alive.js';
 import type { PendingCalls } from './pending.js';
 
 /** The part of the dispatcher that commands, queries and watches use. */
-export interface Channel {
+export interface RequestChannel {
   readonly pending: PendingCalls;
   readonly keepAlive: KeepAlive;
   /** The highest log index that the client has seen. */

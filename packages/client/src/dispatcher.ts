@@ -1,6 +1,6 @@
 import { RaftError, TimeoutError } from '@raft/core';
 import { decodeValue, type NodeStatus, type WireValue } from '@raft/wire/client';
-import type { Channel } from './channel.js';
+import type { RequestChannel } from './channel.js';
 import { closedError } from './errors.js';
 import { KeepAlive } from './keep-alive.js';
 import type { Dial, Response } from './link.js';
@@ -14,7 +14,7 @@ import { WriteCall } from './write-call.js';
 import { Writes } from './writes.js';
 
 /** Joins the calls and watches of a client to its connection. */
-export class Dispatcher implements Channel, RouterListener {
+export class Dispatcher implements RequestChannel, RouterListener {
   readonly keepAlive = new KeepAlive();
   readonly pending: PendingCalls;
   readonly router: Router;

@@ -1,9 +1,5 @@
 import { RaftError } from '@raft/core';
-
-/** A wrong argument. These codes are fatal for a node, but here nothing has to stop. */
-export function invalid(code: 'RAFT_INVALID_CONFIG' | 'RAFT_VALIDATION', message: string): RaftError {
-  return new RaftError(code, message, { fatal: false });
-}
+import { invalidArgument } from '@raft/core/internal';
 
 export function closedError(): RaftError {
   return new RaftError('RAFT_STOPPED', 'the client is closed; connect or join again for a new one');
@@ -11,7 +7,7 @@ export function closedError(): RaftError {
 
 export function checkIndex(name: string, index: number | undefined): void {
   if (index === undefined || (Number.isSafeInteger(index) && index >= 0)) return;
-  throw invalid('RAFT_VALIDATION', `${name} ${index} must be the index of an entry, an integer`);
+  throw invalidArgument(`${name} ${index} must be the index of an entry, an integer`);
 }
 
 /** The error for a message that exceeds the node's frame limit. */

@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { type Codec, jsonCodec } from '@raft/core';
-import { invalid } from './errors.js';
+import { invalidArgument } from '@raft/core/internal';
 
 /** PEM text, not paths. */
 export interface ClientTls {
@@ -73,28 +73,30 @@ export function settingsOf(options: ConnectOptions): Settings {
   const { endpoints: given, tls, token, codec, clusterId, followRestores = false } = options ?? {};
   const list = (typeof given === 'string' ? given.split(',') : given) ?? [];
   if (!Array.isArray(list) || list.length === 0) {
-    throw invalid(
-      'RAFT_INVALID_CONFIG',
-      "endpoints must list the admin API of at least one node, as in ['10.0.0.1:8080']",
-    );
+    throw invalidArgument("endpoints must list the admin API of at least one node, as in ['10.0.0.1:8080']", {
+      code: 'RAFT_INVALID_CONFIG',
+    });
   }
   const endpoints = [...new Set(list.map((one) => endpointUrl(String(one).trim(), tls !== undefined)))];
   if (tls !== undefined && !endpoints.some((url) => url.startsWith('https:'))) {
-    throw invalid(
-      'RAFT_INVALID_CONFIG',
-      'tls is set, but no endpoint uses it: write them with https://, or as host:port',
-    );
+    throw invalidArgument('tls is set, but no endpoint uses it: write them with https://, or as host:port', {
+      code: 'RAFT_INVALID_CONFIG',
+    });
   }
   if (typeof token !== 'function') authorizationOf(token);
   if (typeof followRestores !== 'boolean') {
-    throw invalid('RAFT_INVALID_CONFIG', `followRestores must be true or false, not ${JSON.stringify(followRestores)}`);
+    throw invalidArgument(`followRestores must be true or false, not ${JSON.stringify(followRestores)}`, {
+      code: 'RAFT_INVALID_CONFIG',
+    });
   }
   const numbers = { ...defaults };
   for (const name of Object.keys(defaults) as (keyof typeof defaults)[]) {
     const value = options[name] ?? defaults[name];
     const most = name.endsWith('Ms') ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;
     if (typeof value !== 'number' || !(value >= 1 && value <= most)) {
-      throw invalid('RAFT_INVALID_CONFIG', `${name} must be a number from 1 to ${most}, not ${value}`);
+      throw invalidArgument(`${name} must be a number from 1 to ${most}, not ${value}`, {
+        code: 'RAFT_INVALID_CONFIG',
+      });
     }
     numbers[name] = value;
   }
@@ -116,7 +118,9 @@ export function authorizationOf(token: string | undefined): { readonly Authoriza
   if (typeof token === 'string' && /^[\x21-\x7e\xa1-\xff]+$/.test(token.trim())) {
     return { Authorization: `Bearer ${token.trim()}` };
   }
-  throw invalid('RAFT_INVALID_CONFIG', 'the token is empty, or has a space or a character that a header cannot carry');
+  throw invalidArgument('the token is empty, or has a space or a character that a header cannot carry', {
+    code: 'RAFT_INVALID_CONFIG',
+  });
 }
 
 function endpointUrl(text: string, usesTls: boolean): string {
@@ -124,10 +128,9 @@ function endpointUrl(text: string, usesTls: boolean): string {
   // URL would read a bare port number as an IPv4 address.
   if (url !== null && !/^\d*$/.test(text)) return url;
   const what = text.includes('@') ? 'an endpoint cannot contain credentials: set token' : `the endpoint '${text}'`;
-  throw invalid(
-    'RAFT_INVALID_CONFIG',
-    text.includes('@') ? what : `${what} must be host:port, or an http or https URL`,
-  );
+  throw invalidArgument(text.includes('@') ? what : `${what} must be host:port, or an http or https URL`, {
+    code: 'RAFT_INVALID_CONFIG',
+  });
 }
 
 function withPort(text: string): string {

@@ -1,5 +1,5 @@
 import { type CallOptions, RaftError, TimeoutError } from '@raft/core';
-import { invalid } from './errors.js';
+import { invalidArgument } from '@raft/core/internal';
 import type { KeepAlive } from './keep-alive.js';
 import type { Settings } from './options.js';
 import { SignalGroups } from './signals.js';
@@ -160,7 +160,9 @@ export class PendingCalls {
 
 function checkTimeout(timeoutMs: number): void {
   if (!Number.isFinite(timeoutMs)) {
-    throw invalid('RAFT_INVALID_CONFIG', `timeoutMs ${timeoutMs} must be a finite number of milliseconds`);
+    throw invalidArgument(`timeoutMs ${timeoutMs} must be a finite number of milliseconds`, {
+      code: 'RAFT_INVALID_CONFIG',
+    });
   }
   if (timeoutMs > 0) return;
   throw new TimeoutError(`timeoutMs is ${timeoutMs}: there is no time for the call. Omit it for the default`, {

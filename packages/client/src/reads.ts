@@ -1,6 +1,6 @@
 import type { ReadResult } from '@raft/core';
 import { clientWindows, type NodeStatus } from '@raft/wire/client';
-import type { Channel } from './channel.js';
+import type { RequestChannel } from './channel.js';
 import { tooLarge } from './errors.js';
 import { frameOverhead, type Link } from './link.js';
 import { Call } from './pending.js';
@@ -14,9 +14,9 @@ export class ReadCall extends Call<ReadResult<unknown>> {
 export class Reads {
   readonly #queue = new CallQueue<ReadCall>();
   readonly #inFlight = new Map<number, ReadCall>();
-  readonly #channel: Channel;
+  readonly #channel: RequestChannel;
 
-  constructor(channel: Channel) {
+  constructor(channel: RequestChannel) {
     this.#channel = channel;
   }
 

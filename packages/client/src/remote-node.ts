@@ -10,10 +10,10 @@ import {
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
-import { Holdings, toLogForm } from '@raft/core/internal';
+import { Holdings, invalidArgument, toLogForm } from '@raft/core/internal';
 import { encodeValue } from '@raft/wire/client';
 import type { Dispatcher } from './dispatcher.js';
-import { checkIndex, closedError, invalid } from './errors.js';
+import { checkIndex, closedError } from './errors.js';
 import { longestTimerMs } from './pending.js';
 import { ReadCall } from './reads.js';
 import { rules } from './rules.js';
@@ -89,7 +89,7 @@ function toJsonCommand(command: unknown, hooks: MachineHooks): Buffer {
 function fieldsText({ term, forward, trace, requestId, urgent }: ApplyOptions): string {
   if ((term ?? forward ?? trace ?? requestId ?? urgent) === undefined) return '';
   if (term !== undefined && !(Number.isSafeInteger(term) && term >= 0)) {
-    throw invalid('RAFT_VALIDATION', `term ${term} must be an integer from 0`);
+    throw invalidArgument(`term ${term} must be an integer from 0`);
   }
   if (typeof (trace ?? '') !== 'string' || typeof (requestId ?? '') !== 'string') {
     throw new RaftError('RAFT_INVALID_COMMAND', 'trace and requestId must be strings');
@@ -161,7 +161,7 @@ export class Client implements RemoteNode {
       const { from, progressIntervalMs = 1 } = options;
       checkIndex('from', from);
       if (!(progressIntervalMs > 0)) {
-        throw invalid('RAFT_VALIDATION', `progressIntervalMs ${progressIntervalMs} must be above 0`);
+        throw invalidArgument(`progressIntervalMs ${progressIntervalMs} must be above 0`);
       }
       watch = watches.create(encodeValue('query', query, settings.codec), { ...options });
     } catch (error) {

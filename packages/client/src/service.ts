@@ -1,11 +1,11 @@
 import { type CallOptions, RaftError, type RaftEvent } from '@raft/core';
 import { type NodeStatus, type ServiceCallName, serviceCalls } from '@raft/wire/client';
-import type { Channel } from './channel.js';
+import type { RequestChannel } from './channel.js';
 import type { Link } from './link.js';
 import type { Settings } from './options.js';
 import { Call } from './pending.js';
 
-type Dispatcher = Channel & { readonly settings: Settings; readonly router: { readonly link: Link | null } };
+type Dispatcher = RequestChannel & { readonly settings: Settings; readonly router: { readonly link: Link | null } };
 
 /**
  * The client's timeout is this much longer than the member's, so that the member's more specific error arrives first.

@@ -1,6 +1,6 @@
 import type { RaftError, WatchOptions } from '@raft/core';
 import type { NodeStatus } from '@raft/wire/client';
-import type { Channel } from './channel.js';
+import type { RequestChannel } from './channel.js';
 import { tooLarge } from './errors.js';
 import type { KeepAlive } from './keep-alive.js';
 import { frameOverhead, type Link } from './link.js';
@@ -27,9 +27,9 @@ export class Watches implements WatchOwner {
   /** The watches that wait for their start index, by the id of the `index` request. */
   readonly #asked = new Map<number, readonly Start[]>();
   #closedBy: RaftError | undefined;
-  readonly #channel: Channel;
+  readonly #channel: RequestChannel;
 
-  constructor(channel: Channel) {
+  constructor(channel: RequestChannel) {
     this.#channel = channel;
     this.keepAlive = channel.keepAlive;
   }

@@ -1,6 +1,6 @@
 import type { RaftError } from '@raft/core';
 import { clientWindows, type NodeStatus } from '@raft/wire/client';
-import type { Channel } from './channel.js';
+import type { RequestChannel } from './channel.js';
 import { tooLarge } from './errors.js';
 import { frameOverhead, type Link } from './link.js';
 import { CallQueue } from './queue.js';
@@ -36,9 +36,9 @@ export class Writes {
   /** Commands that found their session expired. They are sent again first, once nothing is in flight. */
   #expired: WriteCall[] = [];
   #pause: NodeJS.Timeout | undefined;
-  readonly #channel: Channel;
+  readonly #channel: RequestChannel;
 
-  constructor(channel: Channel) {
+  constructor(channel: RequestChannel) {
     this.#channel = channel;
   }
 

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
+import { invalidArgument } from '@raft/core/internal';
 import type { JsonValue, KvClient } from '@raft/kv';
 import { type RecipeKind, recipePrefix } from '@raft/kv/internal';
-import { invalid } from './options.js';
 
 /** A `KvClient` with any type of values. */
 export type Kv = KvClient<JsonValue | object>;
@@ -11,7 +11,7 @@ const maxNameLength = 1_000;
 /** The prefix of a recipe's keys. Throws for an invalid name. */
 export function prefixOf(kind: RecipeKind, name: string): string {
   if (typeof name !== 'string' || name === '' || name.length > maxNameLength) {
-    throw invalid(`the name of a ${kind} must be a string of 1 to ${maxNameLength} characters`);
+    throw invalidArgument(`the name of a ${kind} must be a string of 1 to ${maxNameLength} characters`);
   }
   return recipePrefix(kind, name);
 }

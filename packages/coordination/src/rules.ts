@@ -3,8 +3,12 @@ import { callRules, OptionRules } from '@raft/core';
 
 const { none, signal, call, apply, read } = callRules;
 
+const positive = { min: 1 };
+/** A shorter lease would be lost before its first renewal. Such a value is usually meant as seconds. */
+const ttlMs = { min: 100, unit: 'milliseconds' };
+
 const holding = signal.with({
-  types: { ttlMs: 'unknown' },
+  types: { ttlMs },
   lacks: {
     'duration lease leaseDuration stale': 'give ttlMs',
     permits: 'use semaphore',
@@ -14,7 +18,7 @@ const holding = signal.with({
     'reentrant steal delayMs onElected': '',
   },
 });
-const waiting = holding.with({ types: { timeoutMs: 'unknown' } });
+const waiting = holding.with({ types: { timeoutMs: positive } });
 
 const ofCounters = { 'ttlMs min max initial': 'a counter starts at 0, and has no bounds and no expiry' };
 
@@ -35,7 +39,7 @@ export const rules = {
     lacks: { timeoutMs: 'it does not wait; use write' },
   }),
   listReadWriteLocks: none.with({ call: 'listReadWriteLocks' }),
-  semaphore: waiting.with({ call: 'semaphore', types: { permits: 'unknown' } }),
+  semaphore: waiting.with({ call: 'semaphore', types: { permits: { min: 1, max: 5_000, isRequired: true } } }),
   elect: waiting.with({ call: 'elect', types: { value: 'unknown' } }),
   campaign: holding.with({
     call: 'campaign',
@@ -57,7 +61,7 @@ export const rules = {
 
   rateLimit: call.with({
     call: 'rateLimit',
-    types: { limit: 'unknown', windowMs: 'unknown', cost: 'unknown' },
+    types: { limit: { min: 1, isRequired: true }, windowMs: { min: 1, isRequired: true }, cost: { min: 0 } },
     lacks: { reset: 'call rateLimit.reset(kv, name)', 'burst key blockDuration session dryRun': '' },
   }),
   resetRateLimit: call.with({
@@ -70,9 +74,9 @@ export const rules = {
     types: {
       timeZone: 'string',
       missed: 'unknown',
-      graceMs: 'unknown',
-      ttlMs: 'unknown',
-      timeoutMs: 'unknown',
+      graceMs: positive,
+      ttlMs,
+      timeoutMs: positive,
       onError: 'function',
     },
     lacks: {

@@ -1,11 +1,9 @@
 import { once, setMaxListeners } from 'node:events';
 import { type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
+import { Backoff } from '@raft/core/internal';
 import type { KvEvent, KvWatchOptions } from '@raft/kv';
 import type { Kv } from './keys.js';
-import { checkInteger } from './options.js';
 
-const retryAfterMs = 100;
-const maxPauseMs = 10_000;
 /** A timer that is this late shows that the event loop was blocked. */
 const stallMs = 50;
 const maxExtensionMs = 1_000;
@@ -80,7 +78,6 @@ export async function persist<T>(
   what: string,
   attempt: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  if (timeoutMs !== undefined) checkInteger('timeoutMs', timeoutMs, 1);
   using scope = new Scope(signal, holdings.stopping);
   let cause: unknown;
   const late = (): RaftError =>
@@ -91,6 +88,7 @@ export async function persist<T>(
     });
   if (timeoutMs !== undefined) scope.timeOut(clock, timeoutMs, late);
   const limit = scope.signal;
+  const backoff = new Backoff(clock, { firstMs: 100, maxMs: 500 });
   for (;;) {
     try {
       limit.throwIfAborted();
@@ -100,7 +98,7 @@ export async function persist<T>(
       if (!isTransient(error)) throw error;
       cause = error;
     }
-    await sleep(clock, retryAfterMs, limit);
+    await sleep(clock, backoff.nextMs(), limit);
   }
 }
 
@@ -123,10 +121,12 @@ export async function sleep(clock: Clock, delayMs: number, signal: AbortSignal |
 
 /** Repeats background work until the signal aborts, ignoring errors. Backs off while the work keeps ending quickly. */
 export async function repeatUntil(signal: AbortSignal, clock: Clock, work: () => Promise<unknown>): Promise<void> {
-  for (let pauseMs = retryAfterMs; !signal.aborted; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
+  const backoff = new Backoff(clock, { firstMs: 100, maxMs: 10_000 });
+  for (let pauseMs = 0; !signal.aborted; ) {
     const startedAt = clock.now();
     await work().catch(() => {});
-    if (clock.now() - startedAt > pauseMs) pauseMs = retryAfterMs;
+    if (clock.now() - startedAt > 2 * pauseMs) backoff.reset();
+    pauseMs = backoff.nextMs();
     await sleep(clock, pauseMs, signal);
   }
 }

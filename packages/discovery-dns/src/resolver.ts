@@ -65,7 +65,11 @@ const repeatMs = 500;
  * match the query.
  */
 export class Resolver {
-  constructor(private readonly servers: readonly DnsServer[]) {}
+  readonly #servers: readonly DnsServer[];
+
+  constructor(servers: readonly DnsServer[]) {
+    this.#servers = servers;
+  }
 
   /** The records of the first name that has any. If none has, rejects if a server failed for one of them. */
   async search(names: readonly string[], type: RecordType, signal: AbortSignal, lastMs: number): Promise<Records> {
@@ -88,15 +92,15 @@ export class Resolver {
   /** Finds nothing if the name does not exist. `lastMs` is the timeout of the last server. */
   async resolve(name: string, type: RecordType, signal: AbortSignal, lastMs = attemptMs): Promise<Records> {
     let failure: unknown = new Error('no DNS server is configured: set the servers option');
-    for (const server of this.servers) {
+    for (const server of this.#servers) {
       signal.throwIfAborted();
-      const limitMs = server === this.servers.at(-1) ? Math.max(lastMs, attemptMs) : attemptMs;
+      const limitMs = server === this.#servers.at(-1) ? Math.max(lastMs, attemptMs) : attemptMs;
       // Not `AbortSignal.timeout`: inside `AbortSignal.any`, Node 20 may collect it before it fires.
       const late = new AbortController();
       const silence = `the DNS server ${server.address}:${server.port} did not respond within ${limitMs} ms`;
       const timer = setTimeout(() => late.abort(new Error(silence)), limitMs);
       try {
-        return await this.ask(server, name, type, AbortSignal.any([signal, late.signal]));
+        return await this.#ask(server, name, type, AbortSignal.any([signal, late.signal]));
       } catch (error) {
         failure = error;
       } finally {
@@ -106,7 +110,7 @@ export class Resolver {
     throw failure;
   }
 
-  private async ask(server: DnsServer, name: string, type: RecordType, signal: AbortSignal): Promise<Records> {
+  async #ask(server: DnsServer, name: string, type: RecordType, signal: AbortSignal): Promise<Records> {
     let response = await query(server, { type, name }, [edns], signal);
     if (['FORMERR', 'NOTIMP'].includes(rcodeOf(response))) response = await query(server, { type, name }, [], signal);
     const rcode = rcodeOf(response);

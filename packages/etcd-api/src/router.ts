@@ -67,11 +67,12 @@ export class Router {
   readonly #maxMessageBytes: number;
   #leaderless = 0;
   #isStopped = false;
+  readonly #context: Context;
+  readonly #logger: Logger;
 
-  constructor(
-    private readonly context: Context,
-    private readonly logger: Logger,
-  ) {
+  constructor(context: Context, logger: Logger) {
+    this.#context = context;
+    this.#logger = logger;
     const { backend, settings } = context;
     this.#metrics = new Metrics(backend);
     for (const [name, method] of services.flatMap((service) => Object.entries(service(context)))) {
@@ -88,7 +89,7 @@ export class Router {
   }
 
   connect(socket: Socket): Connection {
-    const account = this.context.budget.open(() => socket.destroy());
+    const account = this.#context.budget.open(() => socket.destroy());
     socket.once('close', () => account.close());
     return { account, ...this.#authenticator.peerOf(socket) };
   }
@@ -122,16 +123,16 @@ export class Router {
       requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
       token: (headers['grpc-metadata-token'] ?? headers.authorization)?.toString(),
     };
-    const channel = new GatewayChannel(exchange, route, this.context.messages, this.#maxMessageBytes);
+    const channel = new GatewayChannel(exchange, route, this.#context.messages, this.#maxMessageBytes);
     this.#serve(new Call(channel, metadata, connection.account), connection);
   }
 
   /** Call it every second. A client that asks for a leader moves its streams away from a member that is cut off. */
   check(): void {
-    const { state } = this.context.backend.node;
+    const { state } = this.#context.backend.node;
     if (state !== 'running' && state !== 'created' && state !== 'starting') this.#endStreams();
     for (const call of this.#finiteCalls) call.checkProgress(stalledSeconds);
-    this.#leaderless = this.context.backend.node.leader === null ? this.#leaderless + 1 : 0;
+    this.#leaderless = this.#context.backend.node.leader === null ? this.#leaderless + 1 : 0;
     for (const call of this.#streams) {
       call.onTick();
       if (this.#lacksLeader(call)) call.finish(etcdError('noLeader'));
@@ -153,7 +154,7 @@ export class Router {
   }
 
   #lacksLeader({ metadata }: Call): boolean {
-    const isLeaderless = this.#leaderless >= leaderlessSeconds && this.context.backend.node.leader === null;
+    const isLeaderless = this.#leaderless >= leaderlessSeconds && this.#context.backend.node.leader === null;
     return isLeaderless && metadata.requiresLeader;
   }
 
@@ -192,7 +193,7 @@ export class Router {
     call.onClose(() => {
       counts.ended(call.status);
       this.#finiteCalls.delete(call);
-      if (this.#streams.delete(call)) this.context.watchers.open -= streamWeight;
+      if (this.#streams.delete(call)) this.#context.watchers.open -= streamWeight;
     });
     this.#authenticator.authorize(connection, path, method.role);
     if (this.#isStopped) throw etcdError('stopped');
@@ -202,7 +203,7 @@ export class Router {
       call.onRequest((request) => void this.#answer(call, method, request, connection));
       return;
     }
-    const { watchers, settings } = this.context;
+    const { watchers, settings } = this.#context;
     if (watchers.open + streamWeight > settings.maxWatchers) throw etcdError('tooManyRequests');
     watchers.open += streamWeight;
     this.#streams.add(call);
@@ -254,7 +255,7 @@ export class Router {
     const isUnexpected = answer.status === Status.unknown && !(error instanceof GrpcError);
     // etcd's text for a large command does not name the node's limit.
     if (isUnexpected || (error instanceof RaftError && error.code === 'RAFT_COMMAND_TOO_LARGE')) {
-      this.logger.warn({ err: error, method: call.metadata.path }, "a request of etcd's protocol failed");
+      this.#logger.warn({ err: error, method: call.metadata.path }, "a request of etcd's protocol failed");
     }
     call.finish(answer);
   }

@@ -31,11 +31,12 @@ class Server implements EtcdServer {
   readonly #stopped = new AbortController();
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
+  readonly #backend: Backend;
+  readonly #settings: Settings;
 
-  constructor(
-    private readonly backend: Backend,
-    private readonly settings: Settings,
-  ) {
+  constructor(backend: Backend, settings: Settings) {
+    this.#backend = backend;
+    this.#settings = settings;
     const logger = boundedLogger(toLogger(settings.logger ?? silentLogger));
     this.#router = new Router(
       { backend, settings, messages: new Messages(), budget: new ByteBudget(settings), watchers: { open: 0 } },
@@ -47,7 +48,7 @@ class Server implements EtcdServer {
   get url(): string {
     const { port } = this.#listener;
     if (port === undefined) throw new RaftError('RAFT_NOT_STARTED', 'the server is not listening: await start() first');
-    return `${this.settings.tls === undefined ? 'http' : 'https'}://${hostAndPort(this.settings.host, port)}`;
+    return `${this.#settings.tls === undefined ? 'http' : 'https'}://${hostAndPort(this.#settings.host, port)}`;
   }
 
   start(): Promise<void> {
@@ -68,7 +69,7 @@ class Server implements EtcdServer {
   }
 
   async #listen(): Promise<void> {
-    const { host, port } = this.settings;
+    const { host, port } = this.#settings;
     try {
       await this.#listener.listen();
     } catch (cause) {
@@ -78,8 +79,8 @@ class Server implements EtcdServer {
     const { signal } = this.#stopped;
     const timer = setInterval(() => this.#router.check(), 1_000).unref();
     signal.addEventListener('abort', () => clearInterval(timer));
-    const { advertiseUrl = ['0.0.0.0', '::'].includes(host) ? undefined : this.url } = this.settings;
-    void advertise(this.backend, advertiseUrl, signal);
+    const { advertiseUrl = ['0.0.0.0', '::'].includes(host) ? undefined : this.url } = this.#settings;
+    void advertise(this.#backend, advertiseUrl, signal);
   }
 
   async #close(): Promise<void> {

@@ -10,7 +10,7 @@ export interface ReadJsonOptions {
 
 type Body = Pick<Request, 'body' | 'headers'>;
 
-function invalid(reason: string, message: string): RaftError {
+function bodyError(reason: string, message: string): RaftError {
   return new RaftError('RAFT_VALIDATION', `the body ${message}`, { fatal: false, details: { reason } });
 }
 
@@ -36,7 +36,7 @@ function textOf(bytes: Buffer): string {
     // The decoder drops a byte order mark.
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
-    throw invalid('encoding', 'is not UTF-8; send it as uncompressed UTF-8');
+    throw bodyError('encoding', 'is not UTF-8; send it as uncompressed UTF-8');
   }
 }
 
@@ -60,9 +60,9 @@ function parsed(text: string): unknown {
     value = JSON.parse(text);
   } catch (cause) {
     const hint = /^\s*[[{"]/.test(text) ? '' : '. A string needs quotes: "like this"';
-    throw invalid('syntax', `is not valid JSON: ${(cause as Error).message}${hint}`);
+    throw bodyError('syntax', `is not valid JSON: ${(cause as Error).message}${hint}`);
   }
   const loss = findLoss(text);
-  if (loss !== undefined) throw invalid(loss.reason, loss.message);
+  if (loss !== undefined) throw bodyError(loss.reason, loss.message);
   return value;
 }

@@ -32,17 +32,17 @@ export class Connection {
   ) {}
 
   static async open(options: RaftModuleOptions): Promise<Connection> {
-    const invalid = (message: string): RaftError => new RaftError('RAFT_INVALID_CONFIG', `RaftModule ${message}`);
+    const configError = (message: string): RaftError => new RaftError('RAFT_INVALID_CONFIG', `RaftModule ${message}`);
     const { drainMs = 10_000, cron = true, workers = true, ...rest } = options ?? {};
     const checkDuration = (name: string, ms: number): void => {
       if (Number.isInteger(ms) && ms >= 0 && ms < 2 ** 31) return;
-      throw invalid(`needs a whole number of milliseconds as ${name}`);
+      throw configError(`needs a whole number of milliseconds as ${name}`);
     };
     checkDuration('drainMs', drainMs);
     if (typeof cron !== 'boolean' || typeof workers !== 'boolean')
-      throw invalid('needs true or false as cron and workers');
+      throw configError('needs true or false as cron and workers');
     const handlers = { drainMs, cron, workers };
-    if ('stateMachine' in rest) throw invalid('runs the map. For a state machine of your own, call joinCluster');
+    if ('stateMachine' in rest) throw configError('runs the map. For a state machine of your own, call joinCluster');
     if (!('kv' in rest)) {
       const { releaseAfterMs, ...join } = rest;
       checkDuration('releaseAfterMs', releaseAfterMs ?? 0);
@@ -50,7 +50,7 @@ export class Connection {
       return new Connection(kv, handlers, () => stop(releaseAfterMs === undefined ? {} : { releaseAfterMs }));
     }
     if (typeof rest.kv?.txn !== 'function' || Object.keys(rest).length > 1) {
-      throw invalid('takes either a KvClient as kv, or the options of joinCluster');
+      throw configError('takes either a KvClient as kv, or the options of joinCluster');
     }
     return new Connection(rest.kv, handlers, async () => {});
   }

@@ -12,22 +12,23 @@ export class Lifecycle {
   readonly #logger = new Logger('Raft');
   readonly #running: Pick<QueueWorker, 'stop'>[] = [];
   #isPastDrain = false;
+  readonly #connection: Connection;
+  readonly #discovery: DiscoveryService;
 
-  constructor(
-    private readonly connection: Connection,
-    private readonly discovery: DiscoveryService,
-  ) {
+  constructor(connection: Connection, discovery: DiscoveryService) {
+    this.#connection = connection;
+    this.#discovery = discovery;
     connections.add(connection);
   }
 
   onModuleInit(): void {
-    for (const instance of this.#singletons()) owners.set(instance, this.connection);
+    for (const instance of this.#singletons()) owners.set(instance, this.#connection);
   }
 
   startHandlers(): void {
     for (const instance of this.#singletons()) {
       for (const { method, kind, description, start } of handlersOf(Object.getPrototypeOf(instance))) {
-        if (!this.connection.handlers[kind]) continue;
+        if (!this.#connection.handlers[kind]) continue;
         const call = async (argument: unknown): Promise<unknown> => {
           try {
             return await lastOf(Reflect.get(instance, method).call(instance, argument));
@@ -38,32 +39,32 @@ export class Lifecycle {
           }
         };
         const log = (error: unknown): void => this.#logger.error(`${description}: ${error}`, Object(error).stack);
-        this.#running.push(start(this.connection.kv, call, log));
+        this.#running.push(start(this.#connection.kv, call, log));
       }
     }
   }
 
   /** The HTTP server closes later, and its requests can still use the map. */
   async stopHandlers(): Promise<void> {
-    this.connection.isShuttingDown = true;
+    this.#connection.isShuttingDown = true;
     // The worker's own timeout would leave its jobs to expire. The stop of the cluster aborts them too, and gives them back.
     const stopped = Promise.allSettled(this.#running.splice(0).map((one) => one.stop({ timeoutMs: 2 ** 31 - 1 })));
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, this.connection.handlers.drainMs);
+      const timer = setTimeout(resolve, this.#connection.handlers.drainMs);
       void stopped.then(() => resolve(clearTimeout(timer)));
     });
     this.#isPastDrain = true;
   }
 
   async onApplicationShutdown(): Promise<void> {
-    await this.connection.stop();
-    connections.delete(this.connection);
+    await this.#connection.stop();
+    connections.delete(this.#connection);
   }
 
   /** Throws for a handler on a class that has an instance per request, because nothing would ever call it. */
   #singletons(): Set<object> {
     const instances = new Set<object>();
-    for (const wrapper of [...this.discovery.getProviders(), ...this.discovery.getControllers()]) {
+    for (const wrapper of [...this.#discovery.getProviders(), ...this.#discovery.getControllers()]) {
       const { instance, metatype, isTransient } = wrapper;
       if (wrapper.isDependencyTreeStatic() && !isTransient) {
         if (typeof instance === 'object' && instance !== null) instances.add(instance);

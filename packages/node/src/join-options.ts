@@ -117,28 +117,20 @@ const asMember = common.with({
     transport: (value) =>
       typeof Object(value).send === 'function' ? undefined : 'a Transport; its settings go under config',
   },
-  requests: [
-    { option: 'dir', names: /^(data\w*|folder|directory|path)$/ },
-    { option: 'id', names: /^(node(id|name)?|name)$/ },
-    { option: 'peers', names: /^(member|node|server|host)s$/ },
-    { names: /^(token|tls|followrestore)s?$/, advice: "it goes with endpoints; a member's settings are in config" },
-  ],
+  lacks: { 'token tls followRestores': "it goes with endpoints; a member's settings are in config" },
 });
 
 const asClient = common.with({
   types: { endpoints: 'unknown', token: 'unknown', tls: 'unknown', followRestores: 'boolean' },
-  requests: [
-    {
-      names: /^(dir|id|peers?|discovery|bootstrapexpect|secret|adminport|config)$/,
-      advice: 'it is for a member, and with endpoints the process is none',
-    },
-  ],
+  lacks: {
+    'dir id peer discovery bootstrapExpect secret adminPort config':
+      'it is for a member, and with endpoints the process is none',
+  },
 });
 
 export const stopRules = callRules.none.with({
   call: 'stop',
   types: { graceful: 'boolean', timeoutMs: 'number', releaseAfterMs: 'number' },
-  requests: [{ option: 'graceful', names: /^(force|immediate(ly)?)$/ }],
 });
 
 const shapes =

@@ -7,45 +7,44 @@ type AnyMetric = Counter | Gauge | QuickHistogram;
 
 /** Metrics in a `prom-client` registry. Nodes that share a registry share each metric, and differ in their labels. */
 export class PrometheusInstruments implements Instruments {
-  private readonly removers: (() => void)[] = [];
+  readonly #removers: (() => void)[] = [];
+  readonly #registry: Registry<RegistryContentType>;
+  readonly #prefix: string;
+  readonly #common: Labels;
 
-  constructor(
-    private readonly registry: Registry<RegistryContentType>,
-    private readonly prefix: string,
-    private readonly common: Labels,
-  ) {}
+  constructor(registry: Registry<RegistryContentType>, prefix: string, common: Labels) {
+    this.#registry = registry;
+    this.#prefix = prefix;
+    this.#common = common;
+  }
 
   observe(name: string, definition: MetricDefinition, read: () => readonly Reading[]): void {
-    const readers = readersOf(this.metric(name, definition, definition.type === 'counter' ? Counter : Gauge));
-    const one = { common: this.common, read };
+    const readers = readersOf(this.#metric(name, definition, definition.type === 'counter' ? Counter : Gauge));
+    const one = { common: this.#common, read };
     readers.add(one);
-    this.removers.push(() => readers.delete(one));
+    this.#removers.push(() => readers.delete(one));
   }
 
   counter(name: string, definition: MetricDefinition): Recorder {
-    return this.metric(name, definition, QuickCounter).recorder(this.common, knownLabels(definition));
+    return this.#metric(name, definition, QuickCounter).recorder(this.#common, knownLabels(definition));
   }
 
   histogram(name: string, definition: MetricDefinition): Recorder {
-    return this.metric(name, definition, QuickHistogram).recorder(this.common, knownLabels(definition));
+    return this.#metric(name, definition, QuickHistogram).recorder(this.#common, knownLabels(definition));
   }
 
   remove(): void {
-    for (const remove of this.removers.splice(0)) remove();
+    for (const remove of this.#removers.splice(0)) remove();
   }
 
-  private metric<M extends AnyMetric>(
-    name: string,
-    definition: MetricDefinition,
-    Kind: new (options: MetricOptions) => M,
-  ): M {
-    const fullName = this.prefix + name;
-    const existing = this.registry.getSingleMetric(fullName);
+  #metric<M extends AnyMetric>(name: string, definition: MetricDefinition, Kind: new (options: MetricOptions) => M): M {
+    const fullName = this.#prefix + name;
+    const existing = this.#registry.getSingleMetric(fullName);
     // Another node has already registered this metric.
     if (existing !== undefined) return existing as unknown as M;
     const { help, labels = [], buckets = [] } = definition;
-    const labelNames = [...Object.keys(this.common), ...labels];
-    return new Kind({ name: fullName, help, labelNames, registers: [this.registry], buckets: [...buckets] });
+    const labelNames = [...Object.keys(this.#common), ...labels];
+    return new Kind({ name: fullName, help, labelNames, registers: [this.#registry], buckets: [...buckets] });
   }
 }
 

@@ -9,9 +9,12 @@ export type Recorder = (value: number, labels?: Labels) => void;
  * costs more than the recording itself. These calls are on the write path, so the series are cached here.
  */
 class Series<T> {
-  private readonly all = new Map<string, { readonly labels: Labels; readonly state: T }>();
+  readonly #all = new Map<string, { readonly labels: Labels; readonly state: T }>();
+  readonly #make: () => T;
 
-  constructor(private readonly make: () => T) {}
+  constructor(make: () => T) {
+    this.#make = make;
+  }
 
   /** Returns the lookup for one node. `common` labels are on all of its series; `known` label sets start at 0. */
   finder(common: Labels, known: readonly Labels[]): (labels?: Labels) => T {
@@ -21,7 +24,7 @@ class Series<T> {
       for (const name in labels) key += `${labels[name]}\n`;
       let state = found.get(key);
       if (state === undefined) {
-        state = this.of({ ...common, ...labels });
+        state = this.#of({ ...common, ...labels });
         found.set(key, state);
       }
       return state;
@@ -31,24 +34,24 @@ class Series<T> {
     return find;
   }
 
-  private of(labels: Labels): T {
+  #of(labels: Labels): T {
     const key = JSON.stringify(labels);
-    const found = this.all.get(key) ?? { labels, state: this.make() };
-    this.all.set(key, found);
+    const found = this.#all.get(key) ?? { labels, state: this.#make() };
+    this.#all.set(key, found);
     return found.state;
   }
 
   list(): readonly { readonly labels: Labels; readonly state: T }[] {
-    return [...this.all.values()];
+    return [...this.#all.values()];
   }
 }
 
 /** A `prom-client` counter that counts in a `Series`, and copies its values at each scrape. */
 export class QuickCounter extends Counter {
-  private readonly series = new Series(() => ({ count: 0 }));
+  readonly #series = new Series(() => ({ count: 0 }));
 
   recorder(common: Labels, known: readonly Labels[]): Recorder {
-    const find = this.series.finder(common, known);
+    const find = this.#series.finder(common, known);
     return (value, labels) => {
       find(labels).count += value;
     };
@@ -57,7 +60,7 @@ export class QuickCounter extends Counter {
   /** Called by `prom-client` before each read. */
   collect(): void {
     super.reset();
-    for (const { labels, state } of this.series.list()) this.inc({ ...labels }, state.count);
+    for (const { labels, state } of this.#series.list()) this.inc({ ...labels }, state.count);
   }
 }
 
@@ -78,16 +81,18 @@ interface Buckets {
 
 /** A `prom-client` histogram that keeps its buckets in a `Series`, and reports them at each scrape. */
 export class QuickHistogram extends Histogram {
-  private readonly series: Series<Buckets>;
+  readonly #series: Series<Buckets>;
+  readonly #options: MetricOptions;
 
-  constructor(private readonly options: MetricOptions) {
+  constructor(options: MetricOptions) {
     super(options);
-    this.series = new Series(() => ({ counts: [0, ...options.buckets].fill(0), sum: 0 }));
+    this.#options = options;
+    this.#series = new Series(() => ({ counts: [0, ...options.buckets].fill(0), sum: 0 }));
   }
 
   recorder(common: Labels, known: readonly Labels[]): Recorder {
-    const find = this.series.finder(common, known);
-    const { buckets } = this.options;
+    const find = this.#series.finder(common, known);
+    const { buckets } = this.#options;
     return (value, labels) => {
       const state = find(labels);
       let at = 0;
@@ -99,7 +104,7 @@ export class QuickHistogram extends Histogram {
 
   override get(): ReturnType<Histogram['get']> {
     // `prom-client` declares `type` as a number, but uses a string.
-    return this.read() as Promise<unknown> as ReturnType<Histogram['get']>;
+    return this.#read() as Promise<unknown> as ReturnType<Histogram['get']>;
   }
 
   /** `prom-client` prefers this method to `get` when it renders text. */
@@ -107,9 +112,9 @@ export class QuickHistogram extends Histogram {
     return this.get();
   }
 
-  private async read() {
-    const { name, help, buckets } = this.options;
-    const values = this.series.list().flatMap(({ labels, state: { counts, sum } }) => {
+  async #read() {
+    const { name, help, buckets } = this.#options;
+    const values = this.#series.list().flatMap(({ labels, state: { counts, sum } }) => {
       let count = 0;
       const upTo = counts.map((own, i) => {
         count += own;

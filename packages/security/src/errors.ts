@@ -1,7 +1,7 @@
 import { RaftError } from '@raft/core';
 
 /** The error for unusable options, files or keys. `what` names them. */
-export function invalid(what: string, problems: readonly string[], cause?: unknown): RaftError {
+export function configError(what: string, problems: readonly string[], cause?: unknown): RaftError {
   return new RaftError('RAFT_INVALID_CONFIG', `${what}: ${problems.join('; ')}`, { cause, details: { problems } });
 }
 

@@ -45,34 +45,36 @@ function rejectionOf(error: unknown): CommandRejected {
 
 export class Machine<S extends object> implements StateMachine<Message, unknown, Message, unknown> {
   readonly version: number;
-  private state: S;
-  private readonly owned: Owned = new WeakSet();
+  #state: S;
+  readonly #owned: Owned = new WeakSet();
+  readonly #definition: AnyDefinition<S>;
 
-  constructor(private readonly definition: AnyDefinition<S>) {
+  constructor(definition: AnyDefinition<S>) {
+    this.#definition = definition;
     this.version = definition.version ?? 1;
-    this.state = copyOf(definition.initial);
+    this.#state = copyOf(definition.initial);
   }
 
   validate(command: Message): void {
-    const { commands } = this.definition;
+    const { commands } = this.#definition;
     if (own(commands, command?.type) === undefined)
       throw new CommandRejected(unknownType('command', command, commands));
   }
 
   versionOf(command: Message): number {
-    return own(this.definition.since, command?.type) ?? 1;
+    return own(this.#definition.since, command?.type) ?? 1;
   }
 
   apply({ command, wallTime = 0, version = this.version, ...entry }: AppliedEntry<Message>): unknown {
     this.validate(command);
-    const handler = this.definition.commands[command.type]!;
-    using transaction = this.begin(version);
+    const handler = this.#definition.commands[command.type]!;
+    using transaction = this.#begin(version);
     try {
       const returned = synchronous(
         handler(transaction.view, command.payload as never, { ...entry, wallTime, version }),
       );
       const { state, result } = transaction.commit(returned);
-      this.state = state;
+      this.#state = state;
       return result;
     } catch (error) {
       detachReason(error, transaction);
@@ -82,20 +84,20 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
 
   onVersionChange({ previousVersion, ...entry }: EntryContext & { readonly previousVersion: number }): void {
     // Integer keys come in ascending order.
-    for (const [key, migrate] of Object.entries(this.definition.migrate ?? {})) {
+    for (const [key, migrate] of Object.entries(this.#definition.migrate ?? {})) {
       const version = Number(key);
       if (version <= previousVersion || version > entry.version) continue;
-      using transaction = this.begin(version);
+      using transaction = this.#begin(version);
       synchronous(migrate(transaction.view, { ...entry, version }));
-      this.state = transaction.commit().state;
+      this.#state = transaction.commit().state;
     }
   }
 
   query(query: Message): unknown {
-    const { queries } = this.definition;
+    const { queries } = this.#definition;
     const handler = own(queries, query?.type);
     if (handler === undefined) throw new RaftError('RAFT_INVALID_COMMAND', unknownType('query', query, queries));
-    using transaction = this.begin(1);
+    using transaction = this.#begin(1);
     try {
       return transaction.export(synchronous(handler(transaction.view, query.payload as never)), 'result');
     } catch (error) {
@@ -105,21 +107,21 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
   }
 
   digest(): number {
-    return digestOf(this.state);
+    return digestOf(this.#state);
   }
 
   snapshot(): AsyncIterable<Uint8Array> {
-    const bytes = encode(this.state);
+    const bytes = encode(this.#state);
     return (async function* () {
       yield bytes;
     })();
   }
 
   async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
-    this.state = decode(await buffer(snapshot));
+    this.#state = decode(await buffer(snapshot));
   }
 
-  private begin(version: number): Transaction<S> {
-    return new Transaction(this.state, this.owned, isStrictAt(this.definition, version));
+  #begin(version: number): Transaction<S> {
+    return new Transaction(this.#state, this.#owned, isStrictAt(this.#definition, version));
   }
 }

@@ -21,14 +21,16 @@ interface Audit {
 export class StateCalls {
   /** The changes of each command, once it has ended. */
   #changes: (readonly string[])[] = [];
+  readonly #identities: Identities;
+  readonly #identity: Identity;
 
-  constructor(
-    private readonly identities: Identities,
-    private readonly identity: Identity,
-  ) {}
+  constructor(identities: Identities, identity: Identity) {
+    this.#identities = identities;
+    this.#identity = identity;
+  }
 
   get isLeader(): boolean {
-    return this.identities.node.isLeader;
+    return this.#identities.node.isLeader;
   }
 
   /** Starts a new list. The function gives the changes of the commands that are applied from now on, until the next call. */
@@ -41,7 +43,7 @@ export class StateCalls {
   async apply(command: unknown, options: ApplyOptions = {}): Promise<ApplyResult<unknown>> {
     const audit = this.#audit(command);
     try {
-      const result = await this.identities.node.apply(this.#named(command), this.#inOwnSession(options));
+      const result = await this.#identities.node.apply(this.#named(command), this.#inOwnSession(options));
       audit.succeeded(result);
       return result;
     } catch (error) {
@@ -52,7 +54,7 @@ export class StateCalls {
   /** Checks, names and audits each command as `apply` does. */
   applyFrame(batch: CommandBatch): void {
     const audits: (Audit | undefined)[] = [];
-    this.identities.node.applyFrame({
+    this.#identities.node.applyFrame({
       count: batch.count,
       options: this.#inOwnSession(batch.options),
       commandAt: (i) => {
@@ -70,7 +72,7 @@ export class StateCalls {
   }
 
   #audit(command: unknown): Audit {
-    const [changes, changesOf] = [this.#changes, this.identities.node.access?.describe(command) ?? (() => [])];
+    const [changes, changesOf] = [this.#changes, this.#identities.node.access?.describe(command) ?? (() => [])];
     const place = changes.push([]) - 1;
     return {
       succeeded({ value }) {
@@ -86,20 +88,21 @@ export class StateCalls {
   }
 
   read(query: unknown, options?: ReadOptions): Promise<ReadResult<unknown>> {
-    const result = this.identities.node.read(this.#named(query), options);
-    return this.identity.isUser ? result.catch(this.#auditDenial) : result;
+    const result = this.#identities.node.read(this.#named(query), options);
+    return this.#identity.isUser ? result.catch(this.#auditDenial) : result;
   }
 
   watch(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<unknown>> {
-    const batches = this.identities.node.watch(this.#named(query), options);
+    const batches = this.#identities.node.watch(this.#named(query), options);
     const next = batches.next.bind(batches);
-    if (this.identity.isUser) batches.next = () => next().catch(this.#auditDenial);
+    if (this.#identity.isUser) batches.next = () => next().catch(this.#auditDenial);
     return batches;
   }
 
   /** The request as the state machine is to get it. Only the state machine knows its type. */
   #named(request: unknown): never {
-    const { identities, identity } = this;
+    const identities = this.#identities;
+    const identity = this.#identity;
     const map = identities.node.access;
     const { token } = identity.credentials;
     if (identity.isUser) {
@@ -118,18 +121,18 @@ export class StateCalls {
    */
   #inOwnSession<Options extends ApplyOptions>(options: Options): Options {
     const { session } = options;
-    if (!this.identity.isUser || session === undefined || !('sequence' in session)) return options;
-    const hash = createHash('sha256').update(`${this.identity.name}\0${session.id}`).digest('base64url');
+    if (!this.#identity.isUser || session === undefined || !('sequence' in session)) return options;
+    const hash = createHash('sha256').update(`${this.#identity.name}\0${session.id}`).digest('base64url');
     // A node tells the ids that clients generate by their shape, which must stay.
     const mark = /^~[\w-]{16,22}$/.test(session.id) ? '~' : '@';
     return { ...options, session: { ...session, id: mark + hash.slice(0, 22) } };
   }
 
   readonly #auditDenial = (error: unknown): never => {
-    const { name: who, request } = this.identity;
+    const { name: who, request } = this.#identity;
     const { code, message } = RaftError.from(error);
     if (code === 'RAFT_FORBIDDEN')
-      this.identities.access.audit?.({ who, what: `${request.action}: ${message}`, from: request.address }, error);
+      this.#identities.access.audit?.({ who, what: `${request.action}: ${message}`, from: request.address }, error);
     throw error;
   };
 }

@@ -16,21 +16,20 @@ import { handshakeOf, rejectHandshake } from './upgrade.js';
 
 /** Accepts the WebSocket connections of `@raft/client`, and carries their frames. */
 export class ClientGateway {
-  private readonly clients: ClientServer;
-  private readonly identities: Identities | undefined;
-  private server: WebSocketServer | undefined;
+  readonly #clients: ClientServer;
+  readonly #identities: Identities | undefined;
+  #server: WebSocketServer | undefined;
+  readonly #options: AdminServerOptions;
+  /** Throws for a host name under which the server must not be used. */
+  readonly #checkName: (request: Request) => void;
 
-  constructor(
-    node: AnyNode,
-    private readonly options: AdminServerOptions,
-    budget: ByteBudget,
-    /** Throws for a host name under which the server must not be used. */
-    private readonly checkName: (request: Request) => void,
-  ) {
+  constructor(node: AnyNode, options: AdminServerOptions, budget: ByteBudget, checkName: (request: Request) => void) {
+    this.#options = options;
+    this.#checkName = checkName;
     const { maxBodyBytes: maxFrameBytes = defaultBodyBytes, maxClientConnections, maxClientWatches } = options;
-    this.identities = options.access && new Identities(node, options.access);
+    this.#identities = options.access && new Identities(node, options.access);
     const reword = (error: RaftError): Error => reworded(error, options);
-    this.clients = new ClientServer(node, {
+    this.#clients = new ClientServer(node, {
       maxFrameBytes,
       maxClientConnections,
       maxClientWatches,
@@ -44,35 +43,35 @@ export class ClientGateway {
     socket.on('error', () => socket.destroy());
     try {
       const request = handshakeOf(message);
-      this.checkName(request);
-      await rejectForeignPages(request, this.options.corsOrigins ?? []);
-      const server = this.server ?? (await this.createServer());
-      const permit = await this.admit(request, message);
+      this.#checkName(request);
+      await rejectForeignPages(request, this.#options.corsOrigins ?? []);
+      const server = this.#server ?? (await this.#createServer());
+      const permit = await this.#admit(request, message);
       const resultsInCodec = new URL(request.url).searchParams.get('results') === 'codec';
       server.handleUpgrade(message, socket, head, (ws) =>
-        this.carry(ws, socket, { ...(permit && { permit }), resultsInCodec }),
+        this.#carry(ws, socket, { ...(permit && { permit }), resultsInCodec }),
       );
     } catch (error) {
-      await rejectHandshake(socket, reworded(RaftError.from(error), this.options));
+      await rejectHandshake(socket, reworded(RaftError.from(error), this.#options));
     }
   }
 
   /** Ends all connections within half a second. */
   close(): void {
-    this.clients.close();
+    this.#clients.close();
   }
 
   /** `ws` is loaded on demand: the CLI imports this package at every start, and many nodes have no remote clients. */
-  private async createServer(): Promise<WebSocketServer> {
+  async #createServer(): Promise<WebSocketServer> {
     const { WebSocketServer } = await import('ws');
-    const { maxBodyBytes: maxPayload = defaultBodyBytes } = this.options;
+    const { maxBodyBytes: maxPayload = defaultBodyBytes } = this.#options;
     const handleProtocols = (): string => clientProtocol;
-    this.server = new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, handleProtocols });
-    return this.server;
+    this.#server = new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, handleProtocols });
+    return this.#server;
   }
 
-  private async admit({ url, headers }: Request, message: IncomingMessage): Promise<Permit | undefined> {
-    const path = `${basePathOf(this.options)}/client`;
+  async #admit({ url, headers }: Request, message: IncomingMessage): Promise<Permit | undefined> {
+    const path = `${basePathOf(this.#options)}/client`;
     const { pathname } = new URL(url);
     // A client that was given only a host and a port does not know the prefix.
     if (pathname !== path && pathname !== '/client') {
@@ -85,14 +84,14 @@ export class ClientGateway {
     }
     const credentials = credentialsOf(headers, callerOf(message));
     const validUntil = validUntilOf(credentials, message);
-    const { identities } = this;
+    const identities = this.#identities;
     await identities?.prepare(credentials);
     const permit = identities && new Permit(identities, credentials, validUntil);
-    this.clients.checkRoom();
+    this.#clients.checkRoom();
     return permit;
   }
 
-  private carry(ws: WebSocket, socket: Duplex, options: ConnectionOptions): void {
+  #carry(ws: WebSocket, socket: Duplex, options: ConnectionOptions): void {
     const carrier: Carrier = {
       // As bytes, which wait outside the heap.
       send: (frame, sent) => ws.send(Buffer.from(frame), { binary: false }, sent),
@@ -101,7 +100,7 @@ export class ClientGateway {
       close: () => ws.close(1_001),
       terminate: () => ws.terminate(),
     };
-    const connection = this.clients.accept(carrier, { ...options, carriesBytes: true });
+    const connection = this.#clients.accept(carrier, { ...options, carriesBytes: true });
     socket.prependListener('data', (chunk: Buffer) => connection.arriving(chunk.length));
     ws.on('message', (data: Buffer) => connection.receive(isBinaryFrame(data) ? data : data.toString()));
     // `ws` closes the connection itself after an invalid or oversized frame.

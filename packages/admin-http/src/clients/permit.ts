@@ -7,21 +7,23 @@ import { routes } from '../routes/index.js';
 /** The credentials of a connection. They are checked at every use, because they can be revoked while it is open. */
 export class Permit implements ClientPermit {
   readonly calls: StateCalls;
-  private readonly first: Identity;
+  readonly #first: Identity;
+  readonly #identities: Identities;
+  readonly #credentials: Credentials;
+  /** Wall-clock milliseconds at which the client certificate expires; infinite if it is not the credential. */
+  readonly #validUntil: number;
 
   /** Throws unless the client may read. */
-  constructor(
-    private readonly identities: Identities,
-    private readonly credentials: Credentials,
-    /** Wall-clock milliseconds at which the client certificate expires; infinite if it is not the credential. */
-    private readonly validUntil: number,
-  ) {
-    this.first = this.authorize('client connection', 'read');
-    this.calls = new StateCalls(identities, this.first);
+  constructor(identities: Identities, credentials: Credentials, validUntil: number) {
+    this.#identities = identities;
+    this.#credentials = credentials;
+    this.#validUntil = validUntil;
+    this.#first = this.#authorize('client connection', 'read');
+    this.calls = new StateCalls(identities, this.#first);
   }
 
   checkRead(): void {
-    this.checkSame(this.authorize('client connection', 'read'));
+    this.#checkSame(this.#authorize('client connection', 'read'));
   }
 
   /**
@@ -31,13 +33,13 @@ export class Permit implements ClientPermit {
   write(count: number, propose: () => readonly Promise<unknown>[], deny: (error: unknown) => void): void {
     let identity: Identity;
     try {
-      identity = this.authorize(`client apply (${count} ${count === 1 ? 'command' : 'commands'})`, 'write');
-      this.checkSame(identity);
+      identity = this.#authorize(`client apply (${count} ${count === 1 ? 'command' : 'commands'})`, 'write');
+      this.#checkSame(identity);
     } catch (error) {
       return deny(error);
     }
     let isAllowed = false;
-    this.identities.access
+    this.#identities.access
       .perform({ ...identity.request, changes: this.calls.collectChanges() }, async () => {
         isAllowed = true;
         const failed = (await Promise.allSettled(propose())).find(({ status }) => status === 'rejected');
@@ -51,21 +53,21 @@ export class Permit implements ClientPermit {
   async perform<T>(route: string, subject: string, call: () => Promise<T>): Promise<T> {
     const { role, allowsUsers = false } = routes.find(({ method, path }) => `${method} ${path}` === route)!;
     this.checkRead();
-    const { request } = this.identities.authorize(this.credentials, route, role ?? 'read', allowsUsers);
+    const { request } = this.#identities.authorize(this.#credentials, route, role ?? 'read', allowsUsers);
     if (role === 'read' || role === 'monitor') return call();
-    return this.identities.access.perform({ ...request, action: `${route} ${subject}`.trim() }, call);
+    return this.#identities.access.perform({ ...request, action: `${route} ${subject}`.trim() }, call);
   }
 
-  private authorize(action: string, role: 'read' | 'write'): Identity {
-    if (Date.now() > this.validUntil) {
+  #authorize(action: string, role: 'read' | 'write'): Identity {
+    if (Date.now() > this.#validUntil) {
       throw new RaftError('RAFT_UNAUTHENTICATED', 'the client certificate has expired; renew it');
     }
-    return this.identities.authorize(this.credentials, action, role, true);
+    return this.#identities.authorize(this.#credentials, action, role, true);
   }
 
   /** A reload can give a token to another user. Its open watches still have the former, so the client must connect again. */
-  private checkSame({ name, isUser }: Identity): void {
-    if (isUser === this.first.isUser && (!isUser || name === this.first.name)) return;
+  #checkSame({ name, isUser }: Identity): void {
+    if (isUser === this.#first.isUser && (!isUser || name === this.#first.name)) return;
     throw new RaftError('RAFT_CONNECTION_FAILED', 'the token now belongs to another user; connect again');
   }
 }

@@ -30,21 +30,22 @@ const reporters = new WeakMap<AnyNode, Collector>();
 
 /** Asks the members for their reports when a caller wants the view, and remembers the last of each. */
 export class Collector {
-  private readonly recorder: Recorder;
-  private readonly removeSections: readonly (() => void)[] = [];
-  private readonly reports = new Map<string, { readonly report: MemberReport; readonly receivedAt: number }>();
+  readonly #recorder: Recorder;
+  readonly #removeSections: readonly (() => void)[] = [];
+  readonly #reports = new Map<string, { readonly report: MemberReport; readonly receivedAt: number }>();
   /** `until` is by the member's clock. */
-  private readonly recordings = new Map<string, Recording & { readonly until: number }>();
+  readonly #recordings = new Map<string, Recording & { readonly until: number }>();
+  readonly #node: AnyNode;
+  readonly #reword: (text: string) => string;
 
-  constructor(
-    private readonly node: AnyNode,
-    private readonly reword: (text: string) => string,
-  ) {
-    this.recorder = new Recorder(node);
+  constructor(node: AnyNode, reword: (text: string) => string) {
+    this.#node = node;
+    this.#reword = reword;
+    this.#recorder = new Recorder(node);
     if (reporters.has(node)) return;
     reporters.set(node, this);
-    this.removeSections = [
-      node.addReportSection(sections.recording, (since) => this.recorder.since(Number(since))),
+    this.#removeSections = [
+      node.addReportSection(sections.recording, (since) => this.#recorder.since(Number(since))),
       node.addReportSection(sections.log, async (): Promise<MemberLog> => {
         const { commitIndex, snapshotIndex } = node.stats();
         return {
@@ -57,52 +58,52 @@ export class Collector {
   }
 
   readonly view: () => Promise<ClusterView> = shared(async () => {
-    const { nodeId } = this.node;
-    const others = await Promise.all(this.others().map((id) => this.ask(id)));
+    const { nodeId } = this.#node;
+    const others = await Promise.all(this.#others().map((id) => this.#ask(id)));
     // Last, because the others may have taken a second.
-    const own = await this.node.memberReport(nodeId);
+    const own = await this.#node.memberReport(nodeId);
     const now = performance.now();
     const answers = others.map(({ id, error }): [string, Answer] => {
-      const last = this.reports.get(id);
+      const last = this.#reports.get(id);
       return [id, { error, report: last?.report ?? null, ageMs: last === undefined ? null : now - last.receivedAt }];
     });
-    return viewOf(own, new Map([...answers, [nodeId, { error: null, report: own, ageMs: 0 }]]), this.reword);
+    return viewOf(own, new Map([...answers, [nodeId, { error: null, report: own, ageMs: 0 }]]), this.#reword);
   });
 
   readonly history: () => Promise<ClusterHistory> = shared(async () => {
-    await Promise.all([this.node.nodeId, ...this.others()].map((id) => this.fetchRecording(id)));
-    const all = [...this.recordings.values()];
+    await Promise.all([this.#node.nodeId, ...this.#others()].map((id) => this.#fetchRecording(id)));
+    const all = [...this.#recordings.values()];
     const at = Date.now();
-    const timeline = timelineOf(all).map((entry) => ({ ...entry, text: this.reword(entry.text) }));
+    const timeline = timelineOf(all).map((entry) => ({ ...entry, text: this.#reword(entry.text) }));
     return { at, samples: mergedSamples(all, at), timeline };
   });
 
   /** Null if the member does not respond, or has no admin API. */
   async logTail(id: string): Promise<MemberLog | null> {
     // Also null for a non-member: a page that is open may still ask for one that was just removed.
-    const report = await this.node.memberReport(id, { sections: { [sections.log]: null } }).catch(() => null);
+    const report = await this.#node.memberReport(id, { sections: { [sections.log]: null } }).catch(() => null);
     return (report?.sections[sections.log] as MemberLog | undefined) ?? null;
   }
 
   close(): void {
-    this.recorder.close();
-    if (reporters.get(this.node) === this) reporters.delete(this.node);
-    for (const remove of this.removeSections) remove();
+    this.#recorder.close();
+    if (reporters.get(this.#node) === this) reporters.delete(this.#node);
+    for (const remove of this.#removeSections) remove();
   }
 
   /** Also forgets the members that were removed. */
-  private others(): readonly string[] {
-    const { nodeId } = this.node;
-    const ids = this.node.clusterInfo().nodes.map(({ id }) => id);
-    for (const id of this.reports.keys()) if (!ids.includes(id)) this.reports.delete(id);
-    for (const [id, { until }] of this.recordings)
-      if (!ids.includes(id) && Date.now() - until > 3_600_000) this.recordings.delete(id);
+  #others(): readonly string[] {
+    const { nodeId } = this.#node;
+    const ids = this.#node.clusterInfo().nodes.map(({ id }) => id);
+    for (const id of this.#reports.keys()) if (!ids.includes(id)) this.#reports.delete(id);
+    for (const [id, { until }] of this.#recordings)
+      if (!ids.includes(id) && Date.now() - until > 3_600_000) this.#recordings.delete(id);
     return ids.filter((id) => id !== nodeId);
   }
 
-  private async ask(id: string): Promise<{ readonly id: string; readonly error: RaftError | null }> {
+  async #ask(id: string): Promise<{ readonly id: string; readonly error: RaftError | null }> {
     try {
-      this.reports.set(id, { report: await this.node.memberReport(id), receivedAt: performance.now() });
+      this.#reports.set(id, { report: await this.#node.memberReport(id), receivedAt: performance.now() });
       return { id, error: null };
     } catch (error) {
       return { id, error: RaftError.from(error) };
@@ -110,13 +111,13 @@ export class Collector {
   }
 
   /** Requests only what is new, with an overlap for what was being recorded at the last request. */
-  private async fetchRecording(id: string): Promise<void> {
-    const known = this.recordings.get(id) ?? { samples: [], events: [], until: 0 };
+  async #fetchRecording(id: string): Promise<void> {
+    const known = this.#recordings.get(id) ?? { samples: [], events: [], until: 0 };
     const since = known.until - 1_000;
-    const report = await this.node.memberReport(id, { sections: { [sections.recording]: since } }).catch(() => null);
+    const report = await this.#node.memberReport(id, { sections: { [sections.recording]: since } }).catch(() => null);
     const added = report?.sections[sections.recording] as Recording | undefined;
     if (report === null || added === undefined) return;
-    this.recordings.set(id, {
+    this.#recordings.set(id, {
       samples: [...known.samples.filter(({ at }) => at < since), ...added.samples].slice(-maxSamples),
       events: [...known.events.filter(({ timestamp }) => timestamp < since), ...added.events].slice(-maxEvents),
       until: report.at,

@@ -46,74 +46,76 @@ export interface Recording {
 
 /** Keeps this node's recent activity, so that a console opened after an incident can show it. Sends nothing. */
 export class Recorder {
-  private readonly samples: Sample[] = [];
-  private readonly events: RecordedEvent[] = [];
-  private previous: MemberReport | null = null;
+  readonly #samples: Sample[] = [];
+  readonly #events: RecordedEvent[] = [];
+  #previous: MemberReport | null = null;
   /** Changes up to this index happened before the start, and are only committed again. */
-  private replayedTo = 0;
+  #replayedTo = 0;
   /** Whether this node has caught up with its leader since the last interruption. Until then, what it commits may be long past. */
-  private isCurrent = false;
-  private timer: NodeJS.Timeout | undefined;
+  #isCurrent = false;
+  #timer: NodeJS.Timeout | undefined;
+  readonly #node: AnyNode;
 
-  constructor(private readonly node: AnyNode) {
-    for (const type of recordedTypes) node.on(type, this.record);
-    this.tick();
+  constructor(node: AnyNode) {
+    this.#node = node;
+    for (const type of recordedTypes) node.on(type, this.#record);
+    this.#tick();
   }
 
   /** What was recorded at or after a wall-clock time. */
   since(time: number): Recording {
     return {
-      samples: this.samples.filter(({ at }) => at >= time),
-      events: this.events.filter(({ timestamp }) => timestamp >= time),
+      samples: this.#samples.filter(({ at }) => at >= time),
+      events: this.#events.filter(({ timestamp }) => timestamp >= time),
     };
   }
 
   close(): void {
-    clearTimeout(this.timer);
-    for (const type of recordedTypes) this.node.off(type, this.record);
+    clearTimeout(this.#timer);
+    for (const type of recordedTypes) this.#node.off(type, this.#record);
   }
 
-  private readonly record = (event: RaftEvent): void => {
+  readonly #record = (event: RaftEvent): void => {
     // Of the changes of role, only the start of a campaign says something that no other event does.
     if (event.type === 'role.changed' && event.data.to !== 'candidate') return;
-    if (event.type === 'node.started') this.replayedTo = this.node.stats().lastLogIndex;
-    if (interruptions.includes(event.type)) this.isCurrent = false;
-    if (event.type === 'cluster.membership.changed' && !this.isNews(event.data)) return;
+    if (event.type === 'node.started') this.#replayedTo = this.#node.stats().lastLogIndex;
+    if (interruptions.includes(event.type)) this.#isCurrent = false;
+    if (event.type === 'cluster.membership.changed' && !this.#isNews(event.data)) return;
     const recorded: RecordedEvent = { ...event };
-    if (this.events.push(recorded) > maxEvents) this.events.shift();
-    if (event.type === 'node.started') this.withReport((report) => this.sample(report));
+    if (this.#events.push(recorded) > maxEvents) this.#events.shift();
+    if (event.type === 'node.started') this.#withReport((report) => this.#sample(report));
     if (event.type === 'leader.lost')
-      this.withReport(({ leaderSilenceMs }) => {
+      this.#withReport(({ leaderSilenceMs }) => {
         recorded.silenceMs = leaderSilenceMs;
       });
   };
 
   /** The leader records every change as it happens, so a follower can leave out those whose time it does not know. */
-  private isNews({ index, before }: { readonly index: number; readonly before: readonly string[] }): boolean {
-    return index > this.replayedTo && (this.node.isLeader || (this.isCurrent && before.length > 0));
+  #isNews({ index, before }: { readonly index: number; readonly before: readonly string[] }): boolean {
+    return index > this.#replayedTo && (this.#node.isLeader || (this.#isCurrent && before.length > 0));
   }
 
   /** On multiples of the interval, so that the samples of all members line up. */
-  private tick(): void {
-    if (this.node.state === 'stopped' || this.node.state === 'failed') return;
-    if (this.node.state === 'running') {
-      const { leaderId, leaderCommitIndex } = this.node.stats();
-      this.isCurrent = leaderId !== null && leaderCommitIndex === undefined;
+  #tick(): void {
+    if (this.#node.state === 'stopped' || this.#node.state === 'failed') return;
+    if (this.#node.state === 'running') {
+      const { leaderId, leaderCommitIndex } = this.#node.stats();
+      this.#isCurrent = leaderId !== null && leaderCommitIndex === undefined;
     }
-    this.withReport((report) => this.sample(report));
-    this.timer = setTimeout(() => this.tick(), sampleEveryMs - (Date.now() % sampleEveryMs)).unref();
+    this.#withReport((report) => this.#sample(report));
+    this.#timer = setTimeout(() => this.#tick(), sampleEveryMs - (Date.now() % sampleEveryMs)).unref();
   }
 
-  private withReport(use: (report: MemberReport) => void): void {
-    if (this.node.state === 'running') this.node.memberReport(this.node.nodeId).then(use, () => {});
+  #withReport(use: (report: MemberReport) => void): void {
+    if (this.#node.state === 'running') this.#node.memberReport(this.#node.nodeId).then(use, () => {});
   }
 
-  private sample(report: MemberReport): void {
-    const { previous } = this;
+  #sample(report: MemberReport): void {
+    const previous = this.#previous;
     const { at, stats, reads, cluster } = report;
     const seconds = (at - (previous?.at ?? at)) / 1_000;
     if (previous !== null && seconds >= 0 && seconds < 1) return;
-    this.previous = report;
+    this.#previous = report;
     if (previous === null || seconds < 0) return;
     const lags = cluster.nodes.flatMap(({ lag }) => lag ?? []);
     const writes = (stats.appliedOps - previous.stats.appliedOps) / seconds;
@@ -126,6 +128,6 @@ export class Recorder {
       p99Ms: latency(stats.applyLatencyP99Ms),
       lag: lags.length === 0 ? null : Math.max(...lags),
     };
-    if (this.samples.push(sample) > maxSamples) this.samples.shift();
+    if (this.#samples.push(sample) > maxSamples) this.#samples.shift();
   }
 }

@@ -33,27 +33,29 @@ const keepAlive = Buffer.from(': keep-alive\n\n');
  * when it has read the last one, so a slow client skips events instead of using memory.
  */
 export class EventStreams {
-  private readonly log: EventLog;
-  private readonly clients = new Set<Client>();
+  readonly #log: EventLog;
+  readonly #clients = new Set<Client>();
   /** Clients that wait for a chunk and may have one, in the order in which they are served. */
-  private readonly ready = new Set<Client>();
+  readonly #ready = new Set<Client>();
   /** Clients that wait for a new event. */
-  private readonly idle = { all: new Set<Client>(), notable: new Set<Client>() };
-  private tickTimer: NodeJS.Timeout | undefined;
-  private keepAliveTimer: NodeJS.Timeout | undefined;
-  private hasEnded = false;
+  readonly #idle = { all: new Set<Client>(), notable: new Set<Client>() };
+  #tickTimer: NodeJS.Timeout | undefined;
+  #keepAliveTimer: NodeJS.Timeout | undefined;
+  #hasEnded = false;
+  readonly #source: AsyncIterator<RaftEvent>;
+  readonly #limits: { readonly history: number; readonly streams: number };
 
-  constructor(
-    private readonly source: AsyncIterator<RaftEvent>,
-    private readonly limits: { readonly history: number; readonly streams: number },
-  ) {
-    this.log = new EventLog(limits.history);
-    void this.follow();
+  constructor(source: AsyncIterator<RaftEvent>, limits: { readonly history: number; readonly streams: number }) {
+    this.#source = source;
+    this.#limits = limits;
+    this.#log = new EventLog(limits.history);
+    void this.#follow();
   }
 
   open({ lastEventId, recent, follows }: StreamOptions, signal: AbortSignal): Response {
-    const { log, limits } = this;
-    if (this.clients.size >= limits.streams) {
+    const log = this.#log;
+    const limits = this.#limits;
+    if (this.#clients.size >= limits.streams) {
       const message = `the limit of ${limits.streams} event streams is reached; close one, or raise maxEventStreams`;
       throw new RaftError('RAFT_OVERLOADED', message, { details: { limit: limits.streams, retryAfterMs: 5_000 } });
     }
@@ -65,10 +67,10 @@ export class EventStreams {
       {
         start: (controller) => {
           client = { controller, onlyNotable: recent !== undefined, from, until, unreadIntervals: 0 };
-          this.add(client, signal);
+          this.#add(client, signal);
         },
-        pull: () => this.pulled(client),
-        cancel: () => void this.remove(client),
+        pull: () => this.#pulled(client),
+        cancel: () => void this.#remove(client),
       },
       { highWaterMark: 0 },
     );
@@ -76,94 +78,94 @@ export class EventStreams {
   }
 
   async close(): Promise<void> {
-    await this.source.return?.();
+    await this.#source.return?.();
   }
 
-  private add(client: Client, signal: AbortSignal): void {
-    this.clients.add(client);
-    this.keepAliveTimer ??= setInterval(() => this.keepAlive(), keepAliveMs).unref();
+  #add(client: Client, signal: AbortSignal): void {
+    this.#clients.add(client);
+    this.#keepAliveTimer ??= setInterval(() => this.#keepAlive(), keepAliveMs).unref();
     // Makes the server send the headers.
     client.controller.enqueue(Buffer.from(': events of this node\n\n'));
-    if (signal.aborted) this.end(client);
-    else signal.addEventListener('abort', () => this.end(client), { once: true });
+    if (signal.aborted) this.#end(client);
+    else signal.addEventListener('abort', () => this.#end(client), { once: true });
   }
 
-  private remove(client: Client): boolean {
-    for (const set of [this.ready, this.idle.all, this.idle.notable]) set.delete(client);
-    const wasOpen = this.clients.delete(client);
-    if (this.clients.size === 0) {
-      clearInterval(this.keepAliveTimer);
-      this.keepAliveTimer = undefined;
+  #remove(client: Client): boolean {
+    for (const set of [this.#ready, this.#idle.all, this.#idle.notable]) set.delete(client);
+    const wasOpen = this.#clients.delete(client);
+    if (this.#clients.size === 0) {
+      clearInterval(this.#keepAliveTimer);
+      this.#keepAliveTimer = undefined;
     }
     return wasOpen;
   }
 
-  private end(client: Client): void {
-    if (this.remove(client)) client.controller.close();
+  #end(client: Client): void {
+    if (this.#remove(client)) client.controller.close();
   }
 
-  private fail(client: Client, error: unknown): void {
-    if (this.remove(client)) client.controller.error(error);
+  #fail(client: Client, error: unknown): void {
+    if (this.#remove(client)) client.controller.error(error);
   }
 
-  private pulled(client: Client): void {
-    if (!this.clients.has(client)) return;
+  #pulled(client: Client): void {
+    if (!this.#clients.has(client)) return;
     client.unreadIntervals = 0;
-    const { next } = this.log;
-    if (client.from >= Math.min(client.until, this.hasEnded ? next : client.until)) this.end(client);
-    else if (client.from < next) this.schedule(client);
-    else this.idle[client.onlyNotable ? 'notable' : 'all'].add(client);
+    const { next } = this.#log;
+    if (client.from >= Math.min(client.until, this.#hasEnded ? next : client.until)) this.#end(client);
+    else if (client.from < next) this.#schedule(client);
+    else this.#idle[client.onlyNotable ? 'notable' : 'all'].add(client);
   }
 
-  private schedule(client: Client): void {
-    this.ready.add(client);
-    this.tickTimer ??= setTimeout(() => this.tick(), tick.intervalMs);
+  #schedule(client: Client): void {
+    this.#ready.add(client);
+    this.#tickTimer ??= setTimeout(() => this.#tick(), tick.intervalMs);
   }
 
-  private wake(idle: Set<Client>): void {
+  #wake(idle: Set<Client>): void {
     if (idle.size === 0) return;
-    for (const client of idle) this.schedule(client);
+    for (const client of idle) this.#schedule(client);
     idle.clear();
   }
 
-  private tick(): void {
+  #tick(): void {
     /** Clients at the same position share a chunk. */
     const chunks = new Map<string, Chunk>();
     let [count, bytes] = [0, 0];
-    for (const client of this.ready) {
+    for (const client of this.#ready) {
       if (count++ >= tick.chunks || bytes >= tick.bytes) break;
-      this.ready.delete(client);
+      this.#ready.delete(client);
       try {
         const key = `${client.from} ${client.onlyNotable}`;
-        const chunk = chunks.get(key) ?? this.log.read(client.from, client.onlyNotable);
+        const chunk = chunks.get(key) ?? this.#log.read(client.from, client.onlyNotable);
         chunks.set(key, chunk);
         client.from = chunk.next;
         bytes += chunk.bytes.length;
         if (chunk.bytes.length > 0) client.controller.enqueue(chunk.bytes);
-        else this.pulled(client);
+        else this.#pulled(client);
       } catch (error) {
-        this.fail(client, error);
+        this.#fail(client, error);
       }
     }
-    this.tickTimer = this.ready.size === 0 ? undefined : setTimeout(() => this.tick(), tick.intervalMs);
+    this.#tickTimer = this.#ready.size === 0 ? undefined : setTimeout(() => this.#tick(), tick.intervalMs);
   }
 
-  private keepAlive(): void {
-    for (const client of this.clients) {
-      if (this.idle.all.delete(client) || this.idle.notable.delete(client)) client.controller.enqueue(keepAlive);
-      else if (!this.ready.has(client) && ++client.unreadIntervals > maxUnreadIntervals) {
-        this.fail(client, new Error('the client does not read its events'));
+  #keepAlive(): void {
+    for (const client of this.#clients) {
+      if (this.#idle.all.delete(client) || this.#idle.notable.delete(client)) client.controller.enqueue(keepAlive);
+      else if (!this.#ready.has(client) && ++client.unreadIntervals > maxUnreadIntervals) {
+        this.#fail(client, new Error('the client does not read its events'));
       }
     }
   }
 
-  private async follow(): Promise<void> {
-    for (let result = await this.source.next(); result.done !== true; result = await this.source.next()) {
-      this.log.add(result.value);
-      this.wake(this.idle.all);
-      if (isNotable(result.value)) this.wake(this.idle.notable);
+  async #follow(): Promise<void> {
+    for (let result = await this.#source.next(); result.done !== true; result = await this.#source.next()) {
+      this.#log.add(result.value);
+      this.#wake(this.#idle.all);
+      if (isNotable(result.value)) this.#wake(this.#idle.notable);
     }
-    this.hasEnded = true;
-    for (const client of [...this.idle.all, ...this.idle.notable]) this.end(client);
+    this.#hasEnded = true;
+    for (const client of [...this.#idle.all, ...this.#idle.notable]) this.#end(client);
   }
 }

@@ -13,45 +13,45 @@ export const exchanges = new WeakMap<Request, Exchange>();
 
 /** The part of the server's budget that one request and its response take, until the response has left the socket. */
 export class Exchange {
-  private received = 0;
-  private queued = 0;
-  private hasEnded = false;
+  #received = 0;
+  #queued = 0;
+  #hasEnded = false;
+  readonly #budget: ByteBudget;
+  readonly #account: ByteAccount;
 
-  constructor(
-    private readonly budget: ByteBudget,
-    private readonly account: ByteAccount,
-    response: ServerResponse,
-  ) {
+  constructor(budget: ByteBudget, account: ByteAccount, response: ServerResponse) {
+    this.#budget = budget;
+    this.#account = account;
     response.once('close', () => {
-      this.hasEnded = true;
-      account.answered(this.received);
-      account.sent(this.queued);
+      this.#hasEnded = true;
+      account.answered(this.#received);
+      account.sent(this.#queued);
     });
   }
 
   get gate(): Gate {
-    return this.account;
+    return this.#account;
   }
 
   /** Call before the body is read. Throws `RAFT_OVERLOADED`. */
   expectBody({ headers }: Request, maxBytes: number): void {
     const stated = headers.get('content-length') ?? (headers.has('transfer-encoding') ? maxBytes : 0);
-    this.receive(requestOverheadBytes + Math.min(maxBytes, Number(stated)));
+    this.#receive(requestOverheadBytes + Math.min(maxBytes, Number(stated)));
   }
 
   /** Throws `RAFT_OVERLOADED`. */
   parsed(body: unknown): void {
     const bytes = heapSizeOf(body);
-    if (bytes > this.received) this.receive(bytes - this.received);
+    if (bytes > this.#received) this.#receive(bytes - this.#received);
   }
 
   /** Encodes the answer to a read when there is room for it. */
   inTurn(encode: () => string): Promise<Buffer> {
-    const { sending } = this.account;
+    const { sending } = this.#account;
     return new Promise((resolve, reject) => {
       const attempt = (): void => {
         try {
-          if (sending.admits()) resolve(this.queue(encode()));
+          if (sending.admits()) resolve(this.#queue(encode()));
           else sending.wait(attempt);
         } catch (error) {
           reject(error);
@@ -63,52 +63,54 @@ export class Exchange {
 
   /** The result of a write cannot wait. Throws `RAFT_OVERLOADED` if it is large and there is no room. */
   atOnce(text: string): Buffer {
-    if (text.length <= smallLength || this.budget.heldBytes < this.budget.maxBytes) return this.queue(text);
+    if (text.length <= smallLength || this.#budget.heldBytes < this.#budget.maxBytes) return this.#queue(text);
     const what =
       'the request was carried out, but its result was dropped, because too many large results wait to be sent';
     throw new RaftError('RAFT_OVERLOADED', what, { indeterminate: true });
   }
 
-  private receive(bytes: number): void {
-    if (this.hasEnded) return;
-    if (!this.account.receive(bytes)) throw this.budget.refusal();
-    this.received += bytes;
+  #receive(bytes: number): void {
+    if (this.#hasEnded) return;
+    if (!this.#account.receive(bytes)) throw this.#budget.refusal();
+    this.#received += bytes;
   }
 
-  private queue(text: string): Buffer {
+  #queue(text: string): Buffer {
     const bytes = Buffer.from(text);
-    if (this.hasEnded) return bytes;
-    this.account.queue(bytes.length);
-    this.queued += bytes.length;
+    if (this.#hasEnded) return bytes;
+    this.#account.queue(bytes.length);
+    this.#queued += bytes.length;
     return bytes;
   }
 }
 
 /** The accounts of a server's HTTP connections. */
 export class Connections {
-  private readonly accounts = new Map<Socket, ByteAccount>();
+  readonly #accounts = new Map<Socket, ByteAccount>();
+  readonly #budget: ByteBudget;
+  readonly #limit: number;
 
-  constructor(
-    private readonly budget: ByteBudget,
-    private readonly limit: number,
-  ) {}
+  constructor(budget: ByteBudget, limit: number) {
+    this.#budget = budget;
+    this.#limit = limit;
+  }
 
   /** Throws `RAFT_OVERLOADED` for a connection beyond the limit. */
   exchangeOf({ socket }: IncomingMessage, response: ServerResponse): Exchange {
-    return new Exchange(this.budget, this.accounts.get(socket) ?? this.open(socket, response), response);
+    return new Exchange(this.#budget, this.#accounts.get(socket) ?? this.#open(socket, response), response);
   }
 
-  private open(socket: Socket, response: ServerResponse): ByteAccount {
-    const { limit } = this;
-    if (this.accounts.size >= limit) {
+  #open(socket: Socket, response: ServerResponse): ByteAccount {
+    const limit = this.#limit;
+    if (this.#accounts.size >= limit) {
       response.setHeader('Connection', 'close');
       const what = `the limit of ${limit} HTTP connections is reached; close some, or raise maxConnections`;
       throw new RaftError('RAFT_OVERLOADED', what, { details: { limit, retryAfterMs: 1_000 } });
     }
-    const account = this.budget.open(() => socket.destroy());
-    this.accounts.set(socket, account);
+    const account = this.#budget.open(() => socket.destroy());
+    this.#accounts.set(socket, account);
     socket.once('close', () => {
-      this.accounts.delete(socket);
+      this.#accounts.delete(socket);
       account.close();
     });
     return account;

@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type AccessChange, type AccessView, changeAccess, readAccess } from '@raft/kv/access';
 import type { Command } from 'commander';
 import type { ExitCode } from '../exit-codes.js';
@@ -13,8 +14,6 @@ export interface AccessUse extends Pick<MapUse, 'invocation'> {
   change(what: string, changes: readonly AccessChange[]): Promise<boolean>;
 }
 
-export const invalid = (message: string): RaftError => new RaftError('RAFT_VALIDATION', message);
-
 export const collect = (value: string, earlier: readonly string[] = []): string[] => [...earlier, value];
 
 export function withAccess(command: Command, io: Terminal, work: (use: AccessUse) => Promise<void>): Promise<ExitCode> {
@@ -23,7 +22,7 @@ export function withAccess(command: Command, io: Terminal, work: (use: AccessUse
     const change: AccessUse['change'] = async (what, changes) => {
       if (await isDryWrite(what)) return false;
       const result = await changeAccess(node, changes, call);
-      if ('failure' in result) throw invalid(`${result.problem}; nothing was changed`);
+      if ('failure' in result) throw invalidArgument(`${result.problem}; nothing was changed`);
       return true;
     };
     await work({ view, invocation, change });

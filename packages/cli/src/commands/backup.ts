@@ -4,6 +4,7 @@ import { dirname } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { type BackupInfo, RaftError, RaftNode } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { decryptBackup, encryptBackup, encryptionKeyId } from '@raft/security';
 import type { Command } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
@@ -49,7 +50,7 @@ async function backUp(file: string, stale: boolean, command: Command, io: Shell[
   const isPiped = await isStream(file);
   const name = isStandardOutput(file) ? 'the backup on standard output' : file;
   if (isStandardOutput(file) && io.isTerminal)
-    throw new RaftError('RAFT_VALIDATION', 'a backup is binary: redirect standard output, or name a file');
+    throw invalidArgument('a backup is binary: redirect standard output, or name a file');
   if (!isPiped) await checkTarget(file, stale);
   if (invocation.options.dryRun) await source.check();
   if (invocation.isDry(`${!isPiped && existsSync(file) ? 'overwrite' : 'write'} ${name}`)) return ExitCode.healthy;
@@ -71,9 +72,8 @@ async function backUp(file: string, stale: boolean, command: Command, io: Shell[
 async function checkTarget(file: string, stale: boolean): Promise<void> {
   await checkWritable(dirname(file));
   if (!existsSync(file)) return;
-  if ((await stat(file)).isDirectory()) throw new RaftError('RAFT_VALIDATION', `${file} is a directory: name a file`);
-  if (stale)
-    throw new RaftError('RAFT_VALIDATION', `${file} exists, and may be newer than a stale backup: name another file`);
+  if ((await stat(file)).isDirectory()) throw invalidArgument(`${file} is a directory: name a file`);
+  if (stale) throw invalidArgument(`${file} exists, and may be newer than a stale backup: name another file`);
 }
 
 type Verify = (written: AsyncIterable<Uint8Array>) => Promise<BackupInfo>;

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import {
   type CertificateAndKey,
   createAuthority,
@@ -29,10 +29,7 @@ interface Folder {
 function fileNames(dir: string, name: string): { certFile: string; keyFile: string } {
   // The name becomes a file name, and must not lead out of the directory.
   if (!/^[\w.-]{1,128}$/.test(name)) {
-    throw new RaftError(
-      'RAFT_VALIDATION',
-      `the name '${name}' must be 1 to 128 of A-Z a-z 0-9 . _ -; choose the directory with --dir`,
-    );
+    throw invalidArgument(`the name '${name}' must be 1 to 128 of A-Z a-z 0-9 . _ -; choose the directory with --dir`);
   }
   return { certFile: join(dir, `${name}.crt`), keyFile: join(dir, `${name}.key`) };
 }
@@ -40,14 +37,13 @@ function fileNames(dir: string, name: string): { certFile: string; keyFile: stri
 function readAuthority(dir: string, env: Io['env']): CertificateAndKey {
   const files = fileNames(dir, 'ca');
   if (existsSync(files.certFile)) return readKeyPair(files, env);
-  throw new RaftError('RAFT_VALIDATION', `${files.certFile} does not exist: run \`raft certs init\`, or pass --dir`);
+  throw invalidArgument(`${files.certFile} does not exist: run \`raft certs init\`, or pass --dir`);
 }
 
 async function checkNew(dir: string, name: string): Promise<void> {
   const present = Object.values(fileNames(dir, name)).find((path) => existsSync(path));
   if (present !== undefined)
-    throw new RaftError(
-      'RAFT_VALIDATION',
+    throw invalidArgument(
       `nothing was written: ${present} already exists; choose another --dir${name === 'ca' ? '' : ', or use `raft certs renew`'}`,
     );
   await checkWritable(dir, { mayCreate: true });
@@ -85,10 +81,7 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
       act(async (name: string, hosts: string[], { dir, role }: Folder & { role?: GrantedRole }, command: Command) => {
         const invocation = Invocation.of(command, io);
         if (role !== undefined && hosts.length > 0) {
-          throw new RaftError(
-            'RAFT_VALIDATION',
-            'a client certificate has no hosts: leave them out, or leave out --role',
-          );
+          throw invalidArgument('a client certificate has no hosts: leave them out, or leave out --role');
         }
         const files = fileNames(dir, name);
         const authority = readAuthority(dir, io.env);

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
 import type { Command } from 'commander';
 import { directoryUrl, fetchIn } from '../connection/directory.js';
@@ -22,10 +22,7 @@ export function addConsoleCommand(program: Command, { io, act }: Shell): void {
         const invocation = Invocation.of(command, io);
         const { options } = invocation;
         if (options.dir === undefined)
-          throw new RaftError(
-            'RAFT_VALIDATION',
-            'pass --dir. A node with an admin port serves its console at that port',
-          );
+          throw invalidArgument('pass --dir. A node with an admin port serves its console at that port');
         const fetch = await fetchIn(options.dir, options, options.timeout);
         if (invocation.isDry('serve the console')) return ExitCode.healthy;
         // Every user of the machine can reach loopback. A cookie would also go to their ports, so the secret is in the path.

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { targetOf } from '../connection/target.js';
 import { readTlsFiles } from '../connection/tls.js';
@@ -21,7 +21,7 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
       act(async (name: string, _, command: Command) => {
         const invocation = Invocation.of(command, io);
         if (!invocation.options.endpoint?.length)
-          throw new RaftError('RAFT_VALIDATION', 'pass --endpoint HOST:PORT or URL: the admin API of the cluster');
+          throw invalidArgument('pass --endpoint HOST:PORT or URL: the admin API of the cluster');
         const { endpoint, token, ...given } = targetOf(invocation.options, io.env);
         await readTlsFiles(given, io.env);
         // Absolute, so that the context works in any directory.

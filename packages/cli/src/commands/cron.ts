@@ -1,5 +1,5 @@
 import type { CronRun, CronSchedule, CronStatus } from '@raft/coordination';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { type MapUse, withMap } from '../map.js';
 import { date, span } from '../output/times.js';
@@ -57,7 +57,7 @@ async function find(use: MapUse, name: string): Promise<Found> {
   const schedule = (await import('@raft/coordination')).cronSchedule(found.kv, found.name);
   const status = await schedule.status(use.call);
   if (status !== null) return { schedule, status: { ...status, name } };
-  throw new RaftError('RAFT_VALIDATION', `there is no schedule '${name}'. raft cron list shows the names`);
+  throw invalidArgument(`there is no schedule '${name}'. raft cron list shows the names`);
 }
 
 async function show({ invocation: { print } }: MapUse, { status }: Found): Promise<undefined> {
@@ -104,7 +104,7 @@ async function run(use: MapUse, { schedule, status }: Found): Promise<undefined>
 async function remove({ call, invocation, isDryWrite }: MapUse, { schedule, status }: Found): Promise<undefined> {
   const { name, lastRun } = status;
   if (lastRun?.state === 'running')
-    throw new RaftError('RAFT_VALIDATION', `schedule '${name}' has a run in progress: wait until it has ended`);
+    throw invalidArgument(`schedule '${name}' has a run in progress: wait until it has ended`);
   const what = `remove schedule '${name}', with its pause, its counts and its missed ticks`;
   if ((await isDryWrite(what)) || !(await invocation.confirms(what))) return;
   await schedule.remove(call);

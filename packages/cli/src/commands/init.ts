@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
@@ -28,10 +28,10 @@ export function addInitCommand(program: Command, { io, act }: Shell): void {
         const { dir, clusterId } = options;
         const nodes = planNodes(given, options);
         if (!/^\w[\w.-]*$/.test(clusterId))
-          throw new RaftError('RAFT_VALIDATION', 'nothing was written: --cluster-id must consist of A-Z a-z 0-9 . _ -');
+          throw invalidArgument('nothing was written: --cluster-id must consist of A-Z a-z 0-9 . _ -');
         await checkWritable(dir, { mayCreate: true });
         if (existsSync(dir) && (await readdir(dir)).length > 0)
-          throw new RaftError('RAFT_VALIDATION', `nothing was written: ${dir} is not empty; choose another --dir`);
+          throw invalidArgument(`nothing was written: ${dir} is not empty; choose another --dir`);
         if (nodes.length % 2 === 0)
           io.noteLine(`${nodes.length} nodes tolerate no more failures than ${nodes.length - 1}: prefer an odd number`);
         if (invocation.isDry(`write the files of ${nodes.map(({ id }) => id).join(', ')} to ${dir}`))

@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type EtcdFailed, type EtcdPut, textOfBytes, writeEtcd } from '@raft/kv/etcd';
 import { writeInParts } from '@raft/kv/internal';
 import type { Command } from 'commander';
@@ -19,11 +20,13 @@ class Copy {
   readonly leases = new Map<string, boolean>();
   readonly #batch: EtcdPut[] = [];
   #length = 0;
+  readonly #source: EtcdSource;
+  readonly #use: MapUse;
 
-  constructor(
-    private readonly source: EtcdSource,
-    private readonly use: MapUse,
-  ) {}
+  constructor(source: EtcdSource, use: MapUse) {
+    this.#source = source;
+    this.#use = use;
+  }
 
   async add({ key, value, lease }: IKeyValue): Promise<void> {
     if (lease !== '0' && !this.leases.has(lease)) this.leases.set(lease, await this.#copyLease(lease));
@@ -50,7 +53,7 @@ class Copy {
   }
 
   async #write(success: readonly EtcdPut[]): Promise<void> {
-    const { node, call } = this.use;
+    const { node, call } = this.#use;
     const result = await writeEtcd(node, { op: 'txn', compare: [], success, failure: [] }, call).catch((error) => {
       if (!(error instanceof RaftError) || error.code !== 'RAFT_COMMAND_TOO_LARGE') throw error;
       const message = `the key '${success[0]?.key}' does not fit into a command. Raise raft.max_command_bytes on every member, and import again`;
@@ -65,9 +68,9 @@ class Copy {
 
   /** With its id, so that its holder can go on renewing it here. One from an earlier import is renewed. */
   async #copyLease(lease: string): Promise<boolean> {
-    const ttlMs = await this.source.ttlMsOf(lease);
+    const ttlMs = await this.#source.ttlMsOf(lease);
     if (ttlMs === null) return false;
-    const { node, call } = this.use;
+    const { node, call } = this.#use;
     const granted = await writeEtcd(node, { op: 'grant', lease, ttlMs }, call);
     if (isFailed(granted)) await writeEtcd(node, { op: 'keepAlive', lease }, call);
     return true;
@@ -88,8 +91,7 @@ function refusal({ failure }: EtcdFailed, key: string): RaftError {
 
 async function importKeys(use: MapUse, source: EtcdSource, flags: SourceFlags): Promise<undefined> {
   const { kv, call, invocation } = use;
-  if (kv.prefix !== '')
-    throw new RaftError('RAFT_VALIDATION', 'an import from etcd keeps whole keys: use --prefix, and no namespace');
+  if (kv.prefix !== '') throw invalidArgument('an import from etcd keeps whole keys: use --prefix, and no namespace');
   const { revision, count } = await source.count();
   const what = `copy ${keys(count)} from ${flags.fromEtcd}`;
   if (await use.isDryWrite(what)) return;
@@ -129,7 +131,7 @@ export function addImportCommand(kv: Command, { io, act }: Shell): void {
       act(async (file: string | undefined, flags: SourceFlags, command: Command) => {
         const { prefix = '', ...etcdFlags } = flags;
         if (file === undefined ? flags.fromEtcd === undefined : Object.keys(etcdFlags).length > 0) {
-          throw new RaftError('RAFT_VALIDATION', 'give either a file, or --from-etcd and its options');
+          throw invalidArgument('give either a file, or --from-etcd and its options');
         }
         if (file !== undefined) {
           const all = await pairsOf(linesOf(chunksOf(file, io)), nameOfInput(file));

@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { KvDeleted, KvEntry, KvWritten } from '@raft/kv';
 import type { WireEntry, WireValue } from '@raft/kv/etcd';
 import { type Command, Option } from 'commander';
@@ -61,7 +62,7 @@ async function checkKey({ kv, call }: MapUse, key: string, version: number | und
 async function get({ kv, call, invocation }: MapUse, key: string, { revision, raw }: GetFlags): Promise<undefined> {
   const { io, print } = invocation;
   const entry = await kv.commands.getText(key, revision, call);
-  if (entry === null) throw new RaftError('RAFT_VALIDATION', `there is no key '${key}'`);
+  if (entry === null) throw invalidArgument(`there is no key '${key}'`);
   if (raw) return void (await io.outBytes(bytesOf(entry)));
   if (print.data('entry', parsed(entry))) return;
   const text = textOf(entry);

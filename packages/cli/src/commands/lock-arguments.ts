@@ -1,5 +1,5 @@
 /** Tells the options of `raft lock` from those of the command that it runs. */
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Command, Option } from 'commander';
 import type { Terminal } from '../output/terminal.js';
 
@@ -30,7 +30,7 @@ export function withCommandApart(args: readonly string[], program: Command, io: 
   const late = flags.filter((at) => at > start).map((at) => args[at]!);
   const isForCommand = late.length > 0 && late.every((word) => ofOtherPrograms.test(word));
   if (isForCommand || operands.at(-1)! > end || !late.every(isOurs)) {
-    throw new RaftError('RAFT_VALIDATION', `nothing was run: ${unclear} may be for raft or for ${command}. ${next}`);
+    throw invalidArgument(`nothing was run: ${unclear} may be for raft or for ${command}. ${next}`);
   }
   const taken = late.map((word) => word.split('=')[0]).join(' ') || unclear;
   io.noteLine(`warning: raft takes ${taken} for itself, and not for ${command}. ${next}`);

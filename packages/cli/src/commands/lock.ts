@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Held as Lock } from '@raft/coordination';
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { wholeMilliseconds } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
@@ -132,7 +133,7 @@ export function addLockCommand(program: Command, { io, act }: Shell): void {
     .action(
       act((name: string, words: string[], flags: LockFlags, command: Command) => {
         if (name === '' || words[0] === '') {
-          throw new RaftError('RAFT_VALIDATION', 'the name of the lock and the command must not be empty');
+          throw invalidArgument('the name of the lock and the command must not be empty');
         }
         return withMap(command, io, (use) => runLocked(use, name, words, flags));
       }),

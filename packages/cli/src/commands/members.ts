@@ -1,5 +1,6 @@
 import type { NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
@@ -11,7 +12,7 @@ function addressOf(text: string): { readonly address: string; readonly port: num
   const [, bracketed, plain, port] = /^(?:\[([^\]]+)\]|([^:]+)):(\d+)$/.exec(text) ?? [];
   const address = bracketed ?? plain;
   if (address !== undefined && Number(port) > 0 && Number(port) < 65_536) return { address, port: Number(port) };
-  throw new RaftError('RAFT_VALIDATION', `'${text}' must be HOST:PORT, the advertised address of the node`);
+  throw invalidArgument(`'${text}' must be HOST:PORT, the advertised address of the node`);
 }
 
 const waitHelp = 'wait for an unreachable node until --timeout, instead of 5 seconds';

@@ -1,6 +1,8 @@
 /** What the subcommands of `raft queue` share. */
+
 import type { Queue } from '@raft/coordination';
-import { RaftError } from '@raft/core';
+import type { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import type { ExitCode } from '../exit-codes.js';
 import { type MapUse, withMap } from '../map.js';
@@ -14,7 +16,7 @@ export interface QueueUse extends MapUse {
   readonly queue: Queue<unknown>;
 }
 
-export const wrong = (problem: string): RaftError => new RaftError('RAFT_VALIDATION', problem);
+export const wrong = (problem: string): RaftError => invalidArgument(problem);
 
 export function clipped(text: string | undefined): string | undefined {
   return text !== undefined && text.length > 60 ? `${text.slice(0, 59)}…` : text;

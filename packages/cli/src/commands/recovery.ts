@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { forOperators } from '@raft/config';
-import { memoryStorage, RaftError, RaftNode } from '@raft/core';
+import { memoryStorage, RaftNode } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type Command, Option } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
 import { ExitCode } from '../exit-codes.js';
@@ -112,10 +113,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
 
 function dirOf({ options: { dir } }: Invocation): string {
   if (dir !== undefined) return dir;
-  throw new RaftError(
-    'RAFT_VALIDATION',
-    `required option '${configFlag}' not specified. For a member of joinCluster, pass --dir`,
-  );
+  throw invalidArgument(`required option '${configFlag}' not specified. For a member of joinCluster, pass --dir`);
 }
 
 /** An irreversible action is confirmed by typing the node's id. */
@@ -123,8 +121,5 @@ async function confirmByName({ io, options }: Invocation, nodeId: string): Promi
   if (options.yes) return;
   const typed = await io.ask(`This cannot be undone. Type the node's id to continue: `).catch(() => '');
   if (typed.trim() === nodeId) return;
-  throw new RaftError(
-    'RAFT_VALIDATION',
-    `nothing was changed: '${typed.trim()}' is not '${nodeId}'; to skip the prompt, pass --yes`,
-  );
+  throw invalidArgument(`nothing was changed: '${typed.trim()}' is not '${nodeId}'; to skip the prompt, pass --yes`);
 }

@@ -1,7 +1,8 @@
+import { invalidArgument } from '@raft/core/internal';
 import { type AccessChange, bytePrefixRange, byteRangeText, type Permission } from '@raft/kv/access';
 import type { Command } from 'commander';
 import type { Shell } from '../shell.js';
-import { type AccessUse, collect, invalid, withAccess } from './access.js';
+import { type AccessUse, collect, withAccess } from './access.js';
 
 interface Prefixes {
   readonly read?: readonly string[];
@@ -21,9 +22,10 @@ const textOf = (permission: Permission): string => `${accessWords[permission.acc
 function permissionsOf({ read = [], write = [], readAll, writeAll }: Prefixes): Permission[] {
   // An unset variable of the shell must not grant the whole map.
   if ([...read, ...write].includes(''))
-    throw invalid('a prefix is empty: for every key, use --read-all or --write-all');
+    throw invalidArgument('a prefix is empty: for every key, use --read-all or --write-all');
   const glob = [...read, ...write].find((prefix) => prefix.endsWith('*'));
-  if (glob !== undefined) throw invalid(`a prefix is no pattern: write '${glob.replace(/\*+$/, '')}' without the *`);
+  if (glob !== undefined)
+    throw invalidArgument(`a prefix is no pattern: write '${glob.replace(/\*+$/, '')}' without the *`);
   const having = (access: Permission['access'], prefixes: readonly string[], isAll = false): Permission[] =>
     [...prefixes, ...(isAll ? [''] : [])].map((prefix) => ({ ...rangeOf(prefix), access }));
   return [...having('read', read, readAll), ...having('readwrite', write, writeAll)];
@@ -31,7 +33,8 @@ function permissionsOf({ read = [], write = [], readAll, writeAll }: Prefixes): 
 
 function permissionsOfRole({ view }: AccessUse, role: string): readonly Permission[] {
   const permissions = view.roles.get(role);
-  if (permissions === undefined) throw invalid(`there is no role '${role}': \`raft role list\` shows the roles`);
+  if (permissions === undefined)
+    throw invalidArgument(`there is no role '${role}': \`raft role list\` shows the roles`);
   return permissions;
 }
 
@@ -39,12 +42,14 @@ const usersOf = ({ view }: AccessUse, role: string): string[] =>
   [...view.users].flatMap(([name, { roles }]) => (roles.includes(role) ? [name] : [])).sort();
 
 async function permit(use: AccessUse, role: string, prefixes: Prefixes, isNew: boolean): Promise<void> {
-  if (role === 'root') throw invalid("the role 'root' is built in, and allows everything: choose another name");
+  if (role === 'root') throw invalidArgument("the role 'root' is built in, and allows everything: choose another name");
   const permissions = permissionsOf(prefixes);
   if (isNew && use.view.roles.has(role))
-    throw invalid(`the role '${role}' exists already: change it with \`raft role grant\` and \`raft role revoke\``);
+    throw invalidArgument(
+      `the role '${role}' exists already: change it with \`raft role grant\` and \`raft role revoke\``,
+    );
   if (!isNew) permissionsOfRole(use, role);
-  if (!isNew && permissions.length === 0) throw invalid('give a prefix with --read or --write');
+  if (!isNew && permissions.length === 0) throw invalidArgument('give a prefix with --read or --write');
   const changes: AccessChange[] = permissions.map((permission) => ({ op: 'permit', role, ...permission }));
   const allowed = permissions.map(textOf).join(', and ') || 'do nothing yet';
   const what = isNew ? `add the role '${role}', which may ${allowed}` : `let the role '${role}' ${allowed}`;
@@ -61,7 +66,7 @@ async function revoke(use: AccessUse, role: string, prefix: string): Promise<voi
   const permissions = permissionsOfRole(use, role);
   if (!permissions.some(({ start, end }) => start === range.start && end === range.end)) {
     const has = permissions.map(textOf).join(', and ') || 'do nothing';
-    throw invalid(`the role '${role}' has no permission on exactly ${byteRangeText(range)}. It may ${has}`);
+    throw invalidArgument(`the role '${role}' has no permission on exactly ${byteRangeText(range)}. It may ${has}`);
   }
   const what = `the permission of the role '${role}' on ${byteRangeText(range)}`;
   if (await use.change(`revoke ${what}`, [{ op: 'forbid', role, ...range }]))

@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type Command, Option } from 'commander';
 import { checkAcceptsWrites, checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
@@ -12,14 +13,14 @@ async function commandOf(first: string, payload: string | undefined, isRaw: bool
     return { type: first, ...(payload !== undefined && { payload: await jsonArgument('payload', payload) }) };
   }
   if (payload === undefined) return jsonArgument('command', first);
-  throw new RaftError('RAFT_VALIDATION', 'nothing was sent: a whole command is one argument; put it in single quotes');
+  throw invalidArgument('nothing was sent: a whole command is one argument; put it in single quotes');
 }
 
 /** A node of the first release rejects the field that carries a whole command. */
 function explainOlderNode(cause: unknown): never {
   if (!RaftError.from(cause).message.includes('Unrecognized key: "command"')) throw cause;
   const message = 'this node accepts only `raft apply TYPE [PAYLOAD]`; upgrade it to send other commands';
-  throw new RaftError('RAFT_VALIDATION', message, { cause });
+  throw invalidArgument(message, { cause });
 }
 
 function example(line: string): string {

@@ -1,5 +1,6 @@
 import { forOperators } from '@raft/config';
 import { RaftError, RaftNode, type Storage } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
@@ -33,7 +34,7 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
       await store.close();
     }
   };
-  const needs = (what: string): RaftError => new RaftError('RAFT_VALIDATION', `this kind of storage has no ${what}`);
+  const needs = (what: string): RaftError => invalidArgument(`this kind of storage has no ${what}`);
   const configured = (command: Command): Command => {
     return command.requiredOption('-c, --config <file>', 'the configuration file of the node, which must be stopped');
   };

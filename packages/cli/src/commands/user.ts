@@ -1,21 +1,22 @@
+import { invalidArgument } from '@raft/core/internal';
 import { type AccessChange, type AccessUser, newUserToken } from '@raft/kv/access';
 import type { Command } from 'commander';
 import type { Shell } from '../shell.js';
-import { type AccessUse, collect, invalid, withAccess } from './access.js';
+import { type AccessUse, collect, withAccess } from './access.js';
 
 function userOf({ view }: AccessUse, name: string): AccessUser {
   const user = view.users.get(name);
-  if (user === undefined) throw invalid(`there is no user '${name}': \`raft user list\` shows the users`);
+  if (user === undefined) throw invalidArgument(`there is no user '${name}': \`raft user list\` shows the users`);
   return user;
 }
 
 function granting({ view }: AccessUse, user: string, role: string): AccessChange {
   if (role === 'root' || view.roles.has(role)) return { op: 'grantRole', user, role };
-  throw invalid(`there is no role '${role}': create it with \`raft role add\``);
+  throw invalidArgument(`there is no role '${role}': create it with \`raft role add\``);
 }
 
 async function add(use: AccessUse, user: string, roles: readonly string[]): Promise<void> {
-  if (use.view.users.has(user)) throw invalid(`the user '${user}' exists already`);
+  if (use.view.users.has(user)) throw invalidArgument(`the user '${user}' exists already`);
   const changes = roles.map((role) => granting(use, user, role));
   const what = `the user '${user}' with ${roles.length === 0 ? 'no role' : `the roles ${roles.join(', ')}`}`;
   if (!(await use.change(`add ${what}`, [{ op: 'addUser', user }, ...changes]))) return;
@@ -32,7 +33,8 @@ async function grant(use: AccessUse, user: string, role: string): Promise<void> 
 }
 
 async function revoke(use: AccessUse, user: string, role: string): Promise<void> {
-  if (!userOf(use, user).roles.includes(role)) throw invalid(`the user '${user}' does not have the role '${role}'`);
+  if (!userOf(use, user).roles.includes(role))
+    throw invalidArgument(`the user '${user}' does not have the role '${role}'`);
   if (await use.change(`take the role '${role}' from the user '${user}'`, [{ op: 'revokeRole', user, role }]))
     use.invocation.print.one('revoked', { name: user, role }, `the user '${user}' no longer has the role '${role}'`);
 }
@@ -49,7 +51,7 @@ async function removeToken(use: AccessUse, user: string, id: string): Promise<vo
   const { tokens } = userOf(use, user);
   // The argument is not repeated, because it may be the token itself.
   if (!tokens.includes(id))
-    throw invalid(`the user '${user}' has no token with this id. Its ids are: ${tokens.join(', ') || 'none'}`);
+    throw invalidArgument(`the user '${user}' has no token with this id. Its ids are: ${tokens.join(', ') || 'none'}`);
   if (await use.change(`remove token ${id} of the user '${user}'`, [{ op: 'removeToken', user, id }]))
     use.invocation.print.one('removed', { name: user, id }, `removed token ${id} of the user '${user}'`);
 }

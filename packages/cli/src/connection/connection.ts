@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type AdminClient, adminClient, type NodeStatus } from '@raft/admin-http';
 import type { RemoteNode } from '@raft/client';
 import { type NodeInfo, RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Terminal } from '../output/terminal.js';
 import { directoryUrl, fetchIn } from './directory.js';
 import { hintFor, type Reached, reach } from './endpoint.js';
@@ -13,12 +14,17 @@ const startWaitMs = 3_000;
 
 /** Access to the admin APIs of one cluster. */
 export class Connection {
-  private constructor(
-    private readonly io: Terminal,
-    private readonly target: Target,
-    private readonly timeoutMs: number,
-    private readonly fetch: typeof globalThis.fetch,
-  ) {}
+  readonly #io: Terminal;
+  readonly #target: Target;
+  readonly #timeoutMs: number;
+  readonly #fetch: typeof globalThis.fetch;
+
+  private constructor(io: Terminal, target: Target, timeoutMs: number, fetch: typeof globalThis.fetch) {
+    this.#io = io;
+    this.#target = target;
+    this.#timeoutMs = timeoutMs;
+    this.#fetch = fetch;
+  }
 
   static async open(flags: TargetFlags & { readonly timeout: number }, io: Terminal): Promise<Connection> {
     const { dir, timeout } = flags;
@@ -32,19 +38,20 @@ export class Connection {
 
   /** If all endpoints use TLS, the token is never sent over plain HTTP. */
   client(url: string): AdminClient {
-    const { token: given, endpoint } = this.target;
+    const { token: given, endpoint } = this.#target;
     const isSecret = endpoint.every((one) => one.startsWith('https:'));
     const token = isSecret && !url.startsWith('https:') ? undefined : given;
     const fetch: typeof globalThis.fetch = (input, { signal, ...init } = {}) =>
-      this.fetch(input, { ...init, signal: AbortSignal.any([this.io.signal, signal ?? this.io.signal]) });
-    return adminClient({ url, timeoutMs: this.timeoutMs, fetch, ...(token !== undefined && { token }) });
+      this.#fetch(input, { ...init, signal: AbortSignal.any([this.#io.signal, signal ?? this.#io.signal]) });
+    return adminClient({ url, timeoutMs: this.#timeoutMs, fetch, ...(token !== undefined && { token }) });
   }
 
   /** A connection to the state machine, which begins at the node at `url` and follows the leader. */
   async remote(url: string): Promise<RemoteNode> {
-    const { io, target } = this;
+    const io = this.#io;
+    const target = this.#target;
     const endpoints = [url, ...target.endpoint];
-    const timeoutMs = Math.min(Math.ceil(this.timeoutMs), 2 ** 31 - 1);
+    const timeoutMs = Math.min(Math.ceil(this.#timeoutMs), 2 ** 31 - 1);
     if (target.dir !== undefined) return (await import('@raft/node/local')).mapClient(target.dir, timeoutMs);
     // Loaded on demand, so that other commands start sooner.
     const { connect } = await import('@raft/client');
@@ -70,12 +77,12 @@ export class Connection {
 
   /** Waits briefly for a node that does not listen yet, or has just started and knows no leader. */
   async anyNode(): Promise<Reached> {
-    const deadline = performance.now() + Math.min(startWaitMs, this.timeoutMs);
+    const deadline = performance.now() + Math.min(startWaitMs, this.#timeoutMs);
     for (;;) {
       const notes: string[] = [];
       const outcome = await this.#bestNode(notes).catch((error: unknown) => RaftError.from(error));
-      if (!mayBeStarting(outcome) || this.io.signal.aborted || performance.now() >= deadline) {
-        for (const note of notes) this.io.noteLine(note);
+      if (!mayBeStarting(outcome) || this.#io.signal.aborted || performance.now() >= deadline) {
+        for (const note of notes) this.#io.noteLine(note);
         if (outcome instanceof RaftError) throw outcome;
         return outcome;
       }
@@ -88,7 +95,7 @@ export class Connection {
    * storage responds too, but knows nothing about the cluster.
    */
   async #bestNode(notes: string[]): Promise<Reached> {
-    const { endpoint: urls } = this.target;
+    const { endpoint: urls } = this.#target;
     const withoutQuorum: Reached[] = [];
     for (const [i, url] of urls.entries()) {
       try {
@@ -102,7 +109,7 @@ export class Connection {
       }
     }
     const [best] = withoutQuorum.toSorted(byLog);
-    if (best === undefined) throw new RaftError('RAFT_VALIDATION', 'no endpoint was given: see --endpoint');
+    if (best === undefined) throw invalidArgument('no endpoint was given: see --endpoint');
     const { node, stats } = best.status;
     if (stats.lastLogIndex === 0)
       notes.push(
@@ -122,7 +129,7 @@ export class Connection {
   #withHint(error: RaftError): RaftError {
     const hint =
       hintFor(error) ??
-      (this.target.isDefault ? 'specify a node with --endpoint, RAFT_ENDPOINT or a context' : undefined);
+      (this.#target.isDefault ? 'specify a node with --endpoint, RAFT_ENDPOINT or a context' : undefined);
     if (hint === undefined) return error;
     return RaftError.fromJSON({ ...error.toJSON(), message: `${error.message.trim()}; ${hint}` });
   }

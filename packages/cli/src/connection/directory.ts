@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { TargetFlags } from './target.js';
 
 /** Stands for the member of `--dir`. The name is never resolved. */
@@ -7,7 +7,7 @@ export const directoryUrl = 'http://dir.localhost/consensus';
 /** A `fetch` that sends the requests for `directoryUrl` through the directory's socket, and no others. */
 export async function fetchIn(dir: string, flags: TargetFlags, timeoutMs: number): Promise<typeof globalThis.fetch> {
   if ((flags.endpoint ?? flags.context) !== undefined)
-    throw new RaftError('RAFT_VALIDATION', '--dir names the member: leave out --endpoint and --context');
+    throw invalidArgument('--dir names the member: leave out --endpoint and --context');
   const [{ adminSocket }, { Agent, fetch }] = await Promise.all([import('@raft/node/local'), import('undici')]);
   // Fails now, with an error that names the directory instead of the URL.
   (await adminSocket(dir, timeoutMs)).destroy();

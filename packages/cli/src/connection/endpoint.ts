@@ -1,6 +1,7 @@
 import { isIPv6 } from 'node:net';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 
 const defaultPort = 8080;
 const defaultPrefix = '/consensus';
@@ -12,7 +13,7 @@ export function endpointUrl(text: string, usesTls: boolean): string {
   const written = hasScheme ? text : `${usesTls ? 'https' : 'http'}://${isIPv6(text) ? `[${text}]` : text}`;
   const url = URL.canParse(written) ? new URL(written) : undefined;
   if (url?.username || url?.password) {
-    throw new RaftError('RAFT_VALIDATION', 'an endpoint cannot contain credentials: set RAFT_TOKEN instead');
+    throw invalidArgument('an endpoint cannot contain credentials: set RAFT_TOKEN instead');
   }
   // URL would read a bare port number as an IPv4 address.
   if (
@@ -21,7 +22,7 @@ export function endpointUrl(text: string, usesTls: boolean): string {
     url.search !== '' ||
     /^(\d*$|\/|https?:?\/(?!\/))/.test(text)
   ) {
-    throw new RaftError('RAFT_VALIDATION', `the endpoint '${text}' must be HOST:PORT, or an http or https URL`);
+    throw invalidArgument(`the endpoint '${text}' must be HOST:PORT, or an http or https URL`);
   }
   if (!hasScheme && (isIPv6(text) || !/^[^/]*:\d+(\/|$)/.test(text))) url.port = String(defaultPort);
   return url.origin + url.pathname.replace(/\/+$/, '');

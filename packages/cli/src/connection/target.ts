@@ -1,4 +1,4 @@
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { endpoints } from '../arguments.js';
 import { type Context, contextNamed, readContexts } from '../contexts.js';
 import type { Io } from '../io.js';
@@ -48,10 +48,7 @@ export function targetOf(flags: TargetFlags, env: Io['env']): Target {
     endpointUrl(one, usesTls(credentials)),
   );
   if (usesTls(flags) && endpoint.every((url) => url.startsWith('http:'))) {
-    throw new RaftError(
-      'RAFT_VALIDATION',
-      '--cacert, --cert and --key need TLS: write the endpoint with https://, or as HOST:PORT',
-    );
+    throw invalidArgument('--cacert, --cert and --key need TLS: write the endpoint with https://, or as HOST:PORT');
   }
   return { ...credentials, endpoint, isDefault: written === undefined };
 }

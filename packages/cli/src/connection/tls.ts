@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { readCertificateFile, type TlsFilesOptions, tlsFiles } from '@raft/security';
 import type { Io } from '../io.js';
 
@@ -27,8 +28,7 @@ export async function readTlsFiles(
   { cacert, cert, key }: TlsPaths,
   env: Io['env'],
 ): Promise<{ ca?: string; cert?: string; key?: string }> {
-  if (cert === undefined && key !== undefined)
-    throw new RaftError('RAFT_VALIDATION', 'a key needs its certificate: pass --cert');
+  if (cert === undefined && key !== undefined) throw invalidArgument('a key needs its certificate: pass --cert');
   return {
     ...(cacert !== undefined && { ca: await readCertificateFile(cacert) }),
     ...(cert !== undefined && readKeyPair({ certFile: cert, keyFile: key ?? cert }, env)),

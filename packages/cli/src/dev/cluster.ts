@@ -13,12 +13,11 @@ const clientOf = (member: MemberProcess): AdminClient => adminClient({ url: endp
 
 class DevCluster extends ProcessCluster {
   readonly #options: ProcessClusterOptions;
+  readonly #etcdBase: number | undefined;
 
-  constructor(
-    options: ProcessClusterOptions,
-    private readonly etcdBase?: number,
-  ) {
+  constructor(options: ProcessClusterOptions, etcdBase?: number) {
     super(fileURLToPath(new URL('./node.js', import.meta.url)), options);
+    this.#etcdBase = etcdBase;
     this.#options = options;
   }
 
@@ -33,8 +32,8 @@ class DevCluster extends ProcessCluster {
         transport: { type: 'tcp' },
         // LevelDB comes prebuilt for every Node version; SQLite on Node 20 needs a driver that may have to be compiled.
         storage: { type: 'level', path: files.folder },
-        ...(this.etcdBase !== undefined && {
-          etcd_api: { enabled: true, bind_port: this.etcdBase + this.#options.members.indexOf(member) },
+        ...(this.#etcdBase !== undefined && {
+          etcd_api: { enabled: true, bind_port: this.#etcdBase + this.#options.members.indexOf(member) },
           // Room for etcd's largest request, even if it consists of keys that JSON has to escape.
           raft: { max_command_bytes: '3MiB' },
         }),

@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 import { join, posix, resolve } from 'node:path';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 
 export interface InitOptions {
   readonly dir: string;
@@ -26,30 +26,31 @@ const isLoopback = (host: string): boolean => /^(localhost|::1|127\.[\d.]+)$/i.t
 /** These names are taken in the directory. */
 const reserved = ['ca', 'admin', 'certs', 'data', 'backup-key', 'admin.env'];
 
-function invalid(message: string): never {
-  throw new RaftError('RAFT_VALIDATION', `nothing was written: ${message}`);
+function rejectPlan(message: string): never {
+  throw invalidArgument(`nothing was written: ${message}`);
 }
 
 function parsed(text: string, index: number): Pick<PlannedNode, 'id' | 'host'> {
   const [, id = `n${index + 1}`, written = ''] = /^(?:([^=]*)=)?(.*)$/s.exec(text) ?? [];
   const host = written.replace(/^\[(.*)\]$/, '$1');
   if (!/^[A-Za-z0-9][\w.-]{0,63}$/.test(id) || reserved.includes(id.toLowerCase()))
-    invalid(`the id '${id}' must be 1 to 64 of A-Z a-z 0-9 . _ -, and none of ${reserved.join(', ')}`);
+    rejectPlan(`the id '${id}' must be 1 to 64 of A-Z a-z 0-9 . _ -, and none of ${reserved.join(', ')}`);
   if (!isIPv6(host) && !/^\w[\w.-]*$/.test(host))
-    invalid(`'${text}' must be HOST or ID=HOST, without a port: see --peer-port and --admin-port`);
-  if (/^[0:.]+$/.test(host)) invalid(`${host} is only for listening: give the address at which the others reach ${id}`);
+    rejectPlan(`'${text}' must be HOST or ID=HOST, without a port: see --peer-port and --admin-port`);
+  if (/^[0:.]+$/.test(host))
+    rejectPlan(`${host} is only for listening: give the address at which the others reach ${id}`);
   return { id, host };
 }
 
 /** Nodes on this machine run from the directory. The others have the paths of the systemd unit and the image. */
 export function planNodes(given: readonly string[], options: InitOptions): PlannedNode[] {
   const nodes = (given.length > 0 ? given : Array<string>(3).fill('127.0.0.1')).map(parsed);
-  if (new Set(nodes.map(({ id }) => id.toLowerCase())).size < nodes.length) invalid('every node needs its own id');
+  if (new Set(nodes.map(({ id }) => id.toLowerCase())).size < nodes.length) rejectPlan('every node needs its own id');
   const isLocal = nodes.every(({ host }) => isLoopback(host));
   if (!isLocal && nodes.some(({ host }) => isLoopback(host)))
-    invalid('other machines cannot reach a loopback address: give the address of every machine');
+    rejectPlan('other machines cannot reach a loopback address: give the address of every machine');
   if (!isLocal && new Set(nodes.map(({ host }) => host.toLowerCase())).size < nodes.length)
-    invalid('every node needs its own machine. For a cluster on this machine, give no hosts');
+    rejectPlan('every node needs its own machine. For a cluster on this machine, give no hosts');
   const planned = nodes.map(({ id, host }, index): PlannedNode => {
     const step = isLocal ? index : 0;
     const { dir, peerPort, adminPort, etcd } = options;
@@ -66,7 +67,7 @@ export function planNodes(given: readonly string[], options: InitOptions): Plann
   });
   const ports = (isLocal ? planned : planned.slice(0, 1)).flatMap((node) => Object.values(node.ports));
   if (new Set(ports).size < ports.length || ports.some((port) => port > 65_535))
-    invalid(
+    rejectPlan(
       `the ports ${ports.join(', ')} must differ, and be at most 65535: see --peer-port, --admin-port and --etcd`,
     );
   return planned;

@@ -24,11 +24,14 @@ export interface CheckResult {
 /** Prints data in the selected format. */
 export class Printer {
   #documents = 0;
+  readonly #io: Terminal;
 
   constructor(
-    private readonly io: Terminal,
+    io: Terminal,
     readonly format: Format,
-  ) {}
+  ) {
+    this.#io = io;
+  }
 
   /** Whether the output is for programs. */
   get isStructured(): boolean {
@@ -38,7 +41,7 @@ export class Printer {
   rows<T>(kind: string, rows: readonly T[], view: View<T>): void {
     if (this.data(kind, rows)) return;
     const columns = Object.entries({ ...view.columns, ...(this.format === 'wide' && view.wide) });
-    this.table(
+    this.#table(
       columns.map(([name]) => name),
       rows.map((row) => columns.map(([, cell]) => cell(row))),
     );
@@ -47,23 +50,23 @@ export class Printer {
   /** Prints one object. For people, that is the lines of `text`, or else a table of its fields. */
   one(kind: string, value: object, text?: string | readonly string[]): void {
     if (this.data(kind, value)) return;
-    if (text === undefined) this.table(['field', 'value'], Object.entries(value));
-    else for (const line of [text].flat()) this.io.out(`${printable(line)}\n`);
+    if (text === undefined) this.#table(['field', 'value'], Object.entries(value));
+    else for (const line of [text].flat()) this.#io.out(`${printable(line)}\n`);
   }
 
   /** Prints PASS or FAIL for each check, and returns whether all have passed. */
   checks(results: readonly CheckResult[]): boolean {
     if (!this.data('results', results)) {
       for (const { pass, text } of results)
-        this.io.styled(`${painted(pass ? 'PASS' : 'FAIL', this.io)}: ${printable(text)}\n`);
+        this.#io.styled(`${painted(pass ? 'PASS' : 'FAIL', this.#io)}: ${printable(text)}\n`);
     }
     return results.every(({ pass }) => pass);
   }
 
   /** Prints one item of a stream: a line of JSON, or a YAML document. */
   item(value: object): void {
-    if (this.format === 'yaml') this.yaml(value);
-    else this.io.out(`${JSON.stringify(value)}\n`);
+    if (this.format === 'yaml') this.#yaml(value);
+    else this.#io.out(`${JSON.stringify(value)}\n`);
   }
 
   /** Prints a versioned document if the output is for programs, and returns whether it is. */
@@ -74,15 +77,15 @@ export class Printer {
 
   /** Prints a value that has a format of its own, without the version. `usual` applies unless the output is for programs. */
   bare(value: unknown, usual: 'json' | 'yaml'): void {
-    if ((this.isStructured ? this.format : usual) === 'yaml') this.yaml(value);
-    else this.io.out(`${JSON.stringify(value, null, 2)}\n`);
+    if ((this.isStructured ? this.format : usual) === 'yaml') this.#yaml(value);
+    else this.#io.out(`${JSON.stringify(value, null, 2)}\n`);
   }
 
-  private table(head: readonly string[], rows: readonly (readonly unknown[])[]): void {
-    this.io.styled(table(head, rows, (cell) => painted(cell, this.io)));
+  #table(head: readonly string[], rows: readonly (readonly unknown[])[]): void {
+    this.#io.styled(table(head, rows, (cell) => painted(cell, this.#io)));
   }
 
-  private yaml(value: unknown): void {
+  #yaml(value: unknown): void {
     const document = new Document(value);
     visit(document, {
       // Escapes have their meaning only within double quotes.
@@ -90,6 +93,6 @@ export class Printer {
         if (typeof node.value === 'string' && printable(node.value) !== node.value) node.type = Scalar.QUOTE_DOUBLE;
       },
     });
-    this.io.out(`${this.#documents++ > 0 ? '---\n' : ''}${document.toString()}`);
+    this.#io.out(`${this.#documents++ > 0 ? '---\n' : ''}${document.toString()}`);
   }
 }

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { Io } from '../io.js';
 
 /** Control characters, and those that reorder text or break a line. */
@@ -27,12 +27,12 @@ export function terminalOf(io: Io): Terminal {
     out: (text) => io.out(printableLines(text)),
     async outBytes(bytes) {
       if (io.outBytes !== undefined) return io.outBytes(bytes);
-      if (!isUtf8(bytes)) throw new RaftError('RAFT_VALIDATION', 'the output is not text: give `run` an `outBytes`');
+      if (!isUtf8(bytes)) throw invalidArgument('the output is not text: give `run` an `outBytes`');
       io.out(Buffer.from(bytes).toString());
     },
     input() {
       if (io.input !== undefined) return io.input();
-      throw new RaftError('RAFT_VALIDATION', 'there is no standard input: give `run` an `input`, or name a file');
+      throw invalidArgument('there is no standard input: give `run` an `input`, or name a file');
     },
     isInputRedirected: () => io.isInputRedirected?.() ?? io.input !== undefined,
     note: (text) => io.note(printableLines(text)),

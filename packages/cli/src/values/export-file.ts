@@ -2,8 +2,10 @@
  * The file of `raft kv export`: one line of JSON per key, between a first line that names the format and a last one that counts the
  * keys. A file without those two, as another program may write it, can be imported too.
  */
+
 import { isUtf8 } from 'node:buffer';
-import { RaftError } from '@raft/core';
+import type { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { isJsonText, type WireEntry, type WireValue } from '@raft/kv/etcd';
 import { jsonArgument } from '../json-argument.js';
 import { ofJson } from './stored.js';
@@ -26,33 +28,33 @@ export function pairLine({ key, value, encoding }: WireEntry): string {
 export async function pairsOf(lines: AsyncIterable<Buffer>, name: string): Promise<Pair[]> {
   const pairs: Pair[] = [];
   let [number, isFramed, hasEnded] = [0, false, false];
-  const invalid = (why: string): RaftError => new RaftError('RAFT_VALIDATION', `nothing was sent: ${name} ${why}`);
+  const fileError = (why: string): RaftError => invalidArgument(`nothing was sent: ${name} ${why}`);
   for await (const line of lines) {
     number++;
     const fields = await fieldsOf(line, `line ${number} of ${name}`);
     if (fields === undefined) continue;
-    if (hasEnded) throw invalid(`goes on after its end, in line ${number}. Import one export at a time`);
+    if (hasEnded) throw fileError(`goes on after its end, in line ${number}. Import one export at a time`);
     if (fields.format === format && pairs.length === 0) {
-      if (fields.version !== version) throw invalid(`has format version ${fields.version}. Use a newer CLI`);
+      if (fields.version !== version) throw fileError(`has format version ${fields.version}. Use a newer CLI`);
       isFramed = true;
     } else if (!('key' in fields) && typeof fields.keys === 'number') {
       const edited = 'If you have edited it, remove its first and last lines';
-      if (fields.keys !== pairs.length) throw invalid(`has ${pairs.length} of its ${fields.keys} keys. ${edited}`);
+      if (fields.keys !== pairs.length) throw fileError(`has ${pairs.length} of its ${fields.keys} keys. ${edited}`);
       hasEnded = true;
     } else {
       const problem = pairProblem(fields);
-      if (problem !== undefined) throw invalid(`is not valid in line ${number}: ${problem}`);
+      if (problem !== undefined) throw fileError(`is not valid in line ${number}: ${problem}`);
       pairs.push(fields as unknown as Pair);
     }
   }
-  if (isFramed && !hasEnded) throw invalid(`is cut off after line ${number}. Export it again`);
-  if (!isFramed && pairs.length === 0) throw invalid('is empty');
+  if (isFramed && !hasEnded) throw fileError(`is cut off after line ${number}. Export it again`);
+  if (!isFramed && pairs.length === 0) throw fileError('is empty');
   return pairs;
 }
 
 /** Undefined for a blank line. */
 async function fieldsOf(line: Buffer, name: string): Promise<Readonly<Record<string, unknown>> | undefined> {
-  if (!isUtf8(line)) throw new RaftError('RAFT_VALIDATION', `nothing was sent: ${name} is not UTF-8`);
+  if (!isUtf8(line)) throw invalidArgument(`nothing was sent: ${name} is not UTF-8`);
   const text = line.toString().replace(/^\ufeff/, '');
   return text.trim() === '' ? undefined : Object(await jsonOf(text, name));
 }
@@ -63,8 +65,7 @@ async function jsonOf(text: string, name: string): Promise<unknown> {
     value = JSON.parse(text);
   } catch (cause) {
     const problem = `${name} is not valid JSON: ${(cause as Error).message}`;
-    throw new RaftError(
-      'RAFT_VALIDATION',
+    throw invalidArgument(
       `nothing was sent: ${problem}. Each line must be one whole object, as raft kv export writes it`,
       { cause },
     );

@@ -1,6 +1,8 @@
 /** How `raft kv put` reads its value. */
+
 import { isUtf8 } from 'node:buffer';
-import { RaftError } from '@raft/core';
+import type { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { isJsonText, type WireValue } from '@raft/kv/etcd';
 import { chunksOf, nameOfInput } from '../input.js';
 import { jsonArgument } from '../json-argument.js';
@@ -17,7 +19,7 @@ export interface ValueFlags {
 /** Far above any limit of a command, and small enough to end an endless input. */
 const maxInputBytes = 128 * 1024 * 1024;
 
-const refused = (why: string): RaftError => new RaftError('RAFT_VALIDATION', `nothing was sent: ${why}`);
+const refused = (why: string): RaftError => invalidArgument(`nothing was sent: ${why}`);
 
 export async function givenValue(argument: string | undefined, flags: ValueFlags, io: Terminal): Promise<WireValue> {
   if (flags.file !== undefined) {

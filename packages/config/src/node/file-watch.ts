@@ -6,12 +6,14 @@ import { unwatchFile, watchFile } from 'node:fs';
  */
 export class FileWatch {
   #settling: NodeJS.Timeout | undefined;
+  readonly #files: readonly string[];
+  readonly #intervalMs: number;
+  readonly #onChange: () => void;
 
-  constructor(
-    private readonly files: readonly string[],
-    private readonly intervalMs: number,
-    private readonly onChange: () => void,
-  ) {
+  constructor(files: readonly string[], intervalMs: number, onChange: () => void) {
+    this.#files = files;
+    this.#intervalMs = intervalMs;
+    this.#onChange = onChange;
     // The watch must not keep the process alive.
     for (const file of files) watchFile(file, { interval: intervalMs, persistent: false }, this.#changed);
     // The files may have changed before the first poll.
@@ -20,11 +22,11 @@ export class FileWatch {
 
   stop(): void {
     clearTimeout(this.#settling);
-    for (const file of this.files) unwatchFile(file, this.#changed);
+    for (const file of this.#files) unwatchFile(file, this.#changed);
   }
 
   readonly #changed = (): void => {
     clearTimeout(this.#settling);
-    this.#settling = setTimeout(this.onChange, this.intervalMs).unref();
+    this.#settling = setTimeout(this.#onChange, this.#intervalMs).unref();
   };
 }

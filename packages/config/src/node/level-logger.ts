@@ -7,18 +7,18 @@ const levels = ['trace', 'debug', 'info', 'warn', 'error', 'silent'] as const sa
 
 /** The log level that several loggers share. A reload can change it. */
 export class LogThreshold {
-  private lowest: number;
+  #lowest: number;
 
   constructor(config: ResolvedConfig) {
-    this.lowest = lowestOf(config);
+    this.#lowest = lowestOf(config);
   }
 
   adopt(config: ResolvedConfig): void {
-    this.lowest = lowestOf(config);
+    this.#lowest = lowestOf(config);
   }
 
   passes(level: Level): boolean {
-    return levels.indexOf(level) >= this.lowest;
+    return levels.indexOf(level) >= this.#lowest;
   }
 }
 

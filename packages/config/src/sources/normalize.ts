@@ -32,13 +32,16 @@ const schemaKey = 'storage.postgres.schema';
  * converted is left for the schema to reject.
  */
 export class Normalizer {
-  constructor(
-    private readonly layer: Layer,
-    private readonly context: Context,
-  ) {}
+  readonly #layer: Layer;
+  readonly #context: Context;
+
+  constructor(layer: Layer, context: Context) {
+    this.#layer = layer;
+    this.#context = context;
+  }
 
   normalized(kind: TextKind): Layer {
-    return { values: this.#section(this.layer.values, [], kind), originOf: (path) => this.layer.originOf(path) };
+    return { values: this.#section(this.#layer.values, [], kind), originOf: (path) => this.#layer.originOf(path) };
   }
 
   /** The value of one key; undefined if it is not set, or after an error was reported. */
@@ -64,7 +67,7 @@ export class Normalizer {
   }
 
   #expanded(text: string, type: Type, path: Path, kind: TextKind): unknown {
-    const { environment, usedVariables } = this.context;
+    const { environment, usedVariables } = this.#context;
     if (kind === 'file') this.#doubt(path, variableDoubt(text, type, environment));
     if (kind !== 'variable' && !hasVariables(text)) return this.#text(text, type, path, kind);
     const isSpelledOut = kind !== 'variable' && /[\r\n]$/.test(text);
@@ -94,7 +97,7 @@ export class Normalizer {
     const value = sharedKeys.has(pathText(path)) || pathText(path) === schemaKey ? text : withoutLineEnds(text);
     this.#doubt(path, doubtsAboutText(value, type, kind === 'variable'));
     return type.name === 'path'
-      ? resolvedPath(value, this.context.environment, (doubt) => this.#doubt(path, doubt))
+      ? resolvedPath(value, this.#context.environment, (doubt) => this.#doubt(path, doubt))
       : value;
   }
 
@@ -137,10 +140,11 @@ export class Normalizer {
   }
 
   #doubt(path: Path, doubt: Doubt | undefined): void {
-    if (doubt !== undefined) this.context.report({ severity: 'warning', ...doubt, path, ...this.layer.originOf(path) });
+    if (doubt !== undefined)
+      this.#context.report({ severity: 'warning', ...doubt, path, ...this.#layer.originOf(path) });
   }
 
   #report(path: Path, { found, must }: Pick<Finding, 'found' | 'must'>): undefined {
-    this.context.report({ path, must, ...(found !== undefined && { found }), ...this.layer.originOf(path) });
+    this.#context.report({ path, must, ...(found !== undefined && { found }), ...this.#layer.originOf(path) });
   }
 }

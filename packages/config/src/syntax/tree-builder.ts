@@ -34,11 +34,13 @@ export class TreeBuilder {
   #aliasLine: number | undefined;
   #keys = 0;
   #characters = 0;
+  readonly #lineAt: (offset: number) => number;
+  readonly #isLossy: boolean;
 
-  constructor(
-    private readonly lineAt: (offset: number) => number,
-    private readonly isLossy: boolean,
-  ) {}
+  constructor(lineAt: (offset: number) => number, isLossy: boolean) {
+    this.#lineAt = lineAt;
+    this.#isLossy = isLossy;
+  }
 
   build(document: Document.Parsed): ParsedDocument {
     this.#anchors.clear();
@@ -74,7 +76,7 @@ export class TreeBuilder {
     const { value, source = '' } = node;
     this.#characters += source.length;
     this.#check('bytes', this.#characters, node);
-    if (this.isLossy && source.includes('\ufffd')) {
+    if (this.#isLossy && source.includes('\ufffd')) {
       throw new TextError('is not UTF-8', 'be saved as UTF-8', this.#line(node));
     }
     if (typeof value === 'string') return withRestoredVariables(value);
@@ -158,6 +160,6 @@ export class TreeBuilder {
   }
 
   #line(node: unknown): number {
-    return this.lineAt((this.#yaml.isNode(node) && node.range?.[0]) || 0);
+    return this.#lineAt((this.#yaml.isNode(node) && node.range?.[0]) || 0);
   }
 }

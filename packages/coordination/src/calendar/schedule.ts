@@ -1,5 +1,5 @@
+import { invalidArgument } from '@raft/core/internal';
 import { type CronFields, CronTicks, type KvScheduleRule } from '@raft/kv/internal';
-import { invalid } from '../options.js';
 import { parseExpression } from './expression.js';
 import { Zone } from './zone.js';
 
@@ -21,18 +21,20 @@ export class Schedule {
     try {
       this.#zone = Zone.named(timeZone);
     } catch (cause) {
-      throw invalid(`'${timeZone}' is not a time zone: use a name such as 'Europe/Berlin' or 'UTC'`, cause);
+      throw invalidArgument(`'${timeZone}' is not a time zone: use a name such as 'Europe/Berlin' or 'UTC'`, { cause });
     }
     // Check the number of fields here, because the parser would silently fill in missing ones.
     if (typeof expression !== 'string' || !/^\s*(@\w+|(\S+\s+){4,5}\S+)\s*$/.test(expression)) {
-      throw invalid(`'${expression}' is not a cron expression: ${help}`);
+      throw invalidArgument(`'${expression}' is not a cron expression: ${help}`);
     }
     try {
       this.#fields = parseExpression(expression, seed);
       this.#ticks = new CronTicks(this.#fields, this.#zone);
       if (this.after(now) === Infinity) throw new Error('no date matches it');
     } catch (cause) {
-      throw invalid(`'${expression}' is not a cron expression (${(cause as Error).message}): ${help}`, cause);
+      throw invalidArgument(`'${expression}' is not a cron expression (${(cause as Error).message}): ${help}`, {
+        cause,
+      });
     }
   }
 

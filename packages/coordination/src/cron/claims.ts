@@ -1,9 +1,10 @@
 /** The transactions that claim a run and record its outcome. */
+
 import { RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { KvCondition } from '@raft/kv';
 import { thisProcess } from '../keys.js';
 import { revokeQuietly } from '../locks/line.js';
-import { invalid } from '../options.js';
 import type { Claim } from './planner.js';
 import { messageOf } from './reporter.js';
 import { perform } from './run.js';
@@ -78,7 +79,7 @@ function stepsOf(job: CronSteps, { tick, token }: Claim): readonly Step[] {
   if (Array.isArray(steps)) return [...steps];
   // If `steps` was async, prevent an unhandled rejection.
   Promise.resolve(steps).catch(() => {});
-  throw invalid('steps must return an array of the steps of a transaction, and cannot be async');
+  throw invalidArgument('steps must return an array of the steps of a transaction, and cannot be async');
 }
 
 function runOf({ kv }: Setup, { tick, isManual }: Claim): CronRun {

@@ -1,10 +1,11 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import type { ApplyOptions, ReadOptions } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import type { KvCondition, KvEntry } from '@raft/kv';
 import { kindPrefix, recipeName } from '@raft/kv/internal';
 import { type Kv, prefixOf } from '../keys.js';
-import { checkKv, invalid } from '../options.js';
+import { checkKv } from '../options.js';
 import { rules } from '../rules.js';
 import { statusOf } from './status.js';
 import { type Step, Stored } from './stored.js';
@@ -27,7 +28,7 @@ export function controlsOf(kv: Kv, name: string, mustExist: boolean): CronContro
       call,
     );
     if (ok || !mustExist || results[0] !== null) return;
-    throw invalid(`there is no schedule '${name}': check the name, or start an instance that runs it`);
+    throw invalidArgument(`there is no schedule '${name}': check the name, or start an instance that runs it`);
   };
   return {
     async pause(options) {
@@ -63,7 +64,7 @@ export function cronSchedule(kv: Kv, name: string): CronSchedule {
         rules.removeSchedule.check(options, arguments[1]),
       );
       if (removed.ok) return removed.results[0].deleted > 0;
-      throw invalid(
+      throw invalidArgument(
         `the schedule '${name}' has a run in progress: stop its instances, or wait until the run has ended`,
       );
     },

@@ -1,8 +1,9 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
+import { invalidArgument } from '@raft/core/internal';
 import { Schedule } from '../calendar/schedule.js';
 import { type Kv, prefixOf } from '../keys.js';
-import { checkInteger, checkKv, checkTtl, defaultTtlMs, invalid } from '../options.js';
+import { checkKv, defaultTtlMs } from '../options.js';
 import { checkCallback, rules } from '../rules.js';
 import { controlsOf } from './controls.js';
 import { Instance } from './instance.js';
@@ -23,15 +24,12 @@ export function cron(
 ): CronJob {
   checkKv(kv);
   const given = rules.cron.check(options, arguments[5]) ?? {};
-  const { timeZone = 'UTC', missed = 'skip', graceMs = 30_000, ttlMs = defaultTtlMs } = given;
-  const timeoutMs = given.timeoutMs ?? undefined;
+  const { timeZone = 'UTC', missed = 'skip', graceMs = 30_000, ttlMs = defaultTtlMs, timeoutMs } = given;
   const prefix = prefixOf('cron', name);
   const schedule = new Schedule(expression, timeZone, name, kv.clock.wallNow());
   checkJob(job, timeoutMs);
-  if (!['skip', 'once', 'all'].includes(missed)) throw invalid(`missed must be skip, once or all, not '${missed}'`);
-  checkInteger('graceMs', graceMs, 1);
-  checkTtl(ttlMs);
-  if (timeoutMs !== undefined) checkInteger('timeoutMs', timeoutMs, 1);
+  if (!['skip', 'once', 'all'].includes(missed))
+    throw invalidArgument(`missed must be skip, once or all, not '${missed}'`);
   const reporter = new Reporter(name, given.onError ?? undefined);
   const instance = new Instance({ kv, name, prefix, schedule, missed, graceMs, ttlMs, timeoutMs, reporter }, job);
   return {
@@ -55,6 +53,9 @@ function checkJob(job: unknown, timeoutMs: number | undefined): void {
   if (typeof job === 'function') return;
   const { steps, ...others } = Object(job);
   if (typeof steps !== 'function' || Object.keys(others).length > 0)
-    throw invalid('the job must be a function, or { steps } with a function: cron(kv, name, expression, job, options)');
-  if (timeoutMs !== undefined) throw invalid('steps take no timeoutMs, because they are applied with the claim');
+    throw invalidArgument(
+      'the job must be a function, or { steps } with a function: cron(kv, name, expression, job, options)',
+    );
+  if (timeoutMs !== undefined)
+    throw invalidArgument('steps take no timeoutMs, because they are applied with the claim');
 }

@@ -1,4 +1,5 @@
 import { RaftError, type Timer } from '@raft/core';
+import { Backoff } from '@raft/core/internal';
 import { nextEvent, Scope, sleep } from '../waiting.js';
 import { claimAndRun, claimWithSteps } from './claims.js';
 import { toleranceMs } from './gaps.js';
@@ -11,7 +12,6 @@ import type { CronContext, CronSteps } from './types.js';
 
 /** A waiting instance compares its plan with its clock at least this often, because that clock can jump. */
 const recheckMs = 60_000;
-const retryAfterMs = 500;
 /** How long to wait for another instance to confirm a stored tick that looks like a future one here. */
 const objectionMs = 1_000;
 
@@ -45,6 +45,7 @@ export class Instance {
 
   async #loop(signal: AbortSignal): Promise<void> {
     const { kv, reporter } = this.#setup;
+    const backoff = new Backoff(kv.clock, { firstMs: 500, maxMs: 1_000 });
     while (!signal.aborted) {
       try {
         await this.#step(signal);
@@ -54,7 +55,7 @@ export class Instance {
         if (signal.aborted || code === 'RAFT_STOPPED') return;
         if (code !== 'RAFT_COMPACTED' && code !== 'RAFT_NOT_STARTED')
           reporter.remind('cluster', code, kv.clock.wallNow(), () => error);
-        await sleep(kv.clock, retryAfterMs, signal);
+        await sleep(kv.clock, backoff.nextMs(), signal);
       }
     }
   }

@@ -1,6 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
+import { invalidArgument } from '@raft/core/internal';
 import { type Kv, prefixOf, thisProcess } from '../keys.js';
-import { checkKv, invalid } from '../options.js';
+import { checkKv } from '../options.js';
 import { rules } from '../rules.js';
 
 /** The shape of node-cron's `RunCoordinator`. */
@@ -18,7 +19,7 @@ export function nodeCronCoordinator(kv: Kv): NodeCronCoordinator {
   return {
     async shouldRun(key, ttlMs) {
       if (typeof ttlMs !== 'number' && Number.isNaN(Number(ttlMs ?? 0)))
-        throw invalid('shouldRun takes a key and a number of milliseconds');
+        throw invalidArgument('shouldRun takes a key and a number of milliseconds');
       const options = { ttlMs: ttlMs > minClaimMs ? Math.ceil(ttlMs) : minClaimMs };
       return (await kv.cas(`${prefixOf('node-cron', key)}claim`, { version: 0 }, thisProcess(), options)).ok;
     },

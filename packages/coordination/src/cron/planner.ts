@@ -1,6 +1,6 @@
 import type { RaftError, ReadOptions } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { gapInHistory, wereMissed } from '../compat/cron-past.js';
-import { invalid } from '../options.js';
 import { clipped, closed, type Gap, gapAt, maxGaps, opened, toleranceMs } from './gaps.js';
 import { inFuture, overrun } from './problems.js';
 import { repeatMs } from './reporter.js';
@@ -60,7 +60,7 @@ export class Planner {
     if (tick === undefined) return this.#begin(stored, now);
     const claimed = stored.number('tick');
     if (claimed === undefined)
-      throw invalid(`${tick.key} is not a time. To start the schedule again, delete ${tick.key}`);
+      throw invalidArgument(`${tick.key} is not a time. To start the schedule again, delete ${tick.key}`);
     if (tick.version < reading.restoredRevision) return this.#skipLostTicks(stored, claimed, now);
     const { state } = stored;
     if (state === undefined) return this.#inherit(stored, claimed, now, reading);
@@ -103,7 +103,11 @@ export class Planner {
     const steps = this.#store(stored, this.#fresh(stored, claimed, []), since);
     if (isSame || missed === 'skip') return { kind: 'write', steps };
     const what = `the ticks after ${iso(claimed)} up to ${iso(since)} are skipped, because an earlier release may have had another expression`;
-    return { kind: 'write', steps, notice: invalid(`${what}. To run them nevertheless, set ${prefix}since to 0`) };
+    return {
+      kind: 'write',
+      steps,
+      notice: invalidArgument(`${what}. To run them nevertheless, set ${prefix}since to 0`),
+    };
   }
 
   /**
@@ -116,7 +120,7 @@ export class Planner {
     if (state !== undefined) steps.push(stored.set('state', { ...state, gaps: clipped(state.gaps, now) }));
     if (missed === 'skip' || stored.isPaused || schedule.after(claimed) > now) return { kind: 'write', steps };
     const what = `the cluster was restored, and the ticks after ${iso(claimed)} up to ${iso(now)} are skipped, because they may have run`;
-    const notice = invalid(`${what}. To run them nevertheless, set ${prefix}tick to ${claimed}`);
+    const notice = invalidArgument(`${what}. To run them nevertheless, set ${prefix}tick to ${claimed}`);
     return { kind: 'write', steps, notice };
   }
 
@@ -233,7 +237,7 @@ export class Planner {
         stored.set('state', { ...state, gaps: opened(state.gaps, gap, after), ...(isOwn && this.#dueAt(due)) }),
       ];
       const next = `The schedule continues by this clock, which says ${iso(now)}, and repeats no tick`;
-      return { kind: 'doubt', steps, notice: invalid(`${what}, and no instance agrees with that. ${next}`) };
+      return { kind: 'doubt', steps, notice: invalidArgument(`${what}, and no instance agrees with that. ${next}`) };
     }
     this.standsUntil = schedule.after(state.claimed);
     reporter.remind('future', 0, now, () => inFuture(state.claimed, prefix));

@@ -1,10 +1,12 @@
 import { RaftError } from '@raft/core';
-import { invalid } from '../options.js';
+import { invalidArgument } from '@raft/core/internal';
 import { iso } from './stored.js';
 
 export function inFuture(claimed: number, prefix: string): RaftError {
   const what = `ticks are claimed up to ${iso(claimed)}, which is in the future here, so this instance runs none until then`;
-  return invalid(`${what}. Correct the instances' clocks; to start the schedule again from now, delete ${prefix}tick`);
+  return invalidArgument(
+    `${what}. Correct the instances' clocks; to start the schedule again from now, delete ${prefix}tick`,
+  );
 }
 
 export function overrun(instance: string | undefined, startedAt: string | undefined, tick: number): RaftError {

@@ -3,8 +3,8 @@
  * checks that the line is empty or has a contender with the same number. A contender with a different number thus never
  * joins, not even briefly, which could mislead a third one.
  */
+import { invalidArgument } from '@raft/core/internal';
 import type { KvCondition, KvEntry } from '@raft/kv';
-import { invalid } from '../options.js';
 
 /** The steps that read what `nextProof` needs. */
 export function surveyOf(prefix: string, markers: string) {
@@ -38,7 +38,7 @@ export function nextProof(
     (value as { permits?: number } | null)?.permits ?? permits;
   // Trust the first contender. The last may be of an earlier release, which joins before it checks its number.
   if (permitsOf(first) !== permits) {
-    throw invalid(
+    throw invalidArgument(
       `the semaphore is in use with ${permitsOf(first)} permits, not ${permits}: give the same number, or use another name`,
     );
   }

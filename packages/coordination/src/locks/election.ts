@@ -2,9 +2,10 @@
 
 import { isUint8Array } from 'node:util/types';
 import type { ReadOptions } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type JsonFields, type JsonValue, type KvEntry, plainValue } from '@raft/kv';
 import { type Kv, prefixOf, sequenceOf } from '../keys.js';
-import { checkKv, invalid } from '../options.js';
+import { checkKv } from '../options.js';
 import { rules } from '../rules.js';
 import { nextEvent, persist, unlessStopped, withSignal } from '../waiting.js';
 import type { Held, Place } from './line.js';
@@ -54,9 +55,10 @@ export async function* campaign<T = never>(
 async function becomeLeader<T>(kv: Kv, name: string, call: ElectOptions<T>): Promise<Held> {
   const line = lineOf(prefixOf('election', name), call);
   const value = call.value === undefined ? line.value : (plainValue(call.value, 'value') as JsonValue);
-  if (isUint8Array(value)) throw invalid('the value of a candidate must be JSON, not bytes');
+  if (isUint8Array(value)) throw invalidArgument('the value of a candidate must be JSON, not bytes');
   // Contenders read their neighbours' values, and must get them in one page.
-  if (JSON.stringify(value)?.length > maxValueLength) throw invalid('the value of a candidate must be at most 64 KiB');
+  if (JSON.stringify(value)?.length > maxValueLength)
+    throw invalidArgument('the value of a candidate must be at most 64 KiB');
   return acquire(kv, { ...line, value }, call, `this candidate did not become the leader of '${name}'`);
 }
 

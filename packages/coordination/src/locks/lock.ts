@@ -1,6 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
+import { invalidArgument } from '@raft/core/internal';
 import { type Kv, prefixOf, thisProcess } from '../keys.js';
-import { checkInteger, checkKv, checkTtl, defaultTtlMs, invalid } from '../options.js';
+import { checkKv, defaultTtlMs } from '../options.js';
 import { rules } from '../rules.js';
 import { persist, type WaitOptions } from '../waiting.js';
 import { enter, type Held, type Line } from './line.js';
@@ -17,8 +18,6 @@ export interface SemaphoreOptions extends LockOptions {
   /** How many may hold it at once, 1 to 5 000. All contenders must give the same number. */
   readonly permits: number;
 }
-
-const maxPermits = 5_000;
 
 /** Waits for a lock, in the order of arrival. It is renewed until it is released. Not reentrant. */
 export async function lock(kv: Kv, name: string, options: LockOptions = {}): Promise<Held> {
@@ -39,7 +38,8 @@ export async function withLock<T>(
   options: LockOptions = {},
 ): Promise<T> {
   checkKv(kv);
-  if (typeof fn !== 'function') throw invalid('the third argument must be a function: withLock(kv, name, fn, options)');
+  if (typeof fn !== 'function')
+    throw invalidArgument('the third argument must be a function: withLock(kv, name, fn, options)');
   const call = rules.withLock.check(options, arguments[4]) ?? {};
   const held = await acquire(kv, lineOf(prefixOf('lock', name), call), call, `the lock '${name}' was not acquired`);
   try {
@@ -71,14 +71,12 @@ export async function tryLock(
 export async function semaphore(kv: Kv, name: string, options: SemaphoreOptions): Promise<Held> {
   checkKv(kv);
   const { permits, ...call } = rules.semaphore.required(options, arguments[3]);
-  checkInteger('permits', permits, 1, maxPermits);
   const prefix = prefixOf('semaphore', name);
   const line = { ...lineOf(prefix, call), permits, markers: `${prefixOf('semaphore-permits', name)}${permits}/` };
   return acquire(kv, line, call, `no permit of the semaphore '${name}' was acquired`);
 }
 
 export function lineOf(prefix: string, { ttlMs = defaultTtlMs }: LockOptions): Line {
-  checkTtl(ttlMs);
   return { prefix, permits: 1, ttlMs, value: thisProcess() };
 }
 

@@ -1,7 +1,7 @@
 import { type ApplyOptions, RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { type KvClaimedJob, plainValue } from '@raft/kv';
 import { progressProblem, type QueueTxnStep } from '@raft/kv/internal';
-import { checkInteger, invalid } from '../options.js';
 import { type QueueApi, tooOld } from './api.js';
 import type { Consumer, Ending } from './consumer.js';
 import { errorText, isUnrecoverable, resultDropped } from './errors.js';
@@ -71,7 +71,9 @@ export class Delivery<T> {
     try {
       const value = plainValue(result, 'result');
       if (sizeOf(value) <= maxResultBytes) return { ...step, value };
-      throw invalid(`a result may have at most ${maxResultBytes} bytes: store it elsewhere, and give its address`);
+      throw invalidArgument(
+        `a result may have at most ${maxResultBytes} bytes: store it elsewhere, and give its address`,
+      );
     } catch (error) {
       if (settings.keepResultsMs > 0) throw error;
       return this.ackStepWithout(error);
@@ -129,12 +131,11 @@ export class Delivery<T> {
   }
 
   #nack({ delayMs, error, ...options }: NackOptions): Promise<boolean> {
-    if (delayMs !== undefined) checkInteger('delayMs', delayMs, 0);
     return this.send(this.requeueStep('nack', error ?? undefined, delayMs), options);
   }
 
   #snooze(delayMs: number, options: ApplyOptions | undefined): Promise<boolean> {
-    checkInteger('the delay of snooze', typeof delayMs === 'number' ? Math.ceil(delayMs) : delayMs, 0, 1e12);
+    rules.snoozeDelay.check({ delayMs: typeof delayMs === 'number' ? Math.ceil(delayMs) : delayMs });
     // Without a delay the job would keep its place, and could block the queue.
     return this.send(this.requeueStep('release', undefined, Math.max(leastSnoozeMs, Math.ceil(delayMs))), options);
   }
@@ -152,7 +153,7 @@ export class Delivery<T> {
   #setProgress(given: unknown): Promise<boolean> {
     const value = plainValue(given, 'progress');
     const problem = progressProblem(value);
-    if (problem !== undefined) throw invalid(problem);
+    if (problem !== undefined) throw invalidArgument(problem);
     this.progress ??= new ProgressWriter(this.#source.api.kv.clock, (latest) => this.#writeProgress(latest));
     return this.progress.set(structuredClone(value));
   }

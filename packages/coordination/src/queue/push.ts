@@ -1,8 +1,8 @@
 import { isDate, isUint8Array } from 'node:util/types';
 import { type ApplyOptions, RaftError } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import { jobOptionsProblem, type KvPushStep, type KvTxn, plainValue } from '@raft/kv';
 import { jobOptionNames, type KvJobOptions, ownIdProblem, writeInParts } from '@raft/kv/internal';
-import { invalid } from '../options.js';
 import type { QueueApi } from './api.js';
 import { rules } from './rules.js';
 import { firstProbe, traceOf } from './tracing.js';
@@ -33,7 +33,7 @@ export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): Kv
   if (options.id !== undefined) options.id = checkId(options.id);
   if (options.runAt !== undefined) options.runAt = dateOf(options.runAt);
   const problem = jobOptionsProblem(options);
-  if (problem !== undefined) throw invalid(problem);
+  if (problem !== undefined) throw invalidArgument(problem);
   if (options.delayMs === 0) delete options.delayMs;
   if (options.priority === 0) delete options.priority;
   return options;
@@ -43,14 +43,14 @@ export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): Kv
 export function checkId(given: unknown): string {
   const id = Number.isSafeInteger(given) ? String(given) : given;
   const problem = ownIdProblem(id);
-  if (problem !== undefined) throw invalid(problem);
+  if (problem !== undefined) throw invalidArgument(problem);
   return id as string;
 }
 
 function dateOf(given: unknown): number {
   if (isDate(given) && !Number.isNaN(given.getTime())) return Math.max(0, given.getTime());
   if (typeof given === 'number' && given >= leastDate) return Math.ceil(given);
-  throw invalid('runAt must be a valid Date, or milliseconds since 1970. For a time from now, give delayMs');
+  throw invalidArgument('runAt must be a valid Date, or milliseconds since 1970. For a time from now, give delayMs');
 }
 
 export function stepOf({ name }: QueueApi, value: unknown, options: KvJobOptions, path = 'value'): Step {

@@ -1,6 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import type { ApplyOptions, ReadOptions, ReadResult } from '@raft/core';
+import { invalidArgument } from '@raft/core/internal';
 import {
   fromWire,
   type JsonValue,
@@ -13,7 +14,7 @@ import { mayBeTooOld, retentionProblem } from '@raft/kv/internal';
 import { Schedule } from '../calendar/schedule.js';
 import { UpgradingConsumer } from '../compat/queue-upgrade.js';
 import type { Kv } from '../keys.js';
-import { checkInteger, checkKv, invalid } from '../options.js';
+import { checkKv } from '../options.js';
 import { persist, type WaitOptions } from '../waiting.js';
 import { QueueApi, readQueue } from './api.js';
 import type { Consumer } from './consumer.js';
@@ -71,14 +72,15 @@ const newerStatus = { completed: 0, schedules: 0, retention: { completed: null, 
  */
 export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions = {}): Queue<T> {
   checkKv(kv);
-  const { ackWithinMs = 30_000, keepResultsMs, ...defaults } = rules.queue.check(options, arguments[3]) ?? {};
-  checkInteger('ackWithinMs', ackWithinMs, 1);
-  checkInteger('keepResultsMs', keepResultsMs ?? 0, 0, 1e12);
-  const settings = { ackWithinMs, keepResultsMs: keepResultsMs ?? 3_600_000 };
-  return new JobQueue(new QueueApi(kv, name), settings, jobOptionsOf(defaults));
+  const {
+    ackWithinMs = 30_000,
+    keepResultsMs = 3_600_000,
+    ...defaults
+  } = rules.queue.check(options, arguments[3]) ?? {};
+  return new JobQueue(new QueueApi(kv, name), { ackWithinMs, keepResultsMs }, jobOptionsOf(defaults));
 }
 
-/** All queues that have a job, a worker that waits, a result, a setting or a failure, by name. */
+/** All queues that have a job, a worker that waits, a record of a completed job, a setting or a failure, by name. */
 export async function listQueues(kv: Kv, options?: ReadOptions): Promise<QueueStatus[]> {
   checkKv(kv);
   const call = rules.listQueues.check(options, arguments[2]);
@@ -129,13 +131,11 @@ class JobQueue<T> implements Queue<T> {
   work(handler: (job: RunningJob<T>) => unknown, options?: WorkOptions<T>): QueueWorker {
     if (typeof handler !== 'function') throw rules.work.error('takes the handler first: work(handler, options)');
     const { concurrency = 1, onError } = rules.work.check(options, arguments[2]) ?? {};
-    checkInteger('concurrency', concurrency, 1);
     const source = { api: this.#api, consumer: this.#newConsumer(), settings: this.#settings };
     const worker = new Worker(source, handler, concurrency, onError ?? undefined);
     // `stop` is often used as an event listener, so only a plain object counts as options.
     const stop = async (given?: { readonly timeoutMs?: number }): Promise<void> => {
       const { timeoutMs = 30_000 } = (given?.constructor === Object && rules.stop.check(given)) || {};
-      checkInteger('timeoutMs', timeoutMs, 0);
       await worker.stop(timeoutMs);
     };
     return {
@@ -143,8 +143,7 @@ class JobQueue<T> implements Queue<T> {
       pause: () => worker.configure({ paused: true }),
       resume: () => worker.configure({ paused: false }),
       setConcurrency(wanted) {
-        checkInteger('concurrency', wanted, 1);
-        worker.configure({ concurrency: wanted });
+        worker.configure(rules.setConcurrency.required({ concurrency: wanted }));
       },
       get paused() {
         return worker.settings.paused;
@@ -162,13 +161,11 @@ class JobQueue<T> implements Queue<T> {
 
   async configureWorker(id: string, settings: Partial<WorkerSettings>, options?: WaitOptions): Promise<boolean> {
     const changes = rules.workerSettings.required(settings);
-    checkInteger('concurrency', changes.concurrency ?? 1, 1);
     return requestSettings(this.#api, checkId(id), changes, rules.configureWorker.check(options));
   }
 
   events(options?: QueueEventsOptions): AsyncGenerator<QueueEvent, void> {
     const given = rules.events.check(options) ?? {};
-    checkInteger('from', given.from ?? 1, 1);
     return eventsOf(this.#api, given);
   }
 
@@ -193,7 +190,6 @@ class JobQueue<T> implements Queue<T> {
 
   async schedules(options?: ListOptions): Promise<SchedulePage<T>> {
     const { after, limit = 100, ...call } = rules.schedules.check(options) ?? {};
-    checkInteger('limit', limit, 1, 1_000);
     const query = { read: 'schedules', queue: this.#api.name, limit, after: after ?? '' } as const;
     const { schedules, next } = await this.#read<SchedulePage<T>>('schedules', query, call);
     return { schedules: schedules.map(fromWire), next };
@@ -243,7 +239,6 @@ class JobQueue<T> implements Queue<T> {
   list(state: ListedState, options?: ListOptions): Promise<JobPage<JobInfo<T>>>;
   async list(state: ListedState, options?: ListOptions): Promise<JobPage<unknown>> {
     const { after, limit = 100, ...call } = rules.list.check(options, arguments[2]) ?? {};
-    checkInteger('limit', limit, 1, 1_000);
     const query = { read: 'jobs', queue: this.#api.name, state: checkState(state), limit, after: after ?? '' } as const;
     const { jobs, next } = await this.#read<JobPage<ListedRecord>>('list', query, call);
     return { jobs: state === 'completed' ? jobs.map(completedJobOf) : jobs.map(fromWire), next };
@@ -295,14 +290,14 @@ class JobQueue<T> implements Queue<T> {
     const call = rules.setLimits.check(options, arguments[2]);
     const given = rules.limits.pick(rules.limits.required(limits));
     const problem = queueSettingsProblem(given);
-    if (problem !== undefined) throw invalid(problem);
+    if (problem !== undefined) throw invalidArgument(problem);
     await this.#api.run('setLimits', { action: 'configure', ...given }, call);
   }
 
   async setRetention(retention: Partial<QueueRetention>, options?: ApplyOptions): Promise<void> {
     const given = rules.retention.pick(rules.retention.required(retention));
     const problem = retentionProblem(given);
-    if (problem !== undefined) throw invalid(problem);
+    if (problem !== undefined) throw invalidArgument(problem);
     await this.#api.run('setRetention', { action: 'retain', ...given }, rules.setRetention.check(options));
   }
 
@@ -323,7 +318,7 @@ class JobQueue<T> implements Queue<T> {
   /** Repeats a bulk step. Stops after the initial number of jobs, so that new jobs cannot keep it running forever. */
   async #repeat(action: KvQueueAction, options: ApplyOptions | undefined): Promise<number> {
     if (options?.session !== undefined && 'sequence' in options.session) {
-      throw invalid(`${action.action} can need several writes, and so takes no sequence number`);
+      throw invalidArgument(`${action.action} can need several writes, and so takes no sequence number`);
     }
     for (let done = 0, most = Number.POSITIVE_INFINITY, step = action; ; ) {
       const { count = 0, left = 0, next } = await this.#api.run(action.action, step, options);
@@ -337,5 +332,5 @@ class JobQueue<T> implements Queue<T> {
 
 function checkState(state: ListedState): ListedState {
   if (states.includes(state)) return state;
-  throw invalid(`the state of a job must be one of ${states.join(', ')}`);
+  throw invalidArgument(`the state of a job must be one of ${states.join(', ')}`);
 }

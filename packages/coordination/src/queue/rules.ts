@@ -18,15 +18,18 @@ const ofPush = { 'attempts backoff delayMs priority dedupeKey group runTimeoutMs
  */
 const isTime = (argument: unknown): boolean => typeof argument === 'number';
 
-const waiting = signal.with({ types: { timeoutMs: 'number' } });
+const positive = { min: 1 };
+const pageSize = { min: 1, max: 1_000 };
+const duration = { min: 0, max: 1e12 };
+
+const waiting = signal.with({ types: { timeoutMs: positive } });
 const taking = waiting.with({ lacks: { ...ofQueue, ...ofWorkers, 'group count batchSize autoAck ifAvailable': '' } });
 const retries = { attempts: 'unknown', backoff: 'unknown', maxStalls: 'unknown', runTimeoutMs: 'unknown' } as const;
 const ofAnyJob = { ...retries, priority: 'unknown', dedupeKey: 'unknown', group: 'unknown' } as const;
 const ofJob = {
   types: { ...ofAnyJob, delayMs: 'unknown', runAt: 'unknown', id: 'label' },
-  requests: [{ names: /^jobid$/, advice: 'give id' }],
   isRequest: (argument: unknown) => !(argument instanceof AbortSignal),
-  lacks: { repeat: 'use schedule()', at: 'give runAt', 'expect ttlMs lifo parent': '' },
+  lacks: { jobId: 'give id', repeat: 'use schedule()', at: 'give runAt', 'expect ttlMs lifo parent': '' },
 } as const;
 const counting = read.with({ lacks: { 'state status': 'counts() gives every state' } });
 
@@ -34,7 +37,7 @@ export const rules = {
   apply,
   queue: none.with({
     call: 'queue',
-    types: { ackWithinMs: 'unknown', keepResultsMs: 'unknown', ...retries },
+    types: { ackWithinMs: positive, keepResultsMs: duration, ...retries },
     lacks: {
       ...ofWorkers,
       ...ofPush,
@@ -49,7 +52,7 @@ export const rules = {
   pushStep: none.with({ call: 'pushStep', ...ofJob }),
   work: none.with({
     call: 'work',
-    types: { concurrency: 'unknown', onError: 'function' },
+    types: { concurrency: positive, onError: 'function' },
     lacks: {
       ...ofQueue,
       ...ofWorkers,
@@ -58,7 +61,8 @@ export const rules = {
       'timeoutMs batchSize autorun': '',
     },
   }),
-  stop: none.with({ call: 'stop', types: { timeoutMs: 'unknown' }, lacks: { force: 'give timeoutMs: 0' } }),
+  stop: none.with({ call: 'stop', types: { timeoutMs: { min: 0 } }, lacks: { force: 'give timeoutMs: 0' } }),
+  setConcurrency: none.with({ call: 'setConcurrency', types: { concurrency: { min: 1, isRequired: true } } }),
   take: taking.with({ call: 'take' }),
   jobs: taking.with({ call: 'jobs' }),
   finished: waiting.with({ call: 'finished' }),
@@ -67,23 +71,24 @@ export const rules = {
   status: counting.with({ call: 'status' }),
   list: read.with({
     call: 'list',
-    types: { after: 'string', limit: 'unknown' },
+    types: { after: 'string', limit: pageSize },
     lacks: { 'start reverse order group': '' },
   }),
   get: read.with({ call: 'get', types: { includeCompleted: 'boolean' } }),
-  events: signal.with({ call: 'events', types: { from: 'unknown' }, isStrict: true }),
+  events: signal.with({ call: 'events', types: { from: positive }, isStrict: true }),
   cancel: apply.with({ call: 'cancel' }),
   snooze: apply.with({ call: 'snooze' }),
+  snoozeDelay: none.with({ call: 'snooze', types: { delayMs: { ...duration, isRequired: true } } }),
   schedule: apply.with({ call: 'schedule', types: { ...ofAnyJob, timeZone: 'string' }, isStrict: true }),
   unschedule: apply.with({ call: 'unschedule' }),
   getSchedule: read.with({ call: 'getSchedule' }),
-  schedules: read.with({ call: 'schedules', types: { after: 'string', limit: 'unknown' } }),
+  schedules: read.with({ call: 'schedules', types: { after: 'string', limit: pageSize } }),
   workers: read.with({ call: 'workers' }),
   configureWorker: waiting.with({ call: 'configureWorker' }),
   workerSettings: none.with({
     call: 'the second argument of configureWorker',
     isStrict: true,
-    types: { paused: 'boolean', concurrency: 'unknown' },
+    types: { paused: 'boolean', concurrency: positive },
   }),
   setRetention: apply.with({ call: 'setRetention', lacks: { 'completed dead': 'it belongs in the first argument' } }),
   retention: none.with({
@@ -117,7 +122,7 @@ export const rules = {
   }),
   nack: apply.with({
     call: 'nack',
-    types: { delayMs: 'unknown', error: 'label' },
+    types: { delayMs: { min: 0 }, error: 'label' },
     isRequest: isTime,
     lacks: { 'backoff retryAfter retryIn': 'give delayMs', requeue: 'call ack() to drop the job', then: '' },
   }),

@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
 import type { Holding } from '@raft/core/internal';
+import { Backoff } from '@raft/core/internal';
 import type { KvQueueResult } from '@raft/kv';
 import { isTransient, Scope, sleep } from '../waiting.js';
 import type { Ending } from './consumer.js';
@@ -12,8 +13,6 @@ import { reporterOf } from './reporter.js';
 import { Runner } from './runner.js';
 import type { RunningJob, WorkerSettings, WorkOptions } from './types.js';
 
-const retryAfterMs = { transient: 100, lasting: 1_000 };
-
 interface Finished<T> {
   readonly execution: JobExecution<T>;
   readonly step: Ending;
@@ -25,6 +24,7 @@ interface Finished<T> {
  */
 export class Worker<T> {
   settings: WorkerSettings;
+  readonly #backoff: Readonly<Record<'transient' | 'lasting', Backoff>>;
   readonly #source: Source;
   readonly #runner: Runner<T>;
   readonly #registration: Registration;
@@ -50,6 +50,10 @@ export class Worker<T> {
     const { signal: draining } = this.#draining;
     this.settings = { concurrency, paused: false };
     this.#source = source;
+    this.#backoff = {
+      transient: new Backoff(source.api.kv.clock, { firstMs: 100, maxMs: 500 }),
+      lasting: new Backoff(source.api.kv.clock, { firstMs: 1_000, maxMs: 2_000 }),
+    };
     this.#report = reporterOf(api.name, onError);
     this.#runner = new Runner(source, {
       handler,
@@ -185,7 +189,11 @@ export class Worker<T> {
     if (this.#abandoned.signal.aborted) this.#finished.length = 0;
     if (signal.aborted) return;
     if (!isTransient(error)) this.#report(error);
-    await sleep(this.#source.api.kv.clock, retryAfterMs[isTransient(error) ? 'transient' : 'lasting'], signal);
+    await sleep(
+      this.#source.api.kv.clock,
+      this.#backoff[isTransient(error) ? 'transient' : 'lasting'].nextMs(),
+      signal,
+    );
   }
 
   async #exchange(): Promise<void> {

@@ -3,7 +3,7 @@
 import type { CallOptions } from '@raft/core';
 import { countWithKeys, maxCostInKeys } from '../compat/rate-limit-version-2.js';
 import { type Kv, prefixOf } from '../keys.js';
-import { checkInteger, checkKv } from '../options.js';
+import { checkKv } from '../options.js';
 import { rules } from '../rules.js';
 import { withSignal } from '../waiting.js';
 
@@ -37,9 +37,8 @@ const upgraded = new WeakSet<Kv>();
 export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions): Promise<RateLimitResult> {
   checkKv(kv);
   const { limit, windowMs, cost = 1, ...call } = rules.rateLimit.required(options, arguments[3]);
-  checkInteger('limit', limit, 1);
-  checkInteger('windowMs', windowMs, 1);
-  checkInteger('cost', cost, 0, limit);
+  if (cost > limit)
+    throw rules.rateLimit.error(`is not valid: cost must be an integer from 0 to ${limit}, not ${cost}`);
   // All keys stay under the name's prefix, where processes of earlier releases count them. The calls of those processes
   // do not say which limit they belong to, so they count towards each.
   const shared = prefixOf('rate', name);

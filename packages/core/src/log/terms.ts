@@ -11,7 +11,7 @@ export function isAfter(a: LogPosition, b: LogPosition): boolean {
   return a.term === b.term ? a.index > b.index : a.term > b.term;
 }
 
-interface Run {
+interface TermRun {
   readonly first: number;
   readonly term: number;
 }
@@ -25,7 +25,7 @@ export class TermIndex {
   start: LogPosition;
   /** The index of the last entry. */
   last: number;
-  private readonly runs: Run[] = [];
+  private readonly runs: TermRun[] = [];
 
   constructor(start: LogPosition = { index: 0, term: 0 }) {
     this.start = start;

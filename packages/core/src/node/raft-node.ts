@@ -24,6 +24,7 @@ import {
 import { hasState } from '../offline/open.js';
 import { type RecoverOptions, type RecoveryReport, recoverCluster } from '../offline/recover.js';
 import { type BackupInfo, type RestoreOptions, type RestoreResult, restore, verifyBackup } from '../offline/restore.js';
+import { invalidArgument } from '../util/invalid-argument.js';
 import { sharesMemory } from './config/codecs.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import type { Holdings } from './holdings.js';
@@ -31,7 +32,6 @@ import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod
 import type { LeadershipTask } from './leadership/tasks.js';
 import type { TransferResult } from './leadership/transfer.js';
 import type { Lifecycle } from './lifecycle.js';
-import { invalidCall } from './loop/error-factories.js';
 import { timeoutOf } from './loop/pending-calls.js';
 import { within } from './loop/with-deadline.js';
 import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership/changer.js';
@@ -201,8 +201,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * members to upgrade, unless all support `level`. From then on a node below `level` is not admitted.
    */
   requireFeatureLevel(level: number): void {
-    if (!Number.isInteger(level) || level < 1)
-      throw invalidCall('RAFT_VALIDATION', `level ${level} must be an integer from 1`);
+    if (!Number.isInteger(level) || level < 1) throw invalidArgument(`level ${level} must be an integer from 1`);
     this.lifecycle.running().capabilities.require(level);
   }
 
@@ -481,7 +480,7 @@ const nobody: Queryable<undefined, undefined> = { query: () => undefined };
 
 function checkIndex(name: string, index: number): void {
   if (Number.isInteger(index) && index >= 0) return;
-  throw invalidCall('RAFT_VALIDATION', `${name} ${index} must be the index of an entry, an integer`);
+  throw invalidArgument(`${name} ${index} must be the index of an entry, an integer`);
 }
 
 function expected(options: MembershipOptions | undefined): { readonly expectedIndex?: number } {

@@ -49,6 +49,12 @@ const vagueNames: Readonly<Record<string, string>> = {
   session: 'sequence idempotencykey',
   cost: 'weight amount',
   then: 'steps ops operations',
+  mode: 'shared exclusive',
+  graceful: 'force immediate immediately',
+  now: 'start startdate starttime startat date time',
+  dir: 'data datadir datadirectory datafolder datapath folder directory path',
+  id: 'node nodeid nodename name',
+  peers: 'members nodes servers hosts',
 };
 
 /** For these names, `false` and 0 ask for something: `{ overwrite: false }`, `{ version: 0 }`. */

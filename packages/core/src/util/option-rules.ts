@@ -1,11 +1,20 @@
-import { RaftError, type RaftErrorCode } from '../contracts/errors.js';
+import type { RaftError, RaftErrorCode } from '../contracts/errors.js';
 import { asksForNothing, isNameOf, standsFor } from './feature-names.js';
+import { invalidArgument } from './invalid-argument.js';
 import { isMisspelling, spellingsOf } from './spelling.js';
 
 type Options = Readonly<Record<string, unknown>>;
 
+/** The integers that an option accepts. Messages name the `unit`, for options that are often given in another. */
+interface IntegerRange {
+  readonly min: number;
+  readonly max?: number;
+  readonly unit?: string;
+  readonly isRequired?: boolean;
+}
+
 /**
- * A result of `typeof`, or a function that says what a wrong value must be. `unknown` leaves the check to the call. So does
+ * A result of `typeof`, a range, or a function that says what a wrong value must be. `unknown` leaves the check to the call. So does
  * `label`, which marks an option that does not change what the call does: a similar name, such as `request` beside `requestId`, is harmless.
  */
 type OptionType =
@@ -15,6 +24,7 @@ type OptionType =
   | 'function'
   | 'unknown'
   | 'label'
+  | IntegerRange
   | ((value: unknown, options: Options) => string | undefined);
 
 /**
@@ -41,6 +51,7 @@ export interface OptionSpec {
   readonly lacks?: Readonly<Record<string, string>>;
   /** Whether a value in place of the options, or after them, asks for something, as in `set(key, value, 60)`. Default: any does. */
   readonly isRequest?: (argument: unknown) => boolean;
+  /** @deprecated Use `lacks`, or add the name to `feature-names.ts`. */
   readonly requests?: readonly Request[];
   /** Rejects every unknown name, also with the value `null`, for arguments in which none is harmless. */
   readonly isStrict?: boolean;
@@ -78,6 +89,7 @@ const booleans: ReadonlyMap<unknown, boolean> = new Map<unknown, boolean>([
 export class OptionRules {
   readonly #spec: Required<OptionSpec>;
   readonly #types: ReadonlyMap<string, OptionType>;
+  readonly #ranges: readonly [string, IntegerRange][];
   readonly #warned = new Set<string>();
   readonly #meanings = new Map<string, Meaning>();
 
@@ -93,9 +105,10 @@ export class OptionRules {
   }: OptionSpec) {
     this.#spec = { call, code, types, tuning, lacks, isRequest, requests, isStrict };
     this.#types = new Map(Object.entries(types));
+    this.#ranges = [...this.#types].filter((entry): entry is [string, IntegerRange] => typeof entry[1] === 'object');
   }
 
-  /** These rules with further options and requests. */
+  /** These rules with further options. */
   with(more: OptionSpec): OptionRules {
     const { types, tuning, lacks, requests } = this.#spec;
     const merged = {
@@ -124,7 +137,8 @@ export class OptionRules {
       this.#checkStray(options, `was given ${kindOf(options)}, but options must be an object`);
       return undefined;
     }
-    return this.#checkProperties(options, elsewhere);
+    const known = this.#checkProperties(options, elsewhere);
+    return this.#ranges.length === 0 ? known : this.#checkRanges(known);
   }
 
   /** Like `check`, for an argument that cannot be left out. */
@@ -147,7 +161,7 @@ export class OptionRules {
 
   /** The error for a wrong argument of this call. `problem` continues a sentence that begins with the name of the call. */
   error(problem: string, details: Options = {}): RaftError {
-    return new RaftError(this.#spec.code, `${this.#spec.call} ${problem}`, { fatal: false, details });
+    return invalidArgument(`${this.#spec.call} ${problem}`, { code: this.#spec.code, details });
   }
 
   /** Emits one process warning per `subject`. `problem` is as for `error`. */
@@ -168,12 +182,31 @@ export class OptionRules {
         // The fields of an error, as in `.catch(job.nack)`, are no options.
         if (Object.hasOwn(options, name) && !(options instanceof Error) && (value !== null || this.#spec.isStrict))
           this.#checkUnknown(name.slice(0, maxNameLength), options, elsewhere);
-      } else if (value !== null) {
+      } else if (value !== null && typeof type !== 'object') {
         const meant = this.#valueOf(name, type, options as Options);
         if (meant !== value) copy = { ...(copy ?? this.pick(options)), [name]: meant };
       }
     }
     return copy ?? options;
+  }
+
+  /** Replaces null by undefined, so that the call's default applies. */
+  #checkRanges<T extends object>(options: T): T {
+    let checked = options;
+    for (const [name, { min, max, unit, isRequired }] of this.#ranges) {
+      const value = (options as Options)[name] as number | null | undefined;
+      if (value === null) checked = { ...this.pick(checked), [name]: undefined };
+      const isAbsent = value === undefined || value === null;
+      if (isAbsent ? !isRequired : Number.isSafeInteger(value) && value >= min && value <= (max ?? value)) continue;
+      const subject = unit === undefined ? name : `${name} (${unit})`;
+      const range = max === undefined ? `of at least ${min}` : `from ${min} to ${max}`;
+      const problem =
+        typeof value === 'number' || isAbsent
+          ? `is not valid: ${subject} must be an integer ${range}, not ${value}`
+          : `was given ${kindOf(value)} as ${subject}, which must be an integer ${range}`;
+      throw this.error(problem, { option: name });
+    }
+    return checked;
   }
 
   #checkStray(argument: unknown, problem: string): void {

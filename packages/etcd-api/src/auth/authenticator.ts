@@ -28,18 +28,19 @@ const diagnostics = /^GET \/metrics$|\.(Maintenance\/(Status|Alarm)|Cluster\/Mem
 export class Authenticator {
   readonly #access: ReturnType<typeof accessControl>;
   readonly #tokens = new Tokens();
+  readonly #backend: Backend;
+  readonly #settings: Settings;
 
-  constructor(
-    private readonly backend: Backend,
-    private readonly settings: Settings,
-  ) {
+  constructor(backend: Backend, settings: Settings) {
+    this.#backend = backend;
+    this.#settings = settings;
     // The server's rate-limited logger would drop audit records.
     const logger = settings.logger ?? silentLogger;
     this.#access = accessControl({ logger, ...(settings.defaultRole && { anonymousRole: settings.defaultRole }) });
   }
 
   peerOf(socket: Socket): Peer {
-    const { tls } = this.settings;
+    const { tls } = this.#settings;
     const hasCertificate = tls !== undefined && currentOf(tls).ca !== undefined;
     return {
       address: socket.remoteAddress ?? '',
@@ -58,14 +59,14 @@ export class Authenticator {
   /** It is a promise only if this member has to catch up first. */
   callerOf(peer: Peer, action: string, token: string | undefined): Caller | Promise<Caller> {
     const caller = (principal: KvPrincipal | undefined): Caller =>
-      new Caller(this.backend, principal, {
+      new Caller(this.#backend, principal, {
         address: peer.address,
         name: principal?.user || (peer.certificate && nameOf(peer.certificate)),
         action,
         authorize: (role) => this.authorize(peer, action, role),
         audit: (entry, error) => this.#access.audit(entry, error),
       });
-    const { backend } = this;
+    const backend = this.#backend;
     const judge = (): KvPrincipal | undefined => {
       const { users } = backend;
       // As in etcd, a token is ignored while Auth is off.
@@ -87,7 +88,7 @@ export class Authenticator {
     const role = credentialRoleOf(certificate);
     if (role !== undefined && role !== 'user') return undefined;
     // As in etcd, the common name of any other certificate is its user while Auth is on.
-    const named = this.backend.users?.enabled === true && certificate.subject?.CN ? nameOf(certificate) : null;
+    const named = this.#backend.users?.enabled === true && certificate.subject?.CN ? nameOf(certificate) : null;
     return { user: this.#access.userOf({ certificate }) ?? named };
   }
 }

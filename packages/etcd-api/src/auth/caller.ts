@@ -38,21 +38,25 @@ const rootRole = 'root';
  * that point of the log.
  */
 export class Caller {
+  readonly #backend: Backend;
+
   constructor(
-    private readonly backend: Backend,
+    backend: Backend,
     readonly principal: KvPrincipal | undefined,
     readonly origin: Origin,
-  ) {}
+  ) {
+    this.#backend = backend;
+  }
 
   /** Whether it may use the whole map, as far as this member knows. */
   get isUnconfined(): boolean {
-    return this.#isRoot(this.backend.users);
+    return this.#isRoot(this.#backend.users);
   }
 
   /** For the rest of a call that was authenticated: it outlasts a change of password, but not the user's permissions. */
   established(): Caller {
     const user = this.principal?.user;
-    return user ? new Caller(this.backend, { user }, this.origin) : this;
+    return user ? new Caller(this.#backend, { user }, this.origin) : this;
   }
 
   read<R extends EtcdRead>(
@@ -60,11 +64,11 @@ export class Caller {
     consistency: 'linearizable' | 'local',
     gate?: Gate,
   ): Promise<EtcdResult<R['op']>> {
-    return this.backend.read(request, consistency, gate, this.principal);
+    return this.#backend.read(request, consistency, gate, this.principal);
   }
 
   watchSource(): Promise<EtcdWatchSource> {
-    return this.backend.watchSource(this.principal);
+    return this.#backend.watchSource(this.principal);
   }
 
   write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
@@ -73,7 +77,7 @@ export class Caller {
   }
 
   #write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
-    const write = (): Promise<EtcdResult<W['op']>> => this.backend.write(request, this.#principalForLog());
+    const write = (): Promise<EtcdResult<W['op']>> => this.#backend.write(request, this.#principalForLog());
     const isAudited = this.origin.name !== undefined && request.op !== 'keepAlive' && request.op !== 'timeToLive';
     return isAudited ? this.#audited({ type: 'etcd', request }, write) : write();
   }
@@ -81,7 +85,7 @@ export class Caller {
   /** Returns the map's revision. */
   async changeUsers(change: AccessChange): Promise<number> {
     const changes = [change];
-    const run = () => this.backend.changeUsers(changes, this.principal);
+    const run = () => this.#backend.changeUsers(changes, this.principal);
     return (await this.#audited({ type: 'access', changes }, run)).mapRevision;
   }
 
@@ -104,7 +108,7 @@ export class Caller {
 
   /** The router audits denials. */
   async #audited<T>(command: object, run: () => Promise<T>): Promise<T> {
-    const changesOf = this.backend.node.access?.describe(command) ?? (() => []);
+    const changesOf = this.#backend.node.access?.describe(command) ?? (() => []);
     try {
       const result = await run();
       this.audit(undefined, changesOf(result));
@@ -123,7 +127,8 @@ export class Caller {
    * brings a member up to date that is still replaying the entries from before the cluster had users, and would name no principal.
    */
   #needsCheck(): boolean {
-    const { principal, backend } = this;
+    const principal = this.principal;
+    const backend = this.#backend;
     const { access } = backend.node;
     if (principal === undefined || access === undefined) return false;
     if (!access.isAvailable) return true;
@@ -132,14 +137,14 @@ export class Caller {
 
   /** Members without users would not understand a principal, and have nothing to check. */
   #principalForLog(): KvPrincipal | undefined {
-    const isNeedless = this.principal?.user === null && this.backend.node.access?.isAvailable !== true;
+    const isNeedless = this.principal?.user === null && this.#backend.node.access?.isAvailable !== true;
     return isNeedless ? undefined : this.principal;
   }
 
   #isRoot(view: AccessView | undefined): boolean {
     const { principal } = this;
     if (principal === undefined) return true;
-    if (!this.backend.hasCaughtUp) return false;
+    if (!this.#backend.hasCaughtUp) return false;
     if (principal.user === null) return view?.enabled !== true;
     return view?.users.get(principal.user)?.roles.includes(rootRole) === true;
   }

@@ -1,7 +1,7 @@
 import type { ByteAccount } from '@raft/core';
 import { etcdError } from '../protocol/errors.js';
 import type { Body } from './body.js';
-import type { Channel, Received } from './channel.js';
+import type { CallChannel, Received } from './channel.js';
 import { GrpcError, Status } from './status.js';
 
 /** Nothing more of a call's responses is encoded while this much waits to be sent. */
@@ -37,12 +37,14 @@ export class Call {
   #hasEnded = false;
   #onRoom: (() => void) | undefined;
   #stalledChecks = 0;
+  readonly #channel: CallChannel;
 
   constructor(
-    private readonly channel: Channel,
+    channel: CallChannel,
     readonly metadata: Metadata,
     readonly account: ByteAccount,
   ) {
+    this.#channel = channel;
     this.onClose(() => {
       this.#dropResponses(0);
       this.#countPartial(0);
@@ -52,7 +54,7 @@ export class Call {
   }
 
   get isOpen(): boolean {
-    return this.#outcome === undefined && !this.channel.exchange.isClosed;
+    return this.#outcome === undefined && !this.#channel.exchange.isClosed;
   }
 
   /** Whether another response would be encoded at once. */
@@ -66,13 +68,13 @@ export class Call {
   }
 
   onClose(listener: () => void): void {
-    this.channel.exchange.onClose(listener);
+    this.#channel.exchange.onClose(listener);
   }
 
   /** Call every second. Ends a call whose client neither completes its request nor reads its response, since it holds memory. */
   checkProgress(maxSeconds: number): void {
     const waitsForClient = this.#partialBytes > 0 || this.#unsentBytes > 0;
-    if (waitsForClient && ++this.#stalledChecks > maxSeconds) this.channel.exchange.abort();
+    if (waitsForClient && ++this.#stalledChecks > maxSeconds) this.#channel.exchange.abort();
   }
 
   /** Calls `listener` with the request of a call that has only one. */
@@ -81,19 +83,19 @@ export class Call {
     const receive = (chunk?: Buffer): void => {
       if (isReceived || !this.isOpen) return;
       try {
-        const message = chunk === undefined ? this.channel.missingRequest() : this.#messagesAfter(chunk)[0]?.();
+        const message = chunk === undefined ? this.#channel.missingRequest() : this.#messagesAfter(chunk)[0]?.();
         isReceived = message !== undefined;
         if (message !== undefined) listener(message);
       } catch (error) {
         this.finish(error instanceof GrpcError ? error : new GrpcError(Status.internal, String(error)));
       }
     };
-    this.channel.exchange.input.on('data', receive).on('end', receive);
+    this.#channel.exchange.input.on('data', receive).on('end', receive);
   }
 
   /** The requests of a streaming call. None is read while the client does not read its responses. */
   async *requests(): AsyncGenerator<Buffer, void> {
-    for await (const chunk of this.channel.exchange.input.iterator({ destroyOnReturn: false })) {
+    for await (const chunk of this.#channel.exchange.input.iterator({ destroyOnReturn: false })) {
       for (const received of this.#messagesAfter(chunk as Buffer)) {
         while (this.isOpen && this.#responses.length >= maxQueuedResponses) await this.#room();
         if (!this.isOpen) return;
@@ -123,7 +125,7 @@ export class Call {
   /** Ends the call, with a last message or an error. An error drops the responses that have not begun. Idempotent. */
   finish(last?: Body | GrpcError): void {
     if (!this.isOpen) return;
-    const { exchange } = this.channel;
+    const { exchange } = this.#channel;
     const isError = last instanceof GrpcError;
     this.#outcome = { error: isError ? last : undefined };
     if (isError) this.#dropResponses(exchange.hasResponded ? 1 : 0);
@@ -144,7 +146,7 @@ export class Call {
   #enqueue(body: Body): void {
     const { heldBytes = 0 } = body;
     this.account.hold(heldBytes);
-    this.#responses.push({ chunks: this.channel.chunksOf(body), heldBytes });
+    this.#responses.push({ chunks: this.#channel.chunksOf(body), heldBytes });
   }
 
   #dropResponses(kept: number): void {
@@ -152,7 +154,8 @@ export class Call {
   }
 
   readonly #pump = (): void => {
-    const { channel, account } = this;
+    const channel = this.#channel;
+    const account = this.account;
     if (channel.exchange.isClosed || this.#hasEnded) return;
     for (let [response] = this.#responses; response !== undefined; [response] = this.#responses) {
       if (this.#unsentBytes >= maxUnsentBytes) return;
@@ -173,10 +176,10 @@ export class Call {
 
   #write(chunk: Buffer): void {
     const { length } = chunk;
-    const { exchange } = this.channel;
+    const { exchange } = this.#channel;
     this.#unsentBytes += length;
     this.account.queue(length);
-    if (!exchange.hasResponded) this.channel.begin();
+    if (!exchange.hasResponded) this.#channel.begin();
     exchange.write(chunk, () => {
       const wasCongested = this.#unsentBytes >= maxUnsentBytes;
       this.#stalledChecks = 0;
@@ -191,8 +194,8 @@ export class Call {
   }
 
   #messagesAfter(chunk: Buffer): Received[] {
-    const messages = this.channel.read(chunk);
-    if (!this.#countPartial(this.channel.bufferedBytes)) throw etcdError('tooManyRequests');
+    const messages = this.#channel.read(chunk);
+    if (!this.#countPartial(this.#channel.bufferedBytes)) throw etcdError('tooManyRequests');
     return messages;
   }
 

@@ -9,7 +9,7 @@ import { GrpcError, messageTooLarge, Status } from './status.js';
 export type Received = () => Buffer;
 
 /** How the messages of a call travel: as gRPC, or as the gateway's JSON. */
-export interface Channel {
+export interface CallChannel {
   readonly exchange: Exchange;
   /** Of a request that is not complete yet. */
   readonly bufferedBytes: number;
@@ -26,16 +26,16 @@ export interface Channel {
 
 const responseHeaders = { ':status': 200, 'content-type': grpcContentType };
 
-export class GrpcChannel implements Channel {
+export class GrpcChannel implements CallChannel {
   readonly exchange: Exchange;
   readonly chunksOf = chunksOf;
   readonly #reader: GrpcReader;
+  readonly #stream: ServerHttp2Stream;
+  readonly #maxMessageBytes: number;
 
-  constructor(
-    private readonly stream: ServerHttp2Stream,
-    headers: IncomingHttpHeaders,
-    private readonly maxMessageBytes: number,
-  ) {
+  constructor(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, maxMessageBytes: number) {
+    this.#stream = stream;
+    this.#maxMessageBytes = maxMessageBytes;
     this.exchange = new Http2Exchange(stream, headers);
     this.#reader = new GrpcReader((bytes) => {
       if (bytes <= maxMessageBytes) return true;
@@ -58,11 +58,11 @@ export class GrpcChannel implements Channel {
   }
 
   begin(): void {
-    this.stream.respond(responseHeaders, { waitForTrailers: true });
+    this.#stream.respond(responseHeaders, { waitForTrailers: true });
   }
 
   end(error: GrpcError | undefined): void {
-    const { stream } = this;
+    const stream = this.#stream;
     const trailers = error
       ? { 'grpc-status': error.status, 'grpc-message': percentEncoded(error.message.slice(0, 1_000)) }
       : { 'grpc-status': Status.ok };
@@ -76,7 +76,7 @@ export class GrpcChannel implements Channel {
     if (encoding !== 'gzip')
       throw new GrpcError(Status.unimplemented, `grpc: the encoding ${encoding} is not supported`);
     try {
-      return gunzipSync(message, { maxOutputLength: this.maxMessageBytes });
+      return gunzipSync(message, { maxOutputLength: this.#maxMessageBytes });
     } catch (error) {
       throw new GrpcError(Status.internal, `grpc: failed to decompress the received message: ${String(error)}`);
     }

@@ -26,38 +26,40 @@ export class Http1Exchange implements Exchange {
   readonly method: string;
   readonly target: string;
   readonly headers: IncomingHttpHeaders;
+  readonly #response: ServerResponse;
 
   constructor(
     readonly input: IncomingMessage,
-    private readonly response: ServerResponse,
+    response: ServerResponse,
   ) {
+    this.#response = response;
     this.method = input.method ?? '';
     this.target = input.url ?? '';
     this.headers = input.headers;
   }
 
   get isClosed(): boolean {
-    return this.response.destroyed;
+    return this.#response.destroyed;
   }
 
   get hasResponded(): boolean {
-    return this.response.headersSent;
+    return this.#response.headersSent;
   }
 
   onClose(listener: () => void): void {
-    this.response.once('close', listener);
+    this.#response.once('close', listener);
   }
 
   respond(status: number, headers: OutgoingHttpHeaders): void {
-    this.response.writeHead(status, headers);
+    this.#response.writeHead(status, headers);
   }
 
   write(chunk: Buffer, done: () => void): void {
-    this.response.write(chunk, done);
+    this.#response.write(chunk, done);
   }
 
   end(last?: string): void {
-    this.response.end(last);
+    this.#response.end(last);
   }
 
   abort(): void {

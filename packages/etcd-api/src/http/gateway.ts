@@ -1,7 +1,7 @@
 import { STATUS_CODES } from 'node:http';
 import type { Type } from 'protobufjs';
 import type { Body } from '../grpc/body.js';
-import type { Channel, Received } from '../grpc/channel.js';
+import type { CallChannel, Received } from '../grpc/channel.js';
 import { type GrpcError, messageTooLarge, Status } from '../grpc/status.js';
 import type { Messages } from '../protocol/messages.js';
 import { type Exchange, type Page, sendPage } from './exchange.js';
@@ -37,18 +37,20 @@ export function errorPage(error: GrpcError, isStreamed = false): Page {
 }
 
 /** A call through the JSON gateway. Each response of a stream is a line, `{"result":…}`. */
-export class GatewayChannel implements Channel {
+export class GatewayChannel implements CallChannel {
   readonly #splitter: JsonSplitter;
   readonly #request: Type;
   readonly #response: Type;
   readonly #streams: Route['streams'];
+  readonly #maxMessageBytes: number;
 
   constructor(
     readonly exchange: Exchange,
     route: Route,
     messages: Messages,
-    private readonly maxMessageBytes: number,
+    maxMessageBytes: number,
   ) {
+    this.#maxMessageBytes = maxMessageBytes;
     // Base64 makes bytes a third longer.
     this.#splitter = new JsonSplitter(Math.ceil((maxMessageBytes * 4) / 3));
     [this.#request, this.#response] = [messages.type(route.request), messages.type(route.response)];
@@ -63,7 +65,7 @@ export class GatewayChannel implements Channel {
     const objects = this.#splitter.push(chunk, this.#streams === 'both' ? Number.POSITIVE_INFINITY : 1);
     return objects.map((json) => () => {
       const message = protobufOf(this.#request, json);
-      if (message.length > this.maxMessageBytes) throw messageTooLarge(message.length, this.maxMessageBytes);
+      if (message.length > this.#maxMessageBytes) throw messageTooLarge(message.length, this.#maxMessageBytes);
       return message;
     });
   }

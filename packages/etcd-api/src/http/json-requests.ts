@@ -18,8 +18,11 @@ export class JsonSplitter {
   #items = 0;
   #isInString = false;
   #isEscaped = false;
+  readonly #maxBytes: number;
 
-  constructor(private readonly maxBytes: number) {}
+  constructor(maxBytes: number) {
+    this.#maxBytes = maxBytes;
+  }
 
   /** Returns the objects that this chunk completes, at most `limit`. */
   push(chunk: Buffer, limit: number): Buffer[] {
@@ -51,7 +54,7 @@ export class JsonSplitter {
   #keep(bytes: Buffer): void {
     this.#chunks.push(bytes);
     this.bufferedBytes += bytes.length;
-    if (this.bufferedBytes > this.maxBytes) throw messageTooLarge(this.bufferedBytes, this.maxBytes);
+    if (this.bufferedBytes > this.#maxBytes) throw messageTooLarge(this.bufferedBytes, this.#maxBytes);
     if (this.#items > maxItems) throw etcdError('tooManyOperations');
   }
 }

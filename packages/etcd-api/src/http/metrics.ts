@@ -20,8 +20,11 @@ export class Metrics {
   readonly #calls = new Map<string, CallCounts>();
   #leaderChanges = 0;
   #ledTerm = 0;
+  readonly #backend: Backend;
 
-  constructor(private readonly backend: Backend) {}
+  constructor(backend: Backend) {
+    this.#backend = backend;
+  }
 
   /** `path` is like `/etcdserverpb.KV/Range`. */
   countsOf(path: string, type: string): CallCounts {
@@ -33,7 +36,7 @@ export class Metrics {
 
   /** Call it every second. */
   poll(): void {
-    const { leader, term } = this.backend.node;
+    const { leader, term } = this.#backend.node;
     if (leader === null || term === this.#ledTerm) return;
     this.#ledTerm = term;
     this.#leaderChanges++;
@@ -42,7 +45,7 @@ export class Metrics {
   /** The size of the map is only for callers that may read all of it. */
   page(showsSize: boolean): Page {
     this.poll();
-    const { node } = this.backend;
+    const { node } = this.#backend;
     const stats = node.stats();
     const { stateBytes, quotaBytes } = showsSize ? stats : {};
     const calls = [...this.#calls];
@@ -55,7 +58,7 @@ export class Metrics {
       etcd_server_id: [[`server_id="${numberOfId(node.nodeId).toString(16)}"`, 1]],
       etcd_server_has_leader: Number(node.leader !== null),
       etcd_server_is_leader: Number(node.isLeader),
-      etcd_server_is_learner: Number(this.backend.isLearner),
+      etcd_server_is_learner: Number(this.#backend.isLearner),
       etcd_server_leader_changes_seen_total: this.#leaderChanges,
       etcd_server_proposals_committed_total: stats.commitIndex,
       etcd_server_proposals_applied_total: stats.lastApplied,

@@ -27,28 +27,30 @@ export class FrameFilter extends Duplex {
   #passing = prefaceBytes;
   #resets = { left: resets.burst, at: performance.now() };
   #hasSentSettings = false;
+  readonly #socket: Socket;
+  readonly #maxStreams: number;
+  readonly #cancel: (streamId: number) => void;
 
   /**
    * `cancel` takes the place of a reset that Node is not shown. That closes the stream only a little later, while the client may open
    * another at once. So Node must allow more streams than `maxStreams`, which is what the client is told.
    */
-  constructor(
-    private readonly socket: Socket,
-    private readonly maxStreams: number,
-    private readonly cancel: (streamId: number) => void,
-  ) {
+  constructor(socket: Socket, maxStreams: number, cancel: (streamId: number) => void) {
     super();
+    this.#socket = socket;
+    this.#maxStreams = maxStreams;
+    this.#cancel = cancel;
     socket.on('data', (chunk: Buffer) => this.#scan(this.#rest ? Buffer.concat([this.#rest, chunk]) : chunk));
     socket.once('close', () => this.destroy());
   }
 
   override _read(): void {
-    this.socket.resume();
+    this.#socket.resume();
   }
 
   override _writev(chunks: { readonly chunk: Buffer }[], done: (error?: Error | null) => void): void {
-    const { socket } = this;
-    if (!this.#hasSentSettings) setMaxStreams(chunks[0]!.chunk, this.maxStreams);
+    const socket = this.#socket;
+    if (!this.#hasSentSettings) setMaxStreams(chunks[0]!.chunk, this.#maxStreams);
     this.#hasSentSettings = true;
     socket.cork();
     for (const [i, { chunk }] of chunks.entries()) socket.write(chunk, i === chunks.length - 1 ? done : undefined);
@@ -56,11 +58,11 @@ export class FrameFilter extends Duplex {
   }
 
   override _final(done: () => void): void {
-    this.socket.end(done);
+    this.#socket.end(done);
   }
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
-    this.socket.destroy();
+    this.#socket.destroy();
     done(error);
   }
 
@@ -78,7 +80,7 @@ export class FrameFilter extends Duplex {
         this.#pass(bytes.subarray(from, at));
         from = end;
         if (replacement !== undefined) this.#pass(replacement);
-        else this.cancel(bytes.readUInt32BE(at + 5) & 0x7fff_ffff);
+        else this.#cancel(bytes.readUInt32BE(at + 5) & 0x7fff_ffff);
       }
       at = end;
     }
@@ -88,7 +90,7 @@ export class FrameFilter extends Duplex {
   }
 
   #pass(bytes: Buffer): void {
-    if (bytes.length > 0 && !this.destroyed && !this.push(bytes)) this.socket.pause();
+    if (bytes.length > 0 && !this.destroyed && !this.push(bytes)) this.#socket.pause();
   }
 
   #mayShowReset(): boolean {

@@ -13,30 +13,32 @@ export class Http1Requests {
   /** The first one is being served. */
   readonly #queue: (() => Exchange)[] = [];
   #isClosing = false;
+  readonly #socket: Socket;
+  readonly #serve: (exchange: Exchange) => void;
 
-  constructor(
-    private readonly socket: Socket,
-    private readonly serve: (exchange: Exchange) => void,
-  ) {}
+  constructor(socket: Socket, serve: (exchange: Exchange) => void) {
+    this.#socket = socket;
+    this.#serve = serve;
+  }
 
   add(request: IncomingMessage, response: ServerResponse): void {
     const length = this.#queue.push(() => new Http1Exchange(request, response));
-    if (length > maxPipelined) this.socket.destroy();
+    if (length > maxPipelined) this.#socket.destroy();
     else if (length === 1) this.#next();
   }
 
   closeWhenIdle(): void {
     this.#isClosing = true;
-    if (this.#queue.length === 0) this.socket.destroySoon();
+    if (this.#queue.length === 0) this.#socket.destroySoon();
   }
 
   #next(): void {
-    const exchange = this.socket.writable ? this.#queue[0]?.() : undefined;
-    if (exchange === undefined) return this.#isClosing ? this.socket.destroySoon() : undefined;
+    const exchange = this.#socket.writable ? this.#queue[0]?.() : undefined;
+    if (exchange === undefined) return this.#isClosing ? this.#socket.destroySoon() : undefined;
     exchange.onClose(() => {
       this.#queue.shift();
       this.#next();
     });
-    this.serve(exchange);
+    this.#serve(exchange);
   }
 }

@@ -26,12 +26,12 @@ export class Listener {
   readonly #others = new Map<Socket, Http1Requests>();
   #unsubscribe = (): void => {};
   #isClosing = false;
+  readonly #settings: Settings;
+  readonly #router: Router;
 
-  constructor(
-    private readonly settings: Settings,
-    private readonly router: Router,
-    logger: Logger,
-  ) {
+  constructor(settings: Settings, router: Router, logger: Logger) {
+    this.#settings = settings;
+    this.#router = router;
     this.#server = this.#createServer();
     // HTTP/2 has no error for a whole connection that clients would show, so they see it closed and try another member.
     this.#server.maxConnections = settings.maxConnections;
@@ -55,7 +55,7 @@ export class Listener {
   }
 
   async listen(): Promise<void> {
-    await once(this.#server.listen(this.settings.port, this.settings.host), 'listening');
+    await once(this.#server.listen(this.#settings.port, this.#settings.host), 'listening');
   }
 
   /** Tells clients to go elsewhere, ends the streams, and gives other calls a second to finish. */
@@ -66,7 +66,7 @@ export class Listener {
     const closed = new Promise((resolve) => this.#server.close(resolve));
     // GOAWAY comes first, or a client would reopen its streams on the same connection.
     for (const session of this.#sessions) session.close();
-    this.router.stop();
+    this.#router.stop();
     for (const requests of this.#others.values()) requests.closeWhenIdle();
     const timer = setTimeout(() => {
       for (const open of [...this.#sessions, ...this.#sockets]) open.destroy();
@@ -76,7 +76,7 @@ export class Listener {
   }
 
   #createServer(): Server {
-    const { tls } = this.settings;
+    const { tls } = this.#settings;
     if (tls === undefined) return createServer(this.#accept);
     const context = () => {
       const { cert, key, ca } = currentOf(tls);
@@ -93,8 +93,8 @@ export class Listener {
 
   readonly #accept = (socket: Socket): void => {
     if (this.#isClosing) return void socket.destroy();
-    const connection = this.router.connect(socket);
-    this.#others.set(socket, new Http1Requests(socket, (exchange) => this.router.serveHttp(exchange, connection)));
+    const connection = this.#router.connect(socket);
+    this.#others.set(socket, new Http1Requests(socket, (exchange) => this.#router.serveHttp(exchange, connection)));
     const timer = setTimeout(() => socket.destroy(), silentMs).unref();
     // After an error, `close` follows.
     socket.on('error', () => {});
@@ -117,8 +117,8 @@ export class Listener {
 
   #serveHttp2(socket: Socket, connection: Connection): void {
     this.#others.delete(socket);
-    const session = startSession(socket, this.settings.maxStreams, (stream, headers) =>
-      this.router.serveStream(stream, headers, connection),
+    const session = startSession(socket, this.#settings.maxStreams, (stream, headers) =>
+      this.#router.serveStream(stream, headers, connection),
     );
     this.#sessions.add(session);
     session.once('close', () => this.#sessions.delete(session));

@@ -46,14 +46,24 @@ class WatchStream {
   #nextId = 0;
   #isProgressRequested = false;
   #isScheduled = false;
+  readonly #context: Context;
+  readonly #source: EtcdWatchSource;
+  readonly #call: Call;
+  readonly #caller: Caller;
+  readonly #encode: (response: object) => Uint8Array;
 
   constructor(
-    private readonly context: Context,
-    private readonly source: EtcdWatchSource,
-    private readonly call: Call,
-    private readonly caller: Caller,
-    private readonly encode: (response: object) => Uint8Array,
+    context: Context,
+    source: EtcdWatchSource,
+    call: Call,
+    caller: Caller,
+    encode: (response: object) => Uint8Array,
   ) {
+    this.#context = context;
+    this.#source = source;
+    this.#call = call;
+    this.#caller = caller;
+    this.#encode = encode;
     call.onIdle = this.#schedule;
     call.onTick = () => this.#keepResumable();
   }
@@ -67,7 +77,7 @@ class WatchStream {
 
   /** Reports the revision to the watchers that have asked for it, and got nothing since the last call. */
   notifyIdle(): void {
-    if (!this.call.isIdle) return;
+    if (!this.#call.isIdle) return;
     for (const watcher of this.#watchers.values()) {
       if (watcher.wantsProgress && watcher.isCurrent && !watcher.hasSentEvents) this.#tellRevision(watcher);
       watcher.hasSentEvents = false;
@@ -83,25 +93,25 @@ class WatchStream {
    * a quiet key is told a newer revision before that one is dropped, even if it has not asked for progress.
    */
   #keepResumable(): void {
-    const { agingRevision = 0 } = this.source;
+    const { agingRevision = 0 } = this.#source;
     for (const watcher of this.#watchers.values()) {
       if (watcher.told >= agingRevision || !watcher.isCurrent) continue;
-      if (!this.call.isIdle) return;
+      if (!this.#call.isIdle) return;
       this.#tellRevision(watcher);
     }
   }
 
   #tellRevision(watcher: Watcher): void {
-    watcher.told = this.source.revision;
+    watcher.told = this.#source.revision;
     this.#send({ watch_id: watcher.id });
   }
 
   #headed(response: object, revision: number): Uint8Array {
-    return this.encode({ header: this.context.backend.header(revision), ...response });
+    return this.#encode({ header: this.#context.backend.header(revision), ...response });
   }
 
-  #send(response: object, revision = this.source.revision): void {
-    this.call.send({ parts: [this.#headed(response, revision)] });
+  #send(response: object, revision = this.#source.revision): void {
+    this.#call.send({ parts: [this.#headed(response, revision)] });
   }
 
   readonly #notify = (watcher: Watcher): void => {
@@ -117,7 +127,7 @@ class WatchStream {
   };
 
   readonly #pump = (): void => {
-    const { call } = this;
+    const call = this.#call;
     for (const watcher of this.#ready) {
       if (!call.isOpen || !call.isIdle) break;
       if (!call.account.admits()) return call.account.wait(this.#pump);
@@ -137,7 +147,7 @@ class WatchStream {
       const reason = this.#denied(taken);
       // Auth was enabled. Clients give up a cancelled watch, but log in and resume when its stream is unavailable.
       if (taken.failure === 'userEmpty')
-        this.call.finish(new GrpcError(Status.unavailable, etcdError(taken.failure).message));
+        this.#call.finish(new GrpcError(Status.unavailable, etcdError(taken.failure).message));
       else this.#send({ watch_id: watcher.id, canceled: true, cancel_reason: reason });
       return;
     }
@@ -148,7 +158,7 @@ class WatchStream {
     }
     for (const { events, bytes, isFragment } of taken) {
       const head = this.#headed({ watch_id: watcher.id, fragment: isFragment }, events.at(-1)!.revision);
-      this.call.send({ parts: [head, eventList(events, watcher.withPrevious)], heldBytes: bytes });
+      this.#call.send({ parts: [head, eventList(events, watcher.withPrevious)], heldBytes: bytes });
     }
   }
 
@@ -161,14 +171,14 @@ class WatchStream {
   }
 
   #create(request: WatchCreateRequest): void {
-    const { watchers: count, settings } = this.context;
+    const { watchers: count, settings } = this.#context;
     const keys = { key: byteStringOf(request.key) || '\0', end: byteStringOf(request.range_end) };
     const reject = (reason: string): void =>
       this.#send({ watch_id: noWatchId, created: true, canceled: true, cancel_reason: reason });
     const weight = 1 + Math.floor((keys.key.length + keys.end.length) / keyBytesPerWatcher);
     let id = String(request.watch_id);
     if (keys.end !== '' && keys.end !== '\0' && keys.key >= keys.end) return reject('mvcc: watcher range is empty');
-    const denial = this.source.denial(keys);
+    const denial = this.#source.denial(keys);
     if (denial !== undefined) return reject(this.#denied(denial));
     if (count.open + weight > settings.maxWatchers) {
       return reject(
@@ -180,8 +190,8 @@ class WatchStream {
       while (this.#watchers.has(id));
     } else if (this.#watchers.has(id)) return reject('mvcc: duplicate watch ID provided on the WatchStream');
     const start = numberOf(request.start_revision);
-    const from = start > 0 ? start : this.source.revision + 1;
-    const watcher = new Watcher(id, weight, this.source, { keys, request, from }, this.#notify);
+    const from = start > 0 ? start : this.#source.revision + 1;
+    const watcher = new Watcher(id, weight, this.#source, { keys, request, from }, this.#notify);
     count.open += weight;
     this.#watchers.set(id, watcher);
     this.#send({ watch_id: id, created: true });
@@ -191,7 +201,7 @@ class WatchStream {
   /** Audits a denial, and returns it in the words that clients recognize. */
   #denied({ failure }: EtcdFailed): string {
     const error = etcdError(failure);
-    this.caller.audit(error);
+    this.#caller.audit(error);
     return `rpc error: code = ${statusName(error.status)} desc = ${error.message}`;
   }
 
@@ -206,6 +216,6 @@ class WatchStream {
     watcher.end();
     this.#ready.delete(watcher);
     this.#watchers.delete(watcher.id);
-    this.context.watchers.open -= watcher.weight;
+    this.#context.watchers.open -= watcher.weight;
   }
 }

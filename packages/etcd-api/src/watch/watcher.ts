@@ -22,22 +22,24 @@ export class Watcher {
   hasEnded = false;
   /** The revision after which its client would resume. */
   told: number;
-  private readonly from: number;
+  readonly #from: number;
   readonly #cursor: EtcdCursor;
   readonly #omits: { readonly puts: boolean; readonly deletes: boolean };
   readonly #allowsFragments: boolean;
+  readonly #source: EtcdWatchSource;
 
   constructor(
     readonly id: string,
     /** As how many watchers it counts. */
     readonly weight: number,
-    private readonly source: EtcdWatchSource,
+    source: EtcdWatchSource,
     { keys, request, from }: { readonly keys: EtcdKeys; readonly request: WatchCreateRequest; readonly from: number },
     notify: (watcher: Watcher) => void,
   ) {
+    this.#source = source;
     this.withPrevious = request.prev_kv;
     this.wantsProgress = request.progress_notify;
-    this.from = from;
+    this.#from = from;
     this.told = from - 1;
     this.#allowsFragments = request.fragment;
     this.#omits = { puts: request.filters.includes(Filter.noPut), deletes: request.filters.includes(Filter.noDelete) };
@@ -51,7 +53,7 @@ export class Watcher {
 
   /** Whether it has taken everything up to the member's revision, and starts no later. */
   get isCurrent(): boolean {
-    return !this.hasEnded && this.#cursor.isCurrent && this.from <= this.source.revision + 1;
+    return !this.hasEnded && this.#cursor.isCurrent && this.#from <= this.#source.revision + 1;
   }
 
   end(): void {

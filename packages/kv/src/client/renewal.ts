@@ -1,4 +1,5 @@
 import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
+import { Backoff } from '@raft/core/internal';
 
 /**
  * The renewals of one lease.
@@ -47,7 +48,6 @@ const renewals = 4;
  * @internal
  */
 export const trustedShare = 0.95;
-const retryAfterMs = 50;
 
 /** @internal */
 export function notRenewed(ttlMs: number): string {
@@ -62,6 +62,8 @@ export function renewLease({ ttlMs, ageMs, lost }: RenewalOrder, means: RenewalM
   const { clock } = means;
   const stopped = new AbortController();
   const { signal } = stopped;
+  // The delay stays a small share of the TTL, so that it hardly shortens the outage that a lease survives.
+  const backoff = new Backoff(clock, { firstMs: 50, maxMs: ttlMs / 50 });
   let timers: Timer[] = [];
   let trustedUntil = 0;
   let lastError: unknown;
@@ -88,7 +90,7 @@ export function renewLease({ ttlMs, ageMs, lost }: RenewalOrder, means: RenewalM
   };
 
   const retry = (): void => {
-    timers[1] = clock.setTimer(renew, retryAfterMs);
+    timers[1] = clock.setTimer(renew, backoff.nextMs());
   };
 
   const renew = (): void => {

@@ -80,21 +80,21 @@ async function exportsOf(url: string): Promise<Record<string, unknown>> {
 
 export async function loadAt(location: MachineLocation): Promise<LoadedMachine> {
   const { url } = location;
-  const invalid = (problem: string, cause?: unknown): RaftError =>
+  const moduleError = (problem: string, cause?: unknown): RaftError =>
     new RaftError('RAFT_INVALID_CONFIG', `stateMachine is ${url}, but ${problem}`, { cause });
   const exported = await exportsOf(url).catch((cause: unknown) => {
     const next =
       'If only a test runner or bundler can load it, import the state machine and give it in place of the URL';
-    throw invalid(`it cannot be loaded: ${RaftError.from(cause).message}. ${next}`, cause);
+    throw moduleError(`it cannot be loaded: ${RaftError.from(cause).message}. ${next}`, cause);
   });
   const definitions = [...new Set(Object.values(exported))].filter(
     (one) => isDefinition(one) && one.module !== undefined,
   );
   if (location.isDefinition === true && definitions.length !== 1)
-    throw invalid('it must export exactly one state machine');
+    throw moduleError('it must export exactly one state machine');
   const made = (location.isDefinition === true ? definitions[0] : exported.default) as MachineObject;
   // An instance is not accepted, because both threads would make one.
-  if (typeof made !== 'function' && !isDefinition(made)) throw invalid(`its default export must be ${usage}`);
+  if (typeof made !== 'function' && !isDefinition(made)) throw moduleError(`its default export must be ${usage}`);
   const { codec, resultCodec } = exported as Partial<StateMachineParts>;
   return { made, location, ...(codec && { codec }), ...(resultCodec && { resultCodec }) };
 }

@@ -1,5 +1,5 @@
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
-import { invalid } from '../errors.js';
+import { configError } from '../errors.js';
 import { credentialRoles, type GrantedRole, isCredentialRole, isRole, type Role } from './roles.js';
 
 /** An authenticated caller. */
@@ -91,7 +91,7 @@ class Tokens implements TokenAuthenticator {
   replace({ apiKey, tokens = [] }: TokenOptions): void {
     const all = apiKey === undefined ? tokens : [{ token: apiKey, name: 'api-key', role: 'admin' as const }, ...tokens];
     const problems = [...problemsOf(all)];
-    if (problems.length > 0) throw invalid('access tokens', problems);
+    if (problems.length > 0) throw configError('access tokens', problems);
     this.#known = all.map(({ token, name, role }) => ({ name, role, digest: this.#digestOf(token) }));
     this.#hasUsers = all.some(({ role }) => role === 'user');
   }

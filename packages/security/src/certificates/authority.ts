@@ -1,4 +1,4 @@
-import { invalid } from '../errors.js';
+import { configError } from '../errors.js';
 import type { CertificateAndKey } from './certificate-and-key.js';
 import { nameFields } from './name-fields.js';
 import { makeCertificate } from './sign.js';
@@ -32,7 +32,7 @@ export async function createAuthority(options: AuthorityOptions = {}): Promise<C
   const { name = 'Raft authority', keyBits = 3072 } = options;
   const problems = [...validityProblems(options), ...keyProblems(keyBits)];
   if (typeof name !== 'string' || name.trim() === '') problems.push('name: must not be empty');
-  if (problems.length > 0) throw invalid('createAuthority', problems);
+  if (problems.length > 0) throw configError('createAuthority', problems);
   const extensions = [
     { name: 'basicConstraints', cA: true, pathLenConstraint: 0, critical: true },
     { name: 'keyUsage', keyCertSign: true, cRLSign: true, critical: true },

@@ -1,7 +1,7 @@
 import type { X509Certificate } from 'node:crypto';
 import { credentialRoleOf, roleOfCertificate, userOfCertificate } from '../access/certificate-role.js';
 import type { Role } from '../access/roles.js';
-import { invalid, reasonOf } from '../errors.js';
+import { configError, reasonOf } from '../errors.js';
 import { certificatesIn } from './pem.js';
 import { isNodeId } from './subject.js';
 import { daysUntil } from './validity.js';
@@ -90,8 +90,8 @@ export function inspectCertificates(pem: string): CertificateDetails[] {
   try {
     certificates = certificatesIn(pem);
   } catch (error) {
-    throw invalid('certificate', [`it is corrupt (${reasonOf(error)})`], error);
+    throw configError('certificate', [`it is corrupt (${reasonOf(error)})`], error);
   }
-  if (certificates.length === 0) throw invalid('certificate', ['there is none in the text; it must be PEM']);
+  if (certificates.length === 0) throw configError('certificate', ['there is none in the text; it must be PEM']);
   return certificates.map(detailsOf);
 }

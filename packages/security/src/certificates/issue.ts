@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 import type { TlsCredentials } from '@raft/core';
 import { credentialRoles, type GrantedRole, isCredentialRole } from '../access/roles.js';
-import { invalid } from '../errors.js';
+import { configError } from '../errors.js';
 import { keyProblems, type RsaKeyBits } from './authority.js';
 import type { CertificateAndKey } from './certificate-and-key.js';
 import { issuerFrom } from './issuer.js';
@@ -78,7 +78,7 @@ export async function issueCertificate(options: NodeCertificateOptions): Promise
     ...validityProblems(options),
     ...keyProblems(options.keyBits),
   ];
-  if (problems.length > 0) throw invalid('issueCertificate', problems);
+  if (problems.length > 0) throw configError('issueCertificate', problems);
   return issueTo({ commonName: nodeId, hosts: [...new Set([nodeId, ...hosts])] }, options);
 }
 
@@ -92,6 +92,6 @@ export async function issueClientCertificate(options: ClientCertificateOptions):
   const { name, role } = options;
   const problems = [...nameProblems('name', name), ...validityProblems(options), ...keyProblems(options.keyBits)];
   if (!isCredentialRole(role)) problems.push(`role: must be one of ${credentialRoles.join(', ')}, not ${String(role)}`);
-  if (problems.length > 0) throw invalid('issueClientCertificate', problems);
+  if (problems.length > 0) throw configError('issueClientCertificate', problems);
   return issueTo({ commonName: clientPrefix + name, role, hosts: [] }, options);
 }

@@ -1,6 +1,6 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import forge from 'node-forge';
-import { invalid, reasonOf } from '../errors.js';
+import { configError, reasonOf } from '../errors.js';
 import type { CertificateAndKey } from './certificate-and-key.js';
 
 /** A validated authority, in the form that node-forge needs. */
@@ -42,9 +42,9 @@ export function issuerFrom(authority: CertificateAndKey): Issuer {
   try {
     problems.push(...authorityProblems(authority));
   } catch (error) {
-    throw invalid('authority', [`certificate and key must be PEM (${reasonOf(error)})`], error);
+    throw configError('authority', [`certificate and key must be PEM (${reasonOf(error)})`], error);
   }
-  if (problems.length > 0) throw invalid('authority', problems);
+  if (problems.length > 0) throw configError('authority', problems);
   const certificate = forge.pki.certificateFromPem(authority.cert);
   return {
     subject: readName(certificate.subject),

@@ -1,6 +1,6 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { invalid, reasonOf } from '../errors.js';
+import { configError, reasonOf } from '../errors.js';
 import { certificateBlocks, pemBlocks, pemTextOf } from './pem.js';
 
 /** The first byte of DER: the tag of an ASN.1 sequence. */
@@ -74,6 +74,6 @@ export async function readCertificateFile(path: string): Promise<string> {
   try {
     return certificatesOfFile(await readFile(path), path).join('');
   } catch (error) {
-    throw invalid('certificate', [reasonOf(error)], error);
+    throw configError('certificate', [reasonOf(error)], error);
   }
 }

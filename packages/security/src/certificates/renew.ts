@@ -1,5 +1,5 @@
 import type { TlsCredentials } from '@raft/core';
-import { invalid } from '../errors.js';
+import { configError } from '../errors.js';
 import { keyProblems } from './authority.js';
 import { inspectCertificates } from './inspect.js';
 import { type IssueOptions, issueTo } from './issue.js';
@@ -27,7 +27,7 @@ export async function renewCertificate(options: RenewOptions): Promise<TlsCreden
       'cert: is an authority. Make a new one, and have the nodes trust both until all certificates are new',
     );
   }
-  if (old === undefined || problems.length > 0) throw invalid('renewCertificate', problems);
+  if (old === undefined || problems.length > 0) throw configError('renewCertificate', problems);
   const role = old.isMonitor ? 'monitor' : old.user === undefined ? old.role : 'user';
   const isNode = old.nodeId !== undefined && role === undefined;
   const hosts = isNode ? [...new Set([old.nodeId, ...old.hosts])] : old.hosts;

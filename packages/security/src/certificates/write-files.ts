@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, open, rename, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { TlsCredentials } from '@raft/core';
-import { invalid } from '../errors.js';
+import { configError } from '../errors.js';
 
 /** The paths of a certificate, its key and the trusted authorities. */
 export interface CertificateFiles {
@@ -58,7 +58,7 @@ export async function writeCertificateFiles(
   const present = replace ? [] : files.filter(({ path }) => existsSync(path));
   if (present.length > 0) {
     const problems = present.map(({ path }) => `${path} already exists`);
-    throw invalid('nothing was written', [...problems, 'choose another path, or set replace']);
+    throw configError('nothing was written', [...problems, 'choose another path, or set replace']);
   }
   for (const { path, text, mode } of files) await writeAtomically(path, text, mode);
 }

@@ -1,6 +1,6 @@
 import { createSecretKey, hkdfSync, type KeyObject } from 'node:crypto';
 import { isUint8Array } from 'node:util/types';
-import { invalid } from '../errors.js';
+import { configError } from '../errors.js';
 
 /** 32 random bytes, or their text as base64 or hex. */
 export type EncryptionKey = string | Uint8Array;
@@ -20,19 +20,19 @@ const hint = 'Make one with: openssl rand -base64 32';
 export function parseEncryptionKey(text: string): Uint8Array {
   const content = text.trim();
   if (/^[0-9a-f]{64}$/i.test(content)) return Buffer.from(content, 'hex');
-  if (content === '') throw invalid('encryption key', [`it is empty. ${hint}`]);
+  if (content === '') throw configError('encryption key', [`it is empty. ${hint}`]);
   if (!/^[A-Za-z0-9+/_-]+={0,2}$/.test(content)) {
-    throw invalid('encryption key', [`it is neither base64 nor hex. ${hint}`]);
+    throw configError('encryption key', [`it is neither base64 nor hex. ${hint}`]);
   }
   const bytes = Buffer.from(content, 'base64');
   if (bytes.length === keyBytes) return bytes;
-  throw invalid('encryption key', [`it has ${bytes.length} bytes as base64, and must have ${keyBytes}. ${hint}`]);
+  throw configError('encryption key', [`it has ${bytes.length} bytes as base64, and must have ${keyBytes}. ${hint}`]);
 }
 
 function bytesOf(key: EncryptionKey): Uint8Array {
   if (typeof key === 'string') return parseEncryptionKey(key);
   if (isUint8Array(key) && key.length === keyBytes) return key;
-  throw invalid('encryption key', [`it must be ${keyBytes} bytes, or their text as base64 or hex. ${hint}`]);
+  throw configError('encryption key', [`it must be ${keyBytes} bytes, or their text as base64 or hex. ${hint}`]);
 }
 
 /** A key supplied by the operator. It encrypts nothing itself: a subkey is derived each time a store is opened. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { type LoggerLike, type RaftError, silentLogger, type TlsCredentials, type TlsSource } from '@raft/core';
 import { type CertificateDetails, inspectCertificates } from '../certificates/inspect.js';
-import { invalid, reasonOf } from '../errors.js';
+import { configError, reasonOf } from '../errors.js';
 import { FileWatch } from './file-watch.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
 
@@ -34,7 +34,7 @@ export interface TlsFiles extends TlsSource {
   close(): void;
 }
 
-const rejection = (error: unknown): RaftError => invalid('TLS credentials', [reasonOf(error)], error);
+const rejection = (error: unknown): RaftError => configError('TLS credentials', [reasonOf(error)], error);
 
 class WatchedTlsFiles implements TlsFiles {
   readonly #files: CredentialFiles;

@@ -28,44 +28,46 @@ export function commit(root: object, scope: Scope, owned: Owned): object {
 class Plan {
   /** Put off until all values are resolved, so that an error changes nothing. */
   readonly writes: (() => void)[] = [];
-  private readonly resolved = new Map<object, object>();
+  readonly #resolved = new Map<object, object>();
+  readonly #scope: Scope;
+  readonly #owned: Owned;
 
-  constructor(
-    private readonly scope: Scope,
-    private readonly owned: Owned,
-  ) {}
+  constructor(scope: Scope, owned: Owned) {
+    this.#scope = scope;
+    this.#owned = owned;
+  }
 
   /** What the state is to hold for a value of the handler. An object that the handler has made is copied, as it may keep it. */
   readonly resolve = (value: unknown): unknown => {
     if (!isObject(value)) return value;
-    let stored = this.resolved.get(value);
+    let stored = this.#resolved.get(value);
     if (stored === undefined) {
       const draft = draftOf(value);
-      stored = draft === undefined ? this.resolvePlain(value) : this.resolveDraft(draft);
-      this.resolved.set(value, stored);
+      stored = draft === undefined ? this.#resolvePlain(value) : this.#resolveDraft(draft);
+      this.#resolved.set(value, stored);
     } else {
-      this.owned.delete(stored);
+      this.#owned.delete(stored);
     }
     return stored;
   };
 
-  private resolvePlain(value: object): object {
+  #resolvePlain(value: object): object {
     const kind = kindOf(value)!;
     if (kind !== 'leaf') return mapContainer(value, kind, this.resolve);
-    return this.scope.storedOf(value) ?? copyLeaf(value as Leaf);
+    return this.#scope.storedOf(value) ?? copyLeaf(value as Leaf);
   }
 
-  private resolveDraft(draft: Draft): object {
+  #resolveDraft(draft: Draft): object {
     const { base, access } = draft;
-    const newKeys = new Map(this.resolveValues(draft.keyViews).filter(([key, resolved]) => resolved !== key));
-    const values = this.resolveValues(draft.values).filter(([key, value]) => !Object.is(value, access.get(base, key)));
-    const added = this.resolveValues(draft.added).map(([key, value]) => [this.resolve(key), value]);
+    const newKeys = new Map(this.#resolveValues(draft.keyViews).filter(([key, resolved]) => resolved !== key));
+    const values = this.#resolveValues(draft.values).filter(([key, value]) => !Object.is(value, access.get(base, key)));
+    const added = this.#resolveValues(draft.added).map(([key, value]) => [this.resolve(key), value]);
     if (!draft.isWritten && newKeys.size === 0 && values.length === 0) {
       // It may have been moved out of a parent that has a second path.
-      if (!draft.isOwned) this.owned.delete(base);
+      if (!draft.isOwned) this.#owned.delete(base);
       return base;
     }
-    const target = draft.isOwned && newKeys.size === 0 ? base : this.copy(draft, newKeys);
+    const target = draft.isOwned && newKeys.size === 0 ? base : this.#copy(draft, newKeys);
     this.writes.push(() => {
       if (Array.isArray(target)) target.length = draft.length;
       for (const key of draft.removed ?? []) access.delete(target, key);
@@ -75,20 +77,20 @@ class Plan {
     return target;
   }
 
-  private resolveValues(entries: ReadonlyMap<unknown, unknown> | undefined): Entries {
+  #resolveValues(entries: ReadonlyMap<unknown, unknown> | undefined): Entries {
     return Array.from(entries ?? [], ([key, value]) => [key, this.resolve(value)]);
   }
 
-  private copy({ base, access }: Draft, newKeys: ReadonlyMap<unknown, unknown>): object {
+  #copy({ base, access }: Draft, newKeys: ReadonlyMap<unknown, unknown>): object {
     const copy = access.empty(base);
     for (const key of access.keys(base)) {
       const value = access.get(base, key);
       access.set(copy, newKeys.get(key) ?? key, value);
       // The members now have two parents.
-      if (isObject(key)) this.owned.delete(key);
-      if (isObject(value)) this.owned.delete(value);
+      if (isObject(key)) this.#owned.delete(key);
+      if (isObject(value)) this.#owned.delete(value);
     }
-    this.owned.add(copy);
+    this.#owned.add(copy);
     return copy;
   }
 }

@@ -51,6 +51,8 @@ export class Draft {
   added: Map<unknown, unknown> | undefined;
   /** By key of `base` that is an object, its view. */
   keyViews: Map<unknown, object> | undefined;
+  readonly #parent: Draft | undefined;
+  readonly #key: unknown | undefined;
 
   constructor(
     readonly scope: Scope,
@@ -58,9 +60,11 @@ export class Draft {
     readonly kind: ContainerKind,
     /** Whether this is the only path to `base`, so that `commit` may change it in place. */
     readonly isOwned: boolean,
-    private readonly parent?: Draft,
-    private readonly key?: unknown,
+    parent?: Draft,
+    key?: unknown,
   ) {
+    this.#parent = parent;
+    this.#key = key;
     this.depth = parent === undefined ? 0 : parent.depth + 1;
     this.access = access[kind];
     this.length = kind === 'array' ? (base as unknown[]).length : 0;
@@ -68,7 +72,7 @@ export class Draft {
 
   /** Where the container was when the handler read it. */
   get path(): unknown[] {
-    return this.parent === undefined ? ['state'] : [...this.parent.path, this.key];
+    return this.#parent === undefined ? ['state'] : [...this.#parent.path, this.#key];
   }
 
   /** The size of a map or set. */
@@ -83,14 +87,14 @@ export class Draft {
   }
 
   has(given: unknown): boolean {
-    return this.added?.has(given) === true || this.isStored(this.storedKey(given));
+    return this.added?.has(given) === true || this.#isStored(this.#storedKey(given));
   }
 
   get(given: unknown): unknown {
     if (this.added?.has(given) === true) return this.added.get(given);
-    const key = this.storedKey(given);
+    const key = this.#storedKey(given);
     if (this.values?.has(key) === true) return this.values.get(key);
-    if (!this.isStored(key)) return undefined;
+    if (!this.#isStored(key)) return undefined;
     const stored = this.access.get(this.base, key);
     if (!isObject(stored)) return stored;
     const view = this.scope.viewOf(stored, this, key);
@@ -100,12 +104,12 @@ export class Draft {
   }
 
   set(given: unknown, value: unknown): void {
-    const key = this.storedKey(given);
-    if (this.added?.has(given) === true || !this.isStored(key)) {
+    const key = this.#storedKey(given);
+    if (this.added?.has(given) === true || !this.#isStored(key)) {
       this.added ??= new Map();
       this.added.set(given, value);
     } else {
-      const current = this.peek(key);
+      const current = this.#peek(key);
       if (Object.is(value, current)) return;
       this.values ??= new Map();
       this.values.set(key, value);
@@ -115,8 +119,8 @@ export class Draft {
 
   delete(given: unknown): boolean {
     if (this.added?.delete(given) === true) return true;
-    const key = this.storedKey(given);
-    if (!this.isStored(key)) return false;
+    const key = this.#storedKey(given);
+    if (!this.#isStored(key)) return false;
     this.removed ??= new Set();
     this.removed.add(key);
     this.values?.delete(key);
@@ -141,7 +145,7 @@ export class Draft {
   /** All current entries. What the handler has not read is the stored object itself, so these are not for the handler. */
   *entries(): Generator<Entry> {
     for (const key of this.access.keys(this.base)) {
-      if (this.removed?.has(key) !== true) yield [this.keyViews?.get(key) ?? key, this.peek(key)];
+      if (this.removed?.has(key) !== true) yield [this.keyViews?.get(key) ?? key, this.#peek(key)];
     }
     if (this.added !== undefined) yield* this.added;
   }
@@ -153,15 +157,15 @@ export class Draft {
     if (this.added !== undefined) yield* this.added;
   }
 
-  private peek(key: unknown): unknown {
+  #peek(key: unknown): unknown {
     return this.values?.has(key) === true ? this.values.get(key) : this.access.get(this.base, key);
   }
 
-  private isStored(key: unknown): boolean {
+  #isStored(key: unknown): boolean {
     return this.access.has(this.base, key) && this.removed?.has(key) !== true;
   }
 
-  private storedKey(given: unknown): unknown {
+  #storedKey(given: unknown): unknown {
     return isObject(given) ? (this.scope.storedOf(given) ?? given) : given;
   }
 }

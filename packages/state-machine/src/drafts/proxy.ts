@@ -29,17 +29,21 @@ export function proxyOf(draft: Draft): object {
 
 /** What no draft allows, and how each answers for a property that it does not have. */
 abstract class Traps implements ProxyHandler<object> {
-  constructor(private readonly own: Draft) {}
+  readonly #own: Draft;
+
+  constructor(own: Draft) {
+    this.#own = own;
+  }
 
   protected get draft(): Draft {
-    this.own.scope.checkOpen();
-    return this.own;
+    this.#own.scope.checkOpen();
+    return this.#own;
   }
 
   protected abstract read(name: Name): unknown;
 
   get(_: object, name: Name): unknown {
-    return name === draftKey ? this.own : this.read(name);
+    return name === draftKey ? this.#own : this.read(name);
   }
 
   has(_: object, name: Name): boolean {
@@ -47,7 +51,7 @@ abstract class Traps implements ProxyHandler<object> {
   }
 
   getPrototypeOf(): object | null {
-    return Object.getPrototypeOf(this.own.base);
+    return Object.getPrototypeOf(this.#own.base);
   }
 
   setPrototypeOf(): boolean {
@@ -65,7 +69,7 @@ abstract class Traps implements ProxyHandler<object> {
   protected inherited(name: Name): unknown {
     const prototype = this.getPrototypeOf();
     // With a user's key, `state.users[key].x = 1` would otherwise write to `Object.prototype`.
-    return prototype === null || name === '__proto__' ? undefined : Reflect.get(prototype, name, this.own.proxy);
+    return prototype === null || name === '__proto__' ? undefined : Reflect.get(prototype, name, this.#own.proxy);
   }
 
   protected extraProperty(name: Name): TypeError {
@@ -124,12 +128,12 @@ class ArrayTraps extends Traps {
   set(_: object, name: Name, value: unknown): boolean {
     const { draft } = this;
     if (name === 'length') {
-      this.resize(Number(value));
+      this.#resize(Number(value));
       return true;
     }
     const index = indexOf(name);
     if (index === undefined) throw this.extraProperty(name);
-    if (index >= draft.length) this.resize(index + 1);
+    if (index >= draft.length) this.#resize(index + 1);
     draft.set(index, value);
     return true;
   }
@@ -156,7 +160,7 @@ class ArrayTraps extends Traps {
     return index === undefined ? undefined : descriptorOf(draft, index);
   }
 
-  private resize(length: number): void {
+  #resize(length: number): void {
     const { draft } = this;
     if (length === draft.length) return;
     if (length >>> 0 !== length || length > Math.max(draft.length, maxArrayLength)) {

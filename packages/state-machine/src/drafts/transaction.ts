@@ -10,15 +10,17 @@ export class Transaction<S extends object> implements Scope, Disposable {
   /** What the handler gets as the state. */
   readonly view: S;
   /** By stored date or bytes, the handler's copy; and the reverse. All paths to one give the same copy. */
-  private readonly copies = new Map<object, Leaf>();
-  private readonly originals = new Map<object, Leaf>();
-  private isOpen = true;
+  readonly #copies = new Map<object, Leaf>();
+  readonly #originals = new Map<object, Leaf>();
+  #isOpen = true;
+  readonly #owned: Owned;
 
   constructor(
     state: S,
-    private readonly owned: Owned,
+    owned: Owned,
     readonly isStrict: boolean,
   ) {
+    this.#owned = owned;
     this.view = this.viewOf(state) as S;
   }
 
@@ -32,8 +34,8 @@ export class Transaction<S extends object> implements Scope, Disposable {
   commit(returned?: unknown): { readonly state: S; readonly result: unknown } {
     checkValue(this.view, 'state', { isStrict: this.isStrict, scope: this });
     const result = this.export(returned, 'result');
-    const state = commit(this.view, this, this.owned) as S;
-    for (const [copy, stored] of this.originals) {
+    const state = commit(this.view, this, this.#owned) as S;
+    for (const [copy, stored] of this.#originals) {
       if (stored instanceof Date) stored.setTime(Date.prototype.getTime.call(copy));
       // Bytes whose memory the handler has transferred away are empty.
       else if ((copy as Uint8Array).length === stored.length) stored.set(copy as Uint8Array);
@@ -42,18 +44,18 @@ export class Transaction<S extends object> implements Scope, Disposable {
   }
 
   [Symbol.dispose](): void {
-    this.isOpen = false;
+    this.#isOpen = false;
   }
 
   checkOpen(): void {
-    if (this.isOpen) return;
+    if (this.#isOpen) return;
     throw new TypeError('the state was used after its handler had returned; return what you need as the result');
   }
 
   viewOf(stored: object, parent?: Draft, key?: unknown): object {
     const kind = kindOf(stored) ?? 'object';
-    if (kind === 'leaf') return this.copies.get(stored) ?? this.copy(stored as Leaf);
-    const isOwned = (parent?.isOwned ?? true) && this.owned.has(stored);
+    if (kind === 'leaf') return this.#copies.get(stored) ?? this.#copy(stored as Leaf);
+    const isOwned = (parent?.isOwned ?? true) && this.#owned.has(stored);
     const draft = new Draft(this, stored, kind, isOwned, parent, key);
     if (parent !== undefined && key !== stored) parent.hasChildren = true;
     draft.proxy = proxyOf(draft);
@@ -61,17 +63,17 @@ export class Transaction<S extends object> implements Scope, Disposable {
   }
 
   storedOf(view: object): object | undefined {
-    return draftOf(view)?.base ?? this.originals.get(view);
+    return draftOf(view)?.base ?? this.#originals.get(view);
   }
 
   currentOf(stored: object): object | undefined {
-    return this.copies.get(stored);
+    return this.#copies.get(stored);
   }
 
-  private copy(stored: Leaf): Leaf {
+  #copy(stored: Leaf): Leaf {
     const copy = copyLeaf(stored);
-    this.copies.set(stored, copy);
-    this.originals.set(copy, stored);
+    this.#copies.set(stored, copy);
+    this.#originals.set(copy, stored);
     return copy;
   }
 }

@@ -28,88 +28,87 @@ export function checkValue(value: unknown, name: string, options: CheckOptions):
 }
 
 class Check {
-  private readonly path: unknown[];
+  readonly #path: unknown[];
   /** The objects so far, and whether each is on the current path. */
-  private readonly seen = new Map<object, boolean>();
-  private expansion = 0;
+  readonly #seen = new Map<object, boolean>();
+  #expansion = 0;
+  readonly #options: CheckOptions;
 
-  constructor(
-    name: string,
-    private readonly options: CheckOptions,
-  ) {
-    this.path = [name];
+  constructor(name: string, options: CheckOptions) {
+    this.#options = options;
+    this.#path = [name];
   }
 
   visit(value: unknown, isRepeat: boolean): void {
     const draft = draftOf(value);
-    const depth = this.path.length - 1;
+    const depth = this.#path.length - 1;
     const wasAsDeep = draft !== undefined && depth <= draft.depth;
     if (depth > maxDepth && !wasAsDeep) {
-      this.fail(
+      this.#fail(
         `has more than ${maxDepth} levels`,
         'keep the items in one Map, and let them refer to each other by key',
       );
     }
-    if (isRepeat) this.expand(1);
-    if (typeof value === 'function' || typeof value === 'symbol') this.fail(`is a ${typeof value}`, useSupported);
-    if (typeof value === 'string') this.expand(Math.floor(value.length / charactersPerUnit));
+    if (isRepeat) this.#expand(1);
+    if (typeof value === 'function' || typeof value === 'symbol') this.#fail(`is a ${typeof value}`, useSupported);
+    if (typeof value === 'string') this.#expand(Math.floor(value.length / charactersPerUnit));
     if (!isObject(value)) return;
 
-    const isOnPath = this.seen.get(value);
-    if (isOnPath === true) this.fail('closes a cycle', 'refer to the object by a key');
+    const isOnPath = this.#seen.get(value);
+    if (isOnPath === true) this.#fail('closes a cycle', 'refer to the object by a key');
     const repeats = isRepeat || isOnPath === false;
-    this.seen.set(value, true);
-    const entries = draft === undefined ? this.open(value, repeats) : this.openDraft(draft, wasAsDeep && !repeats);
-    for (const [key, member] of entries) this.visitEntry(key, member, repeats);
-    this.seen.set(value, false);
+    this.#seen.set(value, true);
+    const entries = draft === undefined ? this.#open(value, repeats) : this.#openDraft(draft, wasAsDeep && !repeats);
+    for (const [key, member] of entries) this.#visitEntry(key, member, repeats);
+    this.#seen.set(value, false);
   }
 
-  private visitEntry(key: unknown, member: unknown, isRepeat: boolean): void {
-    if (typeof key === 'symbol') this.fail(`has the key ${String(key)}`, 'use a string');
-    this.path.push(key);
+  #visitEntry(key: unknown, member: unknown, isRepeat: boolean): void {
+    if (typeof key === 'symbol') this.#fail(`has the key ${String(key)}`, 'use a string');
+    this.#path.push(key);
     if (typeof key !== 'number') this.visit(key, isRepeat && isObject(key));
     this.visit(member, isRepeat);
-    this.path.pop();
+    this.#path.pop();
   }
 
-  private open(value: object, isRepeat: boolean): Iterable<Entry> {
-    const kind = this.kindOf(value, isRepeat);
-    if (kind === 'object' && Object.hasOwn(value, '__proto__')) throw protoKey(this.path);
-    if (kind === 'array') this.expand(holesIn(value as unknown[]));
+  #open(value: object, isRepeat: boolean): Iterable<Entry> {
+    const kind = this.#kindOf(value, isRepeat);
+    if (kind === 'object' && Object.hasOwn(value, '__proto__')) throw protoKey(this.#path);
+    if (kind === 'array') this.#expand(holesIn(value as unknown[]));
     if (kind !== 'leaf') return entriesOf(value, kind);
-    if (isRepeat && value instanceof Uint8Array) this.expand(Math.floor(value.length / charactersPerUnit));
+    if (isRepeat && value instanceof Uint8Array) this.#expand(Math.floor(value.length / charactersPerUnit));
     return [];
   }
 
-  private kindOf(value: object, isChecked: boolean): Kind {
-    const isStrict = this.options.isStrict && !isChecked;
-    if (isStrict && types.isProxy(value)) this.fail('is a Proxy', 'give a plain copy of it');
-    const kind = kindOf(value) ?? this.fail(classOf(value), useSupported);
+  #kindOf(value: object, isChecked: boolean): Kind {
+    const isStrict = this.#options.isStrict && !isChecked;
+    if (isStrict && types.isProxy(value)) this.#fail('is a Proxy', 'give a plain copy of it');
+    const kind = kindOf(value) ?? this.#fail(classOf(value), useSupported);
     const loss = isStrict ? lossOf(value, kind) : undefined;
-    if (loss !== undefined) this.fail(loss, 'a snapshot cannot keep that, so copy the data into a plain value');
+    if (loss !== undefined) this.#fail(loss, 'a snapshot cannot keep that, so copy the data into a plain value');
     return kind;
   }
 
-  private openDraft(draft: Draft, isUntouchedValid: boolean): Iterable<Entry> {
-    if (draft.scope !== this.options.scope) {
-      this.fail('is a part of the state that another call has handed out', 'keep no state in outside variables');
+  #openDraft(draft: Draft, isUntouchedValid: boolean): Iterable<Entry> {
+    if (draft.scope !== this.#options.scope) {
+      this.#fail('is a part of the state that another call has handed out', 'keep no state in outside variables');
     }
-    this.expand(draft.addedHoles);
+    this.#expand(draft.addedHoles);
     if (isUntouchedValid) return draft.touchedEntries();
-    if (draft.kind === 'array') this.expand(holesIn(draft.base as unknown[]));
+    if (draft.kind === 'array') this.#expand(holesIn(draft.base as unknown[]));
     return draft.entries();
   }
 
-  private expand(units: number): void {
-    this.expansion += units;
-    if (this.expansion <= maxExpansion) return;
-    this.fail(
+  #expand(units: number): void {
+    this.#expansion += units;
+    if (this.#expansion <= maxExpansion) return;
+    this.#fail(
       `is too large: one call may add ${maxExpansion} holes of arrays, repeated values, or blocks of ${charactersPerUnit} characters`,
       'use a Map instead of a sparse array, and store a large value once',
     );
   }
 
-  private fail(problem: string, advice: string): never {
-    throw unsupported(this.path, problem, advice);
+  #fail(problem: string, advice: string): never {
+    throw unsupported(this.#path, problem, advice);
   }
 }

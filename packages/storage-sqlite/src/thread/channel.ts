@@ -41,7 +41,7 @@ const noNotes: readonly Note[] = [];
  * One end of the link between a store and its worker. A request or response is one frame in shared memory, which costs
  * less than a structured clone, and any number of notes on a port. An end uses them only during its turn.
  */
-export class Channel {
+export class ThreadChannel {
   readonly control: Int32Array;
   readonly #port: MessagePort;
   readonly #shared: Frame;

@@ -1,7 +1,7 @@
 import type { BatchOp, RangeOptions } from '@raft/core';
 import type { BatchSize, KeyRange, StoredRecord } from '@raft/core/storage';
 import type { FileOptions } from '../open-file.js';
-import type { Channel } from './channel.js';
+import type { ThreadChannel } from './channel.js';
 import { type Frame, fieldBytes } from './frame.js';
 
 /** The first number of a request. The frequent operations have their arguments in the frame, the others in a note. */
@@ -16,7 +16,7 @@ export type Command =
 
 const opTypes = { set: 0, delete: 1, deleteRange: 2 } as const;
 
-export function putWrite(channel: Channel, ops: readonly BatchOp[], flush: boolean, size: BatchSize): void {
+export function putWrite(channel: ThreadChannel, ops: readonly BatchOp[], flush: boolean, size: BatchSize): void {
   // `size.bytes` does not count the ends of ranges.
   let bytes = (5 + 3 * ops.length) * fieldBytes + size.bytes;
   if (size.hasRange) for (const op of ops) if (op.type === 'deleteRange') bytes += op.start.length + op.end.length;
@@ -45,12 +45,12 @@ export function takeWrite(frame: Frame): [ops: BatchOp[], flush: boolean, size: 
   return [ops, flush, size];
 }
 
-export function putGet(channel: Channel, key: Uint8Array): void {
+export function putGet(channel: ThreadChannel, key: Uint8Array): void {
   const frame = channel.frameFor(2 * fieldBytes + key.length);
   frame.putNumber(requests.get).putBytes(key);
 }
 
-export function putRange(channel: Channel, { start, end }: KeyRange, { limit = 0, reverse }: RangeOptions): void {
+export function putRange(channel: ThreadChannel, { start, end }: KeyRange, { limit = 0, reverse }: RangeOptions): void {
   const frame = channel.frameFor(5 * fieldBytes + start.length + end.length).putNumber(requests.getRange);
   frame.putBytes(start).putBytes(end).putNumber(limit);
   frame.putNumber(reverse ? 1 : 0);
@@ -62,7 +62,7 @@ export function takeRange(frame: Frame): [KeyRange, RangeOptions] {
   return [range, { ...(limit > 0 && { limit }), reverse: frame.number() === 1 }];
 }
 
-export function putCommand(channel: Channel, command: Command): void {
+export function putCommand(channel: ThreadChannel, command: Command): void {
   channel.frameFor(fieldBytes).putNumber(requests.command);
   channel.post({ type: 'value', value: command });
 }
@@ -77,7 +77,7 @@ function wellFormed(record: StoredRecord): StoredRecord {
   return { key, value: new Uint8Array(0), sum: Number.NaN };
 }
 
-export function putRecords(channel: Channel, found: readonly StoredRecord[]): void {
+export function putRecords(channel: ThreadChannel, found: readonly StoredRecord[]): void {
   const records = found.map(wellFormed);
   const bytes = records.reduce((sum, { key, value }) => sum + 3 * fieldBytes + key.length + value.length, fieldBytes);
   const frame = channel.frameFor(bytes).putNumber(records.length);

@@ -2,7 +2,7 @@ import { MessageChannel, Worker } from 'node:worker_threads';
 import type { LoggerLike } from '@raft/core';
 import type { MaybePromise, Pace } from '@raft/core/storage';
 import { workerScript } from '../generated/worker-script.js';
-import { Channel, channelMemory, type Note, turns, words } from './channel.js';
+import { channelMemory, type Note, ThreadChannel, turns, words } from './channel.js';
 import { fromSent } from './sent-error.js';
 
 /** The longest that the event loop is blocked for an answer, whatever the disk does. */
@@ -10,7 +10,7 @@ const maxBlockMs = 2;
 
 /** The worker thread of one store. It takes one request at a time, and keeps the process alive only during one. */
 export class Thread {
-  readonly channel: Channel;
+  readonly channel: ThreadChannel;
   readonly #worker: Worker;
   readonly #logger: LoggerLike;
   /** Resumes the request that is awaited. */
@@ -21,7 +21,7 @@ export class Thread {
   constructor(logger: LoggerLike) {
     const memory = channelMemory();
     const { port1, port2 } = new MessageChannel();
-    this.channel = new Channel({ memory, port: port1 });
+    this.channel = new ThreadChannel({ memory, port: port1 });
     this.#logger = logger;
     this.#worker = new Worker(workerScript, {
       eval: true,

@@ -12,14 +12,14 @@ import { betterSqlite3Driver } from '../drivers/better-sqlite3.js';
 import { loadNodeSqlite } from '../drivers/node-sqlite.js';
 import { storeErrors } from '../errors.js';
 import { OpenFile } from '../open-file.js';
-import { Channel, turns, words } from './channel.js';
+import { ThreadChannel, turns, words } from './channel.js';
 import { type Command, putRecords, requests, takeRange, takeWrite } from './messages.js';
 import { toSent } from './sent-error.js';
 
 /** The event loop gets an iteration this often, for the tasks of the garbage collector. */
 const requestsPerTurn = 1024;
 
-const channel = new Channel(workerData);
+const channel = new ThreadChannel(workerData);
 const { control } = channel;
 // The caller loads the driver, then opens the file, before anything else.
 let driver: SqliteDriver;

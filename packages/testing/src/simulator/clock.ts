@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '@raft/core';
 import type { Host } from './model.js';
-import type { Run } from './run.js';
+import type { SimulatedProcess } from './run.js';
 
 /** Minimum timer lateness in milliseconds, so that rounding never fires one early. */
 const slackMs = 0.002;
@@ -14,7 +14,7 @@ export class VirtualClock implements Clock {
 
   constructor(
     private readonly host: Host,
-    private readonly run: Run,
+    private readonly run: SimulatedProcess,
   ) {}
 
   now(): number {

@@ -16,7 +16,7 @@ import { MachineClock } from './machine-clock.js';
 import type { Abandon, Harm, Host, Promised, World } from './model.js';
 import { SimulatedEndpoint } from './network/endpoint.js';
 import { Operator } from './operator.js';
-import { Run } from './run.js';
+import { SimulatedProcess } from './run.js';
 import { InjectedSnapshotFailure } from './workload/machine.js';
 
 export class SimulatedHost implements Host {
@@ -28,7 +28,7 @@ export class SimulatedHost implements Host {
   readonly rng: Rng;
   behaviour: DiskBehaviour = healthyDisk();
   hungOperations: (() => void)[] = [];
-  run: Run | null = null;
+  run: SimulatedProcess | null = null;
   turnMs = 0;
   maxLatenessMs = 0;
   maxApplyMs = 0;
@@ -38,7 +38,7 @@ export class SimulatedHost implements Host {
   maxSnapshotPieceMs = 0;
   snapshotFailureRate = 0;
   harm: Harm | null = null;
-  rotten: { readonly run: Run; readonly record: Rotten } | null = null;
+  rotten: { readonly run: SimulatedProcess; readonly record: Rotten } | null = null;
   promised: Promised | null = null;
   copy: DiskCopy | null = null;
   held = false;
@@ -51,7 +51,7 @@ export class SimulatedHost implements Host {
   private runs = 0;
   private paused = false;
   private resumedAt = Number.NEGATIVE_INFINITY;
-  private withheld: { readonly run: Run; readonly action: () => void }[] = [];
+  private withheld: { readonly run: SimulatedProcess; readonly action: () => void }[] = [];
   private armedCrash: { readonly points: readonly CrashPoint[]; countdown: number } | null = null;
 
   constructor(
@@ -129,11 +129,11 @@ export class SimulatedHost implements Host {
     this.disk.wipe();
   }
 
-  post(run: Run, delayMs: number, action: () => void): Scheduled {
+  post(run: SimulatedProcess, delayMs: number, action: () => void): Scheduled {
     return this.world.schedule(delayMs, () => this.enter(run, action));
   }
 
-  enter(run: Run, action: () => void): void {
+  enter(run: SimulatedProcess, action: () => void): void {
     if (run.dead) return;
     if (this.paused) {
       this.withheld.push({ run, action });
@@ -175,7 +175,7 @@ export class SimulatedHost implements Host {
   start(): void {
     if (this.run !== null || this.held) return;
     const { world } = this;
-    const run = new Run(++this.runs, this.disk.live.keys.length > 0);
+    const run = new SimulatedProcess(++this.runs, this.disk.live.keys.length > 0);
     this.run = run;
     run.applicationVersion = this.applicationVersion;
     run.clock = new VirtualClock(this, run);
@@ -208,7 +208,7 @@ export class SimulatedHost implements Host {
   }
 
   /** The node's bootstrap options. */
-  private founding(run: Run): Pick<RaftNodeOptions, 'peers' | 'discovery' | 'bootstrapExpect'> {
+  private founding(run: SimulatedProcess): Pick<RaftNodeOptions, 'peers' | 'discovery' | 'bootstrapExpect'> {
     const { options, hosts, plan } = this.world;
     if (options.discovery !== undefined) {
       return { discovery: options.discovery(this, run), bootstrapExpect: plan.nodes };
@@ -217,7 +217,7 @@ export class SimulatedHost implements Host {
     return { peers: isTold ? hosts.filter((host) => host.isFounder).map((host) => host.address) : [] };
   }
 
-  failed(run: Run, error: RaftError): void {
+  failed(run: SimulatedProcess, error: RaftError): void {
     if (run.dead || run.state === 'failed') return;
     run.state = 'failed';
     this.world.coverage.selfStops++;
@@ -290,7 +290,7 @@ export class SimulatedHost implements Host {
     if (lost > 0 && kept > 0) world.coverage.tornTails++;
   }
 
-  end(run: Run): void {
+  end(run: SimulatedProcess): void {
     run.dead = true;
     this.run = null;
     this.armedCrash = null;

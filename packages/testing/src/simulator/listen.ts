@@ -1,8 +1,8 @@
 import type { Host } from './model.js';
-import type { Run } from './run.js';
+import type { SimulatedProcess } from './run.js';
 
 /** Counts and traces a node's events. */
-export function listen(host: Host, run: Run): void {
+export function listen(host: Host, run: SimulatedProcess): void {
   const { world } = host;
   const { node } = run;
   const { coverage, trace } = world;

@@ -19,7 +19,7 @@ import type { Archive } from './network/archive.js';
 import type { NetworkBehaviour } from './network/behaviour.js';
 import type { Cut } from './network/topology.js';
 import type { Plan } from './plan.js';
-import type { Run, SimulatedMachine } from './run.js';
+import type { SimulatedMachine, SimulatedProcess } from './run.js';
 
 /**
  * A host's unrepaired storage fault:
@@ -52,7 +52,7 @@ export interface Host {
   readonly rng: Rng;
   behaviour: DiskBehaviour;
   hungOperations: (() => void)[];
-  run: Run | null;
+  run: SimulatedProcess | null;
   /** Delay of work deferred to the next event-loop iteration, in milliseconds. Models a slow node. */
   turnMs: number;
   /** Timers are up to this late. */
@@ -66,7 +66,7 @@ export interface Host {
   snapshotFailureRate: number;
   /** What was done to the storage and is not repaired yet. */
   harm: Harm | null;
-  rotten: { readonly run: Run; readonly record: Rotten } | null;
+  rotten: { readonly run: SimulatedProcess; readonly record: Rotten } | null;
   /** Until the host is repaired: the end of its log before the corruption. */
   promised: Promised | null;
   /** An old copy of the disk, to be restored later. */
@@ -96,9 +96,9 @@ export interface Host {
   /** An operator has replaced the host with an empty one, which waits to be added. */
   replaced(): void;
   /** Runs `action` in `run` after `delayMs`. Deferred while the host is paused; dropped if the run has ended. */
-  post(run: Run, delayMs: number, action: () => void): Scheduled;
+  post(run: SimulatedProcess, delayMs: number, action: () => void): Scheduled;
   /** Runs `action` in `run` now. Deferred while the host is paused; dropped if the run has ended. */
-  enter(run: Run, action: () => void): void;
+  enter(run: SimulatedProcess, action: () => void): void;
   pause(): void;
   /** Ends a pause and runs the deferred actions in order. */
   resume(): void;
@@ -109,11 +109,11 @@ export interface Host {
   start(): void;
   startLater(delayMs: number): void;
   /** The node has stopped by itself, or could not start. */
-  failed(run: Run, error: RaftError): void;
+  failed(run: SimulatedProcess, error: RaftError): void;
   /** Ends the process at once, losing unsynced writes. */
   crash(how: string): void;
   /** Ends the run. Its further actions have no effect. */
-  end(run: Run): void;
+  end(run: SimulatedProcess): void;
   /** Crashes at the `countdown`-th of these points from now. */
   armCrash(points: readonly CrashPoint[], countdown: number): void;
   disarm(): void;
@@ -125,15 +125,15 @@ export interface Host {
 /** The invariants on read indexes and leases. */
 export interface ReadChecks {
   received(from: string, message: Message): void;
-  sending(run: Run, to: string, message: Message): void;
-  checkLease(run: Run, replica: ReplicaView): void;
+  sending(run: SimulatedProcess, to: string, message: Message): void;
+  checkLease(run: SimulatedProcess, replica: ReplicaView): void;
 }
 
 /** The invariants on the messages that a host sends and receives. */
 export interface DeliveryChecks {
   readonly reads: ReadChecks;
-  receiving(run: Run, from: string, message: Message, deliver: () => void): void;
-  sending(run: Run, to: string, message: Message): void;
+  receiving(run: SimulatedProcess, from: string, message: Message, deliver: () => void): void;
+  sending(run: SimulatedProcess, to: string, message: Message): void;
   granted(term: number, candidate: string): void;
 }
 
@@ -141,8 +141,8 @@ export interface DeliveryChecks {
 export interface HostChecks extends LogWatcher {
   readonly deliveries: DeliveryChecks;
   /** Checks the node after a step that may have changed it. */
-  check(run: Run): void;
-  sending(run: Run, to: string, message: Message): void;
+  check(run: SimulatedProcess): void;
+  sending(run: SimulatedProcess, to: string, message: Message): void;
   /**
    * The node considers its cluster bootstrapped. Every member must have durably accepted it, and no other may exist.
    */
@@ -151,17 +151,17 @@ export interface HostChecks extends LogWatcher {
   votedFor(candidate: string, term: number): boolean;
   /** Records a granted vote: at most one per term (§5.2). A member with a new incarnation is a different voter. */
   granted(term: number, candidate: string): void;
-  applied(run: Run, index: number, command: number): void;
+  applied(run: SimulatedProcess, index: number, command: number): void;
   restored(machine: SimulatedMachine): void;
   /** A leader replaces the entries from `from` on. The disk may be written much later. */
-  replaces(run: Run, from: number): void;
+  replaces(run: SimulatedProcess, from: number): void;
 }
 
 /** The transport of one run of a node. It ends with the run. */
 export interface Endpoint extends Transport {
   context: TransportContext | null;
   readonly host: Host;
-  readonly run: Run;
+  readonly run: SimulatedProcess;
   /** The peer's address; null if unknown. */
   addressOf(peerId: string): PeerAddress | null;
   connectedFrom(peer: PeerAddress): void;
@@ -195,7 +195,7 @@ export interface Backup {
 /** The node that currently runs the leader task. */
 export interface Duty {
   readonly host: Host;
-  readonly run: Run;
+  readonly run: SimulatedProcess;
   readonly signal: AbortSignal;
 }
 
@@ -207,7 +207,7 @@ export interface WorldOptions {
   readonly verbose: boolean;
   readonly application: Application;
   /** Gives the nodes a discovery instead of a list of peers. The plan sets the number of initial members. */
-  readonly discovery?: (host: Host, run: Run) => Discovery;
+  readonly discovery?: (host: Host, run: SimulatedProcess) => Discovery;
 }
 
 /** The whole simulation of one seed, on one virtual clock. */
@@ -244,7 +244,7 @@ export interface World {
   host(id: string): Host | undefined;
   schedule(delayMs: number, action: () => void): Scheduled;
   /** Marks a run as possibly changed, so that it is checked after this step. */
-  touch(host: Host, run: Run): void;
+  touch(host: Host, run: SimulatedProcess): void;
   /** Ends the run after this step. The first violation is the one that counts. */
   violate(invariant: string, message: string): void;
   /** Runs all events up to the virtual time `until`. The caller drains microtasks between steps. */
@@ -271,6 +271,6 @@ export interface Workload {
 export interface Application {
   /** Equal states may be written in other bytes, as with a time or a nonce in them. Default false. */
   readonly snapshotsMayDiffer?: boolean;
-  machine(host: Host, run: Run): SimulatedMachine;
+  machine(host: Host, run: SimulatedProcess): SimulatedMachine;
   workload(world: World): Workload;
 }

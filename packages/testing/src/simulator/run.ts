@@ -13,7 +13,7 @@ export interface SimulatedMachine extends StateMachine {
  * One boot of a node, from start to crash or stop. The node object of an ended run may still be executing, but its
  * actions have no effect on the world.
  */
-export class Run {
+export class SimulatedProcess {
   dead = false;
   state: 'starting' | 'running' | 'stopping' | 'stopped' | 'failed' = 'starting';
   node!: RaftNode;

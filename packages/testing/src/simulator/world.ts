@@ -9,7 +9,7 @@ import { Ledger } from './invariants/ledger.js';
 import type { Backup, Duty, Host, Network, World, WorldOptions } from './model.js';
 import { SimulatedNetwork } from './network/network.js';
 import type { Plan } from './plan.js';
-import type { Run } from './run.js';
+import type { SimulatedProcess } from './run.js';
 
 /** More steps than this in one virtual second count as a livelock. */
 const maxStepsPerSecond = 200_000;
@@ -35,7 +35,7 @@ export class SimulatedWorld implements World {
   private readonly queue = new EventQueue();
   burst: (count: number, on?: Host) => void = () => {};
   administrative = 0;
-  private touched: { readonly host: Host; readonly run: Run } | null = null;
+  private touched: { readonly host: Host; readonly run: SimulatedProcess } | null = null;
   private secondBegan = 0;
   private stepsInSecond = 0;
 
@@ -72,7 +72,7 @@ export class SimulatedWorld implements World {
     return this.queue.add(this.now + delayMs, action);
   }
 
-  touch(host: Host, run: Run): void {
+  touch(host: Host, run: SimulatedProcess): void {
     if (run.number > 0) this.touched = { host, run };
   }
 

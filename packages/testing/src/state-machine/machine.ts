@@ -8,7 +8,7 @@ import {
 } from '@raft/core';
 import { canonical } from '../linearizability/index.js';
 import type { Host } from '../simulator/model.js';
-import type { Run, SimulatedMachine } from '../simulator/run.js';
+import type { SimulatedMachine, SimulatedProcess } from '../simulator/run.js';
 import { answersOf, difference, hashOf } from './answers.js';
 import { withShiftedClock } from './shifted-clock.js';
 import { contextOf, type StateMachineSubject } from './subject.js';
@@ -48,7 +48,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
 
   constructor(
     private readonly host: Host,
-    private readonly run: Run,
+    private readonly run: SimulatedProcess,
     private readonly subject: StateMachineSubject<C, R, Q, A>,
     private readonly decode: (tagged: TaggedCommand) => C,
     private readonly onApplied: (entry: Applied<C, R, Q, A>) => void,

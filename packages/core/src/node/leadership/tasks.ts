@@ -50,7 +50,7 @@ interface Running {
 }
 
 /** One run of a task. */
-interface Run {
+interface TaskRun {
   /** Identifies the run in a stack trace. */
   readonly marker: string;
   /** Its pending calls that wait for the tasks to finish. */
@@ -61,7 +61,7 @@ interface Run {
 export class LeadershipTasks {
   private readonly tasks = new Set<LeadershipTask>();
   /** Tasks whose last run has not finished. The next run waits for it. */
-  private readonly busy = new Map<LeadershipTask, Run>();
+  private readonly busy = new Map<LeadershipTask, TaskRun>();
   private pauses = 0;
   private isStopped = false;
   private running: Running | null = null;

@@ -46,8 +46,3 @@ export function unreceivable(bytes: number, { member, messageBytes, payloadBytes
     details: { bytes, maxCommandBytes: payloadBytes, member },
   });
 }
-
-/** A call has a wrong argument. These codes are fatal for a node's start, but here the node is unaffected. */
-export function invalidCall(code: 'RAFT_VALIDATION' | 'RAFT_INVALID_CONFIG', message: string): RaftError {
-  return new RaftError(code, message, { fatal: false });
-}

@@ -1,7 +1,7 @@
 import type { CallOptions } from '../../api/types.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import { type RaftError, TimeoutError } from '../../contracts/errors.js';
-import { invalidCall } from './error-factories.js';
+import { invalidArgument } from '../../util/invalid-argument.js';
 
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {
@@ -238,7 +238,9 @@ export class Calls {
 export function timeoutOf(options: CallOptions | undefined, fallback: number): number {
   const timeoutMs = options?.timeoutMs ?? fallback;
   if (!Number.isFinite(timeoutMs)) {
-    throw invalidCall('RAFT_INVALID_CONFIG', `timeoutMs ${timeoutMs} must be a finite number of milliseconds`);
+    throw invalidArgument(`timeoutMs ${timeoutMs} must be a finite number of milliseconds`, {
+      code: 'RAFT_INVALID_CONFIG',
+    });
   }
   if (timeoutMs > 0) return timeoutMs;
   const message = `timeoutMs is ${timeoutMs}, so the deadline has passed; nothing happened. Omit it for the default`;

@@ -4,7 +4,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { Storage } from '../../contracts/storage.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import { corruptRecord } from '../../disk/record.js';
-import { invalidCall } from '../loop/error-factories.js';
+import { invalidArgument } from '../../util/invalid-argument.js';
 
 export interface ReadLogOptions {
   /** The first index. Default: the start of the last `limit` entries. */
@@ -28,11 +28,11 @@ export async function readLog(
   { from, limit = 100 }: ReadLogOptions,
 ): Promise<readonly LogEntry[]> {
   if (!Number.isInteger(limit) || limit < 1 || limit > maxLimit) {
-    throw invalidCall('RAFT_VALIDATION', `limit ${limit} must be an integer from 1 to ${maxLimit}`);
+    throw invalidArgument(`limit ${limit} must be an integer from 1 to ${maxLimit}`);
   }
   const first = from ?? Math.max(log.firstIndex, log.lastIndex - limit + 1);
   if (!Number.isInteger(first) || first < 1) {
-    throw invalidCall('RAFT_VALIDATION', `from ${first} must be the index of an entry, an integer from 1`);
+    throw invalidArgument(`from ${first} must be the index of an entry, an integer from 1`);
   }
   const entries: LogEntry[] = [];
   for (let next = first, bytes = 0; entries.length < limit && bytes < maxBytes; next = first + entries.length) {

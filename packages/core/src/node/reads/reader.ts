@@ -2,10 +2,10 @@ import type { CallOptions, ReadOptions, ReadResult } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import { NoLeaderError, RaftError, TimeoutError } from '../../contracts/errors.js';
+import { invalidArgument } from '../../util/invalid-argument.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { ResolvedOptions } from '../config/options.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
-import { invalidCall } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import { Call } from '../loop/pending-calls.js';
 import { LongQueries } from './long-queries.js';
@@ -107,7 +107,9 @@ export class Consistencies {
       case 'lease':
         return this.leased(call);
       default: {
-        const error = invalidCall('RAFT_INVALID_CONFIG', `consistency '${String(consistency)}' is not known`);
+        const error = invalidArgument(`consistency '${String(consistency)}' is not known`, {
+          code: 'RAFT_INVALID_CONFIG',
+        });
         return this.source.calls.reject(call, error);
       }
     }
@@ -236,7 +238,7 @@ export class Consistencies {
     const { calls, replica } = this.source;
     if (!this.rules.enableLeasedReads) {
       const message = 'leased reads are off on this node; set enableLeasedReads, or use a linearizable read';
-      calls.reject(call, invalidCall('RAFT_INVALID_CONFIG', message));
+      calls.reject(call, invalidArgument(message, { code: 'RAFT_INVALID_CONFIG' }));
     } else if (replica.leadership === null) {
       calls.reject(call, replica.leader === null ? new NoLeaderError() : this.source.notLeader());
     } else if (this.leaseHolds) {

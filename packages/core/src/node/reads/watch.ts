@@ -3,8 +3,8 @@ import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Gate } from '../../contracts/gate.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
+import { invalidArgument } from '../../util/invalid-argument.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
-import { invalidCall } from '../loop/error-factories.js';
 import { Call, type Calls } from '../loop/pending-calls.js';
 
 export interface WatchOptions {
@@ -181,9 +181,9 @@ function checkWatch(machine: Pick<StateMachine, 'openWatch'>, from: number, prog
     throw new RaftError('RAFT_INVALID_COMMAND', message);
   }
   if (!Number.isSafeInteger(from) || from < 0) {
-    throw invalidCall('RAFT_VALIDATION', `from ${from} must be the index of an entry, an integer`);
+    throw invalidArgument(`from ${from} must be the index of an entry, an integer`);
   }
   if (!(Number.isFinite(progressIntervalMs) && progressIntervalMs > 0)) {
-    throw invalidCall('RAFT_VALIDATION', `the progress interval must be a positive number, not ${progressIntervalMs}`);
+    throw invalidArgument(`the progress interval must be a positive number, not ${progressIntervalMs}`);
   }
 }

@@ -13,8 +13,8 @@ const pattern = /^[\x21-\x7e]{0,126}$/;
 /** Encodes both as the entry's trace field, separated by a space if there is a request id. */
 export function traceField({ trace = '', requestId = '' }: Partial<CommandContext> = {}): string {
   if (trace === '' && requestId === '') return '';
-  if (!pattern.test(trace)) throw invalid('trace');
-  if (!pattern.test(requestId)) throw invalid('requestId');
+  if (!pattern.test(trace)) throw fieldError('trace');
+  if (!pattern.test(requestId)) throw fieldError('requestId');
   return requestId === '' ? trace : `${trace} ${requestId}`;
 }
 
@@ -24,6 +24,6 @@ export function readTraceField(field: string): CommandContext {
   return { trace: field.slice(0, space), requestId: field.slice(space + 1) };
 }
 
-function invalid(name: string): RaftError {
+function fieldError(name: string): RaftError {
   return new RaftError('RAFT_INVALID_COMMAND', `${name} must be at most 126 printable ASCII characters without spaces`);
 }

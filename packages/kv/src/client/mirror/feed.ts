@@ -1,4 +1,5 @@
 import { type Clock, RaftError } from '@raft/core';
+import { Backoff } from '@raft/core/internal';
 import type { KvEvent, KvPage, KvRange } from '../../types.js';
 import { fromWire } from '../bytes.js';
 import { type KvNode, query } from '../node.js';
@@ -19,13 +20,13 @@ export interface FeedOptions<V> {
   failed(error: RaftError): void;
 }
 
-const retryMs = { first: 50, max: 10_000 };
 const maxListings = 5;
 
 /** Keeps the contents of a mirror current: lists the keys, watches them, and lists them again after a gap. */
 export class Feed<V> {
   contents: Contents<V>;
   revision = 0;
+  readonly #backoff: Backoff;
   readonly #options: FeedOptions<V>;
   /** The highest revision that a caller of `sync` has waited for. */
   #wanted = 0;
@@ -35,6 +36,7 @@ export class Feed<V> {
 
   constructor(options: FeedOptions<V>) {
     this.#options = options;
+    this.#backoff = new Backoff(options.clock, { firstMs: 50, maxMs: 10_000 });
     this.contents = new Contents(options.maxBytes);
   }
 
@@ -109,6 +111,7 @@ export class Feed<V> {
       this.contents.apply(events);
       this.revision = batch.index;
       this.#failures = 0;
+      this.#backoff.reset();
       advanced(events);
       // Reopen the watch: only its first progress report needs no timer, and a test cluster's timers do not run by
       // themselves.
@@ -126,7 +129,7 @@ export class Feed<V> {
         ending.removeEventListener('abort', finish);
         resolve();
       };
-      const timer = clock.setTimer(finish, Math.min(retryMs.max, retryMs.first * 2 ** (this.#failures - 2)));
+      const timer = clock.setTimer(finish, this.#backoff.nextMs());
       ending.addEventListener('abort', finish);
       this.#interrupt = finish;
     });

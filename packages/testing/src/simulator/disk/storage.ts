@@ -1,6 +1,6 @@
 import type { BatchOp, KeyValue, RaftErrorCode, RangeOptions, Storage, WriteOptions } from '@raft/core';
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 import { latency, strikes } from './faults.js';
 import type { DiskOp } from './image.js';
 import { nameOf } from './names.js';
@@ -19,7 +19,7 @@ export class VirtualStorage implements Storage {
 
   constructor(
     private readonly host: Host,
-    private readonly run: Run,
+    private readonly run: SimulatedProcess,
   ) {}
 
   open(): Promise<void> {

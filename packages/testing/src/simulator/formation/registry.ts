@@ -1,7 +1,7 @@
 import type { DiscoveredNode, Discovery, DiscoveryChange } from '@raft/core';
 import type { Rng } from '../engine/random.js';
 import type { Host, World } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 
 /** The worst-case TTL of a registration and propagation delay, in milliseconds. */
 const longestTtlMs = 15_000;
@@ -9,7 +9,7 @@ const longestNewsMs = 5_000;
 
 interface Entry {
   readonly node: DiscoveredNode;
-  readonly run: Run;
+  readonly run: SimulatedProcess;
 }
 
 /**
@@ -18,7 +18,7 @@ interface Entry {
  */
 export class Registry {
   private readonly entries = new Map<string, Entry>();
-  private readonly views = new Map<Run, View>();
+  private readonly views = new Map<SimulatedProcess, View>();
   private readonly rng: Rng;
   private isCalm = false;
 
@@ -52,7 +52,7 @@ export class Registry {
     for (const view of this.views.values()) view.showAll();
   }
 
-  discovery(host: Host, run: Run): Discovery {
+  discovery(host: Host, run: SimulatedProcess): Discovery {
     const view = new View(host, run, (id) => this.entries.get(id)?.node);
     return {
       start: () => this.answer(host, run),
@@ -72,7 +72,7 @@ export class Registry {
   }
 
   /** The registry is sometimes unavailable. */
-  private answer(host: Host, run: Run): Promise<void> {
+  private answer(host: Host, run: SimulatedProcess): Promise<void> {
     const isAway = !this.isCalm && this.rng.chance(0.2);
     return new Promise((resolve, reject) => {
       const settle = (): void => (isAway ? reject(new Error('the registry is away')) : resolve());
@@ -81,14 +81,14 @@ export class Registry {
   }
 
   /** A dead process no longer renews its registration. */
-  private expire(id: string, run: Run): void {
+  private expire(id: string, run: SimulatedProcess): void {
     this.world.schedule(this.rng.scaled(1_000, longestTtlMs), () => {
       if (run.dead) this.remove(id, run);
       else if (this.entries.get(id)?.run === run) this.expire(id, run);
     });
   }
 
-  private remove(id: string, run: Run): void {
+  private remove(id: string, run: SimulatedProcess): void {
     this.views.delete(run);
     if (this.entries.get(id)?.run !== run) return;
     this.entries.delete(id);
@@ -114,7 +114,7 @@ class View {
 
   constructor(
     readonly host: Host,
-    private readonly run: Run,
+    private readonly run: SimulatedProcess,
     private readonly find: (id: string) => DiscoveredNode | undefined,
   ) {}
 

@@ -3,7 +3,7 @@ import { blockOf } from '../disk/records.js';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
 import { missingOf } from '../fault-budget.js';
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 import { ReadIndexChecker } from './read-indexes.js';
 import { StickinessChecker } from './stickiness.js';
 
@@ -13,7 +13,7 @@ export class DeliveryChecker {
   private readonly eligible = new Map<number, Set<string>>();
   private readonly stickiness: StickinessChecker;
   /** The run in which each request id was used. */
-  private readonly questions = new Map<number, Run>();
+  private readonly questions = new Map<number, SimulatedProcess>();
   readonly reads: ReadIndexChecker;
 
   constructor(private readonly host: Host) {
@@ -21,14 +21,14 @@ export class DeliveryChecker {
     this.reads = new ReadIndexChecker(host);
   }
 
-  receiving(run: Run, from: string, message: Message, deliver: () => void): void {
+  receiving(run: SimulatedProcess, from: string, message: Message, deliver: () => void): void {
     const { term, vote } = inspect(run.node)?.replica ?? { term: 0, vote: null };
     this.reads.received(from, message);
     this.deliver(run, from, message, deliver);
     this.stickiness.received(run, from, message, { term, vote });
   }
 
-  sending(run: Run, to: string, message: Message): void {
+  sending(run: SimulatedProcess, to: string, message: Message): void {
     this.reads.sending(run, to, message);
     if (message.type === 'voteRequest') this.stickiness.sending(run, message);
     if (message.type === 'heartbeatRequest') this.stickiness.leads();
@@ -36,13 +36,13 @@ export class DeliveryChecker {
   }
 
   /** A response to an earlier boot must not be mistaken for one to this boot. */
-  private asking(run: Run, id: number): void {
+  private asking(run: SimulatedProcess, id: number): void {
     const before = this.questions.get(id);
     this.questions.set(id, run);
     if (before !== undefined && before !== run) this.violate('questions differ', `reuses request id ${id}`);
   }
 
-  private deliver(run: Run, from: string, message: Message, deliver: () => void): void {
+  private deliver(run: SimulatedProcess, from: string, message: Message, deliver: () => void): void {
     if (message.type === 'appendRequest') this.appending(run, message, deliver);
     else if (message.type !== 'voteRequest') deliver();
     else if (message.preVote) this.askedBefore(run, deliver);
@@ -70,7 +70,7 @@ export class DeliveryChecker {
   }
 
   /** A pre-vote request changes nothing (thesis 9.6). */
-  private askedBefore(run: Run, deliver: () => void): void {
+  private askedBefore(run: SimulatedProcess, deliver: () => void): void {
     const before = inspect(run.node)?.replica;
     const { term, vote } = before ?? { term: 0, vote: null };
     deliver();
@@ -80,7 +80,7 @@ export class DeliveryChecker {
   }
 
   /** A follower commits no further than the entries that this append has matched (§5.3). */
-  private appending(run: Run, { commit, prevIndex, blocks }: AppendRequest, deliver: () => void): void {
+  private appending(run: SimulatedProcess, { commit, prevIndex, blocks }: AppendRequest, deliver: () => void): void {
     const before = inspect(run.node)?.replica.commit;
     deliver();
     const after = inspect(run.node)?.replica.commit;

@@ -1,10 +1,10 @@
 import type { HeartbeatRequest } from '@raft/core';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 
 interface Round {
-  readonly run: Run;
+  readonly run: SimulatedProcess;
   readonly term: number;
   readonly round: number;
   /** By the machine's own clock. */
@@ -23,7 +23,7 @@ export class HeartbeatChecker {
 
   constructor(private readonly host: Host) {}
 
-  sending(run: Run, { term, round }: HeartbeatRequest): void {
+  sending(run: SimulatedProcess, { term, round }: HeartbeatRequest): void {
     const { last, host } = this;
     const at = host.clock.now(host.world.now);
     if (last !== null && last.run === run && last.term === term && last.round === round) return;

@@ -2,7 +2,7 @@ import type { Message } from '@raft/core';
 import { type BlockRecord, formationOf, incarnationOf, type SnapshotRecord } from '../disk/records.js';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
 import type { Host, HostChecks } from '../model.js';
-import type { Run, SimulatedMachine } from '../run.js';
+import type { SimulatedMachine, SimulatedProcess } from '../run.js';
 import { DeliveryChecker } from './deliveries.js';
 import { checkDurableBeforeSend } from './durable-before-send.js';
 import { HeartbeatChecker } from './heartbeats.js';
@@ -17,9 +17,14 @@ export class HostChecker implements HostChecks {
   private readonly votes = new Map<number, Map<string, string>>();
   readonly deliveries: DeliveryChecker;
   /** The run and term in which the node's vote was last checked. */
-  private remembered: { readonly run: Run; readonly term: number } | null = null;
+  private remembered: { readonly run: SimulatedProcess; readonly term: number } | null = null;
   /** Truncated entries that may still be on disk, and the commit index at that time. */
-  private givenUp: { readonly run: Run; readonly from: number; readonly committed: number; removedAt: number }[] = [];
+  private givenUp: {
+    readonly run: SimulatedProcess;
+    readonly from: number;
+    readonly committed: number;
+    removedAt: number;
+  }[] = [];
   private readonly state: StateChecker;
   private readonly heartbeats: HeartbeatChecker;
 
@@ -29,7 +34,7 @@ export class HostChecker implements HostChecks {
     this.heartbeats = new HeartbeatChecker(host);
   }
 
-  check(run: Run): void {
+  check(run: SimulatedProcess): void {
     const runtime = inspect(run.node);
     if (runtime === null) return;
     const { id, isFormerMember, world } = this.host;
@@ -47,7 +52,7 @@ export class HostChecker implements HostChecks {
     if (this.host.world.plan.leases) this.deliveries.reads.checkLease(run, runtime.replica);
   }
 
-  sending(run: Run, to: string, message: Message): void {
+  sending(run: SimulatedProcess, to: string, message: Message): void {
     if (message.type === 'heartbeatRequest') this.heartbeats.sending(run, message);
     this.deliveries.sending(run, to, message);
     checkDurableBeforeSend(this.host, to, message);
@@ -63,7 +68,7 @@ export class HostChecker implements HostChecks {
   }
 
   /** An admitted node must still have its vote, or else have a new incarnation. */
-  private checkMemory(run: Run, { term, vote }: ReplicaView): void {
+  private checkMemory(run: SimulatedProcess, { term, vote }: ReplicaView): void {
     if (this.remembered?.run === run && this.remembered.term === term) return;
     this.remembered = { run, term };
     const known = this.votes.get(term)?.get(incarnationOf(this.host.disk.durably('i')));
@@ -111,7 +116,7 @@ export class HostChecker implements HostChecks {
     this.host.world.violate('one vote', `${this.host.id} voted for ${known} and for ${candidate} in term ${term}`);
   }
 
-  applied(run: Run, index: number, command: number): void {
+  applied(run: SimulatedProcess, index: number, command: number): void {
     const { id, world } = this.host;
     // What the lost cluster committed after the recovered state is not in this ledger.
     if (this.host.isFormerMember) return;
@@ -129,7 +134,7 @@ export class HostChecker implements HostChecks {
 
   // The log on the disk.
 
-  replaces(run: Run, from: number): void {
+  replaces(run: SimulatedProcess, from: number): void {
     const { ledger } = this.host.world;
     this.givenUp.push({ run, from, committed: ledger.lastCommitted, removedAt: Number.POSITIVE_INFINITY });
   }

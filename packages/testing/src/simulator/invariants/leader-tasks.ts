@@ -1,11 +1,11 @@
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 
 /** Faults under which a node may notice the end of its lease too late. */
 const delaying: readonly string[] = ['clocks', 'late-timers', 'slow-nodes'];
 
 /** Runs an `onLeadership` task on the node, and checks that such tasks are mutually exclusive. */
-export function startLeaderTask(host: Host, run: Run): void {
+export function startLeaderTask(host: Host, run: SimulatedProcess): void {
   const { world, id } = host;
   const isTimely = !delaying.some((name) => world.plan.faults.includes(name));
   const isSticky = (world.plan.tuningOf(host.number).leaderStickinessMs ?? 0) > 0;

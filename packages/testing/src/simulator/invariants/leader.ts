@@ -2,10 +2,10 @@ import type { Configuration } from '@raft/core';
 import { bootIdOf } from '../disk/records.js';
 import { inspect, type ProgressView, type ReplicaView } from '../engine/inspect.js';
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 
 interface Leading {
-  readonly run: Run;
+  readonly run: SimulatedProcess;
   readonly term: number;
   lastIndex: number;
   uncommitted: number;
@@ -21,7 +21,7 @@ export class LeaderChecker {
   constructor(private readonly host: Host) {}
 
   /** Checks a new leader: one per term, with every entry committed before it (§5.4). */
-  elected(run: Run, { leadership, term, log }: ReplicaView): void {
+  elected(run: SimulatedProcess, { leadership, term, log }: ReplicaView): void {
     if (leadership === null) {
       this.leading = null;
       return;
@@ -61,11 +61,11 @@ export class LeaderChecker {
   }
 
   /** Whether this run was leader at the last check. It may have committed and stepped down in one step. */
-  hasLed(run: Run): boolean {
+  hasLed(run: SimulatedProcess): boolean {
     return this.leading?.run === run;
   }
 
-  check(run: Run, replica: ReplicaView): void {
+  check(run: SimulatedProcess, replica: ReplicaView): void {
     const { leading } = this;
     if (leading === null || leading.run !== run) return;
     const { log, leadership } = replica;

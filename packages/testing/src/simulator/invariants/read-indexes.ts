@@ -1,14 +1,14 @@
 import type { Message, ReadIndexResponse } from '@raft/core';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 
 /** The default `maxClockDrift`: a faster follower clock ends its lease promise this much earlier. */
 const maxClockDrift = 0.01;
 
 /** The heartbeat rounds observed during one leadership. */
 interface Rounds {
-  readonly run: Run;
+  readonly run: SimulatedProcess;
   readonly term: number;
   /** When each heartbeat round began. */
   readonly begun: Map<number, number>;
@@ -48,14 +48,14 @@ export class ReadIndexChecker {
     }
   }
 
-  sending(run: Run, to: string, message: Message): void {
+  sending(run: SimulatedProcess, to: string, message: Message): void {
     if (message.type === 'heartbeatRequest') this.begun(run, message.term, message.round);
     if (message.type === 'timeoutNowRequest' && this.rounds?.term === message.term) this.rounds.handedOver = true;
     if (message.type === 'readIndexResponse' && message.index > 0) this.answering(run, to, message);
   }
 
   /** During its lease a leader serves reads locally, so no other node may be leader then (thesis 6.4.1). */
-  checkLease(run: Run, { leadership, commit, log, term, leaseUntil }: ReplicaView): void {
+  checkLease(run: SimulatedProcess, { leadership, commit, log, term, leaseUntil }: ReplicaView): void {
     const { host, rounds } = this;
     if (leadership === null || log.configuration.voters.length < 2) return;
     if (leaseUntil <= host.clock.now(host.world.now)) return;
@@ -71,7 +71,7 @@ export class ReadIndexChecker {
     }
   }
 
-  private begun(run: Run, term: number, round: number): void {
+  private begun(run: SimulatedProcess, term: number, round: number): void {
     if (this.rounds?.run !== run || this.rounds.term !== term) {
       const [begun, answered, promised] = [new Map(), new Map(), new Map()];
       this.rounds = { run, term, begun, answered, promised, handedOver: false };
@@ -79,7 +79,7 @@ export class ReadIndexChecker {
     if (!this.rounds.begun.has(round)) this.rounds.begun.set(round, this.host.world.now);
   }
 
-  private answering(run: Run, to: string, { id, index }: ReadIndexResponse): void {
+  private answering(run: SimulatedProcess, to: string, { id, index }: ReadIndexResponse): void {
     const { host, rounds } = this;
     const askedAt = this.asked.get(`${to} ${id}`);
     this.asked.delete(`${to} ${id}`);

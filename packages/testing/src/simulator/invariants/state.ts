@@ -2,12 +2,12 @@ import type { Configuration } from '@raft/core';
 import type { ReplicaView, RuntimeView } from '../engine/inspect.js';
 import { missingOf } from '../fault-budget.js';
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 import { LeaderChecker } from './leader.js';
 
 /** A node's state at the last check. */
 interface Seen {
-  readonly run: Run;
+  readonly run: SimulatedProcess;
   term: number;
   vote: string | null;
   commit: number;
@@ -23,7 +23,7 @@ export class StateChecker {
     this.leader = new LeaderChecker(host);
   }
 
-  check(run: Run, runtime: RuntimeView): void {
+  check(run: SimulatedProcess, runtime: RuntimeView): void {
     const { replica } = runtime;
     const seen = this.seen?.run === run ? this.seen : this.recovered(run, replica);
     this.checkTerm(seen, replica);
@@ -39,7 +39,7 @@ export class StateChecker {
   }
 
   /** The first check of a run: all durable state was recovered. */
-  private recovered(run: Run, replica: ReplicaView): Seen {
+  private recovered(run: SimulatedProcess, replica: ReplicaView): Seen {
     const { term, vote, commit } = replica;
     if (this.host.harm === null) this.checkDurable(replica);
     else this.checkDamage(replica);

@@ -1,21 +1,21 @@
 import type { Message, VoteRequest } from '@raft/core';
 import { inspect, type ReplicaView } from '../engine/inspect.js';
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 
 /**
  * Leader stickiness, which leases depend on (thesis 6.4.1). After answering a heartbeat, a follower neither campaigns
  * nor votes for the time that it stated, unless the leader asked for the election.
  */
 export class StickinessChecker {
-  private run: Run | null = null;
+  private run: SimulatedProcess | null = null;
   /** By the machine's own clock. */
   private until = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly host: Host) {}
 
   /** Called after a message was delivered. `before` is the previous end of the stickiness period. */
-  received(run: Run, from: string, message: Message, before: Pick<ReplicaView, 'term' | 'vote'>): void {
+  received(run: SimulatedProcess, from: string, message: Message, before: Pick<ReplicaView, 'term' | 'vote'>): void {
     if (message.type !== 'heartbeatRequest' && message.type !== 'voteRequest') return;
     const replica = inspect(run.node)?.replica;
     if (replica === undefined || replica.term !== message.term) return;
@@ -24,7 +24,7 @@ export class StickinessChecker {
       this.check(run, `votes for ${from} in term ${message.term}`);
   }
 
-  sending(run: Run, { preVote, transfer, term }: VoteRequest): void {
+  sending(run: SimulatedProcess, { preVote, transfer, term }: VoteRequest): void {
     if (transfer) return;
     const replica = inspect(run.node)?.replica;
     // A node that already follows this term's leader still sends the requests that waited for its disk.
@@ -37,7 +37,11 @@ export class StickinessChecker {
     this.until = Number.NEGATIVE_INFINITY;
   }
 
-  private promised(run: Run, leader: string, { leader: followed, leaderHeardAt, options }: ReplicaView): void {
+  private promised(
+    run: SimulatedProcess,
+    leader: string,
+    { leader: followed, leaderHeardAt, options }: ReplicaView,
+  ): void {
     // Messages from an earlier boot of the leader are ignored and get no response.
     if (followed !== leader || leaderHeardAt !== this.now) return;
     const stickinessMs = Math.min(options.leaderStickinessMs, options.promisedStickinessMs);
@@ -45,7 +49,7 @@ export class StickinessChecker {
     this.run = run;
   }
 
-  private check(run: Run, what: string): void {
+  private check(run: SimulatedProcess, what: string): void {
     const left = this.until - this.now;
     if (this.run !== run || left < 1) return;
     this.host.world.violate('leaders are kept', `${this.host.id} ${what}, ${Math.round(left)} ms too early`);

@@ -1,6 +1,6 @@
 import type { Message, PeerAddress, TransportContext } from '@raft/core';
 import type { Endpoint, Host, Network } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 
 export class SimulatedEndpoint implements Endpoint {
   context: TransportContext | null = null;
@@ -11,7 +11,7 @@ export class SimulatedEndpoint implements Endpoint {
   constructor(
     private readonly network: Network,
     readonly host: Host,
-    readonly run: Run,
+    readonly run: SimulatedProcess,
   ) {}
 
   async start(context: TransportContext): Promise<void> {

@@ -3,7 +3,7 @@ import { VirtualClock } from '../clock.js';
 import { VirtualStorage } from '../disk/storage.js';
 import { Violation } from '../engine/violation.js';
 import type { Backup, Host } from '../model.js';
-import { Run } from '../run.js';
+import { SimulatedProcess } from '../run.js';
 
 type Work = (storage: Storage, clock: Clock) => Promise<void>;
 
@@ -64,7 +64,7 @@ function* untilDone(host: Host, work: Work): Generator<void, void> {
 /** False when the power failed before the work was done. */
 function* attempt(host: Host, work: Work, limitMs: number): Generator<void, boolean> {
   const { world, id } = host;
-  const run = new Run(0, false);
+  const run = new SimulatedProcess(0, false);
   const end = world.now + limitMs;
   let isDone = false;
   world.schedule(0, () => {

@@ -1,5 +1,5 @@
 import type { Host } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 import { Machine } from './machine.js';
 import { type Command, Objects, type Value } from './objects.js';
 
@@ -15,7 +15,7 @@ interface Result {
 export class DurableMachine extends Machine {
   private readonly results: Map<number, Result>;
 
-  constructor(host: Host, run: Run) {
+  constructor(host: Host, run: SimulatedProcess) {
     super(host, run);
     const { application } = host.disk;
     const before = application instanceof DurableMachine ? application : null;

@@ -1,6 +1,6 @@
 import type { AppliedEntry, EntryContext } from '@raft/core';
 import type { Host } from '../model.js';
-import type { Run, SimulatedMachine } from '../run.js';
+import type { SimulatedMachine, SimulatedProcess } from '../run.js';
 import { type Command, Objects, type Query, type Value } from './objects.js';
 
 export class InjectedSnapshotFailure extends Error {
@@ -36,7 +36,7 @@ export class Machine implements SimulatedMachine {
 
   constructor(
     protected readonly host: Host,
-    private readonly run: Run,
+    private readonly run: SimulatedProcess,
   ) {
     this.version = run.applicationVersion;
     if (this.version > 1) this.versionOf = ({ since = 1 }) => since;

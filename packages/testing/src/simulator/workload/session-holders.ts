@@ -1,7 +1,7 @@
 import type { Command as AnyCommand, ApplyResult, ClientSession, RaftError } from '@raft/core';
 import type { Rng } from '../engine/random.js';
 import type { Host, World } from '../model.js';
-import type { Run } from '../run.js';
+import type { SimulatedProcess } from '../run.js';
 import type { ClientContext } from './client-context.js';
 import { expectedFailures } from './expected-failures.js';
 import type { Recorded } from './histories.js';
@@ -14,7 +14,11 @@ interface Holder {
   readonly number: number;
   /** The client keeps this id for good, even after the session has expired. */
   readonly id: string;
-  current: { readonly host: Host; readonly run: Run; readonly session: ClientSession<AnyCommand, unknown> } | null;
+  current: {
+    readonly host: Host;
+    readonly run: SimulatedProcess;
+    readonly session: ClientSession<AnyCommand, unknown>;
+  } | null;
 }
 
 interface Task {
