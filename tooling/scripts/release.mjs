@@ -51,7 +51,7 @@ async function release() {
 
 /** The files that a release writes may differ, so that an interrupted one can be repeated. */
 function requireCommittedSources() {
-  const written = [':!.changeset', ':!*CHANGELOG.md', ':!*package.json', ':!pnpm-lock.yaml'];
+  const written = [':!.changeset', ':!*CHANGELOG.md', ':!*package.json', ':!pnpm-lock.yaml', ':!*Chart.yaml'];
   const changes = execFileSync('git', ['status', '--porcelain', '--', ...written], { cwd: root, encoding: 'utf8' });
   if (changes !== '') throw new Error(`${changes}Nothing was released. Commit or stash these changes first.`);
 }

@@ -112,7 +112,7 @@ it('null for a number means its default, unless the number is required', async (
   await using cluster = await alone();
   const kv = cluster.kv();
   await using _held = await lock(kv, 'it', { ttlMs: null, timeoutMs: null });
-  expect(await kv.leases()).toMatchObject([{ ttlMs: 10_000 }]);
+  expect((await kv.leases().next()).value).toMatchObject({ ttlMs: 10_000 });
   await expect(semaphore(kv, 'it', { permits: null })).rejects.toThrow('permits must be an integer from 1 to 5000');
   await expect(rateLimit(kv, 'it', { limit: 1 })).rejects.toThrow('windowMs must be an integer of at least 1');
 });

@@ -27,7 +27,8 @@ export async function planVersions() {
 }
 
 /**
- * Writes the versions and changelogs, and removes the changesets. The root package, which a git URL installs, follows the core.
+ * Writes the versions and changelogs, and removes the changesets. The root package, which a git URL installs, follows
+ * the core. The Helm chart, whose image runs the CLI, follows the CLI.
  * @param {Awaited<ReturnType<typeof planVersions>>} plan
  */
 export async function applyVersions(plan) {
@@ -35,10 +36,14 @@ export async function applyVersions(plan) {
   await applyReleasePlan(plan, workspace, await readConfig(root, workspace));
   for (const source of packages.values()) writeRanges(source);
   updateLockfile();
-  const core = plan.releases.find(({ name }) => name === '@raft/core');
-  if (core === undefined) return;
-  const file = join(root, 'package.json');
-  writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<="version": ")[^"]+/, core.newVersion));
+  copyVersion('@raft/core', 'package.json', /(?<="version": ")[^"]+/);
+  copyVersion('@raft/cli', 'deploy/helm/raft/Chart.yaml', /(?<=^(version|appVersion): ).+/gm);
+}
+
+/** @param {string} name of a package @param {string} path @param {RegExp} place */
+function copyVersion(name, path, place) {
+  const file = join(root, path);
+  writeFileSync(file, readFileSync(file, 'utf8').replace(place, String(packages.get(name)?.manifest.version)));
 }
 
 /**
