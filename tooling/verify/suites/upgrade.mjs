@@ -2,21 +2,24 @@
  * Checks this checkout against earlier releases. Without `--release`, every pinned release is built from the git history.
  *
  *   cluster   a rolling upgrade under writes; `--store` selects one store
+ *   jobs      the release's workers share a queue with today's
  *   manual    the release's examples compile
  *   tests     the release's tests of its public API pass; `--files` selects some by a pattern
  */
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { builtCheckout } from '../../compat/checkout.mjs';
+import { builtCheckout, hasJoinCluster } from '../../compat/checkout.mjs';
 import { pinnedReleases } from '../../compat/releases.mjs';
 import { readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
+import { root } from '../../scripts/lib/workspace.mjs';
 import { copyWithTodaysBuild } from '../upgrade/release-copy.mjs';
 import { compileReleasedManual } from '../upgrade/released-manual.mjs';
 import { runReleasedTests } from '../upgrade/released-tests.mjs';
 import { upgradeCluster, variants } from '../upgrade/rolling.mjs';
+import { shareQueue } from '../upgrade/shared-queue.mjs';
 
-const allParts = ['cluster', 'manual', 'tests'];
+const allParts = ['cluster', 'jobs', 'manual', 'tests'];
 const usage = `usage: npm run verify -- upgrade [--release COMMIT_OR_DIR] [--parts ${allParts}] [--store NAME] [--files PATTERN]`;
 
 /** @param {{ args: string[], log: (line: string) => void }} ctx */
@@ -57,6 +60,10 @@ export async function run({ args, log }) {
       await runPart('cluster', `${release}, ${variant.transport}, ${variant.engine}`, () =>
         upgradeCluster(old, variant, log),
       );
+    }
+    if (await hasJoinCluster(old)) {
+      await runPart('jobs', `${release}, its member`, () => shareQueue(old, [old, root]));
+      await runPart('jobs', `${release}, today's member`, () => shareQueue(root, [old, root]));
     }
     const copy = realpathSync(mkdtempSync(join(tmpdir(), 'raft-release-')));
     try {
