@@ -23,8 +23,11 @@ export function generate() {
 /** @param {import('@raft/config').ConfigGroup} group */
 function section({ path, about, keys }) {
   const title = path === '' ? '' : `### \`${path}\`\n\n${about}\n\n`;
-  const head = '| key | type | default | rule | live | |\n|---|---|---|---|---|---|\n';
-  return `${title}${head}${keys.map((key) => row(key, path)).join('\n')}\n`;
+  const head = '| key | type | default | meaning |\n|---|---|---|---|\n';
+  // The section on secrets describes the `_file` form of all of them.
+  const secretFiles = keys.filter(({ type }) => type.endsWith('secret')).map((key) => `${key.path}_file`);
+  const listed = keys.filter((key) => !secretFiles.includes(key.path));
+  return `${title}${head}${listed.map((key) => row(key, path)).join('\n')}\n`;
 }
 
 /**
@@ -34,7 +37,12 @@ function section({ path, about, keys }) {
 function row({ path, type, rules, required, default: standard, otherwise, live, about }, group) {
   const name = group === '' ? path : path.slice(group.length + 1);
   const unset = required ? 'required' : standard === null ? (otherwise ?? '–') : `\`${standard}\``;
-  const cells = [`\`${name}\``, type, unset, rules.join('; '), live ? 'live' : '', about];
+  // The description of a registry's key already begins with the registries that it is for.
+  const isRepeated = (/** @type {string} */ rule) =>
+    about.startsWith('For `') && rule.startsWith('must be left out unless `discovery.type`');
+  const rule = rules.filter((one) => !isRepeated(one)).join('; ');
+  const meaning = rule === '' ? about : `${about} ${rule.replace(/^./, (first) => first.toUpperCase())}.`;
+  const cells = [`\`${name}\``, live ? `${type}, live` : type, unset, meaning];
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }
 

@@ -28,10 +28,16 @@ describe.each(rows)('%s', (row) => {
 
 it('the manual shows the same table', () => {
   const line = (cells: string[]) => `| ${cells.join(' | ')} |`;
+  const exceptionsOf = (row: string) => {
+    const outcomes = new Set(columns.map((column) => cellOf(row, column)));
+    outcomes.delete(features[row].outcomes.usually);
+    const eventsWith = (outcome: string) => columns.filter((column) => cellOf(row, column) === outcome).join(', ');
+    return [...outcomes].map((outcome) => `${eventsWith(outcome)}: **${outcome}**`).join('; ') || 'none';
+  };
   const table = [
-    line(['feature', ...columns]),
-    `|${'---|'.repeat(columns.length + 1)}`,
-    ...rows.map((row) => line([row, ...columns.map((column) => cellOf(row, column))])),
+    line(['feature', 'outcome', 'exceptions']),
+    '|---|---|---|',
+    ...rows.map((row) => line([row, features[row].outcomes.usually, exceptionsOf(row)])),
   ];
   const page = readFileSync(new URL('../../../docs/reference/guarantees.md', import.meta.url), 'utf8');
   expect(page.split('\n\n').find((block) => block.startsWith('| feature |'))).toBe(table.join('\n'));

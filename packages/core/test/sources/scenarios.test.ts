@@ -2,7 +2,7 @@ import ts from 'typescript';
 import { expect, test } from 'vitest';
 import { readSource, tableRows, visit } from '../../../../tooling/vitest/sources.js';
 
-const rows = tableRows('docs/internals/scenarios.md').map(([file = '', names = '']) => ({
+const rows = tableRows('packages/core/test/scenarios.md').map(([file = '', names = '']) => ({
   file: file.replaceAll('`', ''),
   names: names.split(' · '),
 }));
@@ -17,12 +17,12 @@ function titlesIn(path: string): string[] {
   return titles;
 }
 
-test('docs/internals/scenarios.md has one row for each file', () => {
+test('scenarios.md has one row for each file', () => {
   expect(rows.length).toBeGreaterThan(40);
   expect(new Set(rows.map(({ file }) => file)).size).toBe(rows.length);
 });
 
-test.each(rows)('docs/internals/scenarios.md is right about $file', ({ file, names }) => {
+test.each(rows)('scenarios.md is right about $file', ({ file, names }) => {
   const titles = titlesIn(file);
   expect(names.filter((name) => !titles.some((title) => title.includes(name)))).toEqual([]);
 });
