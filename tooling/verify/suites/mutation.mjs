@@ -84,6 +84,7 @@ async function judgeAll(root, code, plan) {
   const quiet = {
     watch: false,
     silent: true,
+    env: { RAFT_TESTS: 'quick' },
     reporters: [{}],
     execArgv: ['--no-warnings', '--max-old-space-size=1024'],
   };

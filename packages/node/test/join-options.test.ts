@@ -1,0 +1,96 @@
+/** The options whose effect one member shows, without waiting for real time. */
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { lock } from '@raft/coordination';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { joinCluster } from '../src/index.ts';
+import { eventually, newFolder, quiet, recordingLogger } from './support/setting.ts';
+
+const joinHere = (options) => joinCluster({ thread: false, ...options });
+
+it('config may be a URL and overrides the options, and variables override both', async () => {
+  const file = join(newFolder(), 'raft.yaml');
+  writeFileSync(file, 'node_id: from-file\ncluster_id: from-file\n');
+  vi.stubEnv('RAFT_CLUSTER_ID', 'from-variable');
+  onTestFinished(() => vi.unstubAllEnvs());
+  const peers = `from-file=127.0.0.1:${(await freePorts(1))[0]}`;
+  await using cluster = await joinHere({ dir: newFolder(), id: 'from-option', peers, config: pathToFileURL(file) });
+  expect(cluster.nodeId).toBe('from-file');
+  expect(cluster.clusterId).toBe('from-variable');
+});
+
+describe.each([
+  ['dir', 'leader'],
+  ['endpoints', 'client'],
+])('with %s', (shape, role) => {
+  let [member, options] = [];
+  beforeAll(async () => {
+    const [adminPort] = await freePorts(1);
+    const own = { dir: newFolder(), adminPort, config: quiet };
+    member = await joinHere(own);
+    options = shape === 'dir' ? own : { endpoints: `127.0.0.1:${adminPort}` };
+  });
+  afterAll(() => member.stop());
+
+  it('a signal that has aborted rejects the call', async () => {
+    await expect(joinHere({ ...options, signal: AbortSignal.abort('enough') })).rejects.toBe('enough');
+  });
+
+  it('signal has no effect once the process has joined', async () => {
+    const abort = new AbortController();
+    await using cluster = await joinHere({ ...options, signal: abort.signal });
+    abort.abort();
+    expect(await cluster.kv.set('key', 1)).toMatchObject({ ok: true });
+    expect(cluster).toMatchObject({ state: 'running', role, isLeader: shape === 'dir' });
+  });
+
+  it('thread: false starts no thread, also for a lock', async () => {
+    const onWorker = vi.fn();
+    process.on('worker', onWorker);
+    onTestFinished(() => process.off('worker', onWorker));
+    await using cluster = await joinHere(options);
+    await (await lock(cluster.kv, 'brief')).release();
+    expect(onWorker).not.toHaveBeenCalled();
+  });
+
+  it('logger gets what a listener throws', async () => {
+    const log = vi.fn();
+    const cluster = await joinHere({ ...options, logger: { ...recordingLogger(), warn: log, error: log } });
+    cluster.on('node.stopped', () => JSON.parse('broken'));
+    await cluster.stop();
+    await eventually(() => log.mock.calls.flat().join()).toContain('listener');
+  });
+
+  it('stop rejects a wrong option, and stops nothing', async () => {
+    await using cluster = await joinHere(options);
+    await expect(cluster.stop({ force: true })).rejects.toThrow('graceful');
+    await expect(cluster.stop({ timeoutMs: '5s' })).rejects.toThrow('timeoutMs');
+    await expect(cluster.stop({ releaseAfterMs: '5s' })).rejects.toThrow('releaseAfterMs');
+    expect(await cluster.kv.set('key', 1)).toMatchObject({ ok: true });
+  });
+
+  it.each([
+    [{ timeoutMs: 0 }, 1],
+    [{ timeoutMs: 600_000, releaseAfterMs: 0 }, 0],
+    [{ timeoutMs: 600_000, releaseAfterMs: 0, graceful: false }, 1],
+  ])('stop(%j) leaves %i locks to expire', async (how, left) => {
+    await member.kv.deleteRange({ prefix: '' });
+    const cluster = await joinHere(options);
+    const held = await lock(cluster.kv, 'report', { ttlMs: 600_000 });
+    await cluster.stop(how);
+    expect(held.signal.aborted).toBe(true);
+    expect(await member.kv.count('_coordination/lock/')).toBe(left);
+  });
+
+  it('a stop that is not graceful ends one that waits for a holder', async () => {
+    const cluster = await joinHere(options);
+    await lock(cluster.kv, 'kept', { ttlMs: 600_000 });
+    const waiting = cluster.stop({ timeoutMs: 600_000 });
+    expect(cluster.state).toBe('stopping');
+    await Promise.all([waiting, cluster.stop({ graceful: false })]);
+    expect(cluster.state).toBe('stopped');
+    await expect(cluster.stats()).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
+  });
+});
