@@ -138,6 +138,78 @@ describe('express-session', () => {
     expect(await call(store, 'get', 'a')).toBeNull();
   });
 
+  it('keeps a session without an expiry for a day', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv);
+    await call(store, 'set', 'a', { cookie: {} });
+    await cluster.advance(86_399_999);
+    expect(await call(store, 'length')).toBe(1);
+    await cluster.advance(1);
+    expect(await call(store, 'length')).toBe(0);
+  });
+
+  it.each([
+    [{}, 20_000, 40_000],
+    [{}, 40_000, 60_000],
+    [{ disableTouch: true }, 40_000, 20_000],
+  ])('with %j, a cookie of a minute that is loaded after %i ms has %i left', async (options, afterMs, leftMs) => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv, options);
+    using now = vi.spyOn(Date, 'now').mockReturnValue(0);
+    await call(store, 'set', 'a', lasting(60_000));
+    now.mockReturnValue(afterMs);
+    expect((await load(store)).cookie.maxAge).toBe(leftMs);
+  });
+
+  it('keeps the data of a session that a touch gives a later date', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv);
+    await call(store, 'set', 'a', { ...lasting(60_000), user: 'ann' });
+    await call(store, 'touch', 'a', lasting(3_600_000));
+    await cluster.advance(3_000_000);
+    expect(await call(store, 'get', 'a')).toMatchObject({ user: 'ann' });
+  });
+
+  it.each([
+    [{ touchAfterMs: 1_000 }, 6],
+    [{ touchAfterMs: 60_000, ttlMs: 4_000 }, 3],
+  ])('with %j, extends a busy session %i times in six seconds', async (options, count) => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv, options);
+    using renewals = vi.spyOn(cluster.kv, 'keepAlive');
+    await call(store, 'set', 'a', { cookie: {} });
+    for (let i = 0; i < 12; i++) {
+      await cluster.advance(500);
+      await call(store, 'touch', 'a', { cookie: {} });
+    }
+    expect(renewals).toHaveBeenCalledTimes(count);
+  });
+
+  it('deletes a session that is saved at its expiry, and lists no other keys of the map', async () => {
+    await using cluster = await createTestCluster();
+    const store = new RaftSessionStore(cluster.kv);
+    using _ = vi.spyOn(Date, 'now').mockReturnValue(0);
+    await cluster.kv.set('other', 1);
+    await call(store, 'set', 'a', lasting(60_000));
+    await call(store, 'set', 'a', lasting(0));
+    expect(Object.keys(await call(store, 'all'))).toEqual([]);
+  });
+
+  it('warns of an error if the call has no callback', async () => {
+    await using cluster = await createTestCluster();
+    const warned = new Promise((resolve) => vi.spyOn(process, 'emitWarning').mockImplementation(resolve));
+    new RaftSessionStore(cluster.kv).set('a', { cookie: {}, big: 1n });
+    expect(await warned).toContain('BigInt');
+  });
+
+  it.each([{ ttlMs: 0 }, { touchAfterMs: 1.5 }, { timeoutMs: '5' }, { prefix: ['a'] }, { disableTouch: 'no' }])(
+    'rejects the option %j',
+    async (options) => {
+      await using cluster = await createTestCluster();
+      expect(() => new RaftSessionStore(cluster.kv, options)).toThrow(Object.keys(options)[0]);
+    },
+  );
+
   it('gives an error to the callback', async () => {
     await using cluster = await createTestCluster();
     const store = new RaftSessionStore(cluster.kv);
@@ -164,6 +236,22 @@ describe('express-rate-limit', () => {
     expect(await allowedOf(5)).toBe(2);
     await cluster.advance(3_600_000);
     expect([await cluster.kv.count(), complaints.mock.calls]).toEqual([0, []]);
+  });
+
+  it('resets only the counts of its own prefix and window', async () => {
+    await using cluster = await createTestCluster();
+    const stores = [{}, {}, { prefix: 'login/' }].map((options) => new RaftRateLimitStore(cluster.kv, options));
+    for (const [i, windowMs] of [1_000, 2_000, 1_000].entries()) stores[i].init({ windowMs });
+    for (const store of stores) await store.increment('ann');
+    await stores[0].resetAll();
+    const { entries } = await cluster.kv.range({ prefix: '' });
+    expect(entries.map(({ key }) => key)).toEqual(['login/1000ms/ann', 'rate-limit/2000ms/ann']);
+  });
+
+  it('says what belongs to rateLimit', async () => {
+    await using cluster = await createTestCluster();
+    expect(() => new RaftRateLimitStore(cluster.kv, { windowMs: 1 })).toThrow('give it to rateLimit');
+    await expect(new RaftRateLimitStore(cluster.kv).increment('ann')).rejects.toThrow('give the store to rateLimit');
   });
 
   it('gives the end of the window, takes hits back, and resets', async () => {

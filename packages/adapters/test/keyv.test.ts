@@ -54,6 +54,15 @@ describe.each([
     expect(await pages.has('k')).toBe(Library === Keyv);
   });
 
+  it('clears a store of its own that has a further listener, including keys with separators', async () => {
+    await using cluster = await createTestCluster();
+    const store = new KeyvRaft(cluster.kv).on('error', () => {});
+    const cache = new Library({ store, namespace: 'n' });
+    await cache.set('a::b', 1);
+    await cache.clear();
+    expect(await cluster.kv.count()).toBe(0);
+  });
+
   it('reports a read that fails', async () => {
     await using cluster = await createTestCluster();
     const cutOff = cluster.addProcess();
@@ -65,6 +74,24 @@ describe.each([
     await cluster.advance(700);
     expect([await read, errors[0]]).toEqual([undefined, expect.stringMatching(/^RAFT_/)]);
   });
+});
+
+it('hasMany and deleteMany say which keys existed', async () => {
+  const store = new KeyvRaft(shared.kv);
+  await store.setMany([...'ab'].map((key) => ({ key, value: 1 })));
+  expect(await store.hasMany(['a', 'none'])).toEqual([true, false]);
+  expect(await store.deleteMany(['a', 'none'])).toBe(false);
+  expect(await store.deleteMany(['b'])).toBe(true);
+});
+
+it('a key that an earlier release put into the last namespace of a shared store is read, and moved by a write', async () => {
+  await using cluster = await createTestCluster();
+  const store = new KeyvRaft(cluster.kv);
+  const [users] = ['users', 'pages'].map((namespace) => new Keyv({ store, namespace }));
+  await cluster.kv.set('keyv/pages/users:k', '{"value":1}');
+  expect(await users.get('k')).toBe(1);
+  await users.set('k', 2);
+  expect((await cluster.kv.range({ prefix: '' })).entries).toMatchObject([{ key: 'keyv/users/users:k' }]);
 });
 
 it('cache-manager computes a value once for all processes', async () => {

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import { readWriteLock } from '@raft/coordination';
 import { createTestCluster } from '@raft/node/testing';
 import { expect, it } from 'vitest';
 import { LockManager } from '../src/web-locks.ts';
@@ -86,4 +87,16 @@ it.each(['plain', '\ud83d', 'x'.repeat(5_000)])('lists requests at once, under a
   expect(await locks.query()).toMatchObject({ held: [{ name }], pending: [{ name }] });
   opened.abort();
   await Promise.all(requests);
+});
+
+it('shares a lock with the readWriteLock of the same name', async () => {
+  await using cluster = await start();
+  await using _ = await readWriteLock(cluster.kv, 'x').write();
+  expect(await new LockManager(cluster.kv).request('x', { ifAvailable: true }, (lock) => lock)).toBeNull();
+});
+
+it.each(['a1', '\ud83d'])('lists the lock %j of another process by its name', async (name) => {
+  await using cluster = await start();
+  const [here, there] = [cluster.kv, cluster.addProcess().kv].map((kv) => new LockManager(kv));
+  expect(await here.request(name, () => there.query())).toMatchObject({ held: [{ name }] });
 });

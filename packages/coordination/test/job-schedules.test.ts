@@ -80,6 +80,20 @@ it('a schedule continues after a clock that was ahead is corrected', async () =>
   expect(await jobs.size()).toBe(2);
 });
 
+it('a full map takes no new schedule, even if it has no other jobs', async () => {
+  const { map, jobs } = calendar();
+  await map.kv.setLimits({ quotaBytes: 1 });
+  await expect(jobs.schedule('id', '@hourly', 1)).rejects.toMatchObject({ code: 'RAFT_QUOTA_EXCEEDED' });
+});
+
+it.each(['due', 'tick', 'rule'])('a stored schedule with an invalid %s counts as absent', async (field) => {
+  const { map, jobs } = calendar();
+  const key = '_coordination/queue/q/schedules/id';
+  await jobs.schedule('id', '@hourly', 1);
+  await map.kv.set(key, { ...(await map.kv.get(key)).value, [field]: -1 });
+  expect((await jobs.schedules()).schedules).toEqual([]);
+});
+
 describe('a leader whose clock is behind repeats no tick', () => {
   const ticksOf = async (jobs) => (await jobs.list('waiting')).jobs.map(({ schedule }) => schedule.tick);
 

@@ -1,7 +1,8 @@
 import { createRequire } from 'node:module';
 import { expect, it } from 'vitest';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { alone } from './queues.ts';
+import { queue } from '../src/index.ts';
+import { alone, quiet } from './queues.ts';
 
 const sdk = createRequire(new URL('../../observability/package.json', import.meta.url))(
   '@opentelemetry/sdk-trace-node',
@@ -33,4 +34,20 @@ it("a retry in the caller's session is recognized in another trace", async () =>
   const session = { id: 'request-7', sequence: 1 };
   const push = () => tracer.startActiveSpan('request', () => one.kv.txn({ then: [one.jobs.pushStep(1)] }, { session }));
   expect(await push()).toEqual(await push());
+});
+
+it("a client's first push has its trace, and the span of a handler that throws has the error", async () => {
+  await using one = await alone();
+  exporter.reset();
+  const id = await tracer.startActiveSpan('request', () => queue(one.cluster.kv(), 'q').push(1));
+  await using _ = one.jobs.work(() => Promise.reject(new Error('broken')), quiet);
+  await after(100);
+  const [{ status, attributes }] = exporter.getFinishedSpans();
+  expect(status).toEqual({ code: 2, message: 'Error: broken' });
+  expect(attributes).toEqual({
+    'messaging.system': 'raft',
+    'messaging.destination.name': 'q',
+    'messaging.message.id': id,
+    'raft.job.attempt': 1,
+  });
 });

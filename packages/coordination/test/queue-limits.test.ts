@@ -34,3 +34,13 @@ it('more idle workers than one command may remove leave the line together', asyn
   await Promise.all(waiting);
   expect(await one.jobs.status()).toMatchObject({ idleWorkers: 0 });
 });
+
+it.each([
+  ['pushMany', [Array(1_001).fill(1)]],
+  ['retryAll', []],
+  ['removeAll', ['dead']],
+])('%s takes no sequence number, because it can need several writes', async (method, args) => {
+  await using one = await alone();
+  const session = { id: 'request-7', sequence: 1 };
+  await expect(one.jobs[method](...args, { session })).rejects.toThrow('no sequence number');
+});

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../src/index.ts';
-import { alone, quiet, times, untilAborted } from './queues.ts';
+import { alone, drain, quiet, times, untilAborted } from './queues.ts';
 
 it.each([
   ['one write', (jobs) => jobs.pushMany(times(8, (i) => i)), 2],
@@ -51,6 +51,7 @@ it('one worker is paused and gets another concurrency, also from another process
   expect(await active()).toBe(2);
   await jobs.configureWorker(id, { concurrency: 5 });
   expect(await active()).toBe(5);
+  expect(worker).toMatchObject({ paused: false, concurrency: 5 });
   await worker.stop({ timeoutMs: 100 });
   expect(await jobs.configureWorker(id, { paused: true })).toBe(false);
 });
@@ -68,4 +69,60 @@ it.each([
   const worker = one.jobs.work(handler, { concurrency: 5, ...quiet });
   await after(100);
   expect(await one.jobs.counts()).toMatchObject({ active, waiting: 5 - active });
+});
+
+it('a take that had to wait keeps its place in the line for a moment after the acknowledgement', async () => {
+  await using one = await alone();
+  await one.jobs.push(1, { delayMs: 100 });
+  await drain(one.jobs, 1);
+  expect(await one.jobs.status()).toMatchObject({ idleWorkers: 1 });
+  await after(300);
+  expect(await one.jobs.status()).toMatchObject({ idleWorkers: 0 });
+});
+
+it('the lease of a process ends with its last worker', async () => {
+  await using one = await alone();
+  const [first, second] = times(2, () => one.jobs.work(() => {}));
+  await after(31_000);
+  const [, { id }] = await one.jobs.workers();
+  await first.stop();
+  expect(await one.jobs.workers()).toMatchObject([{ id }]);
+  await second.stop();
+  expect(await one.kv.usage()).toMatchObject({ leases: 0, bytes: 0 });
+});
+
+it('a short ackWithinMs does not make an idle worker renew more than twice a second', async () => {
+  await using one = await alone({ ackWithinMs: 100 });
+  await using _ = one.jobs.work(() => {});
+  await after(3_000);
+  const before = await one.kv.revision();
+  await after(2_000);
+  expect((await one.kv.revision()) - before).toBeLessThanOrEqual(5);
+});
+
+it('a worker ignores invalid settings in its key', async () => {
+  await using one = await alone();
+  await using worker = one.jobs.work(() => {});
+  await after(100);
+  const [{ key, value }] = (await one.kv.range({ prefix: '_coordination/queue/q/workers/' })).entries;
+  await one.kv.set(key, { ...value, concurrency: 0, isRequest: true });
+  await after(100);
+  expect(worker.concurrency).toBe(1);
+  expect(await one.jobs.workers()).toEqual([]);
+});
+
+it('stop can be an event listener', async () => {
+  await using one = await alone();
+  await expect(one.jobs.work(() => {}).stop(0)).resolves.toBeUndefined();
+});
+
+it('a loop that ends during its acknowledgement leaves the line', async () => {
+  await using one = await alone();
+  await one.jobs.push(1, { delayMs: 100 });
+  for await (const job of one.jobs.jobs()) {
+    void job.ack();
+    break;
+  }
+  await after(100);
+  expect(await one.jobs.status()).toMatchObject({ completed: 1, idleWorkers: 0 });
 });

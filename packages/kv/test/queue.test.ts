@@ -145,16 +145,3 @@ it('a queue keeps results of a bounded size, and a wake-up does a bounded part o
   await run(results[0].jobs.map(({ id }) => step('ack', { id, token, keepMs: 1_000, value: 'x'.repeat(99_000) })));
   expect(await map.kv.count(`${prefix}results/`)).toBe(10);
 });
-
-it.each([
-  [{ type: 'push', queue: 'q' }, 'a value is missing'],
-  [{ type: 'push', queue: '', value: 1 }, 'the name of a queue must be'],
-  [{ type: 'push', queue: 'q', value: 1, delay: 1 }, "push has no field 'delay'"],
-  [{ type: 'queue', queue: 'q' }, 'reserved'],
-  [{ type: 'queue', queue: 'q', action: 'claim', count: 1_001, ttlMs: 1, worker: 'w' }, 'count must be'],
-  [{ type: 'queue', queue: 'q', action: 'wait', count: 1, waiter: '../x' }, 'waiter must be'],
-  [{ type: 'queue', queue: 'q', action: 'ack', id: '1', token: 1 }, 'the id of a job must be'],
-  [{ type: 'queue', queue: 'q', action: 'removeAll', state: 'all' }, 'the state must be'],
-])('the state machine rejects %j', async (step, message) => {
-  await expect(new LoneMap().apply({ type: 'txn', then: [step] })).rejects.toThrow(message);
-});

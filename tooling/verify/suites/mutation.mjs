@@ -22,7 +22,7 @@ const targets = {
   // The map applies the queue's operations, but most tests of them use the recipe.
   queue: {
     sources: /^(kv\/src\/recipes|coordination\/src)\/queue\//,
-    tests: /^(kv\/test\/(queue|replay|confinement)|coordination\/test\/(?!cron|lock|rate-limit|read-write|semaphore))/,
+    tests: /^(kv\/test\/(queue|quota|confinement)|coordination\/test\/(?!cron|lock|rate-limit|read-write|semaphore))/,
   },
 };
 const usage = `npm run verify -- mutation [${Object.keys(targets).join('|')}] [--sample N] [--seed S] [--seconds S]

@@ -15,7 +15,7 @@ export const maxOperations = 1_000;
 /** The length of the sequence number that `append` adds to its prefix. */
 export const sequenceDigits = 16;
 /** About 300 years, which keeps deadlines among the safe integers. */
-const maxTtlMs = 1e13;
+export const maxTtlMs = 1e13;
 
 export function keyProblem(key: unknown): Problem {
   if (typeof key !== 'string') return 'a key must be a string';

@@ -4,6 +4,7 @@ import {
   isObject,
   keyProblem,
   leaseProblem,
+  maxTtlMs,
   optionalIntegerProblem,
   optionalTextProblem,
   type Problem,
@@ -242,7 +243,7 @@ function waitProblem({ waiter, count, idleMs, lease }: Fields, least: number): P
   if (!isValid) return 'waiter must be a short word';
   return (
     integerProblem('count', count, least, maxJobsPerStep) ??
-    (idleMs === undefined ? undefined : ttlProblem(idleMs)) ??
+    optionalIntegerProblem('idleMs', idleMs, 1, maxTtlMs) ??
     (lease === undefined ? undefined : leaseProblem(lease))
   );
 }

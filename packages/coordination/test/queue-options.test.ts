@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest';
+import { LoneMap } from '../../kv/test/lone-map.ts';
+import { queue } from '../src/index.ts';
+
+/** The calls that take options, each with its other arguments. */
+const calls = {
+  ...{ push: [1], pushMany: [[1]], take: [], finished: ['a'], size: [], counts: [], status: [], list: ['dead'] },
+  ...{ get: ['a'], cancel: ['a'], retry: ['a'], remove: ['a'], retryAll: [], removeAll: ['dead'] },
+  ...{ schedule: ['a', '@daily', 1], unschedule: ['a'], getSchedule: ['a'], schedules: [] },
+  ...{ workers: [], configureWorker: ['a', {}], pause: [], resume: [], setLimits: [{}], setRetention: [{}] },
+};
+
+it.each(Object.entries(calls))('%s names itself in the error for a wrong option', async (name, args) => {
+  const jobs = queue(new LoneMap().kv, 'q');
+  await expect(jobs[name](...args, { timeoutMs: '5s' })).rejects.toThrow(name);
+});
+
+it.each([
+  ['ackWithinMs', (_, kv) => queue(kv, 'q', { ackWithinMs: 0 })],
+  ['keepResultsMs', (_, kv) => queue(kv, 'q', { keepResultsMs: -1 })],
+  ['onError', (jobs) => jobs.work(() => {}, { onError: 'log' })],
+  ['concurrency', (jobs) => jobs.configureWorker('a', { concurrency: 0 })],
+  ['paused', (jobs) => jobs.configureWorker('a', { paused: 'yes' })],
+  ['from', (jobs) => jobs.events({ from: 0 })],
+  ['limit', (jobs) => jobs.schedules({ limit: 1_001 })],
+  ['failed', (jobs) => jobs.setRetention({ failed: {} })],
+])('a wrong value of %s is rejected by that name', async (name, call) => {
+  const { kv } = new LoneMap();
+  await expect(async () => call(queue(kv, 'q'), kv)).rejects.toThrow(name);
+});

@@ -1,0 +1,133 @@
+import { describe, expect, it } from 'vitest';
+import { LoneMap } from './lone-map.ts';
+
+const prefix = '_coordination/queue/q/';
+
+class QueueMap extends LoneMap {
+  async run(action, fields = {}) {
+    return (await this.kv.txn({ then: [{ type: 'queue', queue: 'q', action, ...fields }] })).results[0];
+  }
+
+  async push(options = {}) {
+    return (await this.kv.txn({ then: [{ type: 'push', queue: 'q', value: 1, ...options }] })).results[0].id;
+  }
+
+  async claim() {
+    return (await this.run('claim', { count: 1, ttlMs: 1_000, worker: 'w' })).jobs;
+  }
+
+  /** Pushes and claims a job, and gives its delivery. */
+  async deliver(options = {}) {
+    const id = await this.push(options);
+    await this.claim();
+    return { id, token: this.index };
+  }
+
+  query(read, fields = {}) {
+    return this.machine.query({ type: 'queue', queue: 'q', read, now: this.date, ...fields });
+  }
+}
+
+describe('an idle worker', () => {
+  it.each([
+    ['the lease of its process', false, 5_000],
+    ['idleMs if that lease is gone', true, 100],
+  ])('stays in the line for %s', async (_, isRevoked, endsAt) => {
+    const map = new QueueMap();
+    const { id: lease } = await map.kv.grant({ ttlMs: 5_000 });
+    if (isRevoked) await map.kv.revoke(lease);
+    await map.run('wait', { waiter: 'w', count: 1, idleMs: 100, lease });
+    map.wakeAt(endsAt - 1);
+    expect(map.query('status').idleWorkers).toBe(1);
+    map.wakeAt(endsAt);
+    expect(map.query('status').idleWorkers).toBe(0);
+  });
+
+  it.each([
+    ['four others', false, 1],
+    ['nobody if the job is gone', true, 5],
+  ])('that does not claim its job is replaced by %s', async (_, isGone, idleWorkers) => {
+    const map = new QueueMap();
+    for (const waiter of 'abcdef') await map.run('wait', { waiter, count: 1 });
+    const id = await map.push();
+    if (isGone) await map.run('cancel', { id });
+    map.wakeAt(500);
+    expect(map.query('status')).toMatchObject({ idleWorkers });
+  });
+});
+
+it('a release keeps the last error of the job', async () => {
+  const map = new QueueMap();
+  const { id, token } = await map.deliver();
+  await map.run('fail', { id, token, error: 'broken', delayMs: 0 });
+  await map.claim();
+  await map.run('release', { id, token: map.index });
+  expect(map.query('job', { id })).toMatchObject({ state: 'waiting', error: 'broken' });
+});
+
+it('a delayed job is listed behind the jobs that were due before it', async () => {
+  const map = new QueueMap();
+  const [late, early] = [await map.push({ delayMs: 10 }), await map.push()];
+  map.wakeAt(10);
+  expect(map.query('jobs', { state: 'waiting', limit: 9 }).jobs).toMatchObject([{ id: early }, { id: late }]);
+});
+
+it('removing the rate limit forgets its recent claims', async () => {
+  const map = new QueueMap();
+  const rate = { limit: 1, windowMs: 60_000 };
+  await map.run('configure', { rate });
+  await map.deliver();
+  await map.push();
+  expect(await map.claim()).toHaveLength(0);
+  await map.run('configure', { rate: null });
+  await map.run('configure', { rate });
+  expect(await map.claim()).toHaveLength(1);
+});
+
+it.each([{ maxCount: 0 }, { maxAgeMs: 0 }])('the retention %j frees an own id at once', async (completed) => {
+  const map = new QueueMap();
+  await map.run('retain', { completed });
+  await map.push({ id: 'a' });
+  const [{ id }] = await map.claim();
+  await map.run('ack', { id, token: map.index });
+  await map.push({ id: 'a' });
+  expect(map.query('status')).toMatchObject({ waiting: 1, completed: 0 });
+});
+
+it.each([
+  ['meta/0000000000000001', { priority: 1, failures: -1 }],
+  ['meta/0000000000000001', { priority: 1, error: 1 }],
+  ['meta/0000000000000001', { priority: 1, unknown: {} }],
+  ['settings', { paused: true, concurrency: 0 }],
+  ['retention', { dead: { maxCount: 1 } }],
+  ['window', [[0, '9']]],
+  ['window', [[0, 9, 9]]],
+  ['window', [9]],
+])('the key %s counts as absent with the value %j', async (path, value) => {
+  const map = new QueueMap();
+  const id = await map.push();
+  await map.run('configure', { rate: { limit: 1, windowMs: 60_000 } });
+  await map.kv.set(prefix + path, value);
+  expect(map.query('job', { id }).priority).toBe(0);
+  expect(map.query('status').retention.dead).toBeNull();
+  expect(await map.claim()).toHaveLength(1);
+});
+
+/** The sizes decide which commands fit, so they must not change within application version 4. */
+it('the quota counts fixed sizes for the parts of a queue', async () => {
+  const map = new QueueMap();
+  const bytes = () => map.machine.quotaUsage().bytes;
+  async function growthBy(write) {
+    const before = bytes();
+    await write();
+    return bytes() - before;
+  }
+  expect({
+    queue: await growthBy(() => map.run('configure', { concurrency: 9 })),
+    record: await growthBy(async () => map.run('ack', await map.deliver())),
+    notice: await growthBy(async () => map.run('cancel', { id: await map.push({ id: 'b' }) })),
+    waiter: await growthBy(() => map.run('wait', { waiter: 'w', count: 1 })),
+    job: await growthBy(() => map.push()),
+    jobWithOptions: await growthBy(() => map.push({ id: 'a', group: 'g', backoff: { delayMs: 1 } })),
+  }).toEqual({ queue: 6_782, record: 605, notice: 1_268, waiter: 669, job: 1_912, jobWithOptions: 2_369 });
+});
