@@ -98,7 +98,7 @@ const notFormed: Explanation = (running) => {
     return `has no data, and has asked the leader of the cluster on ${formation.existing} to add it: ${next}`;
   }
   const missing = formation.waitsFor;
-  const add = `run addNode('${replica.id}')`;
+  const add = `run addNode('${replica.id}') with this node's address and port`;
   if (missing === null)
     return `belongs to no cluster yet: ${add} on a member of an existing cluster, or start the other initial members`;
   const { existing, uncleared } = formation;
