@@ -25,6 +25,7 @@ const corrected = {
     'tells an acknowledgement without a result from a removal',
     'share a queue, and nothing stays behind',
     'sees a delayed job when it is due',
+    'runs every recipe in a namespace, apart from those of another',
   ],
   'An expired claim is a stall, and uses no attempt.': [
     'end a job that kills its workers after five deliveries',
@@ -83,6 +84,7 @@ const neverPromised = {
   'The text of the sources, which a build does not have.': [
     'no message reaches an operator with the name',
     'every configuration key that a message names',
+    'every code is used by something to say that it failed',
   ],
   'A second copy of a source module, which a build does not have.': [
     'of another installed copy',

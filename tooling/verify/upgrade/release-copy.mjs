@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, readdirSync, symlinkSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { root } from '../../scripts/lib/workspace.mjs';
 
@@ -24,4 +24,9 @@ export function copyWithTodaysBuild(checkout, copy) {
     symlinkSync(join(today, 'dist'), join(old, 'dist'));
     cpSync(join(today, 'package.json'), join(old, 'package.json'));
   }
+  // Nest identifies a provider by its class, so the tests and the build must share one copy of Nest, as in a user's project.
+  const nest = 'packages/nestjs/node_modules/@nestjs';
+  if (!existsSync(join(copy, nest))) return;
+  rmSync(join(copy, nest), { recursive: true });
+  symlinkSync(join(root, nest), join(copy, nest));
 }
