@@ -3,7 +3,7 @@ import { type AuditRecord, accessControl, tokenAuthenticator } from '@raft/secur
 import { expect, it } from 'vitest';
 import { adminServer } from '../src/index.js';
 import { routes } from '../src/routes/index.js';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 
 const tokens = (['read', 'write', 'admin'] as const).map((role) => ({
   token: `${role}-token-of-this-test`,
@@ -18,7 +18,7 @@ it('each role has its permissions, and the audit log names every change', async 
     maxFailures: 3,
     onAudit: (one) => audit.push(one),
   });
-  await using cluster = await Cluster.start(['a'], { access, token: tokens[2]!.token });
+  await using cluster = await startCluster(['a'], { access, token: tokens[2]!.token });
   const { server, client } = cluster.leader;
   const ask = async (token: string | undefined, method: string, path: string, body?: object): Promise<number> => {
     const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
@@ -47,7 +47,7 @@ it('each role has its permissions, and the audit log names every change', async 
 });
 
 it('does not listen beyond loopback without authentication, unless that is allowed', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const { node } = cluster.leader;
   expect(() => adminServer(node, { host: '0.0.0.0' })).toThrow(/allowUnauthenticated/);
   const open = adminServer(node, { host: '0.0.0.0', port: 0, allowUnauthenticated: true });
@@ -62,7 +62,7 @@ it('does not listen beyond loopback without authentication, unless that is allow
 });
 
 it('rejects cross-site writes and DNS rebinding', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const { node, server } = cluster.leader;
   const { port, host } = new URL(server.url);
   const ask = (method: string, headers: Record<string, string>, url = server.url): Promise<number> =>
@@ -86,7 +86,7 @@ it('rejects cross-site writes and DNS rebinding', async () => {
 });
 
 it('HEAD on a stream leaves nothing open', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const { url } = cluster.leader.server;
   const intervals = (): number => process.getActiveResourcesInfo().filter((name) => name === 'Timeout').length;
   const before = intervals();
@@ -97,7 +97,7 @@ it('HEAD on a stream leaves nothing open', async () => {
 it('the role monitor is confined to metrics and health', async () => {
   const monitor = { token: 'monitor', role: 'monitor', name: 'monitor' } as const;
   const access = accessControl({ authenticator: tokenAuthenticator({ tokens: [...tokens, monitor] }) });
-  await using cluster = await Cluster.start(['a'], { access, token: tokens[2]!.token });
+  await using cluster = await startCluster(['a'], { access, token: tokens[2]!.token });
   const allowed: string[] = [];
   for (const { method, path } of routes.filter(({ role }) => role !== null)) {
     const response = await fetch(cluster.leader.server.url + path, {

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 
 const MiB = 1024 * 1024;
 
@@ -18,7 +18,7 @@ async function begin(url: string, head: string) {
 const statusOn = async (socket) => Number(String((await once(socket, 'data'))[0]).split(' ')[1]);
 
 it('refuses a body for which the budget has no room, and serves small requests meanwhile', async () => {
-  await using cluster = await Cluster.start(['a'], { maxBufferedBytes: 2 * MiB });
+  await using cluster = await startCluster(['a'], { maxBufferedBytes: 2 * MiB });
   const { url } = cluster.leader.server;
   const post = (length) =>
     fetch(`${url}/barrier`, { method: 'POST', body: '{}'.padEnd(length) }).then(({ status }) => status);
@@ -32,7 +32,7 @@ it('refuses a body for which the budget has no room, and serves small requests m
 });
 
 it('tells a connection beyond the limit so', async () => {
-  await using cluster = await Cluster.start(['a'], { maxConnections: 1 });
+  await using cluster = await startCluster(['a'], { maxConnections: 1 });
   const statuses = [];
   for (let i = 0; i < 2; i++) {
     const socket = await begin(cluster.leader.server.url, 'GET PREFIX/status');

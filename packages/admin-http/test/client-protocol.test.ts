@@ -4,7 +4,7 @@ import { RaftError } from '@raft/core';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 
 const eventually = (check) => vi.waitFor(check, { timeout: 20_000, interval: 2 });
 const times = (length, make) => Array.from({ length }, (_, i) => make(i));
@@ -53,7 +53,7 @@ describe('roles', () => {
   const tokens = ['read', 'write', 'admin'].map((role) => ({ token: `${role}-token`, role, name: role }));
   async function secured() {
     const authenticator = tokenAuthenticator({ tokens });
-    const cluster = await Cluster.start(['a'], { access: accessControl({ authenticator }) });
+    const cluster = await startCluster(['a'], { access: accessControl({ authenticator }) });
     return Object.assign(cluster, { authenticator, watches: endlessWatches(cluster.leader.node) });
   }
 
@@ -95,7 +95,7 @@ describe('roles', () => {
 });
 
 it('a read has the consistency that was asked for; only a lease read on a follower becomes linearizable', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const { node } = cluster.leader;
   const { send, next } = await open(cluster.leader);
   const read = vi.spyOn(node, 'read').mockResolvedValue({ value: undefined, index: 7 });
@@ -112,7 +112,7 @@ it('a read has the consistency that was asked for; only a lease read on a follow
 });
 
 it('commands reach the node in order, with their session, term and options, and urgent ones first', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const { node } = cluster.leader;
   const { ws, send, next } = await open(cluster.leader);
   const apply = vi.spyOn(node, 'apply').mockResolvedValue({ value: 'done', index: 7, term: 3 });
@@ -130,7 +130,7 @@ it('commands reach the node in order, with their session, term and options, and 
 });
 
 it('a small frame does not overtake large ones that wait to be parsed', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const { send, next } = await open(cluster.leader);
   const apply = vi.spyOn(cluster.leader.node, 'apply').mockResolvedValue({ value: 0, index: 1, term: 1 });
   // Each command seems to take 20 ms, so the next frame has to wait for its turn.
@@ -142,7 +142,7 @@ it('a small frame does not overtake large ones that wait to be parsed', async ()
 });
 
 it('the status describes the node, names no leader without a quorum, and follows a ping', async () => {
-  await using cluster = await Cluster.start(['a'], { maxBodyBytes: 5_000 });
+  await using cluster = await startCluster(['a'], { maxBodyBytes: 5_000 });
   const { node } = cluster.leader;
   const index = await node.barrier();
   const { statuses, send, next } = await open(cluster.leader);
@@ -166,7 +166,7 @@ it('the status describes the node, names no leader without a quorum, and follows
 });
 
 it('a client is told when the leader changes, and when the node or the server stops', async () => {
-  await using cluster = await Cluster.start(['a', 'b']);
+  await using cluster = await startCluster(['a', 'b']);
   const { leader, follower } = cluster;
   const [first, second] = [await open(leader), await open(follower)];
   await leader.node.transferLeadership();
@@ -178,7 +178,7 @@ it('a client is told when the leader changes, and when the node or the server st
 
 describe('a watch', () => {
   it('gets one batch per credit, at most 16 at once, and none after it is cancelled', async () => {
-    await using cluster = await Cluster.start(['a']);
+    await using cluster = await startCluster(['a']);
     const watches = endlessWatches(cluster.leader.node);
     const { send, next, drain } = await open(cluster.leader);
     const indexes = async (count) => [...(await next(count)), ...(await drain())].map(([, , index]) => index);
@@ -191,7 +191,7 @@ describe('a watch', () => {
   });
 
   it('counts towards the limit of all connections until it ends in any way', async () => {
-    await using cluster = await Cluster.start(['a'], { maxClientWatches: 1, maxClientConnections: 2 });
+    await using cluster = await startCluster(['a'], { maxClientWatches: 1, maxClientConnections: 2 });
     const endings = {
       2: () => Promise.reject(new RaftError('RAFT_COMPACTED', 'gone')),
       3: () => ({ events: [1n], index: 3 }),
@@ -218,7 +218,7 @@ describe('a watch', () => {
 });
 
 it('a connection may have 8,192 pending calls, and each result or error makes room', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const { send, next, drain } = await open(cluster.leader);
   const pending = [];
   cluster.leader.node.read = () => new Promise((resolve, reject) => pending.push({ resolve, reject }));
@@ -233,7 +233,7 @@ it('a connection may have 8,192 pending calls, and each result or error makes ro
 });
 
 it('a connection is closed after a minute without a frame', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   onTestFinished(() => void vi.useRealTimers());
   const { ws, drain } = await open(cluster.leader);
@@ -246,7 +246,7 @@ it('a connection is closed after a minute without a frame', async () => {
 });
 
 it('a message with any field of the wrong type closes the connection, and nothing of its frame is done', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const read = vi.spyOn(cluster.leader.node, 'read');
   const valid = [
     ['session', 's', 0, 1],

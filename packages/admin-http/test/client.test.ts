@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it } from 'vitest';
 import { adminClient } from '../src/index.js';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 
 it("a proxy's error page is not taken for a response or a backup", async () => {
   const proxy = createServer((_, response) =>
@@ -21,7 +21,7 @@ it("a proxy's error page is not taken for a response or a backup", async () => {
 });
 
 it('events are streamed even with a history of 0', async () => {
-  await using cluster = await Cluster.start(['a'], { eventHistory: 0 });
+  await using cluster = await startCluster(['a'], { eventHistory: 0 });
   const { client, node } = cluster.leader;
   const told = client.events();
   const first = told.next();

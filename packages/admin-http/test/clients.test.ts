@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { type IncomingMessage, request } from 'node:http';
 import { expect, it, vi } from 'vitest';
 import { type ClientOptions, WebSocket } from 'ws';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 
 interface Peer {
   readonly ws: WebSocket;
@@ -21,7 +21,7 @@ function open(url: string, options: ClientOptions = {}, protocol = 'raft-client.
 }
 
 it('rejects foreign pages, foreign names, other versions, and connections above the limit', async () => {
-  await using cluster = await Cluster.start(['a'], { corsOrigins: ['https://tools.example'], maxClientConnections: 1 });
+  await using cluster = await startCluster(['a'], { corsOrigins: ['https://tools.example'], maxClientConnections: 1 });
   const { url } = cluster.leader.server;
   expect(await open(url, { origin: 'https://other.example' })).toBe(403);
   expect(await open(url, { headers: { host: 'rebound.example' } })).toBe(403);
@@ -31,13 +31,13 @@ it('rejects foreign pages, foreign names, other versions, and connections above 
 });
 
 it('finds its subprotocol in a list with spaces, as browsers send it', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const finishRequest = (sent) => sent.setHeader('sec-websocket-protocol', 'other, raft-client.v1').end();
   expect(await open(cluster.leader.server.url, { finishRequest })).toHaveProperty('ws');
 });
 
 it('serves an ordinary request that offers an upgrade to HTTP/2', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const headers = { connection: 'Upgrade', upgrade: 'h2c' };
   const sent = request(`${cluster.leader.server.url}/apply`, { method: 'POST', headers }).end('{"type":"set"}');
   const [response] = (await once(sent, 'response')) as [IncomingMessage];
@@ -45,7 +45,7 @@ it('serves an ordinary request that offers an upgrade to HTTP/2', async () => {
 });
 
 it('closes a connection that sends a malformed or oversized frame, and applies nothing of it', async () => {
-  await using cluster = await Cluster.start(['a'], { maxBodyBytes: 1_000 });
+  await using cluster = await startCluster(['a'], { maxBodyBytes: 1_000 });
   const { server, node } = cluster.leader;
   const valid = `["session","s",0,${node.term}],["apply",1,1,1000,[{}]]`;
   const frames = ['nonsense', '{}', `[${valid},["apply",2,"2",1000,[{}]]]`, '[["apply",1,1,1000,[{}]]]'];
@@ -61,7 +61,7 @@ it('closes a connection that sends a malformed or oversized frame, and applies n
 });
 
 it('encodes results only as fast as the client reads them, and stops without waiting for it', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const { server, node } = cluster.leader;
   const toJSON = vi.fn(() => 'x'.repeat(1_000_000));
   const read = vi.spyOn(node, 'read').mockResolvedValue({ value: { toJSON }, index: 1 });

@@ -6,7 +6,7 @@ import { mergedSamples } from '../src/cluster/samples.js';
 import { timelineOf } from '../src/cluster/timeline.js';
 import { plainCause } from '../src/cluster/words.js';
 import type { ClusterView } from '../src/index.js';
-import { Cluster, type Member } from './support/cluster.js';
+import { type Cluster, type Member, startCluster } from './support/cluster.js';
 
 describe('the view from a follower', () => {
   let cluster: Cluster;
@@ -14,7 +14,7 @@ describe('the view from a follower', () => {
   let asking: Member;
   let other: Member;
   beforeAll(async () => {
-    cluster = await Cluster.start(['a', 'b', 'c']);
+    cluster = await startCluster(['a', 'b', 'c']);
     ({ leader, follower: asking } = cluster);
     other = cluster.members.find((member) => member !== leader && member !== asking)!;
   });

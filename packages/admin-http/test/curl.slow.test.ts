@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 
 const run = promisify(execFile);
 const metrics = () => ({ contentType: 'text/plain', body: 'raft_term 1\n' });
@@ -27,8 +27,8 @@ const lines = [
 ] as const;
 
 it('the customary curl lines work as they are', async () => {
-  await using cluster = await Cluster.start(['node-1', 'node-2', 'node-3'], { metrics });
-  const joining = await cluster.add('node-4', 7_000, [], {});
+  await using cluster = await startCluster(['node-1', 'node-2', 'node-3'], { metrics });
+  const joining = await cluster.add('node-4', 7_000);
   await joining.node.start();
   const { url } = cluster.members[0]!.server;
   for (const [line, answer] of lines) {

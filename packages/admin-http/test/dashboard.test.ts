@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 
 it('pages of other sites cannot change anything through an operator’s browser', async () => {
-  await using cluster = await Cluster.start(['a'], { corsOrigins: ['https://tools.example'] });
+  await using cluster = await startCluster(['a'], { corsOrigins: ['https://tools.example'] });
   const { url } = cluster.leader.server;
   const stepDownFrom = async (origin: string): Promise<number> => {
     const headers = { 'sec-fetch-site': 'cross-site', origin };
@@ -13,7 +13,7 @@ it('pages of other sites cannot change anything through an operator’s browser'
 });
 
 it('a browser is led to the console from / and the prefix, and other clients get the list of routes', async () => {
-  await using cluster = await Cluster.start(['a'], { pathPrefix: '/ops/raft' });
+  await using cluster = await startCluster(['a'], { pathPrefix: '/ops/raft' });
   const { url } = cluster.leader.server;
   for (const start of [new URL('/', url).href, url, `${url}/`, `${url}/dashboard/`]) {
     const response = await fetch(start, { headers: { accept: 'text/html' } });

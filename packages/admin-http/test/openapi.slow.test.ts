@@ -2,7 +2,7 @@ import { Ajv2020 } from 'ajv/dist/2020.js';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startAlone, startCluster } from './support/cluster.js';
 
 interface Schema {
   readonly type?: string | readonly string[];
@@ -68,16 +68,16 @@ async function expectDeliberate(response: Response, path: string, what: string):
 }
 
 async function leftAlone(): Promise<Cluster> {
-  const cluster = await Cluster.start(['a', 'b', 'c']);
+  const cluster = await startCluster(['a', 'b', 'c']);
   await Promise.all(cluster.members.slice(1).map(({ node }) => node.stop({ graceful: false })));
   return cluster;
 }
 
 const nodes: readonly [what: string, start: () => Promise<Cluster>, numRuns: number][] = [
-  ['leads', () => Cluster.start(['a']), 25],
-  ['belongs to no cluster', () => Cluster.startAlone('a'), 8],
+  ['leads', () => startCluster(['a']), 25],
+  ['belongs to no cluster', () => startAlone('a'), 8],
   ['has lost the others', leftAlone, 4],
-  ['has stopped', () => Cluster.startAlone('a', (node) => node.stop()), 8],
+  ['has stopped', () => startAlone('a', (node) => node.stop()), 8],
 ];
 
 it.each(nodes)('a node that %s answers whatever the document allows, and more', async (_, start, numRuns) => {

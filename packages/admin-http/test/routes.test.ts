@@ -1,10 +1,10 @@
 import { Agent, request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startAlone, startCluster } from './support/cluster.js';
 
 let cluster: Cluster;
 beforeAll(async () => {
-  cluster = await Cluster.start(['a', 'b', 'c'], { config: () => ({ node_id: 'a' }), maxBodyBytes: 10_000 });
+  cluster = await startCluster(['a', 'b', 'c'], { config: () => ({ node_id: 'a' }), maxBodyBytes: 10_000 });
 });
 afterAll(() => cluster[Symbol.asyncDispose]());
 
@@ -57,7 +57,7 @@ describe('status routes', () => {
     const lagging = vi.spyOn(node, 'stats').mockReturnValue({ ...stats, leaderCommitIndex: stats.lastApplied + 1_001 });
     expect(await readyz()).toContain('[-] applied');
     lagging.mockRestore();
-    await using alone = await Cluster.startAlone('z');
+    await using alone = await startAlone('z');
     expect(await (await fetch(`${alone.members[0]!.server.url}/readyz`)).text()).toContain('[-] member');
   });
 
@@ -139,7 +139,7 @@ describe('errors', () => {
   });
 
   it('a health check that restarts nodes which merely lost quorum: 503 for what needs a leader, and still alive', async () => {
-    await using lonely = await Cluster.start(['a', 'b', 'c']);
+    await using lonely = await startCluster(['a', 'b', 'c']);
     const { leader } = lonely;
     const others = lonely.members.filter((member) => member !== leader);
     await Promise.all(others.map(({ node }) => node.stop({ graceful: false })));
@@ -154,8 +154,8 @@ describe('errors', () => {
 
 describe('membership and leadership', () => {
   it('members come, are promoted and demoted, and go; leadership moves', async () => {
-    await using own = await Cluster.start(['a', 'b', 'c']);
-    const d = await own.add('d', 9, [], {});
+    await using own = await startCluster(['a', 'b', 'c']);
+    const d = await own.add('d', 9);
     await d.node.start();
     const { client } = own.follower;
     const added = await fetch(`${own.follower.server.url}/add-node`, {

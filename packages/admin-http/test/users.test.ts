@@ -11,7 +11,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { adminApi, adminServer } from '../src/index.js';
 import { routes } from '../src/routes/index.js';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 
 const tokens = [
   ...['read', 'write', 'admin'].map((role) => ({ token: role, name: role, role })),
@@ -113,7 +113,7 @@ describe('a user', () => {
       status: 403,
       text: expect.stringContaining('raft user add'),
     });
-    await using cluster = await Cluster.start(['x']);
+    await using cluster = await startCluster(['x']);
     const api = adminApi(cluster.members[0].node, { access });
     const headers = { authorization: 'Bearer a', 'content-type': 'application/json' };
     const response = await api.fetch(

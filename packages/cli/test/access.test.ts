@@ -14,7 +14,7 @@ import {
 import { KvClient } from '@raft/kv';
 import { accessControl, tokenAuthenticator } from '@raft/security';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 let cluster: Cluster;
@@ -39,7 +39,7 @@ beforeAll(async () => {
   const authenticator = tokenAuthenticator({
     tokens: ['write', 'admin'].map((role) => ({ token: role, name: role, role })),
   });
-  cluster = await Cluster.start(['n1', 'n2'], { access: accessControl({ authenticator }) });
+  cluster = await startCluster(['n1', 'n2'], { access: accessControl({ authenticator }) });
   whole = new KvClient(cluster.leader.node);
   endpoint = new URL(cluster.members.find(({ node }) => !node.isLeader).server.url).host;
   for (const name of ['a', 'b']) tokens[name] = await addTeam(name);

@@ -2,13 +2,13 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 let cluster: Cluster;
 let env: Record<string, string>;
 beforeAll(async () => {
-  cluster = await Cluster.start(['a', 'b', 'c']);
+  cluster = await startCluster(['a', 'b', 'c']);
   env = { RAFT_ENDPOINT: cluster.members[0]!.server.url };
 });
 afterAll(() => cluster[Symbol.asyncDispose]());
@@ -57,7 +57,7 @@ describe('an interrupt', () => {
 });
 
 it('without a quorum the exit code of status and health says so', async () => {
-  await using lonely = await Cluster.start(['a', 'b', 'c']);
+  await using lonely = await startCluster(['a', 'b', 'c']);
   const [left, ...others] = lonely.members;
   await Promise.all(others.map(({ node }) => node.stop({ graceful: false })));
   const there = { RAFT_ENDPOINT: left!.server.url };
@@ -120,7 +120,7 @@ describe('changing', () => {
 });
 
 it('the exit code reflects the state of the cluster, also without a leader', async () => {
-  await using lonely = await Cluster.start(['a', 'b', 'c']);
+  await using lonely = await startCluster(['a', 'b', 'c']);
   const { leader } = lonely;
   const [gone, ...others] = lonely.members.filter((member) => member !== leader);
   await gone!.server.stop({ timeoutMs: 100 });

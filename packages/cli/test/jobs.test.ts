@@ -2,14 +2,14 @@ import { Readable } from 'node:stream';
 import { cron, lock, queue } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 let cluster: Cluster;
 let kv: KvClient;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(['a']);
+  cluster = await startCluster(['a']);
   kv = new KvClient(cluster.leader.node);
 });
 afterAll(() => cluster[Symbol.asyncDispose]());

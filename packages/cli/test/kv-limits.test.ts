@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { connect } from '@raft/client';
 import { KvClient } from '@raft/kv';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 let cluster: Cluster;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(['a']);
+  cluster = await startCluster(['a']);
 });
 afterAll(() => cluster[Symbol.asyncDispose]());
 

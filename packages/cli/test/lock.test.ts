@@ -8,7 +8,7 @@ import { lock, tryLock } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from 'vitest';
 import { needs } from '../../../tooling/vitest/platform.ts';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-lock-'));
@@ -17,7 +17,7 @@ let remote: RemoteNode;
 let kv: KvClient;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(['a']);
+  cluster = await startCluster(['a']);
   remote = await connect({ endpoints: cluster.leader.server.url });
   kv = new KvClient(remote);
 });

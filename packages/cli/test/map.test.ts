@@ -1,7 +1,7 @@
 import { connect, type RemoteNode } from '@raft/client';
 import { KvClient } from '@raft/kv';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 let cluster: Cluster;
@@ -10,7 +10,7 @@ let kv: KvClient<string | number | Uint8Array>;
 let env: Record<string, string>;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(['a']);
+  cluster = await startCluster(['a']);
   env = { RAFT_ENDPOINT: new URL(cluster.leader.server.url).host };
   remote = await connect({ endpoints: cluster.leader.server.url });
   kv = new KvClient(remote);

@@ -2,14 +2,14 @@ import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-operations-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 it('dry runs check and write nothing, and a stopped member is reset in one step', async () => {
-  await using cluster = await Cluster.start(['a', 'b', 'c']);
+  await using cluster = await startCluster(['a', 'b', 'c']);
   const env = { RAFT_ENDPOINT: cluster.leader.server.url };
   const [file, config] = [join(folder, 'backup'), join(folder, 'd.yaml')];
   const storage = `  storage: { type: sqlite, path: ${join(folder, 'd')} }\n`;

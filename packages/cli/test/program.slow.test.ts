@@ -8,7 +8,7 @@ import { KvStateMachine } from '@raft/kv';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Program } from '../../../tooling/processes/program.mjs';
 import { type Bundle, bundle } from '../../../tooling/vitest/bundle.mjs';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 
 const run = promisify(execFile);
 let program: Bundle;
@@ -17,7 +17,7 @@ let env: NodeJS.ProcessEnv;
 const folder = mkdtempSync(join(tmpdir(), 'raft-cli-'));
 beforeAll(async () => {
   program = await bundle(new URL('../src/cli.ts', import.meta.url));
-  cluster = await Cluster.start(['a']);
+  cluster = await startCluster(['a']);
   env = { ...process.env, RAFT_ENDPOINT: cluster.leader.server.url };
 }, 120_000);
 afterAll(async () => {

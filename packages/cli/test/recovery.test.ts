@@ -6,7 +6,7 @@ import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/c
 import { KvStateMachine } from '@raft/kv';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { expectMode } from '../../../tooling/vitest/platform.ts';
-import { Cluster, freePort } from './support/cluster.js';
+import { freePort, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-recovery-'));
@@ -25,7 +25,7 @@ function configuration(id: string, more = ''): string {
 }
 
 it('a backup of a cluster is restored into the storage of a new one', async () => {
-  await using cluster = await Cluster.start(['a', 'b', 'c']);
+  await using cluster = await startCluster(['a', 'b', 'c']);
   const env = { RAFT_ENDPOINT: cluster.members[0]!.server.url };
   await expect.poll(async () => (await raft(['apply', 'set', '{"key":"x","value":7}'], env)).code).toBe(0);
   expect(await raft(['backup', backup], env)).toMatchObject({ code: 0, out: `${backup} is intact\n` });
@@ -48,7 +48,7 @@ it('a backup of a cluster is restored into the storage of a new one', async () =
 }, 60_000);
 
 it('an encrypted backup needs its key, from a flag, a variable or the configuration', async () => {
-  await using cluster = await Cluster.start(['a']);
+  await using cluster = await startCluster(['a']);
   const env = { RAFT_ENDPOINT: cluster.leader.server.url };
   const [file, key, wrongKey] = ['sealed.backup', 'key', 'wrong-key'].map((name) => join(folder, name));
   writeFileSync(key, `${'ab'.repeat(32)}\n`);
@@ -68,7 +68,7 @@ it('an encrypted backup needs its key, from a flag, a variable or the configurat
 }, 60_000);
 
 it('a node with empty storage is passed over, and a survivor without a quorum can be backed up', async () => {
-  await using cluster = await Cluster.start(['a', 'b']);
+  await using cluster = await startCluster(['a', 'b']);
   const transport = memoryTransport({ network: new MemoryNetwork(), port: 1 });
   const peers = ['z', 'a', 'b'].map((id, i) => ({ id, address: 'memory', port: i + 1 }));
   const empty = new RaftNode({

@@ -7,14 +7,14 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { adminServer } from '@raft/admin-http';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 const directory = mkdtempSync(join(tmpdir(), 'raft-pipes-'));
 let cluster: Cluster;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(['a']);
+  cluster = await startCluster(['a']);
 });
 afterAll(async () => {
   await cluster[Symbol.asyncDispose]();

@@ -6,7 +6,7 @@ import { queue } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { readEtcd, writeEtcd } from '@raft/kv/etcd';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { Cluster } from './support/cluster.js';
+import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-values-'));
@@ -14,7 +14,7 @@ let cluster: Cluster;
 let kv: KvClient;
 
 beforeAll(async () => {
-  cluster = await Cluster.start(['a']);
+  cluster = await startCluster(['a']);
   kv = new KvClient(cluster.leader.node);
   await vi.waitUntil(() => cluster.leader.node.clusterInfo().applicationVersion >= 3, { timeout: 20_000 });
 });

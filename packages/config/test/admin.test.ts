@@ -2,9 +2,9 @@ import { writeFileSync } from 'node:fs';
 import { createNode } from '@raft/config';
 import { expect, it, onTestFinished } from 'vitest';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import { listener, serving, statusOf } from './support/admin.js';
 import { fileWith } from './support/files.js';
-import { Sum } from './support/sum.js';
 
 const textWith = (token: string, beat: number): string => `
   consensus:

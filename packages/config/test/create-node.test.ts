@@ -4,9 +4,9 @@ import { type Config, type CreateNodeOptions, createNode } from '@raft/config';
 import { MemoryNetwork, type RaftNode } from '@raft/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
+import { type Addend, Sum } from '../../../tooling/vitest/sum.ts';
 import { besideOthers } from './support/environment.js';
 import { fileWith, temporaryDirectory } from './support/files.js';
-import { type Addend, Sum } from './support/sum.js';
 
 type SumNode = RaftNode<Addend, number, null, number>;
 type SumOptions = Partial<CreateNodeOptions<Addend, number, null, number>>;

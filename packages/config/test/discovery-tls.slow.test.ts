@@ -3,13 +3,13 @@ import { createAuthority, issueCertificate } from '@raft/security';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { serveRecords, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import { besideOthers } from './support/environment.js';
 import { fileWith } from './support/files.js';
 import { registryWith } from './support/registries.js';
-import { Sum } from './support/sum.js';
 
 const missing = (await whyNoService('consul')) ?? (await whyNoService('etcd')) ?? (await whyNoService('dns'));
-const authority = await createAuthority();
+const authority = await createAuthority({ keyBits: 2048 });
 
 async function filesFor(nodeId: string) {
   const { cert, key } = await issueCertificate({ authority, nodeId, hosts: ['127.0.0.1', `${nodeId}.raft.test`] });

@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { type Config, createNode, type DiscoveryConfig } from '@raft/config';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import type { SumNode } from './support/cluster.js';
 import { besideOthers } from './support/environment.js';
 import { registryWith } from './support/registries.js';
-import { Sum } from './support/sum.js';
 
 /** Starts a server for one describe block; undefined if it is unavailable. */
 function service(type: 'consul' | 'etcd'): () => Service | undefined {

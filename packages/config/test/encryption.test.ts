@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Config, createNode } from '@raft/config';
 import { expect, it, onTestFinished } from 'vitest';
+import { type Addend, Sum } from '../../../tooling/vitest/sum.ts';
 import { besideOthers } from './support/environment.js';
 import { temporaryDirectory } from './support/files.js';
 import { outcomeOf } from './support/outcome.js';
-import { type Addend, Sum } from './support/sum.js';
 
 /** Restarts a node on the same files, for one command each time. */
 function runsIn(path: string) {

@@ -57,7 +57,7 @@ it("etcd's protocol is served only when enabled, at the configured address and w
 it("etcd's protocol is served over TLS, to certificates with the default role", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'raft-etcd-api-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const own = await issueCertificate({ authority: await createAuthority(), nodeId: 'a' });
+  const own = await issueCertificate({ authority: await createAuthority({ keyBits: 2048 }), nodeId: 'a' });
   const tls = Object.fromEntries(['cert', 'key', 'ca'].map((name) => [`${name}_file`, join(folder, name)]));
   for (const name of ['cert', 'key', 'ca']) writeFileSync(join(folder, name), own[name]);
   const [certChain, privateKey, rootCertificate] = [own.cert, own.key, own.ca].map((text) => Buffer.from(text));

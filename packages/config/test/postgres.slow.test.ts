@@ -1,8 +1,8 @@
 import { type Config, type ConfiguredNode, createNode } from '@raft/config';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { type Addend, Sum } from '../../../tooling/vitest/sum.ts';
 import { besideOthers } from './support/environment.js';
-import { type Addend, Sum } from './support/sum.js';
 
 const missing = await whyNoService('postgres');
 

@@ -2,9 +2,9 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createNode, type LoadOptions, loadConfig } from '@raft/config';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import { fileWith, fixture, temporaryDirectory } from './support/files.js';
 import { rejectionOf } from './support/problems.js';
-import { Sum } from './support/sum.js';
 
 const head = 'consensus:\n  node_id: n1\n';
 const clean = `${head}  peers:\n    - { id: n1, address: 127.0.0.1, port: 26101 }\n`;

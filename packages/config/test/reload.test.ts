@@ -2,10 +2,10 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { type ConfiguredNode, type CreateNodeOptions, createNode } from '@raft/config';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import { withoutAdmin } from './support/environment.js';
 import { fileWith } from './support/files.js';
 import { outcomeOf } from './support/outcome.js';
-import { Sum } from './support/sum.js';
 
 const textWith = (keys: string): string => `consensus: { node_id: a, storage: { type: memory }, ${keys} }`;
 

@@ -1,13 +1,13 @@
 import { writeFileSync } from 'node:fs';
 import { type Config, createNode, createStorage, describeConfig, loadConfig } from '@raft/config';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import { valueAt } from '../src/path.js';
 import { catalog } from '../src/schema/catalog.js';
 import { variableOf } from '../src/sources/environment.js';
 import type { Secret } from '../src/values/secret.js';
 import { fileWith, temporaryDirectory } from './support/files.js';
 import { problemsOf } from './support/problems.js';
-import { Sum } from './support/sum.js';
 
 const key = 'ab'.repeat(32);
 const load = async (source: Config | Config[], env = {}) => (await loadConfig(source, { env })).config;

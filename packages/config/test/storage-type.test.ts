@@ -5,10 +5,10 @@ import { levelStorage } from '@raft/storage-level';
 import { lmdbStorage } from '@raft/storage-lmdb';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { expect, it } from 'vitest';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import { compactionOf } from '../src/node/storage.js';
 import { besideOthers as env } from './support/environment.js';
 import { temporaryDirectory } from './support/files.js';
-import { Sum } from './support/sum.js';
 
 const embedded = ['sqlite', 'level', 'rocksdb', 'lmdb'] as const;
 const [key, value] = [Buffer.from('key'), Buffer.from('value')];

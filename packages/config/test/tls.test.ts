@@ -5,11 +5,11 @@ import type { NewMember } from '@raft/core';
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type CertificateRequest, OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import { certificateFiles } from './support/certificates.js';
 import type { SumNode } from './support/cluster.js';
 import { besideOthers } from './support/environment.js';
 import { outcomeOf } from './support/outcome.js';
-import { Sum } from './support/sum.js';
 
 /** A node over TCP, and where it listens. */
 async function started(

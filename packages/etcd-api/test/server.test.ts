@@ -187,7 +187,7 @@ it('writes through a follower are applied once while the leader is lost, and its
 });
 
 it('client certificates give the roles', async () => {
-  const authority = await createAuthority();
+  const authority = await createAuthority({ keyBits: 2048 });
   const [tls, reader, writer] = await Promise.all([
     issueCertificate({ authority, nodeId: 'n0', hosts: ['localhost'] }),
     issueClientCertificate({ authority, name: 'reader', role: 'read' }),

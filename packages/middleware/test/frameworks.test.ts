@@ -10,9 +10,7 @@ import { frameworks } from './support/frameworks.js';
 
 describe.each(Object.entries(frameworks))('%s', (_, start) => {
   it('forwards writes to the leader, serves reads, and names the node in headers', async () => {
-    await using cluster = await Cluster.start();
-    const { urlOf } = cluster;
-    await cluster.serve((member) => {
+    await using cluster = await Cluster.start((member, urlOf) => {
       const { node } = member;
       const routing = readOnlyRouting(node, { mode: 'forward', urlOf });
       return start(member, compose(consensusHeaders(node), readYourWrites(node), routing));

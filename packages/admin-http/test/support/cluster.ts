@@ -1,19 +1,6 @@
-import {
-  type Command,
-  CommandRejected,
-  MemoryNetwork,
-  memoryStorage,
-  memoryTransport,
-  RaftNode,
-  type StateMachine,
-} from '@raft/core';
-import {
-  type AdminClient,
-  type AdminServer,
-  type AdminServerOptions,
-  adminClient,
-  adminServer,
-} from '../../src/index.js';
+import { type Command, CommandRejected, RaftNode, type StateMachine } from '@raft/core';
+import { type Place, TestCluster } from '../../../../tooling/vitest/test-cluster.ts';
+import { type AdminServerOptions, adminClient, adminServer } from '../../src/index.js';
 
 /** Remembers values by name, and refuses to forget. */
 class Names implements StateMachine<Command, unknown, string, unknown> {
@@ -37,77 +24,28 @@ class Names implements StateMachine<Command, unknown, string, unknown> {
   }
 }
 
-export interface Member {
-  readonly node: RaftNode<Command, unknown, string, unknown>;
-  readonly server: AdminServer;
-  readonly client: AdminClient;
+type Options = AdminServerOptions & { readonly token?: string };
+export type Member = Awaited<ReturnType<typeof createMember>>;
+export type Cluster = TestCluster<Member>;
+
+/** A node with its admin API on a real socket. It advertises a made-up URL, because its port is not known yet. */
+async function createMember(place: Place, options: Options = {}) {
+  const node = new RaftNode({ ...place, adminUrl: `http://${place.nodeId}.test/consensus`, stateMachine: new Names() });
+  const server = adminServer(node, { ...options, port: 0 });
+  await server.start();
+  const client = adminClient({ url: server.url, token: options.token });
+  return { node, server, client, close: () => server.stop({ timeoutMs: 100 }) };
 }
 
-/** Nodes in one process, each with its admin API on a real socket. */
-export class Cluster {
-  readonly members: Member[] = [];
-  readonly network = new MemoryNetwork();
+export function startCluster(ids: readonly string[], options?: Options): Promise<Cluster> {
+  return new TestCluster((place) => createMember(place, options)).start(ids);
+}
 
-  static async start(
-    ids: readonly string[],
-    options: AdminServerOptions & { readonly token?: string } = {},
-  ): Promise<Cluster> {
-    const cluster = new Cluster();
-    const peers = ids.map((id, i) => ({ id, address: 'memory', port: i + 1 }));
-    for (const { id: nodeId, port } of peers) await cluster.add(nodeId, port, peers, options);
-    await Promise.all(cluster.members.map(({ node }) => node.start()));
-    await cluster.members[0]!.node.barrier();
-    return cluster;
-  }
-
-  /** A node that nobody has made a member. */
-  static async startAlone(
-    nodeId: string,
-    then: (node: Member['node']) => Promise<void> = async () => {},
-  ): Promise<Cluster> {
-    const cluster = new Cluster();
-    const { node } = await cluster.add(nodeId, 1, [], {});
-    await node.start();
-    await then(node);
-    return cluster;
-  }
-
-  async add(
-    nodeId: string,
-    port: number,
-    peers: { id: string; address: string; port: number }[],
-    options: AdminServerOptions & { readonly token?: string },
-  ): Promise<Member> {
-    // The URL has to be known before the node is made, and the server needs the node.
-    const transport = memoryTransport({ network: this.network, port });
-    const adminUrl = `http://${nodeId}.test/consensus`;
-    const node = new RaftNode<Command, unknown, string, unknown>({
-      nodeId,
-      peers,
-      adminUrl,
-      stateMachine: new Names(),
-      storage: memoryStorage(),
-      transport,
-    });
-    const server = adminServer(node, { ...options, port: 0 });
-    await server.start();
-    const { token } = options;
-    const client = adminClient({ url: server.url, ...(token !== undefined && { token }) });
-    const member = { node, server, client };
-    this.members.push(member);
-    return member;
-  }
-
-  get leader(): Member {
-    return this.members.find(({ node }) => node.isLeader)!;
-  }
-
-  get follower(): Member {
-    return this.members.find(({ node }) => !node.isLeader)!;
-  }
-
-  async [Symbol.asyncDispose](): Promise<void> {
-    await Promise.all(this.members.map(({ server }) => server.stop({ timeoutMs: 100 })));
-    await Promise.all(this.members.map(({ node }) => node.stop({ graceful: false })));
-  }
+/** A node that nobody has made a member. */
+export async function startAlone(nodeId: string, then?: (node: RaftNode) => Promise<void>): Promise<Cluster> {
+  const cluster = new TestCluster(createMember);
+  const { node } = await cluster.add(nodeId, 1);
+  await node.start();
+  await then?.(node);
+  return cluster;
 }

@@ -1,9 +1,9 @@
 import type { RaftConfig } from '@raft/config';
 import type { RaftNode } from '@raft/core';
 import { expect } from 'vitest';
+import { Sum } from '../../../../tooling/vitest/sum.ts';
 import { after, Cluster, clock, until } from '../support/cluster.js';
 import { outcomeOf } from '../support/outcome.js';
-import { Sum } from '../support/sum.js';
 import { WatchedStorage } from '../support/watched-storage.js';
 import { handedOn, type Observations } from './observation.js';
 

@@ -1,8 +1,9 @@
 import { type Config, type ConfiguredNode, type CreateNodeOptions, createNode } from '@raft/config';
 import { MemoryNetwork, type Message } from '@raft/core';
 import { onTestFinished } from 'vitest';
+import { type Addend, Sum } from '../../../../tooling/vitest/sum.ts';
+import { peersOf } from '../../../../tooling/vitest/test-cluster.ts';
 import { clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
-import { type Addend, Sum } from './sum.js';
 
 export { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
 
@@ -46,7 +47,7 @@ export class WatchedNetwork extends MemoryNetwork {
   }
 }
 
-/** Nodes of a configuration, in virtual time. */
+/** Nodes in virtual time. It is no `TestCluster`, because `createNode` must make the storage and transport itself. */
 export class Cluster {
   readonly network = new WatchedNetwork();
   readonly nodes: SumNode[] = [];
@@ -61,11 +62,7 @@ export class Cluster {
     own: (config: Config) => Settings = () => ({}),
   ): Promise<Cluster> {
     const cluster = new Cluster(settings);
-    const peers = Array.from({ length: size }, (_, index) => ({
-      id: String.fromCharCode(97 + index),
-      address: 'memory',
-      port: 1 + index,
-    }));
+    const peers = peersOf(Array.from({ length: size }, (_, index) => String.fromCharCode(97 + index)));
     const configs = peers.map(({ id, port }): Config => ({ node_id: id, bind_port: port, peers }));
     await Promise.all(configs.map((config) => cluster.add({ ...own(config), ...config }, options)));
     return cluster;

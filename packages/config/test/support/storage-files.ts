@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { type Config, createNode, type StorageConfig } from '@raft/config';
+import { type Addend, Sum } from '../../../../tooling/vitest/sum.ts';
 import { besideOthers } from './environment.js';
 import { temporaryDirectory } from './files.js';
-import { type Addend, Sum } from './sum.js';
 
 /** Has a node store commands in a directory, and gives the names of the files that are there at the end. */
 export async function filesOf(storage: StorageConfig, commands: readonly Addend[] = [1]): Promise<string[]> {

@@ -31,8 +31,7 @@ function listen(server: Server): Promise<Listening> {
   });
 }
 
-const add = ({ node }: Member, text: string): Promise<{ value: number }> =>
-  node.apply({ type: 'add', payload: Number(text) });
+const add = ({ node }: Member, text: string): Promise<{ value: number }> => node.apply(Number(text));
 
 async function bodyOf(message: AsyncIterable<Buffer>): Promise<string> {
   const chunks: Buffer[] = [];
@@ -44,7 +43,7 @@ const onExpress: Start = (member, middleware) => {
   const app = express();
   app.use(toExpress(middleware));
   app.use(express.text());
-  app.get('/sum', (_, response) => void response.send(String(member.machine.value)));
+  app.get('/sum', (_, response) => void response.send(String(member.machine.query())));
   app.post('/sum', async (request, response) => {
     response.send(String((await add(member, String(request.body))).value));
   });
@@ -54,7 +53,7 @@ const onExpress: Start = (member, middleware) => {
 const onFastify: Start = async (member, middleware) => {
   const app = fastify();
   app.addHook('onRequest', toFastify(middleware));
-  app.get('/sum', () => String(member.machine.value));
+  app.get('/sum', () => String(member.machine.query()));
   app.post('/sum', async ({ body }) => String((await add(member, String(body))).value));
   await app.listen({ port: 0, host: '127.0.0.1' });
   return { port: portOf(app.server.address()), close: () => app.close() };
@@ -63,7 +62,7 @@ const onFastify: Start = async (member, middleware) => {
 const onHono: Start = (member, middleware) => {
   const app = new Hono();
   app.use(toHono(middleware));
-  app.get('/sum', (context) => context.text(String(member.machine.value)));
+  app.get('/sum', (context) => context.text(String(member.machine.query())));
   app.post('/sum', async (context) => context.text(String((await add(member, await context.req.text())).value)));
   return new Promise((resolve) => {
     const server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' }, ({ port }) => {
@@ -81,7 +80,7 @@ const onKoa: Start = (member, middleware) => {
   const app = new Koa();
   app.use(toKoa(middleware));
   app.use(async (context) => {
-    if (context.method === 'GET') context.body = String(member.machine.value);
+    if (context.method === 'GET') context.body = String(member.machine.query());
     else context.body = String((await add(member, await bodyOf(context.req))).value);
   });
   return listen(createServer(app.callback()));
@@ -91,7 +90,7 @@ const onNest: Start = async (member, middleware) => {
   // Written out, because the tests' compiler knows no decorators.
   class Sums {
     show(): string {
-      return String(member.machine.value);
+      return String(member.machine.query());
     }
     async add(request: AsyncIterable<Buffer>, response: { end(text: string): void }): Promise<void> {
       response.end(String((await add(member, await bodyOf(request))).value));

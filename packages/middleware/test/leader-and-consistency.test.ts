@@ -115,11 +115,11 @@ describe('requireLeader', () => {
 describe('consistency', () => {
   const levels = ['strong', 'linearizable', 'bounded', 'bounded-staleness', 'weak', 'eventual'] as ConsistencyLevel[];
   it.each(levels)('%s is met before the application reads', async (level) => {
-    const { value, index } = await cluster.leader.node.apply({ type: 'add', payload: 1 });
+    const { value, index } = await cluster.leader.node.apply(1);
     const { follower } = cluster;
     expect((await run(consistency(follower.node, level, { maxStalenessMs: 0 }))).response).toBeUndefined();
     if (level === 'weak' || level === 'eventual') return;
-    expect(follower.machine.value).toBe(value);
+    expect(follower.machine.query()).toBe(value);
     expect(follower.node.stats().lastApplied).toBeGreaterThanOrEqual(index);
   });
 
@@ -134,7 +134,7 @@ describe('consistency', () => {
 });
 
 it('a client sees its own writes on another node when it sends the index back', async () => {
-  const { index } = await cluster.leader.node.apply({ type: 'add', payload: 1 });
+  const { index } = await cluster.leader.node.apply(1);
   const { follower } = cluster;
   const outcome = await run(readYourWrites(follower.node), '/', { headers: { 'x-consensus-index': String(index) } });
   expect(outcome.response).toBeUndefined();
