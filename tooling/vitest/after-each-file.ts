@@ -1,4 +1,5 @@
 import { afterAll, vi } from 'vitest';
+import { removeFolders } from './folders.ts';
 import { dropTimers } from './virtual-clock.ts';
 
 // Files share workers. A node that one of them has left running would use a processor for as long as its timers fire.
@@ -6,4 +7,5 @@ afterAll(() => {
   dropTimers();
   vi.useRealTimers();
   vi.unstubAllEnvs();
+  removeFolders();
 });

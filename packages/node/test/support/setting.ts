@@ -1,13 +1,7 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect } from 'vitest';
+import { expect } from 'vitest';
 import { Program } from '../../../../tooling/processes/program.mjs';
 
-const root = mkdtempSync(join(tmpdir(), 'raft-join-'));
-afterAll(() => rmSync(root, { recursive: true, force: true }));
-
-export const newFolder = () => mkdtempSync(join(root, 'data-'));
+export { newFolder } from '../../../../tooling/vitest/folders.ts';
 
 export const quiet = { observability: { logging: { level: 'silent' } } };
 
@@ -25,6 +19,10 @@ export function program(options, text, flags = []) {
   const running = new Program(process.execPath, [...flags, '--input-type=module', '-e', source]);
   return Object.assign(running, { [Symbol.asyncDispose]: () => running.kill() });
 }
+
+/** A program's output without the warnings that a member rightly logs on a busy machine. */
+export const withoutLoadWarnings = (output) =>
+  output.replace(/^.* (WARN|ERROR): .*(event.loop|write is stalled|"failed":\["host"\]).*\n/gm, '');
 
 /** A logger that keeps its warnings. */
 export function recordingLogger() {

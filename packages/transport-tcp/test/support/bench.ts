@@ -1,19 +1,11 @@
 import { systemClock } from '@raft/core';
 import { RecordingLogger, TestNode, type TestNodeOptions } from '@raft/testing/transport';
 import { FrameKind } from '@raft/wire/transport';
-import { afterEach } from 'vitest';
+import { onTestFinished } from 'vitest';
 import { type TcpTransportOptions, tcpTransport } from '../../src/index.js';
 import { RawListener, RawSocket } from './raw-socket.js';
 
-interface Closable {
-  close(): Promise<void>;
-}
-
-const used: Closable[] = [];
-
-afterEach(async () => {
-  await Promise.all(used.splice(0).map((item) => item.close()));
-});
+const closeAfterTest = (item: { close(): Promise<void> }): void => onTestFinished(() => item.close());
 
 export interface LoggedNode {
   readonly node: TestNode;
@@ -30,7 +22,7 @@ export async function startNode(
   const transport = tcpTransport({ host: '127.0.0.1', port: 0, ...options });
   const identity = { clusterId: 'test', nodeId, incarnation: `data of ${nodeId}` };
   const node = new TestNode(identity, transport, { clock, logger, ...rest });
-  used.push({ close: () => node.stop() });
+  closeAfterTest({ close: () => node.stop() });
   await node.start();
   return { node, logger };
 }
@@ -38,7 +30,7 @@ export async function startNode(
 /** A listener that is closed after the test. */
 export async function startListener(): Promise<RawListener> {
   const listener = await RawListener.start();
-  used.push(listener);
+  closeAfterTest(listener);
   return listener;
 }
 
