@@ -45,7 +45,9 @@ function byIsolation() {
   return [true, false].map((isolate) => {
     const include = files.filter((file) => isIsolated(file) === isolate);
     const name = isolate ? 'isolated' : 'shared';
-    return { ...preset, root, test: { ...preset.test, name, include, isolate, experimental } };
+    // A project's own number of workers would override `--maxWorkers`.
+    const { maxWorkers: _, ...test } = preset.test;
+    return { ...preset, root, test: { ...test, name, include, isolate, experimental } };
   });
 }
 
