@@ -119,6 +119,15 @@ describe('at application version 3', () => {
     expect(await jobs.retryAll()).toBe(1);
   });
 
+  it('finished takes a recent job that left no record as completed', async () => {
+    const map = new LoneMap({ version: 3 });
+    map.date = clock.wallNow();
+    const jobs = queue(map.kv, 'q');
+    const id = await jobs.push(1);
+    await map.kv.delete(`_coordination/queue/q/jobs/${id}`);
+    await expect(jobs.finished(id)).resolves.toBeUndefined();
+  });
+
   it('finished reports no success for a job that was removed or never pushed', async () => {
     const jobs = olderQueue();
     const id = await jobs.push(1);

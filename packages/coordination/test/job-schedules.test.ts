@@ -80,7 +80,7 @@ it('a schedule continues after a clock that was ahead is corrected', async () =>
   expect(await jobs.size()).toBe(2);
 });
 
-it('a full map takes no new schedule, even if it has no other jobs', async () => {
+it('a full map takes no new schedule', async () => {
   const { map, jobs } = calendar();
   await map.kv.setLimits({ quotaBytes: 1 });
   await expect(jobs.schedule('id', '@hourly', 1)).rejects.toMatchObject({ code: 'RAFT_QUOTA_EXCEEDED' });

@@ -1,5 +1,5 @@
 import { createRequire } from 'node:module';
-import { expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../src/index.ts';
 import { alone, quiet } from './queues.ts';
@@ -10,6 +10,8 @@ const sdk = createRequire(new URL('../../observability/package.json', import.met
 const exporter = new sdk.InMemorySpanExporter();
 const provider = new sdk.NodeTracerProvider({ spanProcessors: [new sdk.SimpleSpanProcessor(exporter)] });
 provider.register();
+// The SDK is global, and mutation testing runs many files in one process.
+afterAll(() => Reflect.deleteProperty(globalThis, Symbol.for('opentelemetry.js.api.1')));
 const tracer = provider.getTracer('test');
 
 it('a handler runs in a child of the span that has pushed its job', async () => {

@@ -113,6 +113,14 @@ it.each([
   expect(await map.claim()).toHaveLength(1);
 });
 
+it('a queue that has only records gives all its room to a write', async () => {
+  const map = new QueueMap();
+  await map.run('ack', await map.deliver());
+  await map.kv.setLimits({ quotaBytes: 1_000 });
+  await map.kv.set('key', 1);
+  expect(await map.keys()).toEqual(['key']);
+});
+
 /** The sizes decide which commands fit, so they must not change within application version 4. */
 it('the quota counts fixed sizes for the parts of a queue', async () => {
   const map = new QueueMap();

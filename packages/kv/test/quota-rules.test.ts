@@ -103,6 +103,10 @@ describe('results', () => {
     expectLimit(350, (data) => !during(1_000, mixed, { data }).needsEviction);
   });
 
+  it('need no eviction if there are none', () => {
+    expect(during(1, {}, { locks: 100 }).needsEviction).toBe(false);
+  });
+
   it('stay in a full map that does not grow', () => {
     expectLimit(0, (locks) => !during(1, mixed, { locks }).needsEviction);
   });

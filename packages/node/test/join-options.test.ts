@@ -21,6 +21,16 @@ it('config may be a URL and overrides the options, and variables override both',
   expect(cluster.clusterId).toBe('from-variable');
 });
 
+it('id needs peers or discovery', async () => {
+  await expect(joinHere({ dir: newFolder(), id: 'a' })).rejects.toThrow('neither peers nor discovery');
+});
+
+it('dir is not opened without the state machine that has written it', async () => {
+  const [dir, stateMachine] = [newFolder(), new URL('support/bank.mjs', import.meta.url)];
+  await (await joinHere({ dir, stateMachine })).stop();
+  await expect(joinHere({ dir })).rejects.toThrow("runs the state machine 'bank'");
+});
+
 describe.each([
   ['dir', 'leader'],
   ['endpoints', 'client'],

@@ -35,3 +35,8 @@ it('does not wait forever for a member that a test cluster cannot have', async (
   await using cluster = await createTestCluster();
   await expect(cluster.addNode('b', 'memory', 2)).rejects.toMatchObject({ code: 'RAFT_CATCH_UP_TIMEOUT' });
 });
+
+it('gives the metrics of a test cluster', async () => {
+  await using cluster = await createTestCluster();
+  expect(await cluster.metrics()).toContain('# TYPE');
+});

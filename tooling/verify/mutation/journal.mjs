@@ -18,3 +18,6 @@ export const append = (journal, note) => appendFileSync(journal, `${JSON.stringi
 
 /** The last status of each mutant. @param {string} journal */
 export const verdictsIn = (journal) => new Map(notesIn(journal).map(({ key, status }) => [key, status]));
+
+/** False for a test that has twice failed when it was repeated without a mutant. @param {Note} test @param {Note[]} notes */
+export const isStable = ({ id }, notes) => notes.filter(({ unstable }) => unstable === id).length < 2;

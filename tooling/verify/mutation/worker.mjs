@@ -2,7 +2,7 @@
 import { createRequire } from 'node:module';
 import { Worker } from 'node:worker_threads';
 import { inject, TestRunner, vi } from 'vitest';
-import { append, notesIn } from './journal.mjs';
+import { append, isStable, notesIn } from './journal.mjs';
 
 /** @import { RunnerTestCase as Task, RunnerTestFile } from 'vitest' */
 /** @import { Cost, Note, Plan, Test } from './journal.mjs' */
@@ -54,8 +54,7 @@ Object.assign(globalThis, { coverMutants, setImmediate: immediate });
 export default class extends TestRunner {
   async onBeforeCollect() {
     if (!notes.some((one) => one.outside)) await this.measure();
-    const isStable = (/** @type {Note} */ { id }) => notes.filter(({ unstable }) => unstable === id).length < 2;
-    const tests = /** @type {Test[]} */ (notes.filter((one) => one.covers && isStable(one)));
+    const tests = /** @type {Test[]} */ (notes.filter((one) => one.covers && isStable(one, notes)));
     /** The tests that reach each mutant. @type {Map<string, Test[]>} */
     const users = new Map();
     for (const test of tests) for (const id of test.covers) users.set(id, [...(users.get(id) ?? []), test]);

@@ -3,7 +3,7 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { createVitest } from 'vitest/node';
 import { checkArguments, forms, readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
-import { append, notesIn, verdictsIn } from '../mutation/journal.mjs';
+import { append, isStable, notesIn, verdictsIn } from '../mutation/journal.mjs';
 import { instrument } from '../mutation/mutants.mjs';
 
 /** The sources of each target and the tests that judge them, by their path in `packages/`. */
@@ -112,7 +112,11 @@ function scoreOf(sample, journal, log) {
   if (judged.length === 0) rejectArguments('no mutant was tried: raise --seconds, or take other sources', usage);
   const survivors = judged.filter(({ key }) => known.get(key) !== 'killed');
   for (const { key, file, what } of survivors) log(`${known.get(key)}: ${relative('.', file)}:${what}`);
-  for (const { fails } of notesIn(journal)) if (fails) log(`not used, because it fails without a mutant: ${fails}`);
+  const notes = notesIn(journal);
+  for (const note of notes) {
+    if (note.fails) log(`not used, because it fails without a mutant: ${note.fails}`);
+    if (note.covers && !isStable(note, notes)) log(`not used, because it fails when it is repeated: ${note.name}`);
+  }
   const killed = judged.length - survivors.length;
   return `${((100 * killed) / judged.length).toFixed(1)}%: ${killed} of ${judged.length} killed`;
 }
