@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { LoneMap } from '../../kv/test/lone-map.ts';
 import { listQueues, queue } from '../src/index.ts';
@@ -94,6 +94,14 @@ it('the dates of the first and the latest jobs stay right while the clock jumps 
   for (const { pushedAt, value } of [listed[0], ...listed.slice(-100)]) expect(pushedAt).toBe(value);
 });
 
+it('jobs have the right dates when the clock returns to an earlier setting', async () => {
+  const map = new LoneMap();
+  const jobs = queue(map.kv, 'q');
+  const dates = [1_000, 2_000, 3_000, 2_000];
+  for (map.date of dates) await jobs.push(1);
+  expect((await jobs.list('waiting')).jobs.map(({ pushedAt }) => pushedAt)).toEqual(dates);
+});
+
 describe('at application version 3', () => {
   function olderQueue() {
     const map = new LoneMap({ version: 3 });
@@ -108,7 +116,8 @@ describe('at application version 3', () => {
     ['getSchedule', '0000000000000001'],
   ])('%s(%j) asks for an upgrade if the member does not know the query', async (method, argument) => {
     const map = new LoneMap({ version: 3 });
-    vi.spyOn(map, 'read').mockRejectedValueOnce(new RaftError('RAFT_INVALID_COMMAND', 'unknown query'));
+    const unknown = new RaftError('RAFT_INVALID_COMMAND', 'unknown query');
+    map.read = async ({ read }) => (read === 'version' ? { value: 3, index: 1 } : Promise.reject(unknown));
     await expect(queue(map.kv, 'q')[method](argument)).rejects.toThrow(`${method} needs application version 4`);
   });
 

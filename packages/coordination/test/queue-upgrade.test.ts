@@ -142,6 +142,16 @@ it('finished sees the acknowledgement of a worker of the release', async () => {
   await expect(finished).resolves.toBeUndefined();
 });
 
+it('at version 3, finished sees an acknowledgement that leaves no record', async () => {
+  await using cluster = new KvCluster(['a']);
+  await cluster.start('a', Object.assign(new KvStateMachine(), { version: 3 }));
+  await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 3);
+  const jobs = queue(cluster.kv(), 'q');
+  const finished = jobs.finished(await jobs.push(1));
+  await (await takeAsRelease(cluster.kv())).ack();
+  await expect(finished).resolves.toBeUndefined();
+});
+
 it('a cluster at version 3 processes jobs and rejects newer calls, and its workers continue when it rises', async () => {
   await using cluster = new KvCluster(['a', 'b', 'c']);
   const older = Object.assign(new KvStateMachine(), { version: 3 });
@@ -150,6 +160,11 @@ it('a cluster at version 3 processes jobs and rejects newer calls, and its worke
   const jobs = queue(cluster.kv('a'), 'q');
   await using _ = jobs.work((job) => (job.attempt === 1 ? job.snooze(100) : job.progress(1)), quiet);
   expect(await jobs.finished(await jobs.push(1))).toBe(false);
+  const removed = await jobs.push(1, { delayMs: 60_000 });
+  const waiting = outcomeOf(jobs.finished(removed));
+  await after(100);
+  await jobs.remove(removed);
+  expect((await waiting).details.reason).toBe('removed');
   const calls = [jobs.push(1, { id: 'a' }), jobs.cancel('a'), jobs.schedule('a', '@daily', 1), jobs.events().next()];
   for (const error of await Promise.all(calls.map(outcomeOf)))
     expect(error).toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION', message: expect.stringContaining('version 4') });

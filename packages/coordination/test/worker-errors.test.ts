@@ -125,6 +125,17 @@ describe('a job whose claim is applied late is released', () => {
   });
 });
 
+it('even a short stop waits until the cluster knows that a running job is interrupted', async () => {
+  await using one = await alone({ attempts: 1 });
+  const id = await one.jobs.push(1);
+  disturbed(one, 'excuse', () => after(100), { ackWithinMs: 1_000 }).work(never);
+  await after(100);
+  await one.cluster.nodes.get('a').stop({ timeoutMs: 1 });
+  await one.cluster.start('a');
+  await after(5_000);
+  expect(await queue(one.cluster.kv(), 'q').get(id)).toMatchObject({ state: 'waiting', stalls: 0 });
+});
+
 it('progress that cannot be written is reported, and does not fail the job', async () => {
   await using one = await alone();
   const [id, onError] = [await one.jobs.push(1), vi.fn()];

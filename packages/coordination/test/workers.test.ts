@@ -113,7 +113,15 @@ it('a worker ignores invalid settings in its key', async () => {
 
 it('stop can be an event listener', async () => {
   await using one = await alone();
-  await expect(one.jobs.work(() => {}).stop(new (class Shutdown { force = true; })())).resolves.toBeUndefined();
+  await expect(
+    one.jobs
+      .work(() => {})
+      .stop(
+        new (class Shutdown {
+          force = true;
+        })(),
+      ),
+  ).resolves.toBeUndefined();
 });
 
 it('a loop that ends during its acknowledgement leaves the line', async () => {

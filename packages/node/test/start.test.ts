@@ -76,6 +76,7 @@ it('says whom it waits for, and stops when the wait is aborted', async () => {
   });
   abort.abort('enough');
   await expect(started).rejects.toBe('enough');
+  expect(JSON.stringify(logger.warn.mock.calls)).toContain('odd number of members');
   // The port and the directory are free again.
   await expect(startNode({ ...options, signal: AbortSignal.timeout(1_000) })).rejects.toMatchObject({
     name: 'TimeoutError',
