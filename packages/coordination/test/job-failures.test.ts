@@ -59,10 +59,10 @@ describe('a job that crashes its process', () => {
     expect(await reasonOf(one.jobs.finished(id))).toBe('dead');
   });
 
-  it('has its worker alone for a limited time', async () => {
+  it.each([1, 2])('has its worker alone for a limited time, if %i of two jobs have stalled', async (stalled) => {
     await using one = await alone();
     await one.jobs.pushMany(['long', 'next']);
-    await queue(one.kv, 'q', { ackWithinMs: 100 }).take();
+    await Promise.all(times(stalled, () => queue(one.kv, 'q', { ackWithinMs: 100 }).take()));
     await after(200);
     const started = [];
     one.jobs.work((job) => started.push(job.value) && untilAborted(job), { concurrency: 2, ...quiet });

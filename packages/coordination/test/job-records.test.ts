@@ -64,6 +64,7 @@ it('getSchedule gives a schedule with its options, or null', async () => {
     ...{ id: 'a', expression: '0 7 * * *', timeZone: 'UTC', nextTick: 7 * 3_600_000 },
     ...{ value: Buffer.of(1), attempts: 2, group: 'g' },
   });
+  expect(await jobs.schedules()).toEqual({ schedules: [await jobs.getSchedule('a')], next: null });
   expect(await jobs.getSchedule('b')).toBeNull();
   expect(await jobs.unschedule('b')).toBe(false);
 });
@@ -81,6 +82,23 @@ it('listQueues gives more queues than one page holds, by name', async () => {
   const names = times(1_001, String);
   for (const name of names) await queue(kv, name).pause();
   expect((await listQueues(kv)).map(({ name }) => name)).toEqual(names.sort());
+});
+
+it('listQueues gives the queues of its own namespace', async () => {
+  const { kv } = new LoneMap();
+  for (const team of 'abc') await queue(kv.namespace(`${team}/`), team).push(1);
+  expect(await listQueues(kv.namespace('b/'))).toMatchObject([{ name: 'b' }]);
+});
+
+it('removeAll ends although new jobs keep coming', async () => {
+  const { kv } = new LoneMap();
+  const jobs = queue(kv, 'q');
+  await jobs.pushMany(times(12, String));
+  await kv.setLimits({ maxKeysVisited: 100 });
+  const send = kv.commands.queueTxn.bind(kv.commands);
+  let refills = 10;
+  kv.commands.queueTxn = (...args) => send(...args).finally(() => refills-- > 0 && jobs.pushMany(times(6, String)));
+  expect(await jobs.removeAll('waiting')).toBe(12);
 });
 
 it('the dates of the first and the latest jobs stay right while the clock jumps hundreds of times', async () => {

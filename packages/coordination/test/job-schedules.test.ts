@@ -80,6 +80,14 @@ it('a schedule continues after a clock that was ahead is corrected', async () =>
   expect(await jobs.size()).toBe(2);
 });
 
+it('one entry pushes about 16 MiB of scheduled jobs', async () => {
+  const { map, jobs } = calendar();
+  for (let i = 0; i < 18; i++) await jobs.schedule(i, '@hourly', 'x'.repeat(1_000_000));
+  map.date += hourMs;
+  map.wakeAt(hourMs);
+  expect(await jobs.size()).toBe(17);
+});
+
 it('a full map takes no new schedule', async () => {
   const { map, jobs } = calendar();
   await map.kv.setLimits({ quotaBytes: 1 });

@@ -1,6 +1,7 @@
 import { createRequire } from 'node:module';
 import { afterAll, expect, it } from 'vitest';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { LoneMap } from '../../kv/test/lone-map.ts';
 import { queue } from '../src/index.ts';
 import { alone, quiet } from './queues.ts';
 
@@ -52,4 +53,10 @@ it("a client's first push has its trace, and the span of a handler that throws h
     'messaging.message.id': id,
     'raft.job.attempt': 1,
   });
+});
+
+it('a push in a span succeeds without its trace at application version 3', async () => {
+  const jobs = queue(new LoneMap({ version: 3 }).kv, 'q');
+  await tracer.startActiveSpan('request', () => jobs.push(1));
+  expect((await jobs.take()).trace).toBeUndefined();
 });

@@ -44,3 +44,8 @@ it.each([
   const session = { id: 'request-7', sequence: 1 };
   await expect(one.jobs[method](...args, { session })).rejects.toThrow('no sequence number');
 });
+
+it('pushMany counts the names of groups towards the size of a write', async () => {
+  await using one = await alone();
+  expect(await one.jobs.pushMany(Array(400).fill(1), { group: '€'.repeat(1_000) })).toHaveLength(400);
+});

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { LoneMap } from '../../kv/test/lone-map.ts';
 import { queue } from '../src/index.ts';
+import { alone } from './queues.ts';
 
 /** The calls that take options, each with its other arguments. */
 const calls = {
@@ -15,7 +16,19 @@ it.each(Object.entries(calls))('%s names itself in the error for a wrong option'
   await expect(jobs[name](...args, { timeoutMs: '5s' })).rejects.toThrow(name);
 });
 
+it('every call is aborted by its signal', async () => {
+  await using one = await alone();
+  const signal = AbortSignal.abort('enough');
+  for (const [name, args] of Object.entries(calls))
+    await expect(one.jobs[name](...args, { signal }), name).rejects.toBe('enough');
+});
+
+it('removeAll does not ignore an age in place of its options', async () => {
+  await expect(queue(new LoneMap().kv, 'q').removeAll('dead', 60_000)).rejects.toThrow('options must be an object');
+});
+
 it.each([
+  ['pushStep', (jobs) => jobs.pushStep(1, { jobId: 'a' })],
   ['ackWithinMs', (_, kv) => queue(kv, 'q', { ackWithinMs: 0 })],
   ['keepResultsMs', (_, kv) => queue(kv, 'q', { keepResultsMs: -1 })],
   ['onError', (jobs) => jobs.work(() => {}, { onError: 'log' })],

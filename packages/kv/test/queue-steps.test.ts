@@ -56,6 +56,40 @@ describe('an idle worker', () => {
   });
 });
 
+it('a woken worker that waits again keeps its job', async () => {
+  const map = new QueueMap();
+  for (const waiter of 'ab') await map.run('wait', { waiter, count: 1 });
+  await map.push();
+  expect(await map.run('wait', { waiter: 'a', count: 1 })).toMatchObject({ woken: true });
+});
+
+it('a claim takes no further job after 1 MiB', async () => {
+  const map = new QueueMap();
+  for (let i = 0; i < 3; i++) await map.push({ value: 'x'.repeat(600_000) });
+  expect((await map.run('claim', { count: 3, ttlMs: 1_000, worker: 'w' })).jobs.length).toBe(2);
+});
+
+it('the backoff also grows with nacks that use no attempt', async () => {
+  const map = new QueueMap();
+  const id = await map.push({ backoff: { delayMs: 1_000 } });
+  for (const dueAt of [1_000, 2_000, 4_000]) {
+    await map.claim();
+    await map.run('nack', { id, token: map.index });
+    expect(map.query('job', { id })).toMatchObject({ dueAt, failures: 0 });
+    await map.run('retry', { id });
+  }
+});
+
+it('each claim leaves the window of the rate limit at its own time', async () => {
+  const map = new QueueMap();
+  await map.run('configure', { rate: { limit: 2, windowMs: 320 } });
+  for (map.time of [0, 100]) await map.deliver();
+  for (let i = 0; i < 2; i++) await map.push();
+  const claimed = [];
+  for (map.time of [319, 320, 419, 420]) claimed.push((await map.claim()).length);
+  expect(claimed).toEqual([0, 1, 0, 1]);
+});
+
 it('a release keeps the last error of the job', async () => {
   const map = new QueueMap();
   const { id, token } = await map.deliver();

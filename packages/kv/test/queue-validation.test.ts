@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { queueVersionOf } from '../src/recipes/queue/version.ts';
 import { LoneMap } from './lone-map.ts';
 
 it.each([
@@ -99,4 +100,18 @@ it.each([
   const query = (changes) => new LoneMap().read({ type: 'queue', read, ...valid, ...changes });
   await expect(query({})).resolves.toBeDefined();
   for (const name of Object.keys(valid)) await expect(query({ [name]: true })).rejects.toThrow(name);
+});
+
+it.each([
+  ...['cancel', 'excuse', 'progress', 'retain', 'schedule', 'unschedule'].map((action) => ({ action })),
+  ...['id', 'runAt', 'runTimeoutMs', 'maxStalls', 'trace'].map((option) => ({ type: 'push', [option]: 0 })),
+  { action: 'retry', id: 'own' },
+  { action: 'remove', id: 'own' },
+  { action: 'removeAll', state: 'completed' },
+  { action: 'retryAll', after: '' },
+  { action: 'wait', idleMs: 1 },
+  { action: 'claim', stalled: 'stop' },
+  { action: 'fail', isFinal: false },
+])('a step with %j needs application version 4, because older members would reject it', (step) => {
+  expect(queueVersionOf(step)).toBe(4);
 });
