@@ -28,9 +28,8 @@ test.each(['grpc+tls', 'tcp+tls'])(
         const leader = await cluster.leader();
         const { term } = (await cluster.status(leader)).stats;
         const writers = new Writers(cluster);
-        await replaceAll(cluster, folder).finally(() => writers.stop());
+        await replaceAll(cluster, folder, writers).finally(() => writers.stop());
         const written = await writers.done;
-        expect(written).toBeGreaterThan(100);
         expect(await cluster.leader()).toBe(leader);
         for (const member of cluster.members) {
           expect(await authorityOf(member)).toBe('The next authority');
@@ -60,6 +59,12 @@ class Writers {
     this.done.catch(() => {});
   }
 
+  /** Resolves after 30 more writes, and rejects with the error of one that fails. */
+  async writeMore(): Promise<void> {
+    const wanted = this.written + 30;
+    while (this.written < wanted) await Promise.race([this.done, sleep(20)]);
+  }
+
   stop(): void {
     this.over = true;
   }
@@ -74,19 +79,24 @@ class Writers {
 }
 
 /** As docs/guides/security.md says: have all trust both authorities, change over, and have all trust the new one alone. */
-async function replaceAll({ members }: LocalCluster, folder: string): Promise<void> {
+async function replaceAll({ members }: LocalCluster, folder: string, writers: Writers): Promise<void> {
   const authority = await createAuthority({ name: 'The next authority', keyBits: 2048 });
   const { ca_file: trusted } = filesOf(folder, 'ca');
+  // The first writes open the connections that must be renewed.
+  await writers.writeMore();
   await appendFile(trusted, authority.cert);
   await takenOver(members, 1);
+  await writers.writeMore();
   for (const { id } of members) {
     const { cert_file: certFile, key_file: keyFile } = filesOf(folder, id);
     const credentials = await issueCertificate({ authority, nodeId: id });
     await writeCertificateFiles({ certFile, keyFile }, credentials, { replace: true });
   }
   await takenOver(members, 2);
+  await writers.writeMore();
   await writeFile(trusted, authority.cert);
   await takenOver(members, 3);
+  await writers.writeMore();
 }
 
 /** Resolves once every member uses what its files contain after `changes` of them, also on the connections that it had. */

@@ -1,5 +1,6 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
@@ -10,7 +11,7 @@ import { outputOf } from '../../../tooling/processes/command.mjs';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { until } from '../../../tooling/processes/until.mjs';
 import { joinCluster, startNode } from '../src/index.ts';
-import { block, builtUrl, newFolder, program, quiet } from './support/setting.ts';
+import { block, builtUrl, newFolder, program, quiet, withoutLoadWarnings } from './support/setting.ts';
 
 const forms = ['member', 'shared member', 'endpoints'];
 
@@ -222,16 +223,21 @@ it('an abort ends the wait for the cluster, and frees the folder', async () => {
 
 it('is not ready while the event loop of the application is blocked', async () => {
   const [adminPort] = await freePorts(1);
+  const resume = `${newFolder()}/resume`;
   await using service = program(
     { dir: newFolder(), adminPort, config: quiet },
     `await raft.joinCluster(options);
-    process.once('SIGUSR2', () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 6_000));
+    const { existsSync } = await import('node:fs');
+    process.once('SIGUSR2', () => {
+      while (!existsSync('${resume}')) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+    });
     console.log('joined');`,
   );
   const readiness = async () => (await fetch(`http://127.0.0.1:${adminPort}/consensus/readyz`)).text();
   await service.prints(/joined/);
   service.signal('SIGUSR2');
   await until('it is not ready', async () => /\[-\] host: .* blocked/.test(await readiness()));
+  writeFileSync(resume, '');
   await until('it is ready again', async () => (await readiness()) === 'ok\n');
 });
 
@@ -249,7 +255,7 @@ it('runs a state machine of its own, whose values keep their types in every form
       await cluster.stop();
     }`,
   );
-  expect(await service.succeeds()).toBe('15n undefined\n'.repeat(3));
+  expect(withoutLoadWarnings(await service.succeeds())).toBe('15n undefined\n'.repeat(3));
 });
 
 it('grows from a cluster of one to three, with its data', async () => {
@@ -259,7 +265,9 @@ it('grows from a cluster of one to three, with its data', async () => {
   await alone.stop();
   const [adminPort, ...ports] = await freePorts(4);
   const peers = ports.map((port, i) => `${'abc'[i]}=127.0.0.1:${port}`);
-  const a = await joinCluster({ id: 'a', peers, dir, adminPort, config: quiet });
+  // By default, the leader watches each new member for ten seconds before it may vote.
+  const config = { ...quiet, autopilot: { stabilization_time: 100 } };
+  const a = await joinCluster({ id: 'a', peers, dir, adminPort, config });
   const joining = Promise.all(['b', 'c'].map((id) => joinCluster({ id, peers, dir: newFolder(), config: quiet })));
   const cli = fileURLToPath(new URL('cli.js', builtUrl('cli')));
   for (const peer of peers.slice(1)) {

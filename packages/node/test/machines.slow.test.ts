@@ -8,7 +8,7 @@ import { until } from '../../../tooling/processes/until.mjs';
 import { joinCluster } from '../src/index.ts';
 import Alarm from './support/alarm.mjs';
 import bank from './support/bank.mjs';
-import { builtUrl, newFolder, program, quiet, recordingLogger } from './support/setting.ts';
+import { builtUrl, newFolder, program, quiet, recordingLogger, withoutLoadWarnings } from './support/setting.ts';
 
 const alarm = new URL('support/alarm.mjs', import.meta.url);
 
@@ -97,7 +97,7 @@ describe('the option thread', () => {
       await recipes.withLock(kv, 'report', () => console.log('locked'));
       await stop();`,
     );
-    expect(await service.succeeds()).toBe('locked\n');
+    expect(withoutLoadWarnings(await service.succeeds())).toBe('locked\n');
   });
 });
 
@@ -112,7 +112,7 @@ describe('the thread', () => {
       source === 'NODE_OPTIONS' ? [] : ['--require', preload],
     );
     vi.unstubAllEnvs();
-    expect(await service.succeeds()).toBe('preloaded\n');
+    expect(withoutLoadWarnings(await service.succeeds())).toBe('preloaded\n');
   });
 
   it('renews a lock and takes the member over after a deploy has removed the files', async () => {
@@ -138,6 +138,6 @@ describe('the thread', () => {
     rmSync(release, { recursive: true });
     await first.stop();
     second.signal('SIGUSR2');
-    expect(await second.succeeds()).toBe('joined\n');
+    expect(withoutLoadWarnings(await second.succeeds())).toBe('joined\n');
   });
 });
