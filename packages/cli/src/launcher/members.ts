@@ -38,7 +38,8 @@ export async function busyPorts(members: readonly MemberConfig[]): Promise<numbe
 /** Finds a base whose ports are all free, below the ephemeral range so that they stay free. */
 export async function freeBaseFor(layout: Layout, count: number): Promise<number> {
   for (let attempt = 0; attempt < 100; attempt++) {
-    const base = 10_000 + 300 * Math.floor(Math.random() * 66);
+    // Nothing reserves the ports until the members listen, so clusters that start together need many bases to pick from.
+    const base = 10_000 + Math.floor(Math.random() * 19_500);
     if ((await busyPorts(layout(count, base))).length === 0) return base;
   }
   throw new Error('no free ports were found between 10000 and 30000');
