@@ -20,7 +20,9 @@ export class KvCluster {
   static async start(ids: readonly string[] = ['a', 'b', 'c'], options = {}): Promise<KvCluster> {
     const cluster = new KvCluster(ids, options);
     await Promise.all(ids.map((id) => cluster.start(id)));
-    await until(() => [...cluster.nodes.values()].every((node) => node.clusterInfo().applicationVersion > 1));
+    // `clusterInfo` is too costly to poll throughout the election.
+    const isReady = (node) => node.leader !== null && node.clusterInfo().applicationVersion > 1;
+    await until(() => [...cluster.nodes.values()].every(isReady));
     return cluster;
   }
 
