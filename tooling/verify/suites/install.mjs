@@ -69,7 +69,7 @@ export async function run({ args, log }) {
   const site = await openSite(['esbuild@0.28', 'tsx@4', ...runtimes]);
   /** @type {string[]} */
   const failed = [];
-  for (const { name, major, manager, check } of checks) {
+  const runCheck = async (/** @type {Check} */ { name, major, manager, check }) => {
     const started = performance.now();
     try {
       await check({ site, manager, node: await nodeOf(major) });
@@ -78,7 +78,13 @@ export async function run({ args, log }) {
       failed.push(name);
       log(`FAILED ${name}\n${error instanceof Error ? error.message : String(error)}`);
     }
-  }
+  };
+  // A check uses at most one core for most of its time, so CI runs two at once.
+  const waiting = checks.values();
+  const lane = async () => {
+    for (const check of waiting) await runCheck(check);
+  };
+  await Promise.all(Array.from({ length: checks === quick ? 2 : 1 }, lane));
   const passed = failed.length === 0 && site.requests.length === 0;
   return { passed, checks: checks.length, failed, registryRequestsForOurPackages: site.requests };
 }
