@@ -80,8 +80,9 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
       ? ''
       : '. This is the admin API: to route requests to your application, set appUrl';
     const lacksPrefix = routes.some(({ path }) => path === req.path);
-    const next = lacksPrefix ? `use ${base}${req.path}` : `GET ${base}/openapi.json lists the routes`;
-    const message = `there is no route ${req.path}; ${next}${hint}`;
+    const correction = lacksPrefix ? `: use ${base}${req.path}` : '';
+    // The CLI, also that of earlier releases, reads the prefix from the part that names openapi.json.
+    const message = `there is no route ${req.path}${correction}; GET ${base}/openapi.json lists the routes${hint}`;
     throw new RaftError('RAFT_NODE_NOT_FOUND', message);
   });
   app.onError((error) => errorResponse(node, reworded(error, options)));
