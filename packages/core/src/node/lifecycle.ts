@@ -199,11 +199,10 @@ export class Lifecycle<C, R, Q, A> {
       this.emitter.close();
       this.ending.reached(null);
     }
-    if (this.current !== 'running') return;
     const runtime = this.loaded;
-    if (drainMs > 0) await this.windDown(drainMs, releaseAfterMs);
+    if (this.current === 'running' && drainMs > 0) await this.windDown(drainMs, releaseAfterMs);
     if (this.current !== 'running') {
-      // It failed meanwhile: wait for that shutdown instead.
+      // If the node has failed, that shutdown may still be closing the storage.
       await this.shuttingDown;
       return;
     }

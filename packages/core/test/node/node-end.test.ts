@@ -47,6 +47,20 @@ describe('closed', () => {
 });
 
 describe('a failure', () => {
+  it('makes a stop in its listener wait until the storage is closed', async () => {
+    const storage = memoryStorage();
+    const order = [];
+    vi.spyOn(storage, 'close').mockImplementation(async () => {
+      await after(100);
+      order.push('closed');
+    });
+    const node = await new TestCluster(['a']).start('a', { storage });
+    node.once('node.failed', () => node.stop().then(() => order.push('stopped')));
+    await fail(node);
+    await until(() => order.length === 2);
+    expect(order).toEqual(['closed', 'stopped']);
+  });
+
   it('that nothing would report is a process warning, with the cause', async () => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const node = await new TestCluster(['a']).start('a');
