@@ -1,10 +1,10 @@
-import { once } from 'node:events';
+import { EventEmitter, once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { TLSSocket } from 'node:tls';
 import { silentLogger, systemClock, type TransportContext } from '@raft/core';
 import { createAuthority, issueCertificate } from '@raft/security';
-import { heartbeat } from '@raft/testing/transport';
+import { heartbeat, snapshotChunk } from '@raft/testing/transport';
 import { describe, expect, it, vi } from 'vitest';
 import { type TcpTransportOptions, tcpTransport } from '../src/index.js';
 import { startListener, startNode } from './support/bench.js';
@@ -258,3 +258,29 @@ it('small messages do not wait for the acknowledgement of earlier ones with TLS 
   expect(setNoDelay).toHaveBeenCalledWith(true);
   setNoDelay.mockRestore();
 });
+
+it.each(['first', 'renewed'])(
+  'a certificate that changes while a %s connection is dialled gets a new one',
+  async (which) => {
+    const authority = await createAuthority({ keyBits: 2048 });
+    const [own, other] = await Promise.all(['a', 'b'].map((nodeId) => issueCertificate({ authority, nodeId })));
+    const changes = new EventEmitter();
+    const onChange = (listener) => {
+      changes.on('change', listener);
+      return () => changes.off('change', listener);
+    };
+    const { node: a, logger } = await startNode({ tls: { credentials: { current: own, onChange } } }, { nodeId: 'a' });
+    const { node: b } = await startNode({ tls: { credentials: other } }, { nodeId: 'b' });
+    a.knows(b);
+    // The lane of snapshots is the one that is renewed at once.
+    a.transport.send('b', snapshotChunk(1, 10));
+    if (which === 'renewed') {
+      await b.receives(1);
+      changes.emit('change');
+    }
+    changes.emit('change');
+    const renewals = () =>
+      logger.lines.filter(({ message, fields }) => /renewed/.test(message) && fields.lane === 'snapshot');
+    await expect.poll(renewals, { timeout: 20_000 }).toHaveLength(which === 'first' ? 1 : 2);
+  },
+);

@@ -57,7 +57,10 @@ export class Link {
   private dialledAt = 0;
   /** A replaced connection, kept until the peer has read all of it. */
   private draining: Dialled | undefined;
-  /** A renewal waits for the end of `draining`: the peer closes a connection that was replaced twice, read or not. */
+  /**
+   * A renewal waits for a pending dial, which may use the old certificate. It also waits for the end of `draining`: the
+   * peer closes a connection that was replaced twice, read or not.
+   */
   private isRenewalDue = false;
   private lastFailure: string | undefined;
   private firstFailedAt: number | undefined;
@@ -168,9 +171,14 @@ export class Link {
    * one is up.
    */
   renew(): void {
-    if (this.state.name !== 'up' || this.state.replacement !== undefined) return;
-    this.isRenewalDue = this.draining !== undefined;
-    if (this.isRenewalDue) return;
+    this.isRenewalDue = true;
+    this.renewIfDue();
+  }
+
+  private renewIfDue(): void {
+    if (!this.isRenewalDue || this.state.name !== 'up') return;
+    if (this.state.replacement !== undefined || this.draining !== undefined) return;
+    this.isRenewalDue = false;
     this.state.replacement = this.connect((events) => new Outbound(this.peer, this.purpose, this.environment, events));
   }
 
@@ -202,6 +210,7 @@ export class Link {
   private dial(): void {
     const { peer, purpose, environment } = this;
     const circuit = this.circuit();
+    this.isRenewalDue = false;
     this.dialledAt = this.now();
     const connection = this.connect((events) =>
       circuit === undefined
@@ -247,6 +256,7 @@ export class Link {
     this.outbox.attach(connection, agreement);
     this.events.onUp();
     if (hadFailed) this.events.onRecovered(this.dialledAt);
+    this.renewIfDue();
   }
 
   /** Switches to the new connection once the peer has read everything on the old one. */
@@ -261,7 +271,7 @@ export class Link {
       this.draining = undefined;
       if (!isRead) this.events.onLoss('its old connection ended before everything was read');
       if (this.state.name === 'up' && this.state.connection === replacement) this.outbox.attach(connection, agreement);
-      if (this.isRenewalDue) this.renew();
+      this.renewIfDue();
     });
     this.log('info', 'renewed its connection');
   }
@@ -271,6 +281,7 @@ export class Link {
     if (state.name === 'up' || state.name === 'dialling') state.replacement = undefined;
     if (state.name === 'up')
       this.log('warn', `a new connection is not accepted, the old one stays in use: ${reason.message}`);
+    this.renewIfDue();
   }
 
   private get replacement(): Dialled | undefined {
