@@ -28,7 +28,8 @@ describe('a call that waits', () => {
     vi.spyOn(kv, 'grant').mockRejectedValueOnce(error);
     const held = await outcomeOf(lock(kv, 'it', { signal, timeoutMs: 1_000 }));
     expect(held !== error).toEqual(triesAgain);
-    expect(clock.now() - start >= 100).toEqual(triesAgain);
+    // The first pause is 100 ms, which jitter shortens by up to half.
+    expect(clock.now() - start >= 50).toEqual(triesAgain);
     expect(getEventListeners(signal, 'abort')).toEqual([]);
     if (!triesAgain) return;
     vi.spyOn(kv, 'revoke').mockRejectedValueOnce(error);
@@ -52,9 +53,7 @@ describe('a call that waits', () => {
     await jobs.push(1);
     const [held, job] = [await lock(kv, 'it'), await jobs.take()];
     const stop = new AbortController();
-    const waiting = [lock(kv, 'it', stop.signal && { signal: stop.signal }), jobs.take({ signal: stop.signal })].map(
-      outcomeOf,
-    );
+    const waiting = [lock(kv, 'it', { signal: stop.signal }), jobs.take({ signal: stop.signal })].map(outcomeOf);
     await after(50);
     const [read, later] = [vi.spyOn(cluster.nodes.get('a'), 'read'), await tryLock(kv, 'it')];
     await job.extend();
