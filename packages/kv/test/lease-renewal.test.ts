@@ -6,6 +6,8 @@ import { all, LoneMap } from './lone-map.ts';
 describe('a lease that renews itself', () => {
   /** `respond` gets the number of each command, from 0 for the grant, and may delay or fail it. */
   async function renewing(respond) {
+    // Retries have no jitter at whole milliseconds.
+    await after(Math.ceil(clock.now()) - clock.now());
     const map = new LoneMap();
     const [apply, start, sent] = [map.apply.bind(map), clock.now(), []];
     map.apply = async (command) => {
