@@ -334,16 +334,16 @@ importers:
   packages/admin-http:
     dependencies:
       '@raft/client-server':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../client-server
       '@raft/middleware':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../middleware
       '@raft/security':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../security
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../wire
       ws:
         specifier: ^8.23.2
@@ -377,34 +377,34 @@ importers:
         specifier: ^1.9.0
         version: 1.10.0
       '@raft/admin-http':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../admin-http
       '@raft/client':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../client
       '@raft/config':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../config
       '@raft/coordination':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../coordination
       '@raft/etcd-api':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../etcd-api
       '@raft/kv':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../kv
       '@raft/middleware':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../middleware
       '@raft/node':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../node
       '@raft/observability':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../observability
       '@raft/security':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../security
       '@raft/storage-level':
         specifier: workspace:>=0.2.0
@@ -441,7 +441,7 @@ importers:
   packages/client:
     dependencies:
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../wire
       ws:
         specifier: ^8.23.2
@@ -466,7 +466,7 @@ importers:
   packages/client-server:
     dependencies:
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../wire
     devDependencies:
       '@raft/core':
@@ -671,10 +671,10 @@ importers:
   packages/etcd-api:
     dependencies:
       '@raft/security':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../security
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -789,22 +789,22 @@ importers:
         specifier: ~1.9.0
         version: 1.9.1
       '@raft/admin-http':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../admin-http
       '@raft/client':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../client
       '@raft/client-server':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../client-server
       '@raft/config':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../config
       '@raft/observability':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../observability
       '@raft/security':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../security
       '@raft/storage-sqlite':
         specifier: workspace:>=0.2.0
@@ -813,7 +813,7 @@ importers:
         specifier: workspace:>=0.2.0
         version: link:../transport-grpc
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../wire
     devDependencies:
       '@raft/coordination':
