@@ -49,7 +49,7 @@ it('shares the member of a folder, however long its path, and passes it on with 
 });
 
 describe('wrong options', () => {
-  const dir = 'never-created';
+  const dir = join(newFolder(), 'never-created');
   it.each([
     [undefined, 'needs dir or endpoints'],
     [{ dir: '' }, 'needs dir or endpoints'],

@@ -4,7 +4,7 @@ import { changeAccess, newUserToken } from '@raft/kv/access';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { joinCluster, startNode } from '../src/index.ts';
-import { newFolder, quiet } from './support/setting.ts';
+import { newFolder, program, quiet } from './support/setting.ts';
 
 const ttlMs = 6_000;
 
@@ -56,4 +56,16 @@ it('renews a lock through other members when the only configured endpoint is gon
   await using held = await lock(replica.kv, 'billing', { ttlMs });
   await sleep(ttlMs);
   expect(held.isHeld()).toBe(true);
+});
+
+it('lets a process with endpoints exit without stop once it has released its lock', async () => {
+  const [{ endpoints }] = await startMembers(['a']);
+  await using script = program(
+    { endpoints },
+    `const { kv } = await raft.joinCluster(options);
+    const held = await recipes.lock(kv, 'billing', { ttlMs: ${ttlMs} });
+    await held.release();
+    setTimeout(() => process.exit(3), 20_000).unref();`,
+  );
+  expect(await script.exited).toMatchObject({ code: 0 });
 });
