@@ -109,6 +109,12 @@ importers:
       pino-pretty:
         specifier: ^13.0.0
         version: 13.2.0
+      preact:
+        specifier: 10.29.8
+        version: 10.29.8
+      protobufjs-cli:
+        specifier: 2.7.1
+        version: 2.7.1(protobufjs@8.8.1)
       publint:
         specifier: ^0.3.25
         version: 0.3.25
@@ -127,6 +133,9 @@ importers:
       typescript-native:
         specifier: npm:typescript@~7.0.2
         version: typescript@7.0.2
+      uplot:
+        specifier: 1.6.32
+        version: 1.6.32
       vitest:
         specifier: ^4.1.12
         version: 4.1.12(@opentelemetry/api@1.10.0)(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(jiti@2.7.0)(yaml@2.9.1))
@@ -246,10 +255,10 @@ importers:
         specifier: ^1.66.0
         version: 1.66.0
       preact:
-        specifier: ^10.26.0
+        specifier: 10.29.8
         version: 10.29.8
       uplot:
-        specifier: ^1.6.32
+        specifier: 1.6.32
         version: 1.6.32
 
   examples/service:
@@ -1097,7 +1106,7 @@ importers:
         specifier: ^4.10.2
         version: 4.10.2
       protobufjs-cli:
-        specifier: ^2.7.1
+        specifier: 2.7.1
         version: 2.7.1(protobufjs@8.8.1)
 
   tooling:

@@ -4,11 +4,9 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import { runInherited } from '../processes/command.mjs';
-import { bundleChanged } from './lib/bundles.mjs';
+import { build } from './lib/build.mjs';
 import { requireNode } from './lib/node-version.mjs';
 import { copyPackage, exportedFile, packages } from './lib/packages.mjs';
-import { compiler } from './lib/targets.mjs';
 import { root } from './lib/workspace.mjs';
 
 const dist = join(root, 'dist');
@@ -17,11 +15,8 @@ if (process.env.WORKSPACE_SETUP === undefined) {
   requireNode();
   linkPackages();
   // Without checks: npm has installed the root's dependencies only, not the types that each package is developed with.
-  process.exitCode = await runInherited(compiler(['--noCheck', ...[...packages.values()].map(({ path }) => path)]));
-  if (process.exitCode === 0) {
-    await bundleChanged();
-    assemble();
-  }
+  await build(['--noCheck', ...[...packages.values()].map(({ path }) => path)]);
+  assemble();
 }
 
 /** npm does not know pnpm's workspace, so the packages cannot find each other until they are linked. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isEmbeddedLibrary } from '../scripts/lib/embedded.mjs';
-import { embeddedList, embeddedPage } from '../scripts/lib/embedded-list.mjs';
+import { embeddedPage } from '../scripts/lib/embedded-list.mjs';
 import { exportedFile, packages, publishedRange } from '../scripts/lib/packages.mjs';
 import { inspectProject, installArguments, withPeers } from '../scripts/lib/project-install.mjs';
 import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
@@ -39,10 +39,8 @@ test.each([...packages])(
   },
 );
 
-test('SECURITY.md links the list of embedded libraries, which is current', () => {
+test('SECURITY.md links the list of embedded libraries', () => {
   expect(readFileSync(join(root, 'SECURITY.md'), 'utf8')).toContain(`(${embeddedPage})`);
-  const advice = 'run `npm run build && node tooling/scripts/list-embedded.mjs`';
-  expect(readFileSync(join(root, embeddedPage), 'utf8'), advice).toBe(embeddedList());
 });
 
 test.each([...packages])('%s names its files without patterns, which packing would not copy', (_, { manifest }) => {

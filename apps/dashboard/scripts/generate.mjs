@@ -1,37 +1,33 @@
-/**
- * Makes the console one file: src/ becomes packages/admin-http/src/generated/page.ts.
- *
- *   node apps/dashboard/scripts/generate.mjs
- */
+/** Bundles the console into one page, which @raft/admin-http serves. */
 import { createHash } from 'node:crypto';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { argv } from 'node:process';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { build } from 'rolldown';
 
 const folder = new URL('../src/', import.meta.url);
+const { resolve } = createRequire(import.meta.url);
 const parser = createRequire(new URL('../../../packages/coordination/', import.meta.url)).resolve('cron-parser');
 /** The licence file of each library in the page. */
 const libraries = {
-  preact: '../node_modules/preact/LICENSE',
-  uplot: '../node_modules/uplot/LICENSE',
-  'cron-parser': new URL('../LICENSE', pathToFileURL(parser)).href,
-  luxon: new URL('LICENSE.md', pathToFileURL(createRequire(parser).resolve('luxon/package.json'))).href,
+  preact: join(resolve('preact/package.json'), '../LICENSE'),
+  uplot: join(resolve('uplot/package.json'), '../LICENSE'),
+  'cron-parser': join(parser, '../../LICENSE'),
+  luxon: join(createRequire(parser).resolve('luxon/package.json'), '../LICENSE.md'),
 };
 
 /** The manifests of those libraries. */
-export const manifests = Object.values(libraries).map((file) => new URL('package.json', new URL(file, folder)));
-
-export const target = new URL('../../../packages/admin-http/src/generated/page.ts', import.meta.url);
+export const manifests = Object.values(libraries).map((file) => join(dirname(file), 'package.json'));
 
 /** @param {string} path relative to src/ */
 const read = (path) => readFileSync(new URL(path, folder), 'utf8');
 
-/** The module that holds the page, and what a browser may do with it: run just this script, and ask this server. */
+/** The module that holds the page, and what a browser may do with it: run only this script, and connect only to its server. */
 export async function generate() {
-  const style = read('../node_modules/uplot/dist/uPlot.min.css') + read('style.css');
+  const style = readFileSync(resolve('uplot/dist/uPlot.min.css'), 'utf8') + read('style.css');
   const licences = Object.entries(libraries)
-    .map(([name, file]) => `${name}\n\n${read(file)}`)
+    .map(([name, file]) => `${name}\n\n${readFileSync(file, 'utf8')}`)
     .join('\n');
   const script = await bundled('main.tsx');
   const page = read('index.html')
@@ -48,12 +44,13 @@ export async function generate() {
     "form-action 'none'",
     "frame-ancestors 'none'",
   ].join('; ');
-  return [
-    '// Made of apps/dashboard by its scripts/generate.mjs.',
+  const module = [
+    '// Generated from apps/dashboard by its scripts/generate.mjs. Do not edit.',
     `export const page: string = ${JSON.stringify(page)};`,
     `export const policy: string = ${JSON.stringify(policy)};`,
     '',
-  ].join('\n');
+  ];
+  return { 'packages/admin-http/src/generated/page.ts': module.join('\n') };
 }
 
 /** @param {string} text */
@@ -68,27 +65,19 @@ function hashOf(text) {
  * @returns {Promise<string>}
  */
 async function bundled(entry) {
-  // vitest brings vite along.
-  const requireFromVitest = createRequire(createRequire(import.meta.url).resolve('vitest/package.json'));
-  const vite = await import(pathToFileURL(requireFromVitest.resolve('vite')).href);
-  const [{ output }] = await vite.build({
-    configFile: false,
-    root: fileURLToPath(folder),
-    logLevel: 'error',
-    // The page must not depend on the state of the last build.
-    resolve: { conditions: ['@raft/source', ...vite.defaultClientConditions] },
-    oxc: { jsx: { runtime: 'automatic', importSource: 'preact', development: false } },
-    build: {
-      write: false,
-      target: 'es2022',
-      // Unused parts of the packages import Node's modules. Vite's stubs for those would make the page depend on NODE_ENV.
-      rolldownOptions: { external: /^node:/, treeshake: { moduleSideEffects: 'no-external' } },
-      lib: { entry: fileURLToPath(new URL(entry, folder)), formats: ['iife'], name: 'dashboard' },
-    },
+  const { output } = await build({
+    input: fileURLToPath(new URL(entry, folder)),
+    cwd: fileURLToPath(folder),
+    platform: 'browser',
+    // The page is bundled before the packages are compiled, so it takes their sources.
+    resolve: { conditionNames: ['@raft/source', 'browser', 'import', 'default'] },
+    tsconfig: false,
+    transform: { target: 'es2022', jsx: { runtime: 'automatic', importSource: 'preact' } },
+    // Only unused parts of the packages import Node's modules, or the page itself.
+    external: [/^node:/, /\/generated\/page\.js$/],
+    treeshake: { moduleSideEffects: false },
+    write: false,
+    output: { format: 'iife', minify: true, comments: false },
   });
   return output[0].code.trim();
-}
-
-if (import.meta.url === pathToFileURL(argv[1] ?? '').href) {
-  writeFileSync(target, await generate());
 }

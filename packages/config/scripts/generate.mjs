@@ -1,22 +1,16 @@
-/**
- * Generates schema.json and the project's docs/reference/configuration.md from the declared keys. The manual's text is in
- * scripts/configuration.md.
- *
- *   pnpm --filter @raft/config generate
- */
-import { readFileSync, writeFileSync } from 'node:fs';
-import { argv } from 'node:process';
-import { pathToFileURL } from 'node:url';
+/** Generates schema.json, and the tables at the end of the manual's page on configuration, from the declared keys. */
+import { readFileSync } from 'node:fs';
 import { configJsonSchema, configReference } from '@raft/config';
 
-/** The generated files, by their path relative to this script. */
+const page = 'docs/reference/configuration.md';
+const marker = '<!-- The build writes the rest of this page. Edit the keys in packages/config. -->\n';
+
 export function generate() {
-  const text = readFileSync(new URL('configuration.md', import.meta.url), 'utf8');
+  const [text, tables] = readFileSync(new URL(`../../../${page}`, import.meta.url), 'utf8').split(marker);
+  if (tables === undefined) throw new Error(`${page} lacks the line that precedes its tables. Restore it: ${marker}`);
   return {
-    '../schema.json': `${JSON.stringify(configJsonSchema(), null, 2)}\n`,
-    '../../../docs/reference/configuration.md': text.replace('<!-- keys -->\n', () =>
-      configReference().map(section).join('\n'),
-    ),
+    'packages/config/schema.json': `${JSON.stringify(configJsonSchema(), null, 2)}\n`,
+    [page]: `${text}${marker}\n${configReference().map(section).join('\n')}`,
   };
 }
 
@@ -44,8 +38,4 @@ function row({ path, type, rules, required, default: standard, otherwise, live, 
   const meaning = rule === '' ? about : `${about} ${rule.replace(/^./, (first) => first.toUpperCase())}.`;
   const cells = [`\`${name}\``, live ? `${type}, live` : type, unset, meaning];
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
-}
-
-if (import.meta.url === pathToFileURL(argv[1] ?? '').href) {
-  for (const [file, content] of Object.entries(generate())) writeFileSync(new URL(file, import.meta.url), content);
 }

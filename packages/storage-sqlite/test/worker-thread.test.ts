@@ -2,7 +2,6 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Worker } from 'node:worker_threads';
 import { silentLogger } from '@raft/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { generate } from '../scripts/generate.mjs';
 import { isDiskQuick } from '../src/disk-probe.js';
 import { ThreadedFile } from '../src/thread/threaded-file.js';
 import { newPath, openStore, text } from './support/place.js';
@@ -10,10 +9,6 @@ import { newPath, openStore, text } from './support/place.js';
 vi.mock('../src/disk-probe.js');
 
 const workerThread = 'always';
-
-it('the script is made of the sources as they are (else: node packages/storage-sqlite/scripts/generate.mjs)', async () => {
-  expect(readFileSync(new URL('../src/generated/worker-script.ts', import.meta.url), 'utf8')).toBe(await generate());
-}, 60_000);
 
 describe('the worker thread', () => {
   it.each([

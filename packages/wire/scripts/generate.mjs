@@ -1,29 +1,26 @@
 /**
  * Turns raft.proto into generated/raft.js and generated/raft.d.ts.
  *
- *   pnpm --filter @raft/wire generate
- *
  * The output stands beside src, not in it: tsc compiles src and would leave JavaScript out of dist, while the relative
  * import '../generated/raft.js' resolves from src and from dist alike.
  */
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { argv } from 'node:process';
-import { fileURLToPath, pathToFileURL } from 'node:url';
+import { fileURLToPath } from 'node:url';
 import cli from 'protobufjs-cli';
 
 const source = fileURLToPath(new URL('../raft.proto', import.meta.url));
-const folder = new URL('../generated/', import.meta.url);
 const banner = '// Generated from raft.proto by scripts/generate.mjs. Do not edit.\n';
 
 const shape = ['--no-create', '--no-verify', '--no-convert', '--no-delimited', '--no-typeurl', '--no-service'];
 const options = ['--target', 'static-module', '--wrap', 'esm', '--force-number', ...shape];
 
-/** @returns {Promise<Record<'raft.js' | 'raft.d.ts', string>>} */
 export async function generate() {
   const code = await outcome((done) => cli.pbjs.main([...options, '--no-comments', source], done));
   const commented = await outcome((done) => cli.pbjs.main([...options, source], done));
   const types = await outcome((done) => cli.pbts.process(commented, ['--no-comments'], done));
-  return { 'raft.js': banner + withoutGlobals(code), 'raft.d.ts': banner + withoutLong(types) };
+  return {
+    'packages/wire/generated/raft.js': banner + withoutGlobals(code),
+    'packages/wire/generated/raft.d.ts': banner + withoutLong(types),
+  };
 }
 
 /**
@@ -61,9 +58,4 @@ function outcome(run) {
   return new Promise((resolve, reject) => {
     run((error, output) => (error === null ? resolve(output ?? '') : reject(error)));
   });
-}
-
-if (import.meta.url === pathToFileURL(argv[1] ?? '').href) {
-  mkdirSync(folder, { recursive: true });
-  for (const [name, text] of Object.entries(await generate())) writeFileSync(new URL(name, folder), text);
 }

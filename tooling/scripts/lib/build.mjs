@@ -1,10 +1,14 @@
 import { runInherited } from '../../processes/command.mjs';
 import { bundleChanged } from './bundles.mjs';
+import { generateChanged, referenceGenerators, sourceGenerators } from './generated.mjs';
 import { compiler } from './targets.mjs';
 
-/** Compiles and bundles what has changed since the last time. */
-export async function build() {
-  const code = await runInherited(compiler([]));
+/** Generates, compiles and bundles what has changed since the last time. @param {string[]} args Those of `tsc -b`. */
+export async function build(args = []) {
+  const force = args.includes('--force');
+  await generateChanged(sourceGenerators, { force });
+  const code = await runInherited(compiler(args));
   if (code !== 0) throw new Error('The build failed.');
-  await bundleChanged();
+  await bundleChanged({ force });
+  await generateChanged(referenceGenerators, { force });
 }

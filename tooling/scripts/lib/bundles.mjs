@@ -3,12 +3,12 @@
  * whose tsconfig.json extends `bundled.json` gets its declarations from the compiler, and its JavaScript from here: a file
  * for each entry point, and chunks for what they share.
  */
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { basename, dirname, isAbsolute, join } from 'node:path';
+import { dirname, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { isEmbeddedLibrary } from './embedded.mjs';
+import { filesIn, fingerprintOf } from './fingerprint.mjs';
 import { packages } from './packages.mjs';
 import { root } from './workspace.mjs';
 
@@ -107,14 +107,5 @@ function licences(modules) {
 function fingerprint({ path }) {
   const sources = filesIn(join(path, 'src'), /\.c?[jt]s$/).map((name) => join(path, 'src', name));
   const settings = [join(path, 'package.json'), join(root, 'pnpm-lock.yaml'), fileURLToPath(import.meta.url)];
-  const hash = createHash('sha256');
-  for (const file of [...sources, ...settings].filter(existsSync))
-    hash.update(basename(file)).update(readFileSync(file));
-  return hash.digest('hex').slice(0, 16);
-}
-
-/** @param {string} folder @param {RegExp} pattern */
-function filesIn(folder, pattern) {
-  const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [];
-  return names.filter((name) => pattern.test(name)).sort();
+  return fingerprintOf([...sources, ...settings]);
 }

@@ -31,7 +31,7 @@ export const targets = {
   lint: { needsBuild: false, command: (args) => biome(['--error-on-warnings', ...args]) },
   'lint:fix': { needsBuild: false, command: (args) => biome(['--write', ...args]) },
   typecheck: {
-    needsBuild: false,
+    needsBuild: true,
     command: (args) => compiler(['tsconfig.json', 'tsconfig.check.json', ...args]),
   },
   build: { ...script('tooling/scripts/build.mjs'), needsBuild: false },

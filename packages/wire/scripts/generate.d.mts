@@ -1,2 +1,0 @@
-/** The files of generated/, by name. */
-export function generate(): Promise<Record<'raft.js' | 'raft.d.ts', string>>;
