@@ -35,14 +35,14 @@ export interface AdminApi {
 
 /** Creates the admin API of a node, without a server. */
 export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi {
-  const { corsOrigins = [], eventHistory = 1_000, dashboard = true } = options;
+  const { corsOrigins = [], eventHistory = 1_000, dashboard = true, reword = (text) => text } = options;
   const events = new EventStreams(node.events(), {
     history: Math.max(leastHistory, eventHistory),
     streams: options.maxEventStreams ?? 1_024,
   });
-  const collector = new Collector(node, options.reword ?? ((text) => text));
+  const collector = new Collector(node, reword);
   const identities = options.access && new Identities(node, options.access);
-  const services = { node, options, identities, events, collector, pacer: new Pacer(), bodies: new Pacer() };
+  const services = { node, options, reword, identities, events, collector, pacer: new Pacer(), bodies: new Pacer() };
   const app = new Hono<{ Bindings: Caller }>();
   if (corsOrigins.length > 0) app.use(cors({ origin: [...corsOrigins], exposeHeaders: ['Retry-After'] }));
   app.use(async ({ req }, next) => {
@@ -143,15 +143,13 @@ async function serve(
   const identity = identities.authorize(credentials, action, role, route.allowsUsers === true);
   const calls = new StateCalls(identities, identity);
   const call = { ...(await callOf(route, request, params, caller, services)), calls, isUser: identity.isUser };
-  // Reads are audited only if they are rejected. A backup needs the admin role, so it is audited.
-  if (role === 'read' || role === 'monitor') return perform(call);
-  const audited = { action: [action, ...subjectOf(call.body)].join(' '), changes: calls.collectChanges() };
-  return identities.access.perform({ ...identity.request, ...audited }, () => perform(call));
+  const audited = { subject: subjectOf(call.body), changes: calls.collectChanges() };
+  return identities.perform(identity, () => perform(call), audited);
 }
 
 /** The member that a change is about, for the audit log. */
-function subjectOf(body: { node_id?: string; target_node_id?: string; dry_run?: boolean }): string[] {
-  return [body.node_id, body.target_node_id, body.dry_run ? '(dry run)' : undefined].filter((one) => one !== undefined);
+function subjectOf(body: { node_id?: string; target_node_id?: string; dry_run?: boolean }): string {
+  return [body.node_id, body.target_node_id, body.dry_run && '(dry run)'].filter(Boolean).join(' ');
 }
 
 async function callOf(

@@ -17,6 +17,7 @@ import {
 } from '@raft/core';
 import { viaProxy } from '@raft/core/internal';
 import type { ProblemDocument } from '@raft/middleware';
+import { adminOperations, type MethodName } from '@raft/wire/client';
 import type { ClusterView } from './cluster/types.js';
 import { readEvents } from './http/read-events.js';
 
@@ -48,6 +49,8 @@ export interface LeaderInfo {
   readonly isLeader: boolean;
   readonly term: number;
 }
+
+type Member = { id: string; address: string; port: number };
 
 interface ReadQuery {
   readonly consistency?: Consistency;
@@ -106,43 +109,34 @@ export class AdminClient {
     return (await this.send('GET', '/metrics')).text();
   }
 
-  addNode(
-    member: { id: string; address: string; port: number; learner?: boolean },
-    guard?: Waiting,
-  ): Promise<MembershipResult> {
-    const { id: node_id, ...others } = member;
-    return this.post('/nodes/add', { node_id, ...others, ...guarded(guard) });
+  addNode(member: Member & { learner?: boolean }, guard?: Waiting): Promise<MembershipResult> {
+    const { id, address, port, ...others } = member;
+    return this.perform('addNode', [id, address, port], { ...others, ...guarded(guard) });
   }
-  updateNode(
-    { id, address, port }: { id: string; address: string; port: number },
-    guard?: Guard,
-  ): Promise<MembershipResult> {
-    return this.post('/nodes/update', { node_id: id, address, port, ...guarded(guard) });
+  updateNode({ id, address, port }: Member, guard?: Guard): Promise<MembershipResult> {
+    return this.perform('updateNode', [id, address, port], guarded(guard));
   }
   /** Resets a member that has lost its disk. `pending`: it was reset, and is not running yet. */
-  replaceNode(
-    { id, address, port }: { id: string; address: string; port: number },
-    guard?: Waiting,
-  ): Promise<{ readonly pending: boolean }> {
-    return this.post('/nodes/replace', { node_id: id, address, port, ...guarded(guard) });
+  replaceNode({ id, address, port }: Member, guard?: Waiting): Promise<{ readonly pending: boolean }> {
+    return this.perform('replaceNode', [id, address, port], guarded(guard));
   }
   removeNode(id: string, guard?: Guard): Promise<MembershipResult> {
-    return this.post('/nodes/remove', { node_id: id, ...guarded(guard) });
+    return this.perform('removeNode', [id], guarded(guard));
   }
   promoteNode(id: string, guard?: Waiting): Promise<MembershipResult> {
-    return this.post('/nodes/promote', { node_id: id, ...guarded(guard) });
+    return this.perform('promoteNode', [id], guarded(guard));
   }
   demoteNode(id: string, guard?: Guard): Promise<MembershipResult> {
-    return this.post('/nodes/demote', { node_id: id, ...guarded(guard) });
+    return this.perform('demoteNode', [id], guarded(guard));
   }
   transferLeadership(target?: string): Promise<TransferResult> {
-    return this.post('/leadership/transfer', target === undefined ? {} : { target_node_id: target });
+    return this.perform('transferLeadership', [target]);
   }
   stepDown(): Promise<TransferResult> {
-    return this.post('/leadership/stepdown', {});
+    return this.perform('stepDown');
   }
   snapshot(): Promise<SnapshotResult> {
-    return this.post('/snapshot', {});
+    return this.perform('snapshot');
   }
   reload(): Promise<unknown> {
     return this.post('/config/reload', {});
@@ -164,7 +158,7 @@ export class AdminClient {
   }
   /** An empty entry, written and applied like any other. */
   barrier(): Promise<{ readonly index: number }> {
-    return this.post('/barrier', {});
+    return this.perform('barrier');
   }
   read<A = unknown>(query: unknown, { consistency, maxStalenessMs }: ReadQuery = {}): Promise<ReadResult<A>> {
     return this.post('/read', { ...valueField('query', query), consistency, max_staleness: maxStalenessMs });
@@ -221,6 +215,13 @@ export class AdminClient {
 
   private async post<T>(path: string, body: unknown): Promise<T> {
     return (await this.contentOf(await this.send('POST', path, body), 'POST')).json() as Promise<T>;
+  }
+
+  /** Posts an operation's arguments under the names that `adminOperations` gives them, beside `fields`. */
+  private perform<T>(name: MethodName, values: readonly unknown[] = [], fields: object = {}): Promise<T> {
+    const { route, args = [] } = adminOperations[name];
+    const named = Object.fromEntries(args.map((field, i) => [field, values[i]]));
+    return this.post(route.replace('POST ', ''), { ...named, ...fields });
   }
 
   private async request(method: string, path: string, body: unknown, signal?: AbortSignal): Promise<Response> {

@@ -1,5 +1,5 @@
 import type { Pacer } from '@raft/core/internal';
-import type { Role } from '@raft/security';
+import { type AdminOperation, accessTo, type OperationRoute } from '@raft/wire/client';
 import type { z } from 'zod';
 import type { Identities } from './access/identify.js';
 import type { StateCalls } from './access/state-calls.js';
@@ -13,6 +13,8 @@ import type { AdminApiOptions } from './options.js';
 export interface Services {
   readonly node: AnyNode;
   readonly options: AdminApiOptions;
+  /** Rewrites a text for operators, if the options say how. */
+  readonly reword: (text: string) => string;
   /** Undefined without authentication. */
   readonly identities: Identities | undefined;
   readonly events: EventStreams;
@@ -47,7 +49,7 @@ export interface Route {
   readonly path: string;
   readonly aliases?: readonly string[];
   /** The required role; null for a public route. */
-  readonly role: Role | 'monitor' | null;
+  readonly role: AdminOperation['role'] | null;
   /** Users of the map may call it too, so it must show and change nothing outside their keys. Default false. */
   readonly allowsUsers?: boolean;
   readonly summary: string;
@@ -61,13 +63,26 @@ export interface Route {
   handle(call: Call<never, never>): unknown;
 }
 
-interface TypedRoute<Q extends z.ZodObject, B extends z.ZodObject> extends Omit<Route, 'query' | 'body' | 'handle'> {
+interface Definition<Q extends z.ZodObject, B extends z.ZodObject>
+  extends Omit<Route, 'method' | 'path' | 'query' | 'body' | 'handle'> {
   readonly query?: Q;
   readonly body?: B;
   handle(call: Call<z.output<Q>, z.output<B>>): unknown;
 }
 
-/** Infers the handler's types from the route's schemas. */
-export function route<Q extends z.ZodObject, B extends z.ZodObject>(definition: TypedRoute<Q, B>): Route {
-  return definition;
+/** A route that only HTTP serves. The handler's types are inferred from the schemas. */
+export function route<Q extends z.ZodObject, B extends z.ZodObject>(
+  name: `${Method} /${string}`,
+  definition: Definition<Q, B>,
+): Route {
+  const [method, path] = name.split(' ') as [Method, string];
+  return { method, path, ...definition };
+}
+
+/** A route that the client protocol serves too. `adminOperations` says who may use it. */
+export function operationRoute<Q extends z.ZodObject, B extends z.ZodObject>(
+  name: OperationRoute,
+  definition: Omit<Definition<Q, B>, 'role' | 'allowsUsers'>,
+): Route {
+  return route(name, { ...accessTo(name), ...definition });
 }

@@ -1,5 +1,5 @@
 import { RaftError, type RaftEvent, type RaftEventType } from '@raft/core';
-import { type ServiceCallName, serviceCalls } from '@raft/wire/client';
+import { adminOperations, callMethod, knownOptions, type OperationName } from '@raft/wire/client';
 import type { Message } from './calls.js';
 import type { Permit } from './contracts.js';
 import { malformed } from './frames.js';
@@ -23,6 +23,8 @@ interface OpenCall {
 /** Beyond this many open calls, further ones are rejected. Beyond this many unsent messages, events are dropped. */
 const maxBacklog = 4_096;
 const maxCallLength = 16 * 1024;
+
+const isOperation = (name: string): name is OperationName => Object.hasOwn(adminOperations, name);
 
 /** Passes one connection's `call` messages to the node's methods, and sends it the node's events. */
 export class Service {
@@ -80,7 +82,7 @@ export class Service {
   }
 
   async #perform([, , name, given, fields]: Message<'call'>, call: OpenCall): Promise<unknown> {
-    if (!Object.hasOwn(serviceCalls, name))
+    if (!isOperation(name))
       throw new RaftError('RAFT_UNSUPPORTED_VERSION', "this member's release does not have that call: upgrade it");
     if (this.#open.size > maxBacklog)
       throw new RaftError('RAFT_OVERLOADED', `${maxBacklog} calls are pending; nothing happened, try again later`);
@@ -89,20 +91,17 @@ export class Service {
         fatal: false,
       });
     if (this.#permit.perform === undefined) throw new RaftError('RAFT_FORBIDDEN', `this server does not allow ${name}`);
-    const { route, arity = 0, options: known = {} } = serviceCalls[name as ServiceCallName];
-    const args = Array.from({ length: arity }, (_, i) => given[i] ?? undefined);
-    const allowed = Object.entries(fields).filter(([key]) => key === 'timeoutMs' || Object.hasOwn(known, key));
-    const options = { ...Object.fromEntries(allowed), signal: call.abort.signal };
+    const { route, args: names = [] } = adminOperations[name];
+    const args = names.map((_, i) => given[i] ?? undefined);
+    const options = { ...knownOptions(name, fields), signal: call.abort.signal };
     const [first = ''] = args;
     const subject = `${typeof first === 'string' ? first : JSON.stringify(first)}${fields.dryRun === true ? ' (dry run)' : ''}`;
-    const value = await this.#permit.perform(route, subject, () =>
-      this.#run(name as ServiceCallName, args, options, call),
-    );
+    const value = await this.#permit.perform(route, subject, () => this.#run(name, args, options, call));
     if (route.startsWith('POST')) this.#sendStatus();
     return value;
   }
 
-  async #run(name: ServiceCallName, args: readonly unknown[], options: object, call: OpenCall): Promise<unknown> {
+  async #run(name: OperationName, args: readonly unknown[], options: object, call: OpenCall): Promise<unknown> {
     const { node, metrics } = this.#host;
     call.abort.signal.throwIfAborted();
     if (name === 'events') return this.#listen(args[0]);
@@ -110,7 +109,7 @@ export class Service {
       call.chunks = node.backup(options);
       return nextChunk(call.chunks);
     }
-    if (name !== 'metrics') return Reflect.apply(node[name], node, [...args, options]);
+    if (name !== 'metrics') return callMethod(node, name, args, options);
     const page = await metrics?.();
     if (page !== undefined) return page.body;
     const message = `member ${node.nodeId} has no metrics: set observability.metrics.enabled`;

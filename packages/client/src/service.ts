@@ -1,5 +1,5 @@
 import { type CallOptions, RaftError, type RaftEvent } from '@raft/core';
-import { type NodeStatus, type ServiceCallName, serviceCalls } from '@raft/wire/client';
+import { adminOperations, type NodeStatus, type OperationName } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
 import type { Link } from './link.js';
 import type { Settings } from './options.js';
@@ -19,12 +19,12 @@ const longestChangeMs = 600_000;
 const leaderlessMs = 2_000;
 
 class MethodCall extends Call<unknown> {
-  method: ServiceCallName = 'why';
+  method: OperationName = 'why';
   sentAt: number | null = null;
   override release: (isResolved: boolean) => void = () => {};
 
   get isChange(): boolean {
-    return serviceCalls[this.method].route.startsWith('POST');
+    return adminOperations[this.method].route.startsWith('POST');
   }
 
   override errorFor(reason: unknown): unknown {
@@ -77,7 +77,7 @@ export class Service {
   }
 
   call(
-    name: ServiceCallName,
+    name: OperationName,
     args: readonly unknown[],
     options: CallOptions,
     id = this.#dispatcher.nextId(),
@@ -144,7 +144,7 @@ export class Service {
     this.#backups.clear();
   }
 
-  #request(id: number, method: ServiceCallName, message: unknown, options: CallOptions): Promise<unknown> {
+  #request(id: number, method: OperationName, message: unknown, options: CallOptions): Promise<unknown> {
     return new Promise((resolve, reject) => {
       const { pending, settings } = this.#dispatcher;
       // JSON has no Infinity.

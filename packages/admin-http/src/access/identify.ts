@@ -13,6 +13,8 @@ export interface Identity {
   readonly request: UserAccessRequest;
 }
 
+type Audited = Pick<UserAccessRequest, 'changes'> & { readonly subject?: string };
+
 /** Identifies the callers of one node. Some are users, which are replicated state of the map. */
 export class Identities {
   /** A connection keeps one object for its credentials, and is not blocked when others at its address guess. */
@@ -44,6 +46,16 @@ export class Identities {
       credentials,
       request: { ...request, wasAccepted: true },
     };
+  }
+
+  /**
+   * Runs an authorized request, and writes its audit record. A read is audited only if it is rejected; a backup needs
+   * the admin role, so it is always audited. `subject` follows the action in the record.
+   */
+  perform<T>({ request }: Identity, work: () => Promise<T>, { subject, changes }: Audited): Promise<T> {
+    if (request.role === 'read') return work();
+    const action = subject ? `${request.action} ${subject}` : request.action;
+    return this.access.perform({ ...request, action, ...(changes && { changes }) }, work);
   }
 
   /**

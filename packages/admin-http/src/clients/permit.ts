@@ -1,8 +1,8 @@
 import type { Permit as ClientPermit } from '@raft/client-server';
 import { RaftError } from '@raft/core';
+import { accessTo } from '@raft/wire/client';
 import type { Credentials, Identities, Identity } from '../access/identify.js';
 import { StateCalls } from '../access/state-calls.js';
-import { routes } from '../routes/index.js';
 
 /** The credentials of a connection. They are checked at every use, because they can be revoked while it is open. */
 export class Permit implements ClientPermit {
@@ -51,11 +51,10 @@ export class Permit implements ClientPermit {
   }
 
   async perform<T>(route: string, subject: string, call: () => Promise<T>): Promise<T> {
-    const { role, allowsUsers = false } = routes.find(({ method, path }) => `${method} ${path}` === route)!;
+    const { role, allowsUsers } = accessTo(route);
     this.checkRead();
-    const { request } = this.#identities.authorize(this.#credentials, route, role ?? 'read', allowsUsers);
-    if (role === 'read' || role === 'monitor') return call();
-    return this.#identities.access.perform({ ...request, action: `${route} ${subject}`.trim() }, call);
+    const identity = this.#identities.authorize(this.#credentials, route, role, allowsUsers);
+    return this.#identities.perform(identity, call, { subject: subject.trim() });
   }
 
   #authorize(action: string, role: 'read' | 'write'): Identity {

@@ -1,5 +1,5 @@
 import type { HealthCheck, MemberReport } from '@raft/core';
-import { duration, plainCause } from './words.js';
+import { duration, plainCause, rewordedAdvice } from './words.js';
 
 /** A member's checks, corrected by what the whole cluster knows, the worst first. */
 export function checksOf(
@@ -10,7 +10,7 @@ export function checksOf(
   const order = ['unhealthy', 'degraded', 'healthy'];
   return report.health.checks
     .map((check) => ({ ...check, ...correction(check, report, hasQuorum) }))
-    .map((check) => ({ ...check, message: reword(check.message), nextStep: check.nextStep && reword(check.nextStep) }))
+    .map((check) => rewordedAdvice(check, reword))
     .sort((a, b) => order.indexOf(a.level) - order.indexOf(b.level));
 }
 

@@ -10,6 +10,14 @@ export function listed(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
+/** A health check or a warning, with both of its texts rewritten. */
+export function rewordedAdvice<T extends { readonly message: string; readonly nextStep?: string | null | undefined }>(
+  advice: T,
+  reword: (text: string) => string,
+): T {
+  return { ...advice, message: reword(advice.message), nextStep: advice.nextStep && reword(advice.nextStep) };
+}
+
 const causes: readonly (readonly [RegExp, string])[] = [
   [/ECONNREFUSED/, 'connection refused'],
   [/ENOTFOUND|EAI_AGAIN|name resolution/i, 'its name does not resolve'],

@@ -23,39 +23,29 @@ async function hasMap(node: AnyNode): Promise<boolean> {
 }
 
 export const clusterRoutes: readonly Route[] = [
-  route({
-    method: 'GET',
-    path: '/cluster',
+  route('GET /cluster', {
     role: 'monitor',
     summary: 'The whole cluster from the reports of its members, with a headline and its problems. Needs no leader.',
     handle: ({ collector }) => collector.view(),
   }),
-  route({
-    method: 'GET',
-    path: '/cluster/history',
+  route('GET /cluster/history', {
     role: 'read',
     summary: "Rates, latency and lag of the last 15 minutes, and the members' events as sentences.",
     handle: ({ collector }) => collector.history(),
   }),
-  route({
-    method: 'GET',
-    path: '/cluster/log/{id}',
+  route('GET /cluster/log/{id}', {
     role: 'read',
     summary:
       "The last entries of any member's log, without their commands; null for a non-member, or one that does not report them.",
     handle: ({ collector, params }) => collector.logTail(params.id ?? ''),
   }),
-  route({
-    method: 'GET',
-    path: '/map',
+  route('GET /map', {
     role: 'read',
     allowsUsers: true,
     summary: 'Whether the state machine answers the queries of `@raft/kv`.',
     handle: async ({ node }) => ({ available: await hasMap(node) }),
   }),
-  route({
-    method: 'POST',
-    path: '/watch',
+  route('POST /watch', {
     role: 'read',
     allowsUsers: true,
     summary: "The next events of the state machine's watch, or none after 2 seconds. Continue from `index` + 1.",
@@ -73,9 +63,7 @@ export const clusterRoutes: readonly Route[] = [
       return null;
     },
   }),
-  route({
-    method: 'GET',
-    path: '/access',
+  route('GET /access', {
     role: null,
     summary:
       "The caller's name and role. The role is null, with the reason, for wrong credentials and for a user of the map, who is marked as such.",

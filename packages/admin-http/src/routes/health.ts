@@ -1,8 +1,8 @@
 import type { HealthStatus } from '@raft/core';
 import * as z from 'zod';
+import { rewordedAdvice } from '../cluster/words.js';
 import type { AnyNode } from '../node.js';
-import type { AdminApiOptions } from '../options.js';
-import { type Route, route } from '../route.js';
+import { operationRoute, type Route, route } from '../route.js';
 
 interface Check {
   readonly name: string;
@@ -52,43 +52,33 @@ const probeQuery = z.strictObject({
   exclude: z.string().optional().describe('Checks to leave out, separated by commas.'),
 });
 
-export function worded(text: string, { reword }: AdminApiOptions): string {
-  return reword?.(text) ?? text;
-}
-
 function toResponse(status: HealthStatus, body: unknown): Response {
   return Response.json(body, { status: status.healthy ? 200 : 503 });
 }
 
 export const healthRoutes: readonly Route[] = [
-  route({
-    method: 'GET',
-    path: '/livez',
+  route('GET /livez', {
     role: null,
     summary: 'Liveness. Never fails because other nodes are unreachable: a restart would not help.',
     query: probeQuery,
-    handle: ({ node, query, options }) => {
+    handle: ({ node, query, reword }) => {
       const isAlive = node.state !== 'failed' && node.state !== 'stopped';
       const message = node.failure?.message ?? `the node is ${node.state}`;
-      return probe([{ name: 'node', ok: isAlive, message: worded(message, options) }], query.verbose !== undefined);
+      return probe([{ name: 'node', ok: isAlive, message: reword(message) }], query.verbose !== undefined);
     },
   }),
-  route({
-    method: 'GET',
-    path: '/readyz',
+  route('GET /readyz', {
     role: null,
     summary: 'Readiness: a leader is known, the state is up to date, the storage works.',
     query: probeQuery,
-    handle: ({ node, query, options }) => {
+    handle: ({ node, query, reword }) => {
       const excluded = query.exclude?.split(',') ?? [];
       const checks = readiness(node).filter(({ name }) => !excluded.includes(name));
-      const shown = checks.map((check) => ({ ...check, message: worded(check.message, options) }));
+      const shown = checks.map((check) => rewordedAdvice(check, reword));
       return probe(shown, query.verbose !== undefined);
     },
   }),
-  route({
-    method: 'GET',
-    path: '/health',
+  route('GET /health', {
     role: null,
     summary: 'The health of the node in one word; 503 when it is unhealthy.',
     handle: ({ node }) => {
@@ -96,30 +86,19 @@ export const healthRoutes: readonly Route[] = [
       return toResponse(status, { healthy: status.healthy, status: status.status });
     },
   }),
-  route({
-    method: 'GET',
-    path: '/health/detailed',
-    role: 'monitor',
+  operationRoute('GET /health/detailed', {
     summary: 'Every check with its result, duration and next step.',
     query: z.strictObject({
       latest: z.enum(['true']).optional().describe('Returns the results of the last run, without running the checks.'),
     }),
-    handle: async ({ node, query, options }) => {
+    handle: async ({ node, query, reword }) => {
       const status = query.latest === undefined ? await node.healthCheck() : node.health();
-      const checks = status.checks.map((check) => ({
-        ...check,
-        message: worded(check.message, options),
-        ...(check.nextStep && { nextStep: worded(check.nextStep, options) }),
-      }));
+      const checks = status.checks.map((check) => rewordedAdvice(check, reword));
       return toResponse(status, { ...status, checks });
     },
   }),
-  route({
-    method: 'GET',
-    path: '/why',
-    role: 'monitor',
-    allowsUsers: true,
+  operationRoute('GET /why', {
     summary: 'Why this node is not ready, is not the leader or rejects writes, in a sentence with the next step.',
-    handle: ({ node, options }) => ({ why: worded(node.why(), options) }),
+    handle: ({ node, reword }) => ({ why: reword(node.why()) }),
   }),
 ];

@@ -2,8 +2,9 @@ import { type LogEntry, RaftError } from '@raft/core';
 import { leaderUrlOf } from '@raft/middleware';
 import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';
-import { type Route, route } from '../route.js';
-import { worded } from './health.js';
+import { rewordedAdvice } from '../cluster/words.js';
+import type { AdminApiOptions } from '../options.js';
+import { operationRoute, type Route, route } from '../route.js';
 
 function describeEntry(entry: LogEntry): unknown {
   return { ...summaryOfEntry(entry), clusterTime: entry.clusterTime, trace: entry.trace };
@@ -13,23 +14,21 @@ function missing(what: string, next: string): RaftError {
   return new RaftError('RAFT_NODE_NOT_FOUND', `this node has no ${what}; ${next}`);
 }
 
+/** Calls one of the options that only a node with a configuration file has. */
+function withConfig(options: AdminApiOptions, name: 'config' | 'reload' | 'checkReload', verb: string): unknown {
+  if (options[name] !== undefined) return options[name]();
+  throw missing(`configuration to ${verb}`, 'it was not created from a configuration file');
+}
+
 export const inspectionRoutes: readonly Route[] = [
-  route({
-    method: 'GET',
-    path: '/status',
-    role: 'monitor',
-    allowsUsers: true,
+  operationRoute('GET /status', {
     summary: 'The node, its statistics, and the cluster as it sees it.',
-    handle: ({ node, options, isUser }) => {
+    handle: ({ node, reword, isUser }) => {
       const { warnings: all, ...cluster } = node.clusterInfo();
       const stats = node.stats();
       // The size of the map counts the keys of others, and a warning can quote it.
       const { stateBytes: _, quotaBytes: __, ...withoutSize } = stats;
-      const warnings = (isUser ? undefined : all)?.map((warning) => ({
-        ...warning,
-        message: worded(warning.message, options),
-        nextStep: worded(warning.nextStep, options),
-      }));
+      const warnings = (isUser ? undefined : all)?.map((warning) => rewordedAdvice(warning, reword));
       const { nodeId, clusterId, state, role, term, leader, isLeader } = node;
       return {
         node: { nodeId, clusterId, state, role, term, leader, isLeader },
@@ -38,9 +37,7 @@ export const inspectionRoutes: readonly Route[] = [
       };
     },
   }),
-  route({
-    method: 'GET',
-    path: '/leader',
+  route('GET /leader', {
     role: 'read',
     allowsUsers: true,
     summary: 'The leader and the URL of its admin API; 503 while there is no leader.',
@@ -50,16 +47,11 @@ export const inspectionRoutes: readonly Route[] = [
       return { leaderId, leaderUrl: leaderUrlOf(node, ({ adminUrl }) => adminUrl), isLeader, term };
     },
   }),
-  route({
-    method: 'GET',
-    path: '/nodes',
-    role: 'read',
+  operationRoute('GET /nodes', {
     summary: 'The members and their status.',
     handle: ({ node }) => node.clusterInfo().nodes,
   }),
-  route({
-    method: 'GET',
-    path: '/nodes/{id}',
+  route('GET /nodes/{id}', {
     role: 'read',
     summary: 'One member.',
     handle: ({ node, params }) => {
@@ -68,10 +60,7 @@ export const inspectionRoutes: readonly Route[] = [
       return member;
     },
   }),
-  route({
-    method: 'GET',
-    path: '/metrics',
-    role: 'monitor',
+  operationRoute('GET /metrics', {
     summary: 'Metrics for Prometheus, in OpenMetrics when `Accept` asks for it; statistics with `?format=json`.',
     query: z.strictObject({ format: z.enum(['json', 'prometheus']).optional() }),
     handle: async ({ node, query, options, request }) => {
@@ -83,9 +72,7 @@ export const inspectionRoutes: readonly Route[] = [
       return new Response(page.body, { headers: { 'Content-Type': page.contentType } });
     },
   }),
-  route({
-    method: 'GET',
-    path: '/log',
+  route('GET /log', {
     role: 'read',
     summary: "Entries of this node's log, without the commands in them.",
     query: z.strictObject({
@@ -106,58 +93,31 @@ export const inspectionRoutes: readonly Route[] = [
       return entries.map(describeEntry);
     },
   }),
-  route({
-    method: 'GET',
-    path: '/snapshots',
+  route('GET /snapshots', {
     role: 'read',
     summary: 'The snapshot that this node would start from.',
     handle: ({ node }) => (node.latestSnapshot === null ? [] : [node.latestSnapshot]),
   }),
-  route({
-    method: 'GET',
-    path: '/configuration',
-    role: 'read',
+  operationRoute('GET /configuration', {
     summary: 'The current membership configuration, and the index of its entry.',
     handle: ({ node }) => node.configuration(),
   }),
-  route({
-    method: 'GET',
-    path: '/config',
+  route('GET /config', {
     role: 'read',
     summary: 'How the node is configured, secrets masked.',
-    handle: ({ options }) => {
-      if (options.config === undefined)
-        throw missing('configuration to show', 'it was not created from a configuration file');
-      return options.config();
-    },
+    handle: ({ options }) => withConfig(options, 'config', 'show'),
   }),
-  route({
-    method: 'POST',
-    path: '/config/reload',
-    role: 'admin',
+  operationRoute('POST /config/reload', {
     summary: 'Reloads the configuration, and applies all changes to live keys or none.',
-    handle: async ({ options }) => {
-      if (options.reload === undefined)
-        throw missing('configuration to reload', 'it was not created from a configuration file');
-      return (await options.reload()) ?? {};
-    },
+    handle: async ({ options }) => (await withConfig(options, 'reload', 'reload')) ?? {},
   }),
   // A route of its own: a node of an earlier release would ignore a flag, and reload.
-  route({
-    method: 'POST',
-    path: '/config/check',
+  route('POST /config/check', {
     role: 'admin',
     summary: 'Reads the configuration and reports what a reload would do. Changes nothing.',
-    handle: async ({ options }) => {
-      if (options.checkReload === undefined)
-        throw missing('configuration to check', 'it was not created from a configuration file');
-      return (await options.checkReload()) ?? {};
-    },
+    handle: async ({ options }) => (await withConfig(options, 'checkReload', 'check')) ?? {},
   }),
-  route({
-    method: 'GET',
-    path: '/events',
-    role: 'read',
+  operationRoute('GET /events', {
     summary: 'Server-sent events; `Last-Event-ID` resumes after a broken connection.',
     query: z.strictObject({
       recent: z.coerce

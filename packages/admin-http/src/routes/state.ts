@@ -3,7 +3,8 @@ import * as z from 'zod';
 import { byteStream } from '../http/byte-stream.js';
 import { duration } from '../http/durations.js';
 import { exchanges } from '../http/exchange.js';
-import { type Route, route } from '../route.js';
+import { methodRoute } from '../method-route.js';
+import { operationRoute, type Route, route } from '../route.js';
 
 const bytes = z.base64().transform((text) => Buffer.from(text, 'base64'));
 
@@ -11,19 +12,14 @@ const countOf = (...values: unknown[]): number => values.filter((value) => value
 
 export const stateRoutes: readonly Route[] = [
   ...(['write', 'admin'] as const).map((role) =>
-    route({
-      method: 'GET',
-      path: `/access/${role}`,
+    route(`GET /access/${role}`, {
       role,
       allowsUsers: role === 'write',
       summary: `Succeeds for a caller with the role ${role}, and does nothing: for dry runs.`,
       handle: () => ({ role }),
     }),
   ),
-  route({
-    method: 'GET',
-    path: '/backup',
-    role: 'admin',
+  operationRoute('GET /backup', {
     summary: 'The replicated state as a checksummed stream, for `raft restore`.',
     query: z.strictObject({
       consistency: z
@@ -33,9 +29,7 @@ export const stateRoutes: readonly Route[] = [
     }),
     handle: ({ node, query, limits }) => byteStream(node.backup({ ...limits, ...query })),
   }),
-  route({
-    method: 'POST',
-    path: '/apply',
+  route('POST /apply', {
     role: 'write',
     allowsUsers: true,
     summary: 'Applies a command through the leader, from any node; responds once it is applied on this node.',
@@ -67,18 +61,13 @@ export const stateRoutes: readonly Route[] = [
       return pacer.start(() => calls.apply(command, { ...limits, ...session }));
     },
   }),
-  route({
-    method: 'POST',
-    path: '/barrier',
-    role: 'write',
+  operationRoute('POST /barrier', {
     summary:
       'Writes an empty entry; responds once it and all earlier entries are applied on this node. Changes no state.',
     body: z.strictObject({}),
     handle: async ({ node, limits }) => ({ index: await node.barrier(limits) }),
   }),
-  route({
-    method: 'POST',
-    path: '/read',
+  route('POST /read', {
     role: 'read',
     allowsUsers: true,
     summary: 'Queries the state machine.',
@@ -105,12 +94,5 @@ export const stateRoutes: readonly Route[] = [
         .catch((error: unknown) => Promise.reject(queryFailure(error, limits.signal)));
     },
   }),
-  route({
-    method: 'POST',
-    path: '/snapshot',
-    role: 'admin',
-    summary: 'Takes a snapshot on this node, and compacts its log.',
-    body: z.strictObject({}),
-    handle: ({ node, limits }) => node.snapshot(limits),
-  }),
+  methodRoute('snapshot', { summary: 'Takes a snapshot on this node, and compacts its log.' }),
 ];

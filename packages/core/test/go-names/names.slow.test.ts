@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 import { describe, expect, test } from 'vitest';
 import { root } from '../../../../tooling/scripts/lib/workspace.mjs';
+import { routes } from '../../../admin-http/src/routes/index.js';
 
 /** A row of `packages/core/test/go-names/names.md`: what became of one name of the Go package. */
 interface Row {
@@ -24,7 +25,7 @@ const { exported, checker } = program();
 const configNames = namesIn(JSON.parse(read('packages/config/schema.json')) as ConfigSchema);
 
 /** What is told apart by its text alone: routes and the fields of their bodies, metrics, files. */
-const served = [...routesIn('packages/admin-http/src/routes')];
+const served = namesOfRoutes();
 const measured = [...read('packages/observability/src/catalogue.ts').matchAll(/^ {2}([a-z_]+): /gm)].map(
   ([, name]) => `raft_${name}`,
 );
@@ -219,17 +220,11 @@ function isThere(packageName: string, path: string): boolean {
 }
 
 /** `POST /nodes/add`, its aliases, and `{ node_id }`. */
-function* routesIn(folder: string): Generator<string> {
-  for (const file of readdirSync(join(root, folder))) {
-    const text = readFileSync(join(root, folder, file), 'utf8');
-    for (const [, method, path, aliases = ''] of text.matchAll(
-      /method: '(\w+)',\s+path: '([^']+)',(?:\s+aliases: \[([^\]]*)\])?/g,
-    )) {
-      yield `${method} ${path}`;
-      for (const [, alias] of aliases.matchAll(/'([^']+)'/g)) yield `${method} ${alias}`;
-    }
-    for (const [, field] of text.matchAll(/\b([a-z_]+)(?::| =) (?:nodeId|z\.)/g)) yield `{ ${field} }`;
-  }
+function namesOfRoutes(): string[] {
+  return routes.flatMap(({ method, path, aliases = [], query, body }) => [
+    ...[path, ...aliases].map((one) => `${method} ${one}`),
+    ...Object.keys({ ...query?.shape, ...body?.shape }).map((field) => `{ ${field} }`),
+  ]);
 }
 
 function isPublic(property: ts.Symbol | undefined): boolean {

@@ -11,7 +11,7 @@ import {
   type Role,
 } from '@raft/core';
 import type { EventListener } from '@raft/core/internal';
-import { type ServiceCallName, serviceCalls } from '@raft/wire/client';
+import { adminOperations, type MethodName, type OperationName } from '@raft/wire/client';
 
 type Report = 'clusterInfo' | 'stats' | 'transportStats' | 'health' | 'why' | 'configuration';
 type Reports = { readonly [Name in Report]: (options?: CallOptions) => Promise<ReturnType<RaftNode[Name]>> };
@@ -39,7 +39,7 @@ export interface MemberStatus {
 export interface ClusterService
   extends MemberStatus,
     Reports,
-    Pick<RaftNode, Exclude<ServiceCallName, Report | 'metrics'>> {
+    Pick<RaftNode, Exclude<OperationName, Report | 'metrics'>> {
   /** The member's metrics in the text format of Prometheus. */
   metrics(options?: CallOptions): Promise<string>;
   /** Listens for the member's events. If the listener throws, the error is logged and has no other effect. */
@@ -51,11 +51,7 @@ export interface ClusterService
 /** The backend of the service API: a connection to a member, or the member of a test cluster. */
 export interface ServiceSource {
   status(): MemberStatus;
-  call(
-    name: Exclude<ServiceCallName, 'backup' | 'events'>,
-    args: readonly unknown[],
-    options: CallOptions,
-  ): Promise<unknown>;
+  call(name: MethodName | 'metrics', args: readonly unknown[], options: CallOptions): Promise<unknown>;
   backup(options: BackupOptions): AsyncGenerator<Uint8Array>;
   listen(how: 'on' | 'once' | 'off', type: RaftEventType, listener: (event: RaftEvent) => unknown): void;
   events(): AsyncIterableIterator<RaftEvent>;
@@ -64,7 +60,7 @@ export interface ServiceSource {
 /** Adds the service API to `target`, as functions that can be destructured. */
 export function withService<T extends object>(target: T, source: ServiceSource): T & ClusterService {
   const methods: Record<string, unknown> = {};
-  for (const name of Object.keys(serviceCalls) as ServiceCallName[]) methods[name] = methodOf(name, source);
+  for (const name of Object.keys(adminOperations) as OperationName[]) methods[name] = methodOf(name, source);
   for (const how of ['on', 'once', 'off'] as const) {
     methods[how] = (type: RaftEventType, listener: (event: RaftEvent) => unknown) => {
       if (typeof type !== 'string' || typeof listener !== 'function')
@@ -79,18 +75,17 @@ export function withService<T extends object>(target: T, source: ServiceSource):
   return Object.assign(target, methods) as T & ClusterService;
 }
 
-function methodOf(name: ServiceCallName, source: ServiceSource): (...args: unknown[]) => unknown {
+function methodOf(name: OperationName, source: ServiceSource): (...args: unknown[]) => unknown {
   if (name === 'events') return () => source.events();
-  const { arity = 0, options } = serviceCalls[name];
+  const { args: names = [], options } = adminOperations[name];
+  const arity = names.length;
   const types = { timeoutMs: 'number', signal: 'unknown', ...options } as const;
   // A misspelt `dryRun` must not change the cluster.
   const rules = callRules.none.with({ call: name, types, isStrict: true });
   const optionsIn = (args: unknown[]): CallOptions => rules.check(args[arity] as CallOptions, args[arity + 1]) ?? {};
   if (name === 'backup') return (...args) => source.backup(optionsIn(args));
-  return async (...args) =>
-    source.call(
-      name,
-      Array.from({ length: arity }, (_, i) => args[i]),
-      optionsIn(args),
-    );
+  return async (...args) => {
+    const values = names.map((_, i) => args[i]);
+    return source.call(name, values, optionsIn(args));
+  };
 }

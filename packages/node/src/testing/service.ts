@@ -1,5 +1,6 @@
 import type { RaftEvent, RaftEventType } from '@raft/core';
 import type { Instrumentation } from '@raft/observability';
+import { callMethod } from '@raft/wire/client';
 import type { ServiceSource } from '../service/api.js';
 import type { Member } from './member.js';
 import type { VirtualTime } from './virtual-time.js';
@@ -19,7 +20,7 @@ export function testService(member: Member, time: VirtualTime): ServiceSource {
         instrumentation ??= import('@raft/observability').then(({ instrument }) => instrument(member));
         return (await (await instrumentation).metrics()).body;
       }
-      const result = Reflect.apply(member[name], member, [...args, options]);
+      const result = callMethod(member, name, args, options);
       // Only these calls wait for another member, which never responds.
       if (/^(add|promote|replace)Node/.test(name)) await time.through(result);
       return result;

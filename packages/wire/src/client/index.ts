@@ -1,9 +1,19 @@
 /**
- * The messages that `@raft/client` and `@raft/client-server` share.
+ * The messages that the client and its servers share.
  * @internal
  * @module
  */
 
+export {
+  type AdminOperation,
+  accessTo,
+  adminOperations,
+  callMethod,
+  knownOptions,
+  type MethodName,
+  type OperationName,
+  type OperationRoute,
+} from './admin-operations.js';
 export { decodeBinaryFrame, encodeBinaryFrame, isBinaryFrame } from './binary-frame.js';
 export {
   type ApplyFields,
@@ -15,5 +25,5 @@ export {
   type ReadFields,
   type WatchFields,
 } from './messages.js';
-export { type ServiceCallName, serviceCalls } from './service-calls.js';
+export { type ServiceCallName, serviceCalls } from './released.js';
 export { decodeValue, encodeBytes, encodeProperty, encodeValue, type WireValue } from './values.js';

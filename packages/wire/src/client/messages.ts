@@ -41,7 +41,7 @@ export type ClientMessage =
     ]
   | readonly [type: 'read', id: number, timeoutMs: number, query: WireValue, fields: ReadFields]
   | readonly [type: 'watch', id: number, query: WireValue, fields: WatchFields]
-  /** One of `serviceCalls`. Only for a node whose status has `service`. `cancel` aborts it. */
+  /** One of `adminOperations`. Only for a node whose status has `service`. `cancel` aborts it. */
   | readonly [
       type: 'call',
       id: number,
