@@ -4,8 +4,5 @@
 exports.getReleaseLine = async ({ summary }) =>
   summary.startsWith('- ') ? summary.trim() : `- ${summary.trim().replace(/\n(?=.)/g, '\n  ')}`;
 
-/** @param {unknown} _changesets @param {{ name: string, newVersion: string }[]} updated */
-exports.getDependencyReleaseLine = async (_changesets, updated) =>
-  updated.length === 0
-    ? ''
-    : `- Updated dependencies: ${updated.map(({ name, newVersion }) => `\`${name}@${newVersion}\``).join(', ')}.`;
+/** `toldOnce` of tooling/scripts/lib/changelogs.mjs refers to the changelogs of other packages. */
+exports.getDependencyReleaseLine = async () => '';

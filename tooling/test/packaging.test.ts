@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { toldOnce } from '../scripts/lib/changelogs.mjs';
 import { isEmbeddedLibrary } from '../scripts/lib/embedded.mjs';
 import { embeddedPage } from '../scripts/lib/embedded-list.mjs';
 import { exportedFile, packages, publishedRange } from '../scripts/lib/packages.mjs';
@@ -128,6 +129,19 @@ describe('a release', () => {
     const modules = `import '@raft/core/storage'; require("@raft/cli/package.json");`;
     const shared = "Symbol.for('@raft/core/RaftError'); lock(`@raft/storage-postgres raft`);";
     expect(inScope('@acme', 'index.js', modules + shared)).toBe(modules.replaceAll('@raft', '@acme') + shared);
+  });
+
+  test('tells a change in the changelog of the first package of its changeset, to which the others refer', () => {
+    const releases = ['node', 'core', 'cli'].map((name) => ({ name, type: 'minor' }));
+    const told = toldOnce({
+      releases,
+      changesets: [{ id: 'a', summary: 'A feature.', releases: releases.slice(0, 2) }],
+    });
+    expect(told.map(({ releases, summary }) => `${releases.map(({ name }) => name)}: ${summary}`)).toEqual([
+      'node: A feature.',
+      'core: See also the changelog of `node`.',
+      'cli: Works with the new versions of the packages that it depends on.',
+    ]);
   });
 
   test('outdates no file name in the manual', () => {

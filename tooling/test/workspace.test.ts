@@ -50,7 +50,7 @@ describe.each(packages)('%s', (folder) => {
 
 describe.each([...packages, ...apps])('%s', (folder) => {
   test('is part of the build and of the type-check', () => {
-    // The dashboard is bundled into a file that is checked in, so users do not build it.
+    // The dashboard is only bundled, so the build does not check its types.
     expect(referencesOf(folder === 'apps/dashboard' ? 'tsconfig.check.json' : 'tsconfig.json')).toContain(folder);
   });
 

@@ -21,6 +21,7 @@ async function fill(map, stepOf): Promise<number> {
     );
     if (error === null) continue;
     expect(error).toMatchObject(overQuota);
+    expect(error.message).toContain('docs/reference/limits.md#the-quota');
     return count;
   }
 }

@@ -4,6 +4,7 @@ import applyReleasePlan from '@changesets/apply-release-plan';
 import { read as readConfig } from '@changesets/config';
 import getReleasePlan from '@changesets/get-release-plan';
 import { getPackages } from '@manypkg/get-packages';
+import { toldOnce } from './changelogs.mjs';
 import { packages, publishedRange } from './packages.mjs';
 import { root } from './workspace.mjs';
 
@@ -33,7 +34,7 @@ export async function planVersions() {
  */
 export async function applyVersions(plan) {
   const workspace = await getPackages(root);
-  await applyReleasePlan(plan, workspace, await readConfig(root, workspace));
+  await applyReleasePlan({ ...plan, changesets: toldOnce(plan) }, workspace, await readConfig(root, workspace));
   for (const source of packages.values()) writeRanges(source);
   updateLockfile();
   copyVersion('@raft/core', 'package.json', /(?<="version": ")[^"]+/);

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
+import { withCurrentPaths } from '../../../packages/kv/src/manual-paths.ts';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { pages } from './pages.ts';
 
@@ -61,5 +62,7 @@ it('every page that a message, an alert or a comment names exists', () => {
   const places = ['packages/*/src/*', 'apps/*/src/*', 'examples', 'deploy', ':!*.md'];
   const args = ['grep', '-ohE', 'docs/[a-z/-]+\\.md(#[a-z0-9-]+)?', '--', ...places];
   const named = execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim().split('\n');
-  expect([...new Set(named)].filter((link) => !resolves('README.md', link))).toEqual([]);
+  // The map's stored rejections cannot change, so its client corrects their paths.
+  const shown = [...new Set(named)].map(withCurrentPaths);
+  expect(shown.filter((link) => !resolves('README.md', link))).toEqual([]);
 });

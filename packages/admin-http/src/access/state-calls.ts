@@ -140,6 +140,8 @@ export class StateCalls {
 /** The state machine can only reject a command. Callers expect the code and the status of any other denial. */
 function asForbidden(error: unknown): unknown {
   if (!(error instanceof RaftError) || error.code !== 'RAFT_COMMAND_REJECTED') return error;
-  const isDenial = Object(error.details.reason).code === 'FORBIDDEN';
-  return isDenial ? new RaftError('RAFT_FORBIDDEN', error.message, { details: { index: error.details.index } }) : error;
+  if (Object(error.details.reason).code !== 'FORBIDDEN') return error;
+  // The text of a rejection is stored, so it keeps the path that this page once had.
+  const message = error.message.replace(/docs\/permissions\.md$/, 'docs/guides/permissions.md');
+  return new RaftError('RAFT_FORBIDDEN', message, { details: { index: error.details.index } });
 }

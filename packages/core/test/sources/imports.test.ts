@@ -72,7 +72,7 @@ it('the folders of core import only from lower layers', () => {
 
 it('the parts of the map import only from lower layers', () => {
   const rows = [
-    ['json.ts', 'tree'],
+    ['json.ts', 'manual-paths.ts', 'tree'],
     ['store'],
     ['checks'],
     ['messages'],

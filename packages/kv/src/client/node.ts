@@ -11,6 +11,7 @@ import type { Holdings } from '@raft/core/internal';
 import { requestAs } from '../access/requests.js';
 import type { KvPrincipal } from '../access/types.js';
 import { isObject } from '../checks/fields.js';
+import { withCurrentPaths } from '../manual-paths.js';
 import type { CommandResults, MapCommand, MapQuery } from '../protocol.js';
 import { commandProblem } from '../requests/command-checks.js';
 import type { KvAnswer, KvCommand, KvQuery, KvResult } from '../types.js';
@@ -78,11 +79,10 @@ export function typedError(error: unknown): unknown {
   if (!isObject(given)) return error;
   const { code, problem, ...details } = given;
   if (code === 'LEASE_EXPIRED') return leaseExpired(String(details.lease), error);
-  if (code === 'FORBIDDEN') return new RaftError('RAFT_FORBIDDEN', String(problem), { cause: error });
-  if (code === 'LIMIT_EXCEEDED')
-    return new RaftError('RAFT_LIMIT_EXCEEDED', String(problem), { cause: error, details });
-  if (code === 'QUOTA_EXCEEDED')
-    return new RaftError('RAFT_QUOTA_EXCEEDED', String(problem), { cause: error, details });
+  const message = withCurrentPaths(String(problem));
+  if (code === 'FORBIDDEN') return new RaftError('RAFT_FORBIDDEN', message, { cause: error });
+  if (code === 'LIMIT_EXCEEDED') return new RaftError('RAFT_LIMIT_EXCEEDED', message, { cause: error, details });
+  if (code === 'QUOTA_EXCEEDED') return new RaftError('RAFT_QUOTA_EXCEEDED', message, { cause: error, details });
   return error;
 }
 

@@ -1,8 +1,10 @@
 /*
- * A rejection is the result of a logged command, so its text must never change. That includes the paths of the manual.
+ * A rejection is the result of a logged command, so its text must never change. That includes the paths of the manual,
+ * which `withCurrentPaths` corrects for the caller.
  */
 import { CommandRejected, RaftError } from '@raft/core';
 import { type Reason, Refusal } from '../engine/refusal.js';
+import { withCurrentPaths } from '../manual-paths.js';
 import { quotaRejection } from '../quota.js';
 
 export const maxReadEntries = 20_000;
@@ -56,9 +58,9 @@ export function readErrorOf(error: unknown): unknown {
   const reason = error instanceof Refusal ? error.reason : undefined;
   if (reason?.kind === 'compacted') return compacted(reason.revision, reason.oldest);
   if (reason !== undefined && 'problem' in reason)
-    return new RaftError('RAFT_FORBIDDEN', denialProblem(reason.problem));
+    return new RaftError('RAFT_FORBIDDEN', withCurrentPaths(denialProblem(reason.problem)));
   if (reason?.kind !== 'limitExceeded') return error;
-  return new RaftError('RAFT_LIMIT_EXCEEDED', limitProblem(reason), {
+  return new RaftError('RAFT_LIMIT_EXCEEDED', withCurrentPaths(limitProblem(reason)), {
     details: { limit: reason.limit, max: reason.max },
   });
 }
