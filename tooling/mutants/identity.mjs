@@ -22,8 +22,8 @@ export const identity = [
     also: [
       {
         file: 'node/identity/known-boots.ts',
-        find: "return memberOf(this.parts.replica.configuration, id)?.incarnation ?? '';",
-        replace: "return id === '' ? memberOf(this.parts.replica.configuration, id)!.id : '';",
+        find: "return memberOf(this.context.replica.configuration, id)?.incarnation ?? '';",
+        replace: "return id === '' ? memberOf(this.context.replica.configuration, id)!.id : '';",
       },
     ],
     only: ['wipes'],

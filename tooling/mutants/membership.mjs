@@ -166,7 +166,7 @@ export const membership = [
     name: 'a leased read never looks at the lease',
     fast: true,
     file: 'node/reads/reader.ts',
-    find: 'return this.rules.clock.now() < this.source.leaseUntil();',
+    find: 'return this.source.clock.now() < this.source.leaseUntil();',
     replace: 'return true;',
     only: ['partitions', 'handovers'],
   },

@@ -187,11 +187,9 @@ export class Lifecycle<C, R, Q, A> {
   }
 
   private checks(runtime: Runtime<C, R, Q, A>): Readonly<Record<string, HealthProbe>> {
-    const { options } = this;
     return builtInChecks({
-      options,
-      runtime,
-      clusterInfo: () => clusterInfo(options.clusterId, this.live),
+      ...runtime,
+      clusterInfo: () => clusterInfo(this.options.clusterId, this.live),
       why: () => this.why(),
     });
   }

@@ -81,9 +81,7 @@ export abstract class ReportingNode {
    * last 100. Rejects with `RAFT_COMPACTED` for entries that a snapshot has replaced.
    */
   async readLog(options: ReadLogOptions & CallOptions = {}): Promise<readonly LogEntry[]> {
-    const { replica, durable } = this.parts.lifecycle.running();
-    const { storage, clock } = this.parts.options;
-    return within(readLog({ replica, durable, storage }, options), clock, options);
+    return within(readLog(this.parts.lifecycle.running(), options), this.parts.options.clock, options);
   }
 
   /** The members and their status, as this node sees them. */

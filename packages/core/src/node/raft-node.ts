@@ -255,7 +255,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     const answer = new Promise<ReadResult<T>>((resolve, reject) => {
       if (options.minIndex !== undefined) checkIndex('minIndex', options.minIndex);
       const runtime = this.lifecycle.running();
-      this.consistencies ??= new Consistencies(runtime, this.options, (call) => this.barrier(call));
+      this.consistencies ??= new Consistencies(runtime, (call) => this.barrier(call));
       const timeoutMs = timeoutOf(options, this.options.readTimeoutMs);
       this.consistencies.read(new ReadCall(this.consistencies, query, machine, options, resolve, reject), timeoutMs);
     });

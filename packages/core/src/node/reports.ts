@@ -104,11 +104,10 @@ export class Reports {
 
   private async health(runtime: AnyRuntime): Promise<HealthStatus> {
     const { node } = this;
-    const { options } = this.parts;
     const last = node.health();
-    const probes = builtInChecks({ options, runtime, clusterInfo: () => node.clusterInfo(), why: () => node.why() });
+    const probes = builtInChecks({ ...runtime, clusterInfo: () => node.clusterInfo(), why: () => node.why() });
     const { signal } = new AbortController();
-    const checkedAt = options.clock.wallNow();
+    const checkedAt = runtime.clock.wallNow();
     const current = peerChecks.map(async (name): Promise<HealthCheck[]> => {
       const found = await probes[name]!({ signal });
       if (found === null) return [];

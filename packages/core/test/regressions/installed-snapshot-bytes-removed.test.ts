@@ -2,9 +2,10 @@ import { crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
 import type { SnapshotMetadata } from '../../src/contracts/messages.js';
 import { SnapshotStore } from '../../src/disk/snapshot-store.js';
-import { memoryStorage, silentLogger } from '../../src/index.js';
+import { memoryStorage } from '../../src/index.js';
 import { emptyConfiguration } from '../../src/log/configuration.js';
 import { receivedKey, SnapshotReceiver } from '../../src/node/snapshots/receiver.js';
+import { contextWith } from '../node/support/context.js';
 
 /**
  * Found by the simulator: a chunk that was sent twice and still waited in the queue when its snapshot was complete began
@@ -26,17 +27,15 @@ it('keeps the bytes of a complete snapshot when chunks of it arrive once more', 
     created: 0,
   };
   let completed = 0;
-  const receiver = new SnapshotReceiver({
-    store,
-    logger: silentLogger,
-    onStored: () => {},
-    onComplete: () => {
-      completed++;
-    },
-    onFailure: (error) => {
-      throw error;
-    },
-  });
+  const receiver = new SnapshotReceiver(
+    contextWith({
+      store,
+      onStored: () => {},
+      onComplete: () => {
+        completed++;
+      },
+    }),
+  );
   const half = data.length >> 1;
   for (const [from, to] of [
     [0, half],

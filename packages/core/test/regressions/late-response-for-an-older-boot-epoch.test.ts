@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Replica } from '../../src/consensus/replica.js';
-import { type Clock, memoryStorage, type RaftError, silentLogger } from '../../src/index.js';
+import { memoryStorage, type RaftError } from '../../src/index.js';
 import { votersOnly } from '../../src/log/configuration.js';
 import { Admission } from '../../src/node/identity/admission-client.js';
 import {
@@ -12,6 +11,7 @@ import { KnownBoots } from '../../src/node/identity/known-boots.js';
 import type { PeerRpc } from '../../src/node/loop/peer-rpc.js';
 import { capabilities } from '../node/support/capabilities.js';
 import { addressOf } from '../node/support/cluster.js';
+import { contextWith } from '../node/support/context.js';
 
 /**
  * A node repeats its boot epoch when there is no leader, and when the epoch is raised. If the requests are reordered,
@@ -23,21 +23,20 @@ it('a node keeps running when its former boot epoch arrives after the current on
   const life = { name: 'data.4.run', boot: 4, previous: null, admitted: () => {} };
   const configuration = votersOnly(['a', 'b', 'c'].map((id) => ({ ...addressOf(id), incarnation: '' })));
   const log = { lastIndex: 1, promised: null, termAt: () => 1 };
-  const admission = new Admission({
-    capabilities,
-    replica: { id: 'a', admitted: true, configuration, log, term: 2, others: () => ['b'] } as unknown as Replica,
-    peerRpc: {
-      ask: (_: string, __: string, ___: unknown, answered: (answer: AdmissionResponse) => void) =>
-        answers.push(answered),
-    } as unknown as PeerRpc,
-    clock: { setTimer: () => ({ cancel: () => {} }) } as unknown as Clock,
-    logger: silentLogger,
-    life,
-    formerly: [],
-    retryAfterMs: 1,
-    syncWrites: true,
-    onRejected: (error) => void refused.push(error),
-  });
+  const admission = new Admission(
+    contextWith({
+      capabilities,
+      replica: { id: 'a', admitted: true, configuration, log, term: 2, others: () => ['b'] },
+      peerRpc: {
+        ask: (_: string, __: string, ___: unknown, answered: (answer: AdmissionResponse) => void) =>
+          answers.push(answered),
+      } as unknown as PeerRpc,
+      clock: { setTimer: () => ({ cancel: () => {} }) },
+      life,
+      formerly: [],
+      onFailure: (error) => void refused.push(error),
+    }),
+  );
   const outdated: AdmissionResponse = {
     life: life.name,
     ruling: 'outdated',
@@ -75,14 +74,8 @@ it('responses about a former boot epoch are not relayed as responses about the c
       answered: (answer: Pick<AdmissionResponse, 'ruling'>) => void,
     ) => answered({ ruling: boot === 4 ? 'outdated' : 'accepted' }),
   } as unknown as PeerRpc;
-  const knownBoots = new KnownBoots({ storage, replica: replica as unknown as Replica, onFailure: () => {} });
-  new AdmissionServer({
-    capabilities,
-    replica: replica as unknown as Replica,
-    knownBoots,
-    peerRpc,
-    onHardStateLost: () => {},
-  });
+  const knownBoots = new KnownBoots(contextWith({ storage, replica }));
+  new AdmissionServer(contextWith({ capabilities, replica, knownBoots, peerRpc, onHardStateLost: () => {} }));
   const data = { id: 'a', life: 'data.4.run', previous: null, term: 2, formerly: [], memberSince: null, origin: '' };
   expect((await rule({ ...data, boot: 4, relay: true })).others).toEqual({ c: 'outdated' });
   expect((await rule({ ...data, boot: 5, relay: false })).others).toEqual({});

@@ -1,10 +1,11 @@
 import { expect, it } from 'vitest';
+import { LeaderRpc } from '../../src/node/leadership/leader-rpc.js';
 import { Conditions } from '../../src/node/loop/conditions.js';
-import { LeaderRpc, type LeaderRpcParts } from '../../src/node/loop/leader-rpc.js';
 import { Calls } from '../../src/node/loop/pending-calls.js';
 import { RequestIds } from '../../src/node/loop/request-ids.js';
 import { capabilities } from '../node/support/capabilities.js';
 import { after, clock } from '../node/support/clock.js';
+import { contextWith } from '../node/support/context.js';
 
 /**
  * Found by the simulator (seed 83): the response of the leader was lost, and the same node led again in the next term. The
@@ -14,17 +15,18 @@ it('a call is repeated when the leader it was made to has been elected again', a
   const calls = new Calls(clock);
   const replica = { id: 'b', leader: 'a', term: 1 };
   const terms: number[] = [];
-  const leaderRpc = new LeaderRpc({
-    capabilities,
-    replica,
-    transport: { send: (_: string, { body }: { body: string }) => terms.push(JSON.parse(body).term) },
-    calls,
-    conditions: new Conditions(calls),
-    methods: {},
-    clock,
-    ids: new RequestIds(() => 0),
-    options: { electionTimeoutMinMs: 100 },
-  } as unknown as LeaderRpcParts);
+  const leaderRpc = new LeaderRpc(
+    contextWith({
+      capabilities,
+      replica,
+      transport: { send: (_: string, { body }: { body: string }) => terms.push(JSON.parse(body).term) },
+      calls,
+      conditions: new Conditions(calls),
+      methods: {},
+      ids: new RequestIds(() => 0),
+      options: { electionTimeoutMinMs: 100 },
+    }),
+  );
   const call = leaderRpc.call('removeNode', {}, 5_000, true).catch(() => {});
   await after(10);
   replica.term = 2;

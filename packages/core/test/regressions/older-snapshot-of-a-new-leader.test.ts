@@ -2,9 +2,10 @@ import { crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
 import type { SnapshotMetadata } from '../../src/contracts/messages.js';
 import { SnapshotStore } from '../../src/disk/snapshot-store.js';
-import { memoryStorage, silentLogger } from '../../src/index.js';
+import { memoryStorage } from '../../src/index.js';
 import { emptyConfiguration } from '../../src/log/configuration.js';
 import { SnapshotReceiver } from '../../src/node/snapshots/receiver.js';
+import { contextWith } from '../node/support/context.js';
 
 /**
  * Found by the simulator: a node had received half of a snapshot when its sender lost leadership. The new leader had only
@@ -14,15 +15,13 @@ it('takes an older snapshot from a new leader than the one that the former leade
   const storage = memoryStorage();
   await storage.open();
   const complete: number[] = [];
-  const receiver = new SnapshotReceiver({
-    store: new SnapshotStore(storage),
-    logger: silentLogger,
-    onStored: () => {},
-    onComplete: (_, { index }) => complete.push(index),
-    onFailure: (error) => {
-      throw error;
-    },
-  });
+  const receiver = new SnapshotReceiver(
+    contextWith({
+      store: new SnapshotStore(storage),
+      onStored: () => {},
+      onComplete: (_, { index }) => complete.push(index),
+    }),
+  );
   const data = Buffer.from('state');
   const at = (index: number): SnapshotMetadata => ({
     index,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { defaultTuning, silentLogger } from '../../src/index.js';
-import { Autopilot, type AutopilotParts } from '../../src/node/membership/autopilot.js';
+import { Autopilot } from '../../src/node/membership/autopilot.js';
+import { contextWith } from '../node/support/context.js';
 
 /**
  * Found by the simulator: a leader that could not yet promote a learner retried in every event-loop iteration, and each
@@ -18,12 +18,14 @@ it('a rejected promotion is retried at the next poll, and not before', () => {
       return { accepted: false, reason: 'losesQuorum' };
     },
   };
-  const autopilot = new Autopilot({
-    replica,
-    driver: { time: () => ({ now: 0, wall: 0 }), input: (change: () => void) => change() },
-    options: { ...defaultTuning, stabilizationTimeMs: 0, logger: silentLogger },
-    logTimes: { at: () => 10 },
-  } as unknown as AutopilotParts);
+  const autopilot = new Autopilot(
+    contextWith({
+      replica,
+      driver: { time: () => ({ now: 0, wall: 0 }), input: (change: () => void) => change() },
+      options: { stabilizationTimeMs: 0 },
+      logTimes: { at: () => 10 },
+    }),
+  );
   for (let look = 1; look <= 3; look++) {
     autopilot.poll(0);
     expect(attempts).toBe(look);

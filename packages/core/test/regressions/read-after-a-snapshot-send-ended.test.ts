@@ -1,23 +1,26 @@
 import { expect, it } from 'vitest';
 import type { StoredSnapshot } from '../../src/disk/snapshot-store.js';
-import { SnapshotSender, type SnapshotSenderParts } from '../../src/node/snapshots/sender.js';
+import { SnapshotSender } from '../../src/node/snapshots/sender.js';
 import { capabilities } from '../node/support/capabilities.js';
+import { contextWith } from '../node/support/context.js';
 
 /** Found by the simulator: leadership ended while a chunk was being read, the snapshot was replaced, and the read failed. */
 it('a chunk that cannot be read any more fails the node only while its transfer goes on', async () => {
   const failures: unknown[] = [];
   let fail = (): void => {};
   const snapshot = { key: {}, metadata: { index: 5, size: 10 } } as unknown as StoredSnapshot;
-  const sender = new SnapshotSender({
-    capabilities,
-    replica: { term: 1, leadership: null },
-    store: { readFrom: () => new Promise((_, reject) => (fail = () => reject(new Error('gone')))) },
-    clock: { now: () => 0, setTimer: () => ({ cancel: () => {} }) },
-    logger: { info: () => {} },
-    options: { electionTimeoutMaxMs: 1_000 },
-    readers: { add: () => {}, leave: () => {} },
-    onFailure: (error: unknown) => failures.push(error),
-  } as unknown as SnapshotSenderParts);
+  const sender = new SnapshotSender(
+    contextWith({
+      capabilities,
+      replica: { term: 1, leadership: null },
+      store: { readFrom: () => new Promise((_, reject) => (fail = () => reject(new Error('gone')))) },
+      clock: { now: () => 0, setTimer: () => ({ cancel: () => {} }) },
+      logger: { info: () => {} },
+      options: { electionTimeoutMaxMs: 1_000 },
+      readers: { add: () => {}, leave: () => {} },
+      onFailure: (error: unknown) => failures.push(error),
+    }),
+  );
   const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
   sender.start('b', snapshot);
   await settled();

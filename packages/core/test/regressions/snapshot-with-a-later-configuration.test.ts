@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import { SnapshotStore } from '../../src/disk/snapshot-store.js';
 import { memoryStorage } from '../../src/index.js';
 import { emptyConfiguration } from '../../src/log/configuration.js';
-import { Snapshotter, type SnapshotterParts } from '../../src/node/snapshots/snapshotter.js';
-import { clock } from '../node/support/clock.js';
+import { Snapshotter } from '../../src/node/snapshots/snapshotter.js';
+import { contextWith } from '../node/support/context.js';
 
 /**
  * Found by the simulator (seed 122): while a node wrote a snapshot of its own, it was sent a newer one. That was not durable
@@ -20,18 +20,19 @@ it('a snapshot is given up when a newer one has replaced the log while it was wr
     yield Buffer.from('state');
     log.snapshot = { index: 9, term: 2, size: 7 };
   }
-  const snapshotter = new Snapshotter({
-    applier: { capture: () => Promise.resolve({ index: 5, term: 1, clusterTime: 0, stream: state() }) },
-    store: new SnapshotStore(storage),
-    replica: { log },
-    clock,
-    options: { snapshotChunkBytes: 100, syncWrites: true },
-    latest: () => null,
-    isInUse: () => false,
-    onStarted: () => {},
-    onCompleted: () => {},
-    onFailed: () => {},
-  } as unknown as SnapshotterParts);
+  const snapshotter = new Snapshotter(
+    contextWith({
+      applier: { capture: () => Promise.resolve({ index: 5, term: 1, clusterTime: 0, stream: state() }) },
+      store: new SnapshotStore(storage),
+      replica: { log },
+      options: { snapshotChunkBytes: 100, syncWrites: true },
+      latest: () => null,
+      isInUse: () => false,
+      onStarted: () => {},
+      onCompleted: () => {},
+      onFailed: () => {},
+    }),
+  );
   await expect(snapshotter.take()).resolves.toMatchObject({ index: 9 });
   expect(await storage.getRange(Buffer.of(0), Buffer.of(255))).toEqual([]);
 });

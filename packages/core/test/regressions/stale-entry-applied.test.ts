@@ -11,6 +11,7 @@ import type { Instrumentation } from '../../src/node/telemetry/instrumentation.j
 import type { Proposals } from '../../src/node/writes/proposer.js';
 import { Sessions } from '../../src/sessions/sessions.js';
 import { until } from '../node/support/clock.js';
+import { contextWith } from '../node/support/context.js';
 import { machineParts } from '../node/support/machine-parts.js';
 
 function entry(index: number, term: number): EntryBlock {
@@ -37,23 +38,22 @@ it('never applies an entry that was replaced while the one before it was being a
     snapshot: async function* () {},
     restore: () => {},
   };
-  const applier = new Applier<Uint8Array, void, unknown, unknown>({
-    ...machineParts(stateMachine, rawCodec),
-    log,
-    durable: {} as DurableLog,
-    snapshots: {} as SnapshotStore,
-    sessions: new Sessions(jsonCodec<void>(), null, () => {}),
-    proposals: { concerns: () => false } as unknown as Proposals<void>,
-    applied: new AppliedIndex(),
-    clock: systemClock,
-    stateHashes: new StateHashes(stateMachine, () => {}),
-    instrumentation: { applying: () => {}, applied: () => {} } as unknown as Instrumentation,
-    onApplied: () => {},
-    onRestored: () => {},
-    onFailure: (error) => {
-      throw error;
-    },
-  });
+  const applier = new Applier<Uint8Array, void, unknown, unknown>(
+    contextWith({
+      ...machineParts(stateMachine, rawCodec),
+      log,
+      durable: {} as DurableLog,
+      snapshots: {} as SnapshotStore,
+      sessions: new Sessions(jsonCodec<void>(), null, () => {}),
+      proposals: { concerns: () => false } as unknown as Proposals<void>,
+      applied: new AppliedIndex(),
+      clock: systemClock,
+      stateHashes: new StateHashes(stateMachine, () => {}),
+      instrumentation: { applying: () => {}, applied: () => {} } as unknown as Instrumentation,
+      onApplied: () => {},
+      onRestored: () => {},
+    }),
+  );
   applier.applyTo(1);
   await until(() => seen.length >= 1);
   log.truncateFrom(2);

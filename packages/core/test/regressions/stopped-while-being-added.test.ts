@@ -3,8 +3,9 @@ import { Replica } from '../../src/consensus/replica.js';
 import { EntryType } from '../../src/contracts/entry-block.js';
 import { encodeConfiguration } from '../../src/log/configuration.js';
 import { RaftLog } from '../../src/log/raft-log.js';
-import { ReplicaEvents, type ReplicaEventsParts } from '../../src/node/runtime/replica-events.js';
+import { ReplicaEvents } from '../../src/node/runtime/replica-events.js';
 import { blockOf, configurationOf, defaultOptions, logOf, seededRandom } from '../consensus/harness/index.js';
+import { contextWith } from '../node/support/context.js';
 
 const started = 1_000_000;
 const { electionTimeoutMaxMs } = defaultOptions;
@@ -17,7 +18,7 @@ function asks(id: string, log: RaftLog, afterMs: number): boolean {
   const formation = { askMembership: () => (asked = true) };
   const bootstrapper = { formation, members: {} };
   const admission = { askAgain: () => {} };
-  const events = new ReplicaEvents({ replica, bootstrapper, admission } as unknown as ReplicaEventsParts);
+  const events = new ReplicaEvents(contextWith({ replica, bootstrapper, admission }));
   replica.time = { now: started + afterMs, wall: 0 };
   events.handle({ type: 'electionTimeout' });
   return asked;

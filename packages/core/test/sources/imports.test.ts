@@ -17,6 +17,7 @@ const layers = [
   ['offline'],
   ['node/loop'],
   ['node/config'],
+  ['node/context'],
   ['node/limits', 'node/telemetry'],
   ['node/writes', 'node/reads'],
   ['node/apply'],

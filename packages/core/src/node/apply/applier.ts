@@ -1,4 +1,3 @@
-import type { Clock } from '../../contracts/clock.js';
 import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
@@ -11,6 +10,7 @@ import type { Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../config/codecs.js';
+import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Instrumentation } from '../telemetry/instrumentation.js';
 import type { Proposals } from '../writes/proposer.js';
@@ -41,7 +41,7 @@ interface CaptureRequest {
   readonly reject: (error: unknown) => void;
 }
 
-export interface ApplierParts<C, R, Q, A> {
+export interface ApplierParts<C, R, Q, A> extends NodeContext {
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly codec: Codec<C>;
   readonly runner: MachineRunner<C, R>;
@@ -52,14 +52,12 @@ export interface ApplierParts<C, R, Q, A> {
   readonly sessions: Sessions<R>;
   readonly proposals: Proposals<R>;
   readonly applied: AppliedIndex;
-  readonly clock: Clock;
   readonly stateHashes: StateHashes;
   readonly instrumentation: Instrumentation;
   /** Whether the log cache alone refers to the blocks up to `index`. Absent: never. */
   mayLend?(index: number): boolean;
   onApplied(index: number): void;
   onRestored(snapshot: SnapshotMetadata): void;
-  onFailure(error: RaftError): void;
 }
 
 /**

@@ -1,6 +1,4 @@
-import type { Replica } from '../../consensus/replica.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
@@ -13,12 +11,9 @@ type Digests = Readonly<Record<string, string>>;
 const askAgainMs = 20;
 
 export interface CatchUpCheckParts extends DivergenceParts {
-  readonly replica: Pick<Replica, 'id' | 'configuration'>;
-  readonly options: DivergenceParts['options'] & { readonly electionTimeoutMinMs: number };
   readonly replayGuard: ReplayGuard | null;
   readonly peerRpc: PeerRpc;
   readonly conditions: Conditions;
-  readonly clock: Clock;
 }
 
 /**

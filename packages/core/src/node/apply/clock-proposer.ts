@@ -1,9 +1,9 @@
-import type { Replica } from '../../consensus/replica.js';
 import type { Time } from '../../consensus/state/options.js';
 import { EntryType } from '../../contracts/entry-block.js';
-import type { ClockContext, MachineHooks } from '../../contracts/machine-hooks.js';
+import type { ClockContext } from '../../contracts/machine-hooks.js';
 import { encodeControl } from '../../log/control-entry.js';
 import { FeatureLevel } from '../../log/feature-level.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Driver } from '../loop/driver.js';
 
@@ -13,11 +13,9 @@ export interface WallOffset {
   readonly high: number;
 }
 
-export interface ClockProposerParts {
-  readonly replica: Replica;
+export interface ClockProposerParts extends NodeContext {
   readonly driver: Driver;
   readonly capabilities: Pick<Capabilities, 'use' | 'stated'>;
-  readonly options: { readonly applicationVersion: number; readonly hooks: Pick<MachineHooks, 'onClock'> };
   /** The times of the last entry or snapshot that was found at the start. */
   readonly beforeStart: ClockContext['beforeStart'];
   wallOffsetOf(id: string): WallOffset;

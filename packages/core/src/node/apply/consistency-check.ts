@@ -1,9 +1,5 @@
-import type { Replica } from '../../consensus/replica.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import { replaceAdvice } from '../../util/advice.js';
 import { wholeMachine } from '../config/machine-code.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
@@ -30,15 +26,8 @@ interface Finding {
 }
 
 export interface ConsistencyCheckParts extends DivergenceParts {
-  readonly replica: Replica;
   readonly peerRpc: PeerRpc;
-  readonly clock: Clock;
   readonly applied: { readonly current: number };
-  readonly options: DivergenceParts['options'] & {
-    readonly logger: Logger;
-    readonly electionTimeoutMinMs: number;
-    readonly hooks: Pick<MachineHooks, 'parts'>;
-  };
   readonly stateHashes: StateHashes;
   /** The applied index; null while the state is changing. */
   idleAt(): number | null;
@@ -130,14 +119,14 @@ export class ConsistencyCheck {
    * restarted since.
    */
   private heard({ index, part, agreed }: Finding): void {
-    const { replica, clock, options, onFailure, stateHashes } = this.parts;
+    const { replica, clock, options, logger, onFailure, stateHashes } = this.parts;
     const right = agreed?.ids ?? null;
     const ours = stateHashes.at(index)?.[part] ?? '';
     if (part === 'result' && clock.now() < this.silentUntil) return;
     if (part === 'result') this.silentUntil = clock.now() + repeatAfterMs;
     if (part === 'result' || right === null || ours === '' || ours === agreed?.value) {
       const deploy = `, or a deploy has changed a handler without a new version. See ${divergenceManual}`;
-      options.logger.error(
+      logger.error(
         { index, part, right },
         `state hashes differ between members: the state machine may not be deterministic${options.code.isApplications ? deploy : ''}`,
       );

@@ -1,30 +1,20 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Timer } from '../../contracts/clock.js';
 import { EntryType } from '../../contracts/entry-block.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import { type Control, encodeControl } from '../../log/control-entry.js';
 import { FeatureLevel } from '../../log/feature-level.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { MemberCodes } from '../limits/member-codes.js';
 import type { Driver } from '../loop/driver.js';
 import type { ClockProposer } from './clock-proposer.js';
 
-export interface ControlProposerParts {
-  readonly replica: Replica;
+export interface ControlProposerParts extends NodeContext {
   readonly driver: Driver;
-  readonly clock: Clock;
   readonly clockProposer: Pick<ClockProposer, 'dateAt'>;
   readonly applied: { readonly current: number };
   readonly runner: { readonly version: number; readonly wakeTime: number | undefined };
   readonly capabilities: Pick<Capabilities, 'use'>;
   readonly memberCodes: Pick<MemberCodes, 'isSettling' | 'risingParts' | 'startVersions'>;
-  readonly options: {
-    readonly applicationVersion: number;
-    readonly heartbeatIntervalMs: number;
-    readonly logger: Logger;
-    readonly hooks: Pick<MachineHooks, 'parts'>;
-  };
   /** The application version of a member's code; null while it is not reached. */
   versionOf(id: string): number | null;
 }
@@ -118,12 +108,11 @@ export class ControlProposer {
   }
 
   private append(control: Control): void {
-    const { replica, driver, runner, clock, capabilities, options } = this.parts;
+    const { replica, driver, runner, clock, capabilities, logger } = this.parts;
     const wakeTime = control.kind === 'wake' && this.untilWake() === 0 ? runner.wakeTime! : Number.NaN;
     this.last = { ...this.last, at: clock.now(), wakeTime };
     if (!capabilities.use(FeatureLevel.controlEntries)) {
-      if (!this.hasWarned)
-        options.logger.warn({}, 'the state machine is not woken until every member has feature level 3');
+      if (!this.hasWarned) logger.warn({}, 'the state machine is not woken until every member has feature level 3');
       this.hasWarned = true;
       return;
     }

@@ -1,15 +1,13 @@
 import { RaftError } from '../../contracts/errors.js';
 import { replaceAdvice } from '../../util/advice.js';
-import { type NodeCode, wholeMachine } from '../config/machine-code.js';
+import { wholeMachine } from '../config/machine-code.js';
+import type { NodeContext } from '../context/context.js';
 import type { ReplayGuard } from './replay-guard.js';
 
 export const divergenceManual = 'docs/guides/state-machines.md#members-that-differ';
 
-export interface DivergenceParts {
-  readonly replica: { readonly id: string };
-  readonly options: { readonly code: NodeCode };
+export interface DivergenceParts extends NodeContext {
   readonly replayGuard: Pick<ReplayGuard, 'diverged'> | null;
-  onFailure(error: RaftError): void;
 }
 
 /** Stops a node on which the application's code has made another state than on the majority `right`. */

@@ -1,27 +1,17 @@
 import type { LogEntry } from '../../contracts/entry-block.js';
 import { CommandRejected, RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { MachineHooks, OwnCall } from '../../contracts/machine-hooks.js';
-import type { Codec, EntryContext, StateMachine } from '../../contracts/state-machine.js';
+import type { OwnCall } from '../../contracts/machine-hooks.js';
+import type { EntryContext } from '../../contracts/state-machine.js';
 import { decodeControl } from '../../log/control-entry.js';
 import type { LogPosition } from '../../log/terms.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
 import { sharesMemory } from '../config/codecs.js';
-import { commandTypeOf, lacksCommand, type NodeCode, wholeMachine } from '../config/machine-code.js';
+import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
+import type { NodeOptions } from '../context/context.js';
 import { Outcomes } from './outcomes.js';
 import { type CallOutcome, rejectedOutcome, UnknownCommand } from './own-calls.js';
-
-export interface MachineOptions<C, R> {
-  readonly stateMachine: StateMachine<C, R, never, unknown>;
-  readonly hooks: MachineHooks<C>;
-  readonly codec: Codec<C>;
-  readonly applicationVersion: number;
-  readonly code: NodeCode;
-  readonly skipEntries?: readonly string[];
-  readonly logger: Logger;
-}
 
 function failure({ index, term }: LogEntry, error: unknown, next: string): RaftError {
   const what = `the state machine failed on entry ${index}: ${error instanceof Error ? error.message : String(error)}`;
@@ -49,7 +39,7 @@ export class MachineRunner<C, R> {
   private lastRejection: CommandRejected | undefined;
 
   constructor(
-    private readonly options: MachineOptions<C, R>,
+    private readonly options: NodeOptions<C, R>,
     private readonly log: { readonly replayedTo: number } = { replayedTo: 0 },
   ) {
     const { stateMachine, hooks, code } = options;

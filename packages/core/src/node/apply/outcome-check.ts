@@ -1,5 +1,4 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Logger } from '../../contracts/logger.js';
+import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { Outcomes } from './outcomes.js';
@@ -13,12 +12,10 @@ interface Range {
   readonly to: number;
 }
 
-export interface OutcomeCheckParts {
-  readonly replica: Pick<Replica, 'id' | 'leader'>;
+export interface OutcomeCheckParts extends NodeContext {
   readonly peerRpc: PeerRpc;
   readonly applied: Pick<AppliedIndex, 'current'>;
   readonly outcomes: Outcomes;
-  readonly options: { readonly logger: Logger };
 }
 
 /**
@@ -58,11 +55,11 @@ export class OutcomeCheck {
   }
 
   private compare(leader: string, { from, to, checksum }: Range & { readonly checksum: number }, now: number): void {
-    const { outcomes, options } = this.parts;
+    const { outcomes, logger } = this.parts;
     this.comparedTo = Math.max(this.comparedTo, to);
     if (from < outcomes.first || outcomes.checksum(from, to) === checksum || now < this.silentUntil) return;
     this.silentUntil = now + logEveryMs;
-    options.logger.error(
+    logger.error(
       { from, to, leader },
       `a command from entry ${from} to ${to} had another outcome here than on ${leader}, so their states may differ. The members run different code, or the state machine is not deterministic: see docs/guides/state-machines.md#deploying-a-change`,
     );

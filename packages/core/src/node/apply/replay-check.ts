@@ -1,9 +1,8 @@
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { ReplayRecord } from '../../disk/replay-records.js';
 import type { LogPosition } from '../../log/terms.js';
 import { TimeBudget } from '../../util/time-budget.js';
-import type { NodeCode } from '../config/machine-code.js';
+import type { NodeOptions } from '../context/context.js';
 import { type CallOutcome, describeCall, rejectedOutcome } from './own-calls.js';
 
 const manual = 'see docs/guides/state-machines.md#a-start-that-is-refused';
@@ -11,7 +10,7 @@ const manual = 'see docs/guides/state-machines.md#a-start-that-is-refused';
 const maxNamed = 5;
 
 export interface ReplayCheckParts {
-  readonly options: { readonly code: NodeCode; readonly clock: Pick<Clock, 'now'> };
+  readonly options: NodeOptions;
   digests(): Readonly<Record<string, string>>;
 }
 

@@ -1,12 +1,10 @@
-import type { Clock } from '../../contracts/clock.js';
 import { EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Storage } from '../../contracts/storage.js';
 import { divergedKey } from '../../disk/keys.js';
 import { setRecord } from '../../disk/record.js';
 import { type ReplayRecord, readReplayRecords, removeReplayRecords } from '../../disk/replay-records.js';
 import type { RaftLog } from '../../log/raft-log.js';
-import type { NodeCode } from '../config/machine-code.js';
+import type { NodeOptions } from '../context/context.js';
 import type { MachineRunner } from './machine-runner.js';
 import { ReplayCheck } from './replay-check.js';
 import { ReplayRecorder } from './replay-recorder.js';
@@ -15,12 +13,7 @@ import { ReplayRecorder } from './replay-recorder.js';
 const keptDigests = 16;
 
 export interface ReplayGuardParts {
-  readonly options: {
-    readonly storage: Storage;
-    readonly clock: Pick<Clock, 'now'>;
-    readonly code: NodeCode;
-    readonly checkReplay: boolean;
-  };
+  readonly options: NodeOptions;
   readonly runner: Pick<MachineRunner<never, unknown>, 'takeCall' | 'digests' | 'wasAppliedBefore'>;
   readonly log: RaftLog;
   onFailure(error: unknown): void;

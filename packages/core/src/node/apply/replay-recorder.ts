@@ -1,17 +1,17 @@
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { BatchOp, Storage } from '../../contracts/storage.js';
+import type { BatchOp } from '../../contracts/storage.js';
 import { replayKey } from '../../disk/keys.js';
 import { setRecord } from '../../disk/record.js';
 import { type ReplayRecord, removeReplayRecords } from '../../disk/replay-records.js';
 import type { LogPosition } from '../../log/terms.js';
 import { TimeBudget } from '../../util/time-budget.js';
+import type { NodeOptions } from '../context/context.js';
 
 /** A digest that takes longer would delay the caller's result, so it is left to the next tick. */
 const quickDigestMs = 5;
 
 export interface ReplayRecorderParts {
-  readonly options: { readonly storage: Storage; readonly clock: Pick<Clock, 'now'> };
+  readonly options: NodeOptions;
   /** The index of the latest snapshot. */
   snapshotIndex(): number;
   digests(): Readonly<Record<string, string>>;

@@ -1,22 +1,19 @@
 import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Storage } from '../../contracts/storage.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { StoredState } from '../../disk/load.js';
 import { restoreContext, splitState } from '../../disk/snapshot-format.js';
 import type { SnapshotStore } from '../../disk/snapshot-store.js';
 import { OutcomeJournal } from '../../sessions/outcome-journal.js';
 import { Sessions } from '../../sessions/sessions.js';
-import type { ResolvedOptions } from '../config/options.js';
+import type { NodeOptions } from '../context/context.js';
 import type { MachineRunner } from './machine-runner.js';
 
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
 
 export interface RecoverStateParts<R> {
-  readonly options: Pick<ResolvedOptions<never, R, never, unknown>, 'stateMachine' | 'resultCodec' | 'syncWrites'> & {
-    readonly storage: Storage;
-  };
+  readonly options: NodeOptions<unknown, R>;
   readonly runner: Pick<MachineRunner<never, R>, 'setVersion' | 'replayControl'>;
   readonly durable: DurableLog;
   readonly store: SnapshotStore;

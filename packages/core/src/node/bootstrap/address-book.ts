@@ -1,28 +1,19 @@
-import type { Replica } from '../../consensus/replica.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Clock } from '../../contracts/clock.js';
 import type { Configuration } from '../../contracts/configuration.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { PeerAddress, Transport } from '../../contracts/transport.js';
+import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { isAddress, isDialable } from '../../log/member-checks.js';
 import { isLoopback } from '../../util/loopback.js';
+import type { NodeContext } from '../context/context.js';
 import type { Place } from '../identity/probes.js';
-import type { Emitter } from '../loop/emitter.js';
 import { membershipChanges } from '../membership/diff.js';
 import { type DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 
-export interface AddressBookParts {
-  readonly replica: Replica;
-  readonly transport: Transport;
-  readonly emitter: Emitter;
-  readonly logger: Logger;
-  readonly options: { readonly peers: readonly PeerAddress[]; readonly electionTimeoutMinMs: number };
+export interface AddressBookParts extends NodeContext {
   /** The initial members that this node has accepted, while there is no configuration. */
   accepted(): readonly PeerAddress[];
   /** The only source of addresses before there is a configuration, and the first to show that a member has moved. */
   readonly discoveredPeers: Pick<DiscoveredPeers, 'nodes' | 'find'> | null;
-  readonly clock: Pick<Clock, 'now'>;
   /** Whether messages to the peer arrive. */
   isReached(id: string): boolean;
 }

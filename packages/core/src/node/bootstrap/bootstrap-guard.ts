@@ -1,13 +1,7 @@
-import type { Replica } from '../../consensus/replica.js';
 import type { BootstrapRecord } from '../../contracts/discovery.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
+import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
-
-export interface BootstrapGuardParts {
-  readonly replica: Replica;
-  readonly options: { readonly electionTimeoutMinMs: number; readonly logger: Logger };
-}
 
 /** A failed write is retried after this many minimum election timeouts. */
 const writeEvery = 10;
@@ -25,14 +19,14 @@ export class BootstrapGuard {
 
   constructor(
     private readonly record: BootstrapRecord | undefined,
-    private readonly parts: BootstrapGuardParts,
+    private readonly context: NodeContext,
   ) {
     this.obstacle = record === undefined ? null : `is reading ${record.name} before it bootstraps a cluster: wait`;
   }
 
   poll(now: number): void {
     const { record } = this;
-    const { replica, options } = this.parts;
+    const { replica, options } = this.context;
     if (record === undefined || this.isWritten || this.isPending || now < this.nextAt) return;
     if (replica.hasCluster && replica.leader === null) return;
     this.isPending = true;
@@ -54,14 +48,14 @@ export class BootstrapGuard {
   }
 
   private async write(record: BootstrapRecord, now: number): Promise<void> {
-    const { replica, options } = this.parts;
+    const { replica, options, logger } = this.context;
     try {
       // A cluster of the first release has no UUID.
       await record.write(originOf(replica) || 'unknown');
       this.isWritten = true;
     } catch (error) {
       this.nextAt = now + writeEvery * options.electionTimeoutMinMs;
-      options.logger.warn({ err: error }, `could not record the cluster in ${record.name}; retrying`);
+      logger.warn({ err: error }, `could not record the cluster in ${record.name}; retrying`);
     }
   }
 }

@@ -1,11 +1,11 @@
 import { setMaxListeners } from 'node:events';
-import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Timer } from '../../contracts/clock.js';
 import type { DiscoveredNode, Discovery, DiscoveryChange } from '../../contracts/discovery.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { PeerAddress, Transport } from '../../contracts/transport.js';
+import type { PeerAddress } from '../../contracts/transport.js';
 import { byId } from '../../log/configuration.js';
 import { isLoopback } from '../../util/loopback.js';
+import type { NodeContext } from '../context/context.js';
 import type { Place } from '../identity/probes.js';
 import { GuessedIds } from './guessed-ids.js';
 
@@ -20,44 +20,14 @@ export function isSamePlace(a: Place, b: Place): boolean {
   return a.address === b.address && a.port === b.port;
 }
 
-export interface DiscoveredPeersParts {
+export interface DiscoveredPeersParts extends NodeContext {
   readonly discovery: Discovery;
-  readonly nodeId: string;
-  readonly clusterId: string;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  /** This node's address; known once its transport listens. */
-  address(): Place;
   /** Whether a cluster exists and the node is not a member. */
   isNonMember(id: string): boolean;
   /** A node was added, removed or updated. */
   onChange(): void;
   /** `place` has changed. */
   onMoved(): void;
-}
-
-type DiscoveredPeersOptions = Pick<DiscoveredPeersParts, 'nodeId' | 'clusterId' | 'logger'> & {
-  readonly discovery?: Discovery;
-  readonly transport: Transport;
-};
-
-/** Null without a registry. */
-export function discoveredPeersOf(
-  options: DiscoveredPeersOptions,
-  clock: Clock,
-  members: Pick<DiscoveredPeersParts, 'isNonMember' | 'onChange' | 'onMoved'>,
-): DiscoveredPeers | null {
-  const { discovery, transport, nodeId, clusterId, logger } = options;
-  if (discovery === undefined) return null;
-  return new DiscoveredPeers({
-    discovery,
-    nodeId,
-    clusterId,
-    logger,
-    clock,
-    ...members,
-    address: () => transport.address(),
-  });
 }
 
 /**
@@ -132,12 +102,12 @@ export class DiscoveredPeers {
   }
 
   private async follow(): Promise<void> {
-    const { discovery, nodeId, clusterId, address } = this.parts;
+    const { discovery, nodeId, options, transport } = this.parts;
     if (!this.isStarted) await discovery.start();
     this.isStarted = true;
     if (this.ending.signal.aborted) return;
     if (!this.isRegistered) {
-      await discovery.register({ id: nodeId, ...address(), metadata: { [clusterKey]: clusterId } });
+      await discovery.register({ id: nodeId, ...transport.address(), metadata: { [clusterKey]: options.clusterId } });
     }
     this.isRegistered = true;
     if (!this.hasResponded) for (const node of await discovery.getNodes()) this.apply({ type: 'added', node });
@@ -158,13 +128,13 @@ export class DiscoveredPeers {
   }
 
   private apply({ type, node }: DiscoveryChange): void {
-    const { nodeId, address, logger, isNonMember } = this.parts;
-    if (node.id === nodeId && type !== 'removed' && isLoopback(address())) {
+    const { nodeId, transport, logger, isNonMember } = this.parts;
+    if (node.id === nodeId && type !== 'removed' && isLoopback(transport.address())) {
       this.moveTo(node);
       return;
     }
     const isGuess = node.isIdGuessed === true;
-    const isOwnGuess = isGuess && isSamePlace(node, address());
+    const isOwnGuess = isGuess && isSamePlace(node, transport.address());
     if (!isOwnGuess && this.isForeign(node)) return;
     if (type === 'added' && !isGuess && !this.known.has(node.id) && isNonMember(node.id)) {
       logger.warn({ node: node.id }, 'a non-member is registered; ignored until it requests to join');
@@ -175,7 +145,7 @@ export class DiscoveredPeers {
   }
 
   private update(): void {
-    const { nodeId, address, onChange } = this.parts;
+    const { nodeId, transport, onChange } = this.parts;
     const nodes = this.guessedIds.correct([...this.listed.values()]);
     this.known = new Map(nodes.map(({ id, address, port }) => [id, { id, address, port }]));
     this.suspected = new Set(
@@ -183,7 +153,7 @@ export class DiscoveredPeers {
     );
     const own = this.known.get(nodeId);
     this.known.delete(nodeId);
-    if (own !== undefined && isLoopback(address())) this.moveTo(own);
+    if (own !== undefined && isLoopback(transport.address())) this.moveTo(own);
     onChange();
   }
 
@@ -195,7 +165,8 @@ export class DiscoveredPeers {
 
   /** Registrations under this node's id, or for another cluster, are ignored. */
   private isForeign({ id, address, port, metadata }: DiscoveredNode): boolean {
-    const { nodeId, clusterId, logger } = this.parts;
+    const { nodeId, options, logger } = this.parts;
+    const { clusterId } = options;
     const cluster = metadata?.[clusterKey] ?? clusterId;
     if (id === nodeId) logger.warn({ address, port }, 'another process is registered under this node id; ignored');
     else if (cluster !== clusterId)

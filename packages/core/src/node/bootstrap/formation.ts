@@ -1,16 +1,15 @@
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Timer } from '../../contracts/clock.js';
 import type { Configuration, Member } from '../../contracts/configuration.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { FormationMessage, FormationProposal } from '../../contracts/messages.js';
-import type { Storage } from '../../contracts/storage.js';
-import type { PeerAddress, Transport } from '../../contracts/transport.js';
+import type { PeerAddress } from '../../contracts/transport.js';
 import { formationKey } from '../../disk/keys.js';
 import { encodeRecord, readRecord } from '../../disk/record.js';
 import { isVoter, votersOnly } from '../../log/configuration.js';
 import { makeOrigin } from '../../log/origin.js';
+import type { NodeContext } from '../context/context.js';
 import {
   hasAccepted,
   higherId,
@@ -23,19 +22,10 @@ import {
 
 type Phase = FormationMessage['phase'];
 
-export interface FormationParts {
-  readonly nodeId: string;
+export interface FormationParts extends NodeContext {
   readonly incarnation: string;
   /** Whether the initial members come from a registry. Nodes may then disagree about them for a while. */
   readonly discovers: boolean;
-  readonly storage: Pick<Storage, 'get' | 'set'>;
-  readonly transport: Pick<Transport, 'send'>;
-  readonly clock: Pick<Clock, 'setTimer' | 'wallNow'>;
-  readonly logger: Logger;
-  readonly options: {
-    readonly heartbeatIntervalMs: number;
-    readonly bootstrapExpect?: number;
-  };
   /**
    * The initial members that this node would bootstrap with, including itself; empty while too few are known, or none
    * are configured.
@@ -59,7 +49,6 @@ export interface FormationParts {
   onFormedWithout(peer: string): void;
   /** All members have accepted: this is the first configuration. */
   onFormed(configuration: Configuration, proposedHere: boolean): void;
-  onFailure(error: RaftError): void;
 }
 
 /** A peer's last reported state. */

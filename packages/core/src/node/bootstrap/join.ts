@@ -1,14 +1,11 @@
-import type { RaftTuning } from '../../api/tuning.js';
-import type { Replica } from '../../consensus/replica.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
 import { isDialable } from '../../log/member-checks.js';
 import { sourceOf } from '../../log/origin.js';
 import { isLoopback } from '../../util/loopback.js';
+import type { NodeContext } from '../context/context.js';
 import type { Place } from '../identity/probes.js';
-import type { LeaderRpc } from '../loop/leader-rpc.js';
+import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { isSamePlace } from './discovered-peers.js';
 
@@ -23,13 +20,9 @@ interface JoinResponse {
   readonly refusal: string;
 }
 
-export interface JoiningParts {
-  readonly replica: Replica;
+export interface JoiningParts extends NodeContext {
   readonly peerRpc: PeerRpc;
   readonly leaderRpc: LeaderRpc;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly options: Pick<RaftTuning, 'membershipTimeoutMs' | 'electionTimeoutMaxMs' | 'electionTimeoutMinMs'>;
   address(): Place;
   /** The node was restored from this cluster's backup, so it need not catch up. */
   onRestoredPeer(id: string): void;

@@ -1,21 +1,20 @@
-import type { Clock } from '../../contracts/clock.js';
+import type { Discovery } from '../../contracts/discovery.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import type { Identity } from '../../disk/identity.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable, notDialable } from '../../log/member-checks.js';
-import type { ResolvedOptions } from '../config/options.js';
+import type { NodeContext } from '../context/context.js';
 import type { Admission } from '../identity/admission-client.js';
 import type { Place } from '../identity/probes.js';
 import { type PeerReport, Probes } from '../identity/probes.js';
+import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { Driver } from '../loop/driver.js';
-import type { Emitter } from '../loop/emitter.js';
-import type { LeaderRpc } from '../loop/leader-rpc.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { UnlistedMembers } from '../membership/unlisted-members.js';
 import { AddressBook } from './address-book.js';
 import { BootstrapGuard } from './bootstrap-guard.js';
-import { type DiscoveredPeers, discoveredPeersOf, isSamePlace } from './discovered-peers.js';
+import { DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 import { Formation } from './formation.js';
 import { initialMembersOf } from './initial-members.js';
 import { Joining } from './join.js';
@@ -25,14 +24,10 @@ import { Rejoining } from './rejoin.js';
 import { RestoredStart } from './restored-start.js';
 import { Search } from './search.js';
 
-export interface BootstrapperParts {
-  readonly options: Omit<ResolvedOptions<never, never, never, never>, 'codec' | 'resultCodec' | 'stateMachine'>;
+export interface BootstrapperParts extends NodeContext {
   readonly identity: Identity;
   readonly held: HeldStart | null;
-  readonly replica: Driver['replica'];
   readonly driver: Driver;
-  readonly clock: Clock;
-  readonly emitter: Emitter;
   readonly peerRpc: PeerRpc;
   readonly leaderRpc: LeaderRpc;
   readonly admission: Admission;
@@ -41,7 +36,6 @@ export interface BootstrapperParts {
   onRestoredPeer(id: string): void;
   onHealthChanged(): void;
   onRemoved(): void;
-  onFailure(error: unknown): void;
 }
 
 /**
@@ -65,20 +59,13 @@ export class Bootstrapper {
   private readonly mismatches = new Map<string, string>();
 
   constructor(private readonly parts: BootstrapperParts) {
-    const { options, replica, clock, admission } = parts;
-    const { transport, logger } = options;
-    this.discoveredPeers = discoveredPeersOf(options, clock, {
-      isNonMember: (id) => this.members.isNonMember(id),
-      onChange: () => this.members.syncPeers(),
-      onMoved: () => {
-        if (replica.leader !== null) this.joining.announceAddress();
-      },
-    });
+    const { options, transport, admission } = parts;
+    this.discoveredPeers = options.discovery === undefined ? null : this.makeDiscoveredPeers(options.discovery);
     const accepted = (): readonly PeerAddress[] => this.formation.accepted;
-    this.members = new AddressBook({ ...parts, transport, logger, accepted, discoveredPeers: this.discoveredPeers });
+    this.members = new AddressBook({ ...parts, accepted, discoveredPeers: this.discoveredPeers });
     // Any member forwards join requests, with or without a registry.
     const advertised = (): Place => this.discoveredPeers?.place ?? transport.address();
-    this.joining = new Joining({ ...parts, logger, address: advertised });
+    this.joining = new Joining({ ...parts, address: advertised });
     const listed = (): string[] => this.registered.map(({ id }) => id);
     const onUnsupported = (peer: string): void => this.joining.ask(peer);
     const rejoining = new Rejoining({ ...parts, address: advertised, listed, onUnsupported });
@@ -107,8 +94,7 @@ export class Bootstrapper {
       onStarted: () => admission.start(),
     });
     this.agreement = new PeerAgreement({
-      replica,
-      options,
+      ...parts,
       probes,
       discovered: () => this.registered,
       hasIncarnationMismatch: (id) => this.hasIncarnationMismatch(id),
@@ -213,15 +199,27 @@ export class Bootstrapper {
 
   /** On one machine a wildcard works like loopback, so it is no error. */
   private reportWildcards(): void {
-    const { options, replica } = this.parts;
-    const places = [...options.peers, { id: replica.id, ...options.transport.address() }];
+    const { options, transport, logger, replica } = this.parts;
+    const places = [...options.peers, { id: replica.id, ...transport.address() }];
     const wildcards = new Map(places.filter(({ address }) => !isDialable(address)).map((one) => [one.id, one.address]));
-    for (const [id, address] of wildcards) options.logger.warn({ peer: id }, notDialable(id, address));
+    for (const [id, address] of wildcards) logger.warn({ peer: id }, notDialable(id, address));
+  }
+
+  private makeDiscoveredPeers(discovery: Discovery): DiscoveredPeers {
+    return new DiscoveredPeers({
+      ...this.parts,
+      discovery,
+      isNonMember: (id) => this.members.isNonMember(id),
+      onChange: () => this.members.syncPeers(),
+      onMoved: () => {
+        if (this.parts.replica.leader !== null) this.joining.announceAddress();
+      },
+    });
   }
 
   private makeFormation(advertised: () => Place): Formation {
-    const { options, identity, replica, driver, clock, emitter, admission, onRemoved, onFailure } = this.parts;
-    const { transport, storage, logger, discovery, peers, autoJoin } = options;
+    const { options, identity, replica, driver, emitter, admission, onRemoved } = this.parts;
+    const { discovery, peers, autoJoin } = options;
     const { nodeId, incarnation } = identity;
     const allNodes = (): readonly PeerAddress[] => [{ id: nodeId, ...advertised() }, ...this.registered];
     const isBarred = (): boolean =>
@@ -230,17 +228,12 @@ export class Bootstrapper {
     const initialMembers = (): readonly PeerAddress[] =>
       isBarred() ? [] : this.withReachedAddress(initialMembersOf(options, allNodes, (id) => this.isSuspected(id)));
     return new Formation({
-      nodeId,
+      ...this.parts,
       incarnation,
       discovers: discovery !== undefined && peers.length === 0,
       initialMembers,
       mayPropose: () => initialMembers().every(({ id }) => id === nodeId || this.probes.of(id).hasResponded),
       discoveredPeers: () => this.registered,
-      storage,
-      transport,
-      clock,
-      logger,
-      options,
       isFormed: () => replica.log.lastIndex > 0 || !replica.log.isWhole || identity.formerly.length > 0,
       onFormedWithout: (peer) => {
         admission.onMessageFrom(peer);
@@ -258,7 +251,6 @@ export class Bootstrapper {
       onRemoved: () => {
         if (this.rejoining === null) onRemoved();
       },
-      onFailure,
     });
   }
 }

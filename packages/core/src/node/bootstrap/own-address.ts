@@ -1,21 +1,14 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable } from '../../log/member-checks.js';
 import { isLoopback } from '../../util/loopback.js';
+import type { NodeContext } from '../context/context.js';
 import type { Place } from '../identity/probes.js';
-import type { LeaderRpc } from '../loop/leader-rpc.js';
+import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import { isSamePlace } from './discovered-peers.js';
 
-export interface OwnAddressParts {
-  readonly replica: Replica;
+export interface OwnAddressParts extends NodeContext {
   readonly leaderRpc: LeaderRpc;
-  readonly options: {
-    readonly peers: readonly PeerAddress[];
-    readonly logger: Logger;
-    readonly membershipTimeoutMs: number;
-  };
   /** What the transport advertises. */
   advertised(): Place;
 }
@@ -56,19 +49,19 @@ export class OwnAddress {
   }
 
   private update({ address, port }: Place): void {
-    const { replica, leaderRpc, options } = this.parts;
+    const { replica, leaderRpc, options, logger } = this.parts;
     const stored = memberOf(replica.configuration, replica.id);
     if (this.isUpdating || replica.leader === null || stored === undefined || isSamePlace(stored, { address, port }))
       return;
     this.isUpdating = true;
-    options.logger.info(
+    logger.info(
       { before: `${stored.address}:${stored.port}`, now: `${address}:${port}` },
       'updating the address of this node',
     );
     leaderRpc
       .call('updateNode', { id: replica.id, address, port }, options.membershipTimeoutMs, true)
       // The next response from a member retries this.
-      .catch((error: unknown) => options.logger.debug({ err: error }, 'the address was not updated'))
+      .catch((error: unknown) => logger.debug({ err: error }, 'the address was not updated'))
       .finally(() => {
         this.isUpdating = false;
       });

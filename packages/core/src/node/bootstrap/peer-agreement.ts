@@ -1,20 +1,13 @@
 import type { ClusterWarning } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
+import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Probes } from '../identity/probes.js';
 import { isSamePlace } from './discovered-peers.js';
 
-export interface PeerAgreementParts {
-  readonly replica: Replica;
+export interface PeerAgreementParts extends NodeContext {
   readonly probes: Pick<Probes, 'of'>;
-  readonly options: {
-    readonly peers: readonly PeerAddress[];
-    readonly logger: Logger;
-    readonly electionTimeoutMaxMs: number;
-  };
   discovered(): readonly PeerAddress[];
   /** Whether a node with another incarnation runs under this member's id. */
   hasIncarnationMismatch(id: string): boolean;
@@ -37,7 +30,7 @@ export class PeerAgreement {
   constructor(private readonly parts: PeerAgreementParts) {}
 
   poll(now: number): void {
-    const { replica, options, onChange } = this.parts;
+    const { replica, options, logger, onChange } = this.parts;
     // The comparison is the largest part of an idle tick, so it is rare while a running cluster has no findings.
     const isCalm = this.since.size === 0 && replica.leader !== null;
     if (isCalm && now - this.comparedAt < options.electionTimeoutMaxMs) return;
@@ -52,7 +45,7 @@ export class PeerAgreement {
     const added = lasting.filter(({ message }) => !this.warnings.some((known) => known.message === message));
     if (added.length === 0 && lasting.length === this.warnings.length) return;
     this.warnings = lasting;
-    for (const { peer, message, nextStep } of added) options.logger.warn({ peer }, `${message}: ${nextStep}`);
+    for (const { peer, message, nextStep } of added) logger.warn({ peer }, `${message}: ${nextStep}`);
     onChange();
   }
 

@@ -1,13 +1,11 @@
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
 import { memberOf } from '../../log/configuration.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Place } from '../identity/probes.js';
+import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import { statusOf } from '../loop/failure-detector.js';
-import type { LeaderRpc } from '../loop/leader-rpc.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { planReset } from '../membership/changes.js';
 import { type ChangingParts, tryChange } from '../membership/try-change.js';
@@ -24,13 +22,6 @@ type RejoinResponse = { readonly refusal: string } | null;
 export interface RejoiningParts extends ChangingParts {
   readonly peerRpc: PeerRpc;
   readonly leaderRpc: LeaderRpc;
-  readonly clock: Clock;
-  readonly options: {
-    readonly autoRejoin?: boolean;
-    readonly electionTimeoutMaxMs: number;
-    readonly membershipTimeoutMs: number;
-    readonly logger: Logger;
-  };
   address(): Place;
   /** The ids of the other nodes in the registry. */
   listed(): readonly string[];
@@ -57,7 +48,7 @@ export class Rejoining {
 
   /** Asks every listed node, because this one does not know the leader. */
   ask(): void {
-    const { replica, peerRpc, clock, options, address, listed, onUnsupported } = this.parts;
+    const { replica, peerRpc, clock, options, logger, address, listed, onUnsupported } = this.parts;
     if (clock.now() < this.askedAt + options.electionTimeoutMaxMs) return;
     this.askedAt = clock.now();
     const data = replica.hasCluster ? { origin: originOf(replica), term: replica.term } : null;
@@ -67,7 +58,7 @@ export class Rejoining {
         if (response === null || response.refusal === this.refusal) return;
         const { refusal } = response;
         this.refusal = refusal;
-        if (refusal !== '') options.logger.warn({ peer, refusal }, 'the cluster did not add this node yet; retrying');
+        if (refusal !== '') logger.warn({ peer, refusal }, 'the cluster did not add this node yet; retrying');
       };
       peerRpc.ask(peer, 'rejoin', request, answered, () => onUnsupported(peer));
     }
@@ -94,7 +85,7 @@ export class Rejoining {
   }
 
   private replace(id: string, place: Place): string {
-    const { replica, clock, options } = this.parts;
+    const { replica, clock, logger } = this.parts;
     // A second process under the id of a running member must not take its vote away.
     if (statusOf(replica, id, clock.now()) !== 'failed') {
       return `member '${id}' was recently running with its data; it is replaced once it counts as failed`;
@@ -102,7 +93,7 @@ export class Rejoining {
     let refusal = 'the membership cannot be changed at the moment';
     tryChange(this.parts, planReset(id, place), () => {
       refusal = '';
-      options.logger.warn({ peer: id }, 'a member has lost its storage, and is replaced by an empty learner');
+      logger.warn({ peer: id }, 'a member has lost its storage, and is replaced by an empty learner');
     });
     return refusal;
   }

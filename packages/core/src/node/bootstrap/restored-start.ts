@@ -1,25 +1,20 @@
-import type { Replica } from '../../consensus/replica.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { Storage } from '../../contracts/storage.js';
 import { unstartedKey } from '../../disk/keys.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { sourceOf } from '../../log/origin.js';
 import { isAfter } from '../../log/terms.js';
+import type { NodeContext } from '../context/context.js';
 import type { PeerReport, Probes } from '../identity/probes.js';
 import type { Driver } from '../loop/driver.js';
 
-export interface RestoredStartParts {
-  readonly replica: Replica;
+export interface RestoredStartParts extends NodeContext {
   readonly driver: Pick<Driver, 'input' | 'time'>;
   readonly probes: Pick<Probes, 'of'>;
-  readonly options: { readonly storage: Storage; readonly logger: Logger; readonly electionTimeoutMaxMs: number };
   /** The configured and discovered peers; null while the registry has not answered. */
   peers(): readonly string[] | null;
   /** Asks a member of the cluster that was restored from `source` to add this node. */
   join(peer: string, source: string): void;
   onStarted(): void;
-  onFailure(error: unknown): void;
 }
 
 interface Obstacle {
@@ -93,7 +88,7 @@ export class RestoredStart {
     const isOverdue = now - this.since > 5 * this.parts.options.electionTimeoutMaxMs;
     if (obstacle.reason === this.logged || !(obstacle.isConflict || isOverdue)) return;
     this.logged = obstacle.reason;
-    this.parts.options.logger[obstacle.isConflict ? 'error' : 'warn']({}, `this node ${this.why}`);
+    this.parts.logger[obstacle.isConflict ? 'error' : 'warn']({}, `this node ${this.why}`);
   }
 
   private withoutRegistry(): Obstacle | null {
@@ -172,8 +167,8 @@ export class RestoredStart {
   }
 
   private start({ firstBlock }: HeldStart): void {
-    const { options, driver, replica, onStarted, onFailure } = this.parts;
-    this.starting = options.storage.delete(unstartedKey, { sync: true }).then(() => {
+    const { storage, driver, replica, onStarted, onFailure } = this.parts;
+    this.starting = storage.delete(unstartedKey, { sync: true }).then(() => {
       if (this.held === null) return;
       this.held = null;
       if (firstBlock !== null) driver.input(() => replica.startRestored(firstBlock, driver.time()));

@@ -1,22 +1,11 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Discovery, DiscoveryDescription } from '../../contracts/discovery.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { DiscoveryDescription } from '../../contracts/discovery.js';
 import { isLoopback, isRemote } from '../../util/loopback.js';
+import type { NodeContext } from '../context/context.js';
 import type { Place } from '../identity/probes.js';
 import type { BootstrapGuard } from './bootstrap-guard.js';
 import type { DiscoveredPeers } from './discovered-peers.js';
 
-export interface SearchParts {
-  readonly replica: Replica;
-  readonly options: {
-    readonly discovery?: Discovery;
-    readonly peers: readonly PeerAddress[];
-    readonly bootstrapExpect?: number;
-    readonly autoJoin: boolean;
-    readonly electionTimeoutMaxMs: number;
-    readonly logger: Logger;
-  };
+export interface SearchParts extends NodeContext {
   readonly discoveredPeers: DiscoveredPeers | null;
   readonly guard: Pick<BootstrapGuard, 'obstacle'>;
   /** A member of a cluster that this node has found. */
@@ -68,11 +57,11 @@ export class Search {
 
   /** Logs each reason once, if it lasts longer than the nodes usually need to start. */
   poll(now: number): void {
-    const { replica, options } = this.parts;
+    const { replica, options, logger } = this.parts;
     const { why } = this;
     if (why !== this.last.why) this.last = { why, logAt: now + 2 * options.electionTimeoutMaxMs };
     if (why === null || now < this.last.logAt) return;
     this.last = { why, logAt: Number.POSITIVE_INFINITY };
-    options.logger.warn({}, `${replica.id} ${why}`);
+    logger.warn({}, `${replica.id} ${why}`);
   }
 }

@@ -1,9 +1,7 @@
-import type { HealthProbe } from '../../api/health.js';
+import type { HealthFinding, HealthProbe } from '../../api/health.js';
 import type { ClusterInfo } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { RaftError } from '../../contracts/errors.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
-import type { ResolvedOptions } from '../config/options.js';
+import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import { certificatesCheck } from './checks/certificates.js';
@@ -17,53 +15,39 @@ import { replicationLagCheck } from './checks/replication-lag.js';
 import { storageCheck } from './checks/storage.js';
 import { transportCheck } from './checks/transport.js';
 
-export interface CheckedNode<C, R, Q, A> {
-  readonly options: ResolvedOptions<C, R, Q, A>;
-  readonly runtime: {
-    readonly replica: Replica;
-    readonly nodeMonitor: NodeMonitor;
-    readonly applied: AppliedIndex;
-    readonly bootstrapper: Pick<Bootstrapper, 'agreement'>;
-    onFailure(error: RaftError): void;
-  };
+export interface BuiltInChecksParts extends NodeContext {
+  readonly nodeMonitor: NodeMonitor;
+  readonly applied: AppliedIndex;
+  readonly bootstrapper: Pick<Bootstrapper, 'agreement'>;
   clusterInfo(): ClusterInfo;
   why(): string;
 }
 
 /** The checks that every node has, by their names. */
-export function builtInChecks<C, R, Q, A>(node: CheckedNode<C, R, Q, A>): Readonly<Record<string, HealthProbe>> {
-  const { options, runtime, clusterInfo, why } = node;
-  const { storage, transport, clock } = options;
-  const { replica, nodeMonitor, applied } = runtime;
-  const { peers } = nodeMonitor;
-  const others = (): readonly string[] => replica.others();
+export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string, HealthProbe>> {
+  const { clock, nodeMonitor, applied, bootstrapper, clusterInfo, why } = parts;
   return {
-    'raft-node': () => raftNode(runtime, why),
+    'raft-node': () => raftNode(parts),
     quorum: quorumCheck({ clusterInfo, why }),
-    membership: membershipCheck(runtime.bootstrapper.agreement),
-    storage: storageCheck({
-      storage,
-      options,
-      writingForMs: () => Math.max(0, clock.now() - replica.writes.writingSince),
-      onFailure: (error) => runtime.onFailure(error),
-    }),
-    transport: transportCheck({ peers, clock, others }),
+    membership: membershipCheck(bootstrapper.agreement),
+    storage: storageCheck(parts),
+    transport: transportCheck(parts, nodeMonitor.peers),
     'replication-lag': replicationLagCheck({
       clusterInfo,
       applyLagMs: () => nodeMonitor.commitTimes.since(applied.current, clock.now()),
     }),
-    'disk-space': diskSpaceCheck(storage, options),
-    'event-loop': eventLoopCheck({ options, delayMs: () => nodeMonitor.loopDelay.percentile(0.99) }),
-    clock: clockCheck({ peers, options, others }),
-    memory: memoryCheck({ memory: nodeMonitor.memory, options }),
+    'disk-space': diskSpaceCheck(parts),
+    'event-loop': eventLoopCheck(parts, () => nodeMonitor.loopDelay.percentile(0.99)),
+    clock: clockCheck(parts, nodeMonitor.peers),
+    memory: memoryCheck(parts, nodeMonitor.memory),
     quota: () => nodeMonitor.quota.finding(),
-    certificates: certificatesCheck(transport, clock),
+    certificates: certificatesCheck(parts),
   };
 }
 
 /** Whether the node participates: it belongs to a cluster, is admitted, and is not installing a snapshot. */
-function raftNode({ replica }: { readonly replica: Replica }, why: () => string) {
+function raftNode({ replica, why }: BuiltInChecksParts): HealthFinding {
   const takesPart = replica.hasCluster && replica.admitted && replica.installing === null;
   const message = why();
-  return takesPart ? ({ level: 'healthy', message } as const) : ({ level: 'degraded', message } as const);
+  return { level: takesPart ? 'healthy' : 'degraded', message };
 }

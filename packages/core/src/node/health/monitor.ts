@@ -1,21 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import type { HealthCheck, HealthProbe, HealthStatus } from '../../api/health.js';
-import type { RaftTuning } from '../../api/tuning.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
-import type { Logger } from '../../contracts/logger.js';
+import type { Timer } from '../../contracts/clock.js';
+import type { NodeOptions } from '../context/context.js';
 import type { Emitter } from '../loop/emitter.js';
 import { runProbe } from './run-probe.js';
 import { HealthTracker, worstOf } from './thresholds.js';
-
-type Options = Pick<
-  RaftTuning,
-  | 'heartbeatIntervalMs'
-  | 'electionTimeoutMaxMs'
-  | 'healthCheckIntervalMs'
-  | 'healthCheckTimeoutMs'
-  | 'unhealthyThreshold'
-  | 'healthyThreshold'
-> & { readonly clock: Clock; readonly logger: Logger };
 
 export type HealthResults = Pick<HealthStatus, 'status' | 'checks' | 'lastCheck'>;
 
@@ -40,7 +29,7 @@ export class HealthMonitor {
   private controller = new AbortController();
 
   constructor(
-    private readonly options: Options,
+    private readonly options: NodeOptions,
     private readonly emitter: Emitter,
   ) {}
 

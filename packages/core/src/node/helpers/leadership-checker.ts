@@ -1,5 +1,4 @@
-import { NoQuorumError } from '../../contracts/errors.js';
-import { leaderElsewhere } from '../loop/error-factories.js';
+import { NoLeaderError, NoQuorumError, NotLeaderError } from '../../contracts/errors.js';
 import { quorumLack } from '../loop/failure-detector.js';
 import type { RaftNode } from '../raft-node.js';
 
@@ -29,9 +28,10 @@ export class LeadershipChecker {
   requireLeader(): void {
     const { nodeId, isLeader, leader: leaderId } = this.node;
     if (isLeader) return;
+    if (leaderId === null) throw new NoLeaderError();
     const member = this.node.clusterInfo().nodes.find(({ id }) => id === leaderId);
     const leaderAddress = member === undefined ? null : `${member.address}:${member.port}`;
-    throw leaderElsewhere({ nodeId, leaderId, leaderAddress });
+    throw new NotLeaderError({ nodeId, leaderId, leaderAddress });
   }
 
   /** Throws a `NoQuorumError` unless `clusterInfo().hasQuorum`. Only the leader can name the missing voters. */

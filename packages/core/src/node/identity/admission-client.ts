@@ -1,14 +1,13 @@
-import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import { parseBootId } from '../../consensus/state/peer-identity.js';
 import { majority, quorumValue } from '../../consensus/state/quorum.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Timer } from '../../contracts/clock.js';
 import type { Configuration } from '../../contracts/configuration.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
 import { newerFormat } from '../../contracts/newer-format.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import {
@@ -25,20 +24,11 @@ import type { OwnBoot } from './own-boot.js';
 /** How many rounds of requests the remaining members have to object after a majority has accepted. */
 const graceRounds = 2;
 
-export interface AdmissionParts {
-  readonly replica: Replica;
+export interface AdmissionParts extends NodeContext {
   readonly peerRpc: PeerRpc;
-  readonly clock: Clock;
-  readonly logger: Logger;
   readonly life: Pick<OwnBoot, 'name' | 'boot' | 'previous' | 'admitted'>;
   readonly formerly: readonly string[];
   readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
-  readonly retryAfterMs: number;
-  /** Writes were synced before they were acknowledged, so no acknowledged entry can be missing. */
-  readonly syncWrites: boolean;
-  /** With empty storage, this node waits to replace the member that has its id, instead of stopping. */
-  readonly awaitsReplacement?: boolean;
-  onRejected(error: RaftError): void;
 }
 
 /**
@@ -53,12 +43,15 @@ export class Admission {
   private readonly nonMembers = new Set<string>();
   /** When each such sender was last sent an admission request. */
   private readonly askedAt = new Map<string, number>();
+  private readonly retryAfterMs: number;
   private rounds = 0;
   private accepted = false;
   private timer: Timer | null = null;
   private stopped = false;
 
-  constructor(private readonly parts: AdmissionParts) {}
+  constructor(private readonly parts: AdmissionParts) {
+    this.retryAfterMs = parts.options.heartbeatIntervalMs;
+  }
 
   get granted(): boolean {
     return this.parts.replica.admitted;
@@ -80,10 +73,9 @@ export class Admission {
    * responds.
    */
   onMessageFrom(id: string): void {
-    const { clock, retryAfterMs } = this.parts;
-    const now = clock.now();
+    const now = this.parts.clock.now();
     const hasResponded = this.nonMembers.has(id) && this.knows(id);
-    if (hasResponded || now - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) < retryAfterMs) return;
+    if (hasResponded || now - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) < this.retryAfterMs) return;
     this.nonMembers.add(id);
     this.askedAt.set(id, now);
     this.ask(id);
@@ -125,7 +117,7 @@ export class Admission {
     const { allNodes } = this;
     if (allNodes.size > 0) this.rounds++;
     for (const id of allNodes) this.ask(id);
-    this.timer = this.parts.clock.setTimer(() => this.tick(), this.parts.retryAfterMs);
+    this.timer = this.parts.clock.setTimer(() => this.tick(), this.retryAfterMs);
   }
 
   private ask(id: string): void {
@@ -170,9 +162,10 @@ export class Admission {
    * Whether a leader counted entries that this node lacks. What an older leader counted may have been replaced since.
    */
   private hasLostEntries(counted: number, inTerm: number): boolean {
-    const { replica, syncWrites } = this.parts;
+    const { replica, options } = this.parts;
     const end = replica.log.promised ?? { index: replica.log.lastIndex };
-    if (counted === 0 || !syncWrites || inTerm < replica.term) return false;
+    // Without synced writes, a crash may lose acknowledged entries, so their absence proves nothing.
+    if (counted === 0 || !options.syncWrites || inTerm < replica.term) return false;
     return inTerm > replica.term || counted > end.index;
   }
 
@@ -203,7 +196,7 @@ export class Admission {
 
   private reject(rejection: RaftError): void {
     this.stop();
-    this.parts.onRejected(rejection);
+    this.parts.onFailure(rejection);
   }
 
   /**
@@ -246,7 +239,7 @@ export class Admission {
    * majority to stop an admitted node.
    */
   private rejection(): RaftError | null {
-    const { replica, awaitsReplacement } = this.parts;
+    const { replica, options } = this.parts;
     const { id: self, configuration } = replica;
     const says = (id: string, ruling: AdmissionResult): boolean => this.responses.get(id) === ruling;
     const witness = [...this.responses.keys()].find((id) => says(id, 'outdated'));
@@ -260,7 +253,8 @@ export class Admission {
       if (!this.granted && (isEarly || others.some((id) => says(id, 'accepted')))) continue;
       for (const ruling of ['otherData', 'otherCluster'] as const) {
         const against = others.filter((id) => says(id, ruling));
-        const waits = ruling === 'otherData' && awaitsReplacement === true && !replica.hasCluster;
+        // With `autoRejoin`, a node with empty storage waits to replace the member that has its id.
+        const waits = ruling === 'otherData' && options.autoRejoin === true && !replica.hasCluster;
         if (against.length >= enough && !waits) return rejections[ruling](self, against);
       }
     }

@@ -3,12 +3,12 @@ import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
 import { type PeerIdentity, parseBootId } from '../../consensus/state/peer-identity.js';
 import type { Configuration } from '../../contracts/configuration.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { Boot } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
 import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import { isAfter, type LogPosition } from '../../log/terms.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { KnownBoots } from './known-boots.js';
@@ -72,12 +72,10 @@ export interface AdmissionResponse {
   readonly capabilities?: StatedCapabilities;
 }
 
-export interface AdmissionServerParts {
-  readonly replica: Replica;
+export interface AdmissionServerParts extends NodeContext {
   readonly knownBoots: KnownBoots;
   readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'stated' | 'suffices' | 'learn'>;
-  readonly logger: Logger;
   onHardStateLost(id: string, incarnation: string): void;
   /** A node with another incarnation has started under the id of the member with this incarnation. */
   onMismatch(id: string, expected: string): void;

@@ -1,12 +1,12 @@
-import type { Replica } from '../../consensus/replica.js';
 import { type PeerIdentity, parseBootId, peerIdentityOf } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { BatchOp, KeyValue, Storage } from '../../contracts/storage.js';
+import type { BatchOp, KeyValue } from '../../contracts/storage.js';
 import type { Sender } from '../../contracts/transport.js';
 import type { Boot } from '../../disk/identity.js';
 import { peerId, peerKey, peersEnd, peersStart } from '../../disk/keys.js';
 import { decodeRecord, isCorruption, setRecord } from '../../disk/record.js';
 import { memberOf } from '../../log/configuration.js';
+import type { NodeContext } from '../context/context.js';
 
 /** The stored record of a peer: its last admitted boot, and the highest boot epoch that it has reported. */
 interface PeerRecord {
@@ -26,12 +26,6 @@ interface Known {
 /** How many non-members are remembered, latest first. Initial members and joining nodes start as non-members. */
 const maxNonMembers = 100;
 
-export interface KnownBootsParts {
-  readonly storage: Storage;
-  readonly replica: Pick<Replica, 'configuration'>;
-  onFailure(error: RaftError): void;
-}
-
 /**
  * The latest boot of each peer. Messages from earlier boots are stale and ignored: what they acknowledged may have been
  * lost with their data. See docs/internals/identity.md.
@@ -40,7 +34,7 @@ export class KnownBoots {
   private readonly known = new Map<string, Known>();
   private stopped = false;
 
-  constructor(private readonly parts: KnownBootsParts) {}
+  constructor(private readonly context: NodeContext) {}
 
   /** An unreadable record counts as missing: that peer's next boot is then accepted with any boot epoch. */
   async load(): Promise<void> {
@@ -53,7 +47,7 @@ export class KnownBoots {
   /** A storage with its own checksums fails a whole range for one corrupt record. */
   private async records(): Promise<readonly KeyValue[]> {
     try {
-      return await this.parts.storage.getRange(peersStart, peersEnd);
+      return await this.context.storage.getRange(peersStart, peersEnd);
     } catch (error) {
       if (isCorruption(error)) return [];
       throw error;
@@ -83,7 +77,7 @@ export class KnownBoots {
 
   /** The member's incarnation in the configuration; empty if there is none. */
   incarnationOf(id: string): string {
-    return memberOf(this.parts.replica.configuration, id)?.incarnation ?? '';
+    return memberOf(this.context.replica.configuration, id)?.incarnation ?? '';
   }
 
   /** Whether this storage is known to have been further than it reports: in a boot unknown to it, or in this one. */
@@ -115,7 +109,7 @@ export class KnownBoots {
 
   /** The non-members to evict for a new one. The table is bounded because a peer can use any number of ids. */
   private expendable(newcomer: string): string[] {
-    const { configuration } = this.parts.replica;
+    const { configuration } = this.context.replica;
     if (this.known.has(newcomer) || this.known.size < maxNonMembers) return [];
     const nonMembers = [...this.known.keys()].filter((id) => memberOf(configuration, id) === undefined);
     return nonMembers.slice(0, Math.max(0, nonMembers.length + 1 - maxNonMembers));
@@ -124,9 +118,9 @@ export class KnownBoots {
   private write(id: string, record: PeerRecord, forgotten: readonly string[]): Promise<void> {
     for (const nonMember of forgotten) this.known.delete(nonMember);
     const ops: BatchOp[] = forgotten.map((nonMember) => ({ type: 'delete', key: peerKey(nonMember) }));
-    const written = this.parts.storage.batch([...ops, setRecord(peerKey(id), record)], { sync: true });
+    const written = this.context.storage.batch([...ops, setRecord(peerKey(id), record)], { sync: true });
     written.catch((error: unknown) => {
-      if (!this.stopped) this.parts.onFailure(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
+      if (!this.stopped) this.context.onFailure(RaftError.from(error, 'RAFT_STORAGE_FAILED'));
     });
     return written;
   }

@@ -1,15 +1,10 @@
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Storage } from '../../contracts/storage.js';
 import { type Boot, type Identity, writeIdentity } from '../../disk/identity.js';
+import type { NodeContext } from '../context/context.js';
 
-export interface OwnBootParts {
-  readonly storage: Storage;
-  readonly clock: Clock;
-  readonly renewalMs: number;
+export interface OwnBootParts extends NodeContext {
   /** A raised boot epoch is durable, and may be announced. */
   onRaised(): void;
-  onFailure(error: RaftError): void;
 }
 
 /** This node's current boot, as stored. Its boot epoch is raised periodically. */
@@ -46,15 +41,15 @@ export class OwnBoot {
   }
 
   private renewLater(): void {
-    const { clock, renewalMs, onRaised } = this.parts;
-    if (renewalMs === 0) return;
+    const { clock, options, onRaised } = this.parts;
+    if (options.identityRenewalMs === 0) return;
     clock.setTimer(() => {
       const { name, boot } = this.identity.life;
       this.write({ ...this.identity, life: { name, boot: boot + 1 } }, () => {
         onRaised();
         this.renewLater();
       });
-    }, renewalMs);
+    }, options.identityRenewalMs);
   }
 
   private write(identity: Identity & { readonly life: Boot }, then: () => void): void {

@@ -1,15 +1,11 @@
-import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Clock } from '../../contracts/clock.js';
-import type { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { ConsensusMessage, MessageType } from '../../contracts/messages.js';
-import type { Storage } from '../../contracts/storage.js';
 import type { LocalIdentity, Sender } from '../../contracts/transport.js';
 import type { Boot, Identity } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { Admission } from './admission-client.js';
@@ -17,17 +13,13 @@ import { AdmissionServer } from './admission-server.js';
 import { KnownBoots } from './known-boots.js';
 import { OwnBoot } from './own-boot.js';
 
-export interface PeerGateParts {
-  readonly options: RaftTuning & { readonly storage: Storage; readonly logger: Logger; readonly autoRejoin?: boolean };
+export interface PeerGateParts extends NodeContext {
   readonly identity: Identity & { readonly life: Boot };
-  readonly replica: Replica;
   readonly peerRpc: PeerRpc;
-  readonly clock: Clock;
   readonly capabilities: Capabilities;
   /** On the leader: a member has lost its hard state, and continues as `incarnation`. */
   onHardStateLost(id: string, incarnation: string): void;
   onMismatch(id: string, expected: string): void;
-  onFailure(error: RaftError): void;
 }
 
 const leaderMessages: ReadonlySet<MessageType> = new Set(['appendRequest', 'heartbeatRequest', 'snapshotRequest']);
@@ -50,34 +42,12 @@ export class PeerGate {
   private readonly life: OwnBoot;
 
   constructor(private readonly parts: PeerGateParts) {
-    const { options, identity, replica, peerRpc, clock, capabilities, onHardStateLost, onFailure } = parts;
-    const { storage, logger, heartbeatIntervalMs, identityRenewalMs, syncWrites } = options;
+    const { identity, replica } = parts;
     replica.admitted = false;
-    this.knownBoots = new KnownBoots({ storage, replica, onFailure });
-    new AdmissionServer({
-      replica,
-      knownBoots: this.knownBoots,
-      peerRpc,
-      capabilities,
-      logger,
-      onHardStateLost,
-      onMismatch: parts.onMismatch,
-    });
-    const onRaised = (): void => this.admission.askAgain();
-    this.life = new OwnBoot(identity, { storage, clock, renewalMs: identityRenewalMs, onRaised, onFailure });
-    this.admission = new Admission({
-      replica,
-      peerRpc,
-      clock,
-      logger,
-      life: this.life,
-      capabilities,
-      formerly: identity.formerly,
-      retryAfterMs: heartbeatIntervalMs,
-      syncWrites,
-      awaitsReplacement: options.autoRejoin === true,
-      onRejected: onFailure,
-    });
+    this.knownBoots = new KnownBoots(parts);
+    new AdmissionServer({ ...parts, knownBoots: this.knownBoots });
+    this.life = new OwnBoot(identity, { ...parts, onRaised: () => this.admission.askAgain() });
+    this.admission = new Admission({ ...parts, life: this.life, formerly: identity.formerly });
   }
 
   /** What the transport states in handshakes. */

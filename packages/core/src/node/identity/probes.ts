@@ -1,7 +1,6 @@
-import type { Replica } from '../../consensus/replica.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { Clock } from '../../contracts/clock.js';
 import type { HeldStart } from '../../disk/unstarted.js';
+import type { NodeContext } from '../context/context.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { originOf } from './admission-server.js';
 
@@ -26,11 +25,8 @@ export interface Probe {
   readonly loss: string | null;
 }
 
-export interface ProbesParts {
-  readonly replica: Replica;
+export interface ProbesParts extends NodeContext {
   readonly peerRpc: PeerRpc;
-  readonly clock: Clock;
-  readonly options: { readonly heartbeatIntervalMs: number; readonly electionTimeoutMinMs: number };
   /** The other members, and the configured and discovered peers. */
   peers(): readonly string[];
   address(): Place;

@@ -1,17 +1,10 @@
-import type { RaftTuning } from '../../api/tuning.js';
 import type { CallOptions } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { LeadershipLostError, type RaftError, TimeoutError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { Transport } from '../../contracts/transport.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
-import type { Emitter } from '../loop/emitter.js';
-import { LeaderRpc } from '../loop/leader-rpc.js';
-import type { Observers } from '../loop/observers.js';
+import { notLeader } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
 import { Autopilot } from '../membership/autopilot.js';
@@ -19,28 +12,20 @@ import { Membership } from '../membership/changer.js';
 import { NewMembers, type NewMembersParts } from '../membership/new-members.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import { Spans } from '../telemetry/spans.js';
+import { LeaderRpc } from './leader-rpc.js';
 import { leaderMethods } from './rpc-methods.js';
 import { TaskDrain } from './task-drain.js';
 import { LeadershipTasks } from './tasks.js';
 import { Transfers } from './transfer.js';
 
-export interface LeaderServiceParts extends Pick<NewMembersParts, 'peers'> {
-  readonly options: RaftTuning & {
-    readonly logger: Logger;
-    readonly observers: Observers;
-    readonly transport: Transport;
-  };
-  readonly replica: Replica;
+export interface LeaderServiceParts extends NewMembersParts {
   readonly driver: Driver;
-  readonly clock: Clock;
   readonly calls: Calls;
   readonly ids: RequestIds;
   readonly conditions: Conditions;
   readonly capabilities: Pick<Capabilities, 'limit'>;
-  readonly emitter: Emitter;
   /** When the leader's log reached each index. */
   readonly logTimes: Pick<IndexTimes, 'at'>;
-  notLeader(): RaftError;
   /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
@@ -59,12 +44,9 @@ export class LeaderService {
   private readonly membership: Membership;
 
   constructor(private readonly parts: LeaderServiceParts) {
-    const { options, replica, clock, emitter } = parts;
     this.autopilot = new Autopilot(parts);
     this.tasks = new LeadershipTasks({
-      replica,
-      clock,
-      logger: options.logger,
+      ...parts,
       onThrow: () => this.transferLeadership(),
       onIdle: () => parts.conditions.poll(),
     });
@@ -75,8 +57,8 @@ export class LeaderService {
     const methods = leaderMethods(this.membership, this.transfers, ({ keepsDigests }, timeoutMs) =>
       this.barrier(timeoutMs, keepsDigests),
     );
-    const spans = new Spans(options.observers, emitter);
-    this.calls = new LeaderRpc({ ...parts, transport: options.transport, methods: spans.around(methods) });
+    const spans = new Spans(parts.observers, parts.emitter);
+    this.calls = new LeaderRpc({ ...parts, methods: spans.around(methods) });
   }
 
   /**
@@ -84,9 +66,9 @@ export class LeaderService {
    * while proposals are not accepted.
    */
   async barrier(timeoutMs: number, keepsDigests = false): Promise<number> {
-    const { replica, driver, conditions, notLeader } = this.parts;
+    const { replica, driver, conditions } = this.parts;
     const { leadership } = replica;
-    if (leadership === null) throw notLeader();
+    if (leadership === null) throw notLeader(replica);
     let index = Number.POSITIVE_INFINITY;
     const append = (): void => {
       const outcome = replica.propose(

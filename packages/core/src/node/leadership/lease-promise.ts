@@ -1,15 +1,8 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Timer } from '../../contracts/clock.js';
 import type { Storage } from '../../contracts/storage.js';
 import { stickinessKey } from '../../disk/keys.js';
 import { encodeRecord, readRecord } from '../../disk/record.js';
-
-export interface PromisedStickinessParts {
-  readonly replica: Replica;
-  readonly storage: Storage;
-  readonly clock: Clock;
-  onFailure(error: unknown): void;
-}
+import type { NodeContext } from '../context/context.js';
 
 /** The stickiness that an earlier boot may have promised; 0 if there is none or it is unreadable. */
 export async function loadPromisedStickiness(storage: Storage): Promise<number> {
@@ -24,11 +17,11 @@ export class PromisedStickiness {
   private timer: Timer | null = null;
   private writing: Promise<void> = Promise.resolve();
 
-  constructor(private readonly parts: PromisedStickinessParts) {}
+  constructor(private readonly context: NodeContext) {}
 
   /** The option may have changed. */
   update(): void {
-    const { replica, clock } = this.parts;
+    const { replica, clock } = this.context;
     const { leaderStickinessMs, promisedStickinessMs } = replica.options;
     this.timer?.cancel();
     if (leaderStickinessMs > promisedStickinessMs) this.write(leaderStickinessMs);
@@ -44,7 +37,7 @@ export class PromisedStickiness {
   }
 
   private write(stickinessMs: number): void {
-    const { storage, replica, onFailure } = this.parts;
+    const { storage, replica, onFailure } = this.context;
     this.writing = this.writing
       .then(() => storage.set(stickinessKey, encodeRecord(stickinessMs), { sync: true }))
       .then(() => replica.promiseStickiness(stickinessMs), onFailure);

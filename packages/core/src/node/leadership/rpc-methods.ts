@@ -1,7 +1,7 @@
 import { RaftError } from '../../contracts/errors.js';
-import type { LeaderMethods } from '../loop/leader-rpc.js';
 import type { Membership } from '../membership/changer.js';
 import type { NewMember } from '../membership/changes.js';
+import type { LeaderMethods } from './leader-rpc.js';
 import type { Transfers } from './transfer.js';
 
 /** The arguments of each method, as sent. */

@@ -1,15 +1,10 @@
 import type { CallOptions } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { TimeoutError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
+import type { NodeContext } from '../context/context.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { LeadershipTasks } from './tasks.js';
 
-export interface TaskDrainParts {
-  readonly options: { readonly logger: Logger; readonly electionTimeoutMaxMs: number };
-  readonly replica: Replica;
-  readonly clock: Clock;
+export interface TaskDrainParts extends NodeContext {
   readonly conditions: Conditions;
   readonly tasks: LeadershipTasks;
 }
@@ -55,13 +50,13 @@ export class TaskDrain {
 
   /** Resolves after `timeoutMs` too: a task that ignores its signal must not keep this node the leader. */
   private async wait(isDone: () => boolean, timeoutMs: number, call?: CallOptions): Promise<void> {
-    const { conditions, options } = this.parts;
+    const { conditions, logger } = this.parts;
     const late = new TimeoutError('a leader task has not finished in time after its signal aborted');
     try {
       await conditions.until(isDone, () => late, timeoutMs, call);
     } catch (error) {
       if (error !== late) throw error;
-      options.logger.warn({ timeoutMs }, `${late.message}; it may overlap with the task of the next leader`);
+      logger.warn({ timeoutMs }, `${late.message}; it may overlap with the task of the next leader`);
     }
   }
 }

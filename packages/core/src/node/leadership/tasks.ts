@@ -1,6 +1,5 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
-import type { Logger } from '../../contracts/logger.js';
+import type { Timer } from '../../contracts/clock.js';
+import type { NodeContext } from '../context/context.js';
 import { hasQuorum } from '../loop/failure-detector.js';
 import { callerNames, newMarker, runMarked } from './call-stack.js';
 
@@ -27,10 +26,7 @@ export interface LeadershipContext {
 /** Work that must run on only one node at a time. If it throws, the node transfers leadership. */
 export type LeadershipTask = (context: LeadershipContext) => Promise<void>;
 
-export interface LeadershipTasksParts {
-  readonly replica: Replica;
-  readonly clock: Clock;
-  readonly logger: Logger;
+export interface LeadershipTasksParts extends NodeContext {
   onThrow(): void;
   /** `isIdle` may have become true. */
   onIdle(): void;

@@ -1,10 +1,10 @@
 import type { CallOptions } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
 import { checkTransfer, type TransferOutcome, type TransferRejection } from '../../consensus/rules/transfer.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
+import type { NodeContext } from '../context/context.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
-import type { Emitter } from '../loop/emitter.js';
+import { notLeader } from '../loop/error-factories.js';
 import type { TaskDrain } from './task-drain.js';
 
 export interface TransferResult {
@@ -12,13 +12,10 @@ export interface TransferResult {
   readonly term: number;
 }
 
-export interface TransfersParts {
-  readonly replica: Replica;
+export interface TransfersParts extends NodeContext {
   readonly driver: Driver;
   readonly conditions: Conditions;
-  readonly emitter: Emitter;
   readonly taskDrain: Pick<TaskDrain, 'before'>;
-  notLeader(): RaftError;
 }
 
 /** Transfers leadership to another voter. Runs on the leader, and resolves when the new leader is known. */
@@ -50,7 +47,7 @@ export class Transfers {
     driver.input(() => {
       outcome = replica.transferLeadership(target, driver.time());
     });
-    if (outcome === undefined) throw this.parts.notLeader();
+    if (outcome === undefined) throw notLeader(replica);
     if (!outcome.accepted) throw this.rejection(outcome.reason, target);
     const wanted = outcome.target;
     if (wanted === replica.id) return { leader: wanted, term: replica.term };
@@ -79,7 +76,7 @@ export class Transfers {
   private rejection(reason: TransferRejection, target: string | null): RaftError {
     switch (reason) {
       case 'notLeader':
-        return this.parts.notLeader();
+        return notLeader(this.parts.replica);
       case 'notVoter': {
         const members = this.parts.replica.configuration.members.map(({ id }) => id);
         if (target !== null && members.includes(target)) {

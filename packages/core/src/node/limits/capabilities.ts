@@ -1,26 +1,16 @@
-import type { Replica } from '../../consensus/replica.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { MachineCode } from '../../contracts/machine-hooks.js';
-import type { Storage } from '../../contracts/storage.js';
-import type { Transport } from '../../contracts/transport.js';
 import { capabilitiesKey } from '../../disk/keys.js';
 import { encodeRecord, readRecord } from '../../disk/record.js';
 import type { MemberCapabilities, StatedCapabilities, StoredCapabilities } from '../../log/feature-level.js';
 import { FeatureLevel, supportedLevel } from '../../log/feature-level.js';
 import type { MessageLimit } from '../../log/message-limit.js';
 import { messageOverheadBytes } from '../../log/message-limit.js';
+import type { NodeContext } from '../context/context.js';
 
-export interface CapabilitiesParts {
-  readonly replica: Pick<Replica, 'id' | 'others' | 'limitAppends'>;
-  readonly options: {
-    readonly storage: Storage;
-    readonly transport: Pick<Transport, 'maxMessageBytes' | 'peerLimits'>;
-    readonly maxAppendBytes: number;
-    readonly code: { readonly stated: MachineCode };
-  };
+export interface CapabilitiesParts extends NodeContext {
   /** A higher level is in use from now on, and the other members should be notified. */
   onLevelInUse(): void;
-  onFailure(error: unknown): void;
 }
 
 /**
@@ -42,7 +32,7 @@ export class Capabilities {
 
   /** A corrupt record counts as none: the members state all of it again. */
   async load(): Promise<void> {
-    const stored = await readRecord<StoredCapabilities>(this.parts.options.storage, capabilitiesKey);
+    const stored = await readRecord<StoredCapabilities>(this.parts.storage, capabilitiesKey);
     this.levelInUse = stored?.levelInUse ?? FeatureLevel.initial;
     this.members = new Map(stored?.members);
     this.refresh();
@@ -54,7 +44,7 @@ export class Capabilities {
   }
 
   get stated(): StatedCapabilities {
-    const { maxMessageBytes } = this.parts.options.transport;
+    const { maxMessageBytes } = this.parts.transport;
     const limit = maxMessageBytes === undefined ? {} : { maxMessageBytes };
     const { stated: code } = this.parts.options.code;
     const isListed = code.parts !== undefined || code.commandTypes !== undefined;
@@ -104,11 +94,11 @@ export class Capabilities {
 
   /** A member of this cluster has stated its capabilities; the first release states none. */
   learn(id: string, stated: StatedCapabilities | undefined): void {
-    const { replica, options } = this.parts;
+    const { replica, transport } = this.parts;
     const others = replica.others();
     if (!others.includes(id)) return;
     const { featureLevel = FeatureLevel.initial, levelInUse = FeatureLevel.initial, code } = stated ?? {};
-    const maxMessageBytes = stated?.maxMessageBytes ?? options.transport.peerLimits?.(id)?.maxMessageBytes;
+    const maxMessageBytes = stated?.maxMessageBytes ?? transport.peerLimits?.(id)?.maxMessageBytes;
     const learned = { featureLevel, ...(maxMessageBytes !== undefined && { maxMessageBytes }), ...(code && { code }) };
     const isSame = JSON.stringify(this.members.get(id)) === JSON.stringify(learned);
     if (isSame && levelInUse <= this.levelInUse) return;
@@ -127,9 +117,9 @@ export class Capabilities {
   }
 
   private smallestLimit(): MessageLimit {
-    const { replica, options } = this.parts;
+    const { replica, transport } = this.parts;
     let member = replica.id;
-    let messageBytes = options.transport.maxMessageBytes ?? Number.POSITIVE_INFINITY;
+    let messageBytes = transport.maxMessageBytes ?? Number.POSITIVE_INFINITY;
     for (const id of replica.others()) {
       const theirs = this.members.get(id)?.maxMessageBytes ?? Number.POSITIVE_INFINITY;
       if (theirs < messageBytes) [member, messageBytes] = [id, theirs];
@@ -139,11 +129,11 @@ export class Capabilities {
 
   private store(): void {
     if (this.stopped) return;
-    const { options, onFailure } = this.parts;
+    const { storage, onFailure } = this.parts;
     const record = encodeRecord({
       levelInUse: this.levelInUse,
       members: [...this.members],
     } satisfies StoredCapabilities);
-    this.writing = options.storage.set(capabilitiesKey, record, { sync: true }).catch(onFailure);
+    this.writing = storage.set(capabilitiesKey, record, { sync: true }).catch(onFailure);
   }
 }

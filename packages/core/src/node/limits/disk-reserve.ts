@@ -1,17 +1,9 @@
-import type { Replica } from '../../consensus/replica.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { DiskSpace, Storage } from '../../contracts/storage.js';
+import type { DiskSpace } from '../../contracts/storage.js';
+import type { NodeContext } from '../context/context.js';
 import { quorumLack, statusOf } from '../loop/failure-detector.js';
 
-export interface DiskReserveParts {
-  readonly replica: Replica;
-  readonly options: {
-    readonly storage: Storage;
-    readonly logger: Logger;
-    readonly diskReserveBytes: number;
-    readonly electionTimeoutMaxMs: number;
-  };
+export interface DiskReserveParts extends NodeContext {
   /** Whether the member has said that its own disk is below its reserve. */
   isPeerLow(id: string): boolean;
   /** This node's disk has fallen below its reserve, or has room again. */
@@ -19,7 +11,6 @@ export interface DiskReserveParts {
   /** Takes a snapshot, and drops the whole log before it. */
   compactLog(): Promise<void>;
   transferTo(id: string): void;
-  onFailure(error: RaftError): void;
 }
 
 const pollEveryMs = 1_000;
@@ -136,7 +127,7 @@ export class DiskReserve {
   }
 
   private measure(): void {
-    const { storage } = this.parts.options;
+    const { storage } = this.parts;
     if (this.polling !== null || this.stopped || storage.diskSpace === undefined) return;
     const { written } = this;
     this.polling = Promise.resolve()
@@ -152,7 +143,7 @@ export class DiskReserve {
   }
 
   private measured(space: DiskSpace, writtenBefore: number): void {
-    const { options, replica, onChange } = this.parts;
+    const { logger, replica, onChange } = this.parts;
     if (this.stopped) return;
     this.space = space;
     const { reserve } = this;
@@ -168,14 +159,14 @@ export class DiskReserve {
     if (this.isLow === this.headroom < 0) return;
     this.isLow = !this.isLow;
     const fields = { freeBytes: space.freeBytes, reserveBytes: reserve };
-    if (this.isLow) options.logger.error(fields, `this node ${this.why}`);
-    else options.logger.info(fields, 'the disk has free space again: this node accepts writes');
+    if (this.isLow) logger.error(fields, `this node ${this.why}`);
+    else logger.info(fields, 'the disk has free space again: this node accepts writes');
     onChange();
   }
 
   /** If the log is large enough and a snapshot fits, compacts the log and returns the space to the file system. */
   private reclaim(now: number): void {
-    const { replica, options, compactLog } = this.parts;
+    const { replica, storage, logger, compactLog } = this.parts;
     const { sizes, snapshot } = replica.log;
     if (this.reclaiming !== null || this.stopped || now < this.reclaimAt) return;
     this.reclaimAt = now + reclaimEveryMs;
@@ -186,11 +177,11 @@ export class DiskReserve {
     )
       return;
     this.reclaiming = compactLog()
-      .then(() => (this.stopped ? undefined : options.storage.compact?.()))
+      .then(() => (this.stopped ? undefined : storage.compact?.()))
       .catch((error: unknown) => {
         // A node that has just started has no state for a snapshot yet.
         if (error instanceof RaftError && error.code === 'RAFT_NO_LEADER') this.reclaimAt = now + pollEveryMs;
-        else if (!this.stopped) options.logger.warn({ err: error }, 'compaction could not free disk space');
+        else if (!this.stopped) logger.warn({ err: error }, 'compaction could not free disk space');
       })
       .finally(() => {
         this.reclaiming = null;

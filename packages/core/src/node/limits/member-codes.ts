@@ -1,11 +1,9 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { CommandNeeds, MachineHooks, PartVersions } from '../../contracts/machine-hooks.js';
+import type { CommandNeeds, PartVersions } from '../../contracts/machine-hooks.js';
 import { lacksCommand, type NodeCode, wholeMachine } from '../config/machine-code.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from './capabilities.js';
 
-export interface MemberCodesParts {
-  readonly replica: Pick<Replica, 'id' | 'others'>;
-  readonly options: { readonly code: NodeCode; readonly hooks: Pick<MachineHooks, 'parts'> };
+export interface MemberCodesParts extends NodeContext {
   readonly capabilities: Pick<Capabilities, 'codeOf'>;
   peers(): {
     isReached(id: string): boolean;

@@ -1,3 +1,4 @@
+import type { Replica } from '../../consensus/replica.js';
 import { NoLeaderError, NotLeaderError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { MessageLimit } from '../../log/message-limit.js';
 
@@ -10,9 +11,16 @@ export function overloaded(why: string, retryAfterMs: number): RaftError {
   return new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs } });
 }
 
+/** Names the leader that this node knows, and the address of its transport. */
+export function notLeader({ id, leader, configuration }: Replica): NotLeaderError {
+  const member = configuration.members.find((candidate) => candidate.id === leader);
+  const leaderAddress = member === undefined ? null : `${member.address}:${member.port}`;
+  return new NotLeaderError({ nodeId: id, leaderId: leader, leaderAddress });
+}
+
 /** For callers that need this node to be the leader. */
-export function leaderElsewhere(where: ConstructorParameters<typeof NotLeaderError>[0]): RaftError {
-  return where.leaderId === null ? new NoLeaderError() : new NotLeaderError(where);
+export function leaderElsewhere(replica: Replica): RaftError {
+  return replica.leader === null ? new NoLeaderError() : notLeader(replica);
 }
 
 /** The command was meant for another term's leader. */

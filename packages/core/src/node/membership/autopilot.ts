@@ -1,28 +1,13 @@
-import type { RaftTuning } from '../../api/tuning.js';
-import type { Replica } from '../../consensus/replica.js';
 import type { Configuration } from '../../contracts/configuration.js';
-import type { Logger } from '../../contracts/logger.js';
+import type { NodeContext } from '../context/context.js';
 import type { Driver } from '../loop/driver.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import { type Plan, planPromote, planRemove } from './changes.js';
 import { tryChange } from './try-change.js';
 
-type Options = Pick<
-  RaftTuning,
-  | 'heartbeatIntervalMs'
-  | 'stabilizationTimeMs'
-  | 'maxTrailingEntries'
-  | 'lastContactThresholdMs'
-  | 'deadServerCleanup'
-  | 'autoRemoveAfterMs'
-  | 'minQuorum'
-> & { readonly logger: Logger };
-
-export interface AutopilotParts {
-  readonly replica: Replica;
+export interface AutopilotParts extends NodeContext {
   readonly driver: Pick<Driver, 'time' | 'input'>;
-  readonly options: Options;
   /** When the leader's log reached each index. */
   readonly logTimes: Pick<IndexTimes, 'at'>;
 }
@@ -102,6 +87,6 @@ export class Autopilot {
 
   /** If consensus rejects the change, for example during another one, the next poll retries it. */
   private change(plan: Plan, peer: string, what: string): void {
-    tryChange(this.parts, plan, () => this.parts.options.logger.info({ peer }, `a member ${what}`));
+    tryChange(this.parts, plan, () => this.parts.logger.info({ peer }, `a member ${what}`));
   }
 }

@@ -1,12 +1,13 @@
 import type { CallOptions } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
 import { type MembershipRejection, type MembershipTarget, rejectionOf } from '../../consensus/rules/membership.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
+import { notLeader } from '../loop/error-factories.js';
 import type { Autopilot } from './autopilot.js';
 import {
   type NewMember,
@@ -45,8 +46,7 @@ export interface MembershipResult {
   readonly index: number;
 }
 
-export interface MembershipParts {
-  readonly replica: Replica;
+export interface MembershipParts extends NodeContext {
   readonly driver: Driver;
   readonly conditions: Conditions;
   readonly capabilities: Pick<Capabilities, 'limit'>;
@@ -56,7 +56,6 @@ export interface MembershipParts {
   readonly taskDrain: {
     before<T>(resign: (timeoutMs: number) => Promise<T>, timeoutMs: number, options?: CallOptions): Promise<T>;
   };
-  notLeader(): RaftError;
   /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
@@ -262,7 +261,7 @@ export class Membership {
         if (outcome.accepted) index = outcome.index;
         else rejected = outcome.reason;
       });
-    if (rejected !== null) throw rejected === 'notLeader' ? this.parts.notLeader() : rejection(rejected);
+    if (rejected !== null) throw rejected === 'notLeader' ? notLeader(replica) : rejection(rejected);
     // The caller may shut a removed node down at once, so a removed leader must have stepped down by then.
     const isLeaving = (): boolean => replica.leadership !== null && replica.wasRemoved(replica.id);
     await this.until(
@@ -311,7 +310,7 @@ export class Membership {
     late: () => RaftError,
   ): Promise<void> {
     const { replica, conditions } = this.parts;
-    if (replica.leadership === null) return Promise.reject(this.parts.notLeader());
+    if (replica.leadership === null) return Promise.reject(notLeader(replica));
     const { leadership } = replica;
     const poll = (): boolean => {
       if (replica.leadership === leadership) return check();

@@ -1,13 +1,10 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
+import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Probe, Probes } from '../identity/probes.js';
 
-export interface NewMembersParts {
-  readonly replica: Replica;
-  readonly clock: Clock;
+export interface NewMembersParts extends NodeContext {
   peers(): { readonly probes: Pick<Probes, 'of' | 'ask'>; hasIncarnationMismatch(id: string): boolean };
 }
 

@@ -1,9 +1,8 @@
-import type { Replica } from '../../consensus/replica.js';
+import type { NodeContext } from '../context/context.js';
 import type { Driver } from '../loop/driver.js';
 import type { Plan } from './changes.js';
 
-export interface ChangingParts {
-  readonly replica: Replica;
+export interface ChangingParts extends NodeContext {
   readonly driver: Pick<Driver, 'time' | 'input'>;
 }
 

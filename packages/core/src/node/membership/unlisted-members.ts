@@ -1,11 +1,9 @@
 import { majority } from '../../consensus/state/quorum.js';
-import type { Logger } from '../../contracts/logger.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
 import { planRemove } from './changes.js';
 import { type ChangingParts, tryChange } from './try-change.js';
 
 export interface UnlistedMembersParts extends ChangingParts {
-  readonly options: { readonly removeUnlistedAfterMs?: number; readonly minQuorum: number; readonly logger: Logger };
   isListed(id: string): boolean;
 }
 
@@ -19,8 +17,8 @@ export class UnlistedMembers {
   constructor(private readonly parts: UnlistedMembersParts) {}
 
   poll(now: number): void {
-    const { replica, options } = this.parts;
-    const { removeUnlistedAfterMs: afterMs, minQuorum, logger } = options;
+    const { replica, options, logger } = this.parts;
+    const { removeUnlistedAfterMs: afterMs, minQuorum } = options;
     if (afterMs === undefined) return;
     this.unlistedSince = new Map(this.unlisted().map((id) => [id, this.unlistedSince.get(id) ?? now]));
     const { voters } = replica.configuration;

@@ -1,12 +1,11 @@
-import type { Replica } from '../../consensus/replica.js';
 import { EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Codec, EntryContext } from '../../contracts/state-machine.js';
-import type { Storage } from '../../contracts/storage.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import { decodeControl } from '../../log/control-entry.js';
 import { decodeRequest } from '../../log/session-entry.js';
 import type { Outcomes } from '../apply/outcomes.js';
+import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Calls } from '../loop/pending-calls.js';
 import { IndexCall } from '../reads/read-index.js';
@@ -29,13 +28,11 @@ export type Change<C> =
   /** The changes up to `index` are no longer known: read the state again, and ignore changes up to the index of that read. */
   | { readonly type: 'snapshot'; readonly index: number };
 
-interface Followed<C> {
-  readonly replica: Replica;
+interface Followed<C> extends NodeContext<C> {
   readonly durable: DurableLog;
   readonly applied: AppliedIndex;
   readonly calls: Calls;
   readonly runner: { readonly outcomes: Outcomes };
-  readonly options: { readonly storage: Storage; readonly codec: Codec<C> };
 }
 
 const batchSize = 1_000;
@@ -76,7 +73,7 @@ export async function* followChanges<C>(
 ): AsyncGenerator<Change<C>> {
   for (let next = from; ; ) {
     const node = running();
-    const { replica, durable, runner, options } = node;
+    const { replica, runner, options } = node;
     const oldest = (): number => Math.max(replica.log.firstIndex, runner.outcomes.first);
     // After a snapshot was received, the log starts beyond the applied index until it is restored.
     const last = await appliedAfter(node, Math.max(next, oldest() - 1), signal);
@@ -85,7 +82,7 @@ export async function* followChanges<C>(
       yield { type: 'snapshot', index: next - 1 };
     } else if (next >= oldest() && next <= last) {
       const range = { from: next, limit: Math.min(batchSize, last - next + 1) };
-      const entries = await readLog({ replica, durable, storage: options.storage }, range).catch((error: unknown) => {
+      const entries = await readLog(node, range).catch((error: unknown) => {
         running();
         if (next < oldest()) return [];
         throw error;

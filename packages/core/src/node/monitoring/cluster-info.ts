@@ -5,6 +5,7 @@ import type { Progress } from '../../consensus/state/progress.js';
 import { majority } from '../../consensus/state/quorum.js';
 import type { Member, Role } from '../../contracts/configuration.js';
 import { FeatureLevel } from '../../log/feature-level.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { MemberCodes } from '../limits/member-codes.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
@@ -13,8 +14,7 @@ import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
 import { machinesOf } from './machine-versions.js';
 import type { NodeMonitor } from './monitor.js';
 
-export interface Described {
-  readonly replica: Replica;
+export interface Described extends NodeContext {
   readonly applied: Pick<AppliedIndex, 'current'>;
   readonly driver: Pick<Driver, 'time'>;
   readonly nodeMonitor: NodeMonitor;

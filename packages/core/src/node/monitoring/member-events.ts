@@ -1,13 +1,8 @@
 import type { QuorumStatus } from '../../api/events.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { Emitter } from '../loop/emitter.js';
+import type { NodeContext } from '../context/context.js';
 import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
 
-export interface MemberEventsParts {
-  readonly replica: Replica;
-  readonly emitter: Emitter;
-  readonly logger: Logger;
+export interface MemberEventsParts extends NodeContext {
   quorumStatus(): QuorumStatus;
 }
 

@@ -1,15 +1,10 @@
 import type { QuorumStatus } from '../../api/events.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { MachineHooks, PartVersions } from '../../contracts/machine-hooks.js';
-import type { StateMachine } from '../../contracts/state-machine.js';
+import type { PartVersions } from '../../contracts/machine-hooks.js';
 import { coreVersion } from '../../util/version.js';
-import type { NodeCode } from '../config/machine-code.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
-import type { Emitter } from '../loop/emitter.js';
-import type { Memory } from '../loop/memory-budget.js';
+import type { Memory } from '../limits/memory-budget.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { Histogram } from '../telemetry/histogram.js';
 import { IndexTimes } from '../telemetry/index-times.js';
@@ -21,23 +16,10 @@ import { QuotaMonitor } from './quota.js';
 import { Stalls } from './stalls.js';
 import { Ticker } from './ticker.js';
 
-export interface NodeMonitorParts {
-  readonly replica: Replica;
-  readonly clock: Clock;
-  readonly emitter: Emitter;
+export interface NodeMonitorParts extends NodeContext {
   readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
   readonly disk: Pick<DiskReserve, 'isLow' | 'review'>;
-  readonly options: {
-    readonly logger: Logger;
-    readonly stateMachine: Pick<StateMachine, 'quotaUsage'>;
-    readonly code: NodeCode;
-    readonly hooks: Pick<MachineHooks, 'parts' | 'access' | 'quotaAdvice'>;
-    readonly heartbeatIntervalMs: number;
-    readonly statsPeriodMs: number;
-    readonly adminUrl?: string;
-    readonly appUrl?: string;
-  };
   /** From the call of `apply` to its result, of calls on this node. */
   readonly applyLatency: Histogram;
   readonly memory: Memory;
@@ -69,21 +51,18 @@ export class NodeMonitor {
   private rotatedAt: number;
 
   constructor(private readonly parts: NodeMonitorParts) {
-    const { replica, clock, emitter, peerRpc, options, quorumStatus } = parts;
-    const { logger } = options;
+    const { replica, clock, options } = parts;
     this.applyLatency = parts.applyLatency;
     this.memory = parts.memory;
     this.startedAt = clock.wallNow();
     this.rotatedAt = clock.now();
     this.rates = new Rates(this.sample(), options);
-    this.stalls = new Stalls({ replica, emitter, logger });
-    this.quota = new QuotaMonitor(options, replica.id);
-    this.memberEvents = new MemberEvents({ replica, emitter, logger, quorumStatus });
+    this.stalls = new Stalls(parts);
+    this.quota = new QuotaMonitor(parts);
+    this.memberEvents = new MemberEvents(parts);
     this.peers = new Peers({
-      clock,
-      peerRpc,
+      ...parts,
       self: () => this.introduction(),
-      members: () => replica.others(),
       onIntroduced: (id, { capabilities, leaderTime }) => {
         if (leaderTime !== undefined)
           replica.clusterClock.observe(leaderTime.term, leaderTime.clusterTime, clock.now());

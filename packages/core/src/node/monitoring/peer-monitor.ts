@@ -1,7 +1,7 @@
-import type { Clock } from '../../contracts/clock.js';
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { WallOffset } from '../apply/clock-proposer.js';
+import type { NodeContext } from '../context/context.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import { type ClockReading, ClockSkew } from './clock-skew.js';
 
@@ -39,13 +39,10 @@ interface Peer {
   wallOffset: WallOffset;
 }
 
-export interface PeersParts {
-  readonly clock: Clock;
+export interface PeersParts extends NodeContext {
   readonly peerRpc: PeerRpc;
   /** This node's current introduction. */
   self(): Introduction;
-  /** The other members. */
-  members(): readonly string[];
   onIntroduced(id: string, introduction: Introduction): void;
 }
 
@@ -54,9 +51,9 @@ export class Peers {
   private readonly peers = new Map<string, Peer>();
 
   constructor(private readonly parts: PeersParts) {
-    const { peerRpc, members, self } = parts;
+    const { peerRpc, replica, self } = parts;
     peerRpc.on('introduce', (from, introduction: Introduction) => {
-      if (members().includes(from.id)) this.introduced(from.id, introduction);
+      if (replica.others().includes(from.id)) this.introduced(from.id, introduction);
       return self();
     });
   }
@@ -102,7 +99,7 @@ export class Peers {
 
   /** Polls the members that have not responded recently, and those to which messages were lost. */
   poll(now: number): void {
-    const members = this.parts.members();
+    const members = this.parts.replica.others();
     for (const id of this.peers.keys()) if (!members.includes(id)) this.peers.delete(id);
     for (const id of members) {
       const peer = this.of(id);
@@ -113,7 +110,7 @@ export class Peers {
 
   /** Sends a changed introduction to every member. */
   introduceAgain(): void {
-    for (const id of this.parts.members()) this.ask(id, this.of(id), this.parts.clock.now());
+    for (const id of this.parts.replica.others()) this.ask(id, this.of(id), this.parts.clock.now());
   }
 
   private introduced(id: string, introduction: Introduction): void {

@@ -1,16 +1,10 @@
 import type { HealthFinding } from '../../api/health.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
+import type { NodeContext } from '../context/context.js';
 
 type Usage = ReturnType<NonNullable<StateMachine['quotaUsage']>>;
 type Advice = ReturnType<NonNullable<MachineHooks['quotaAdvice']>>;
-
-interface QuotaParts {
-  readonly stateMachine: Pick<StateMachine, 'quotaUsage'>;
-  readonly hooks: Pick<MachineHooks, 'quotaAdvice'>;
-  readonly logger: Logger;
-}
 
 /** From this share of the quota on, the node is `degraded`. */
 const warningShare = 0.8;
@@ -21,15 +15,12 @@ export class QuotaMonitor {
   /** Undefined unless the log says that the state is full. */
   private loggedCause: string | undefined;
 
-  constructor(
-    private readonly parts: QuotaParts,
-    private readonly nodeId: string,
-  ) {}
+  constructor(private readonly context: NodeContext) {}
 
   /** Undefined without a quota. A state machine that cannot tell must not stop the node, or its statistics. */
   get usage(): Usage | undefined {
     try {
-      return this.parts.stateMachine.quotaUsage?.();
+      return this.context.options.stateMachine.quotaUsage?.();
     } catch {
       return undefined;
     }
@@ -67,15 +58,15 @@ export class QuotaMonitor {
       if (cause === this.loggedCause) return;
       this.loggedCause = cause;
       const finding = this.finding();
-      this.parts.logger.warn({ bytes, quotaBytes }, `${finding?.message}. Next: ${finding?.nextStep}`);
+      this.context.logger.warn({ bytes, quotaBytes }, `${finding?.message}. Next: ${finding?.nextStep}`);
     } else if (this.loggedCause !== undefined && bytes < quotaBytes * warningShare) {
       this.loggedCause = undefined;
-      this.parts.logger.info({ bytes, quotaBytes }, 'the state is below its quota again');
+      this.context.logger.info({ bytes, quotaBytes }, 'the state is below its quota again');
     }
   }
 
   private get advice(): Advice {
-    return this.parts.hooks.quotaAdvice?.(this.nodeId) ?? {};
+    return this.context.options.hooks.quotaAdvice?.(this.context.nodeId) ?? {};
   }
 }
 

@@ -1,10 +1,9 @@
-import type { Replica } from '../../consensus/replica.js';
 import type { LogEntry } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Storage } from '../../contracts/storage.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import { corruptRecord } from '../../disk/record.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
+import type { NodeContext } from '../context/context.js';
 
 export interface ReadLogOptions {
   /** The first index. Default: the start of the last `limit` entries. */
@@ -16,10 +15,8 @@ export interface ReadLogOptions {
 const maxLimit = 10_000;
 const maxBytes = 4 * 1024 * 1024;
 
-export interface ReadLogParts {
-  readonly replica: Pick<Replica, 'log' | 'writes'>;
+export interface ReadLogParts extends NodeContext {
   readonly durable: DurableLog;
-  readonly storage: Storage;
 }
 
 /** Reads entries from disk. A missing record is an error, never a shorter result. */

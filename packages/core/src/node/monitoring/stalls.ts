@@ -1,12 +1,4 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { Emitter } from '../loop/emitter.js';
-
-export interface StallsParts {
-  readonly replica: Replica;
-  readonly emitter: Emitter;
-  readonly logger: Logger;
-}
+import type { NodeContext } from '../context/context.js';
 
 /** Reports each event-loop stall or storage stall once, whether consensus or the ticker notices it first. */
 export class Stalls {
@@ -14,11 +6,11 @@ export class Stalls {
   /** The start time of the write last reported as stalled. */
   private reportedWrite = 0;
 
-  constructor(private readonly parts: StallsParts) {}
+  constructor(private readonly context: NodeContext) {}
 
   /** Called periodically. On a leader, consensus notices first. */
   poll(now: number, lateMs: number): void {
-    const { writes, options } = this.parts.replica;
+    const { writes, options } = this.context.replica;
     if (lateMs >= options.loopStallTimeoutMs) this.loop(now, lateMs);
     const sinceMs = now - writes.writingSince;
     if (sinceMs >= options.diskStallTimeoutMs) this.storage(sinceMs);
@@ -28,18 +20,18 @@ export class Stalls {
     const isReported = now - blockedMs < this.loopReportedAt;
     this.loopReportedAt = now;
     if (isReported) return;
-    this.parts.logger.error(
+    this.context.logger.error(
       { blockedMs },
       'the event loop was blocked: synchronous code ran for too long, or the process was paused',
     );
-    this.parts.emitter.emit('loop.stalled', { blockedMs });
+    this.context.emitter.emit('loop.stalled', { blockedMs });
   }
 
   storage(sinceMs: number): void {
-    const { writingSince } = this.parts.replica.writes;
+    const { writingSince } = this.context.replica.writes;
     if (writingSince === this.reportedWrite) return;
     this.reportedWrite = writingSince;
-    this.parts.logger.error({ sinceMs }, 'a storage write is stalled');
-    this.parts.emitter.emit('storage.stalled', { sinceMs });
+    this.context.logger.error({ sinceMs }, 'a storage write is stalled');
+    this.context.emitter.emit('storage.stalled', { sinceMs });
   }
 }

@@ -1,7 +1,7 @@
 import type { Replica } from '../../consensus/replica.js';
 import type { Time } from '../../consensus/state/options.js';
-import type { Clock } from '../../contracts/clock.js';
 import type { RaftError } from '../../contracts/errors.js';
+import type { NodeContext } from '../context/context.js';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import { Call, type Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
@@ -54,8 +54,7 @@ export class ReadIndexes {
   private retryArmed = false;
 
   constructor(
-    private readonly clock: Clock,
-    private readonly options: { readonly heartbeatIntervalMs: number; readonly electionTimeoutMaxMs: number },
+    private readonly context: NodeContext,
     private readonly wake: () => void,
     private readonly ids: RequestIds,
   ) {}
@@ -91,7 +90,7 @@ export class ReadIndexes {
       this.putBack(asked);
       return;
     }
-    this.responseMs = this.clock.now() - asked.askedAt;
+    this.responseMs = this.context.clock.now() - asked.askedAt;
     this.confirmed(index, asked.askedAt);
     for (const waiter of asked.waiters) if (!waiter.settled) waiter.reached(index);
   }
@@ -121,14 +120,14 @@ export class ReadIndexes {
    */
   private retryLater(): void {
     if (this.retryArmed) return;
-    const { heartbeatIntervalMs, electionTimeoutMaxMs } = this.options;
+    const { heartbeatIntervalMs, electionTimeoutMaxMs } = this.context.options;
     const retryAfterMs = 2 * Math.max(heartbeatIntervalMs, Math.min(this.responseMs, electionTimeoutMaxMs));
     this.retryArmed = true;
-    this.clock.setTimer(() => {
+    this.context.clock.setTimer(() => {
       this.retryArmed = false;
       // Without a leader, the waiters end by their deadlines; drop those that have.
       this.waiting = this.waiting.filter(({ settled }) => !settled);
-      if (this.askAgain(this.clock.now() - retryAfterMs)) this.responseMs = retryAfterMs;
+      if (this.askAgain(this.context.clock.now() - retryAfterMs)) this.responseMs = retryAfterMs;
       if (this.waiting.length > 0) this.wake();
       else if (this.asked.size > 0) this.retryLater();
     }, retryAfterMs);

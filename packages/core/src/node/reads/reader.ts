@@ -1,11 +1,11 @@
 import type { CallOptions, ReadOptions, ReadResult } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
-import { NoLeaderError, RaftError, TimeoutError } from '../../contracts/errors.js';
+import type { Timer } from '../../contracts/clock.js';
+import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import type { ResolvedOptions } from '../config/options.js';
+import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
+import { leaderElsewhere } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import { Call } from '../loop/pending-calls.js';
 import { LongQueries } from './long-queries.js';
@@ -20,20 +20,12 @@ export interface Queryable<Q, A> {
 }
 
 /** What a read needs of its node. */
-export interface ReadSource {
+export interface ReadSource extends NodeContext {
   readonly calls: Calls;
   readonly reads: ReadIndexes;
   readonly applied: AppliedIndex;
-  readonly replica: Replica;
-  readonly clock: Clock;
   leaseUntil(): number;
-  notLeader(): RaftError;
 }
-
-type Rules = Pick<
-  ResolvedOptions<never, never, never, never>,
-  'clock' | 'logger' | 'enableLeasedReads' | 'enableReadIndex' | 'electionTimeoutMinMs'
->;
 
 /**
  * One pending `read`: obtain a read index, wait until it is applied, then query the state machine. Reads are numerous,
@@ -86,7 +78,6 @@ export class Consistencies {
 
   constructor(
     private readonly source: ReadSource,
-    private readonly rules: Rules,
     /** Used instead of a read index: an applied barrier reflects all earlier writes. */
     private readonly barrier: (options: CallOptions) => Promise<number>,
   ) {
@@ -119,12 +110,12 @@ export class Consistencies {
   private confirm<Q, A>(call: ReadCall<Q, A>): void {
     const { calls, reads } = this.source;
     call.stage = 'index';
-    if (this.rules.enableReadIndex) {
+    if (this.source.options.enableReadIndex) {
       reads.add(call);
       return;
     }
     const { signal } = call.options;
-    const askedAt = this.rules.clock.now();
+    const askedAt = this.source.clock.now();
     const timeoutMs = Math.max(1, call.deadline - askedAt);
     this.barrier(signal === undefined ? { timeoutMs } : { timeoutMs, signal }).then(
       (index) => {
@@ -190,17 +181,17 @@ export class Consistencies {
    * discarded, and a query that hangs must not stop the node.
    */
   private awaitQuery<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
-    const { applied, calls, clock } = this.source;
+    const { applied, calls, clock, logger, options } = this.source;
     const endQuery = applied.beginQuery();
     let grace: Timer | null = null;
     call.onAbandoned = () => {
       grace = clock.setTimer(() => {
-        this.rules.logger.warn(
+        logger.warn(
           { index },
           'a state machine query is still running after its read ended; applying continues concurrently',
         );
         endQuery();
-      }, this.rules.electionTimeoutMinMs);
+      }, options.electionTimeoutMinMs);
     };
     if (call.settled) call.onAbandoned();
     const finish = (): void => {
@@ -231,16 +222,16 @@ export class Consistencies {
   }
 
   private get leaseHolds(): boolean {
-    return this.rules.clock.now() < this.source.leaseUntil();
+    return this.source.clock.now() < this.source.leaseUntil();
   }
 
   private leased<Q, A>(call: ReadCall<Q, A>): void {
     const { calls, replica } = this.source;
-    if (!this.rules.enableLeasedReads) {
+    if (!this.source.options.enableLeasedReads) {
       const message = 'leased reads are off on this node; set enableLeasedReads, or use a linearizable read';
       calls.reject(call, invalidArgument(message, { code: 'RAFT_INVALID_CONFIG' }));
     } else if (replica.leadership === null) {
-      calls.reject(call, replica.leader === null ? new NoLeaderError() : this.source.notLeader());
+      calls.reject(call, leaderElsewhere(replica));
     } else if (this.leaseHolds) {
       call.isLeased = true;
       this.whenApplied(call, replica.commit);
@@ -249,11 +240,9 @@ export class Consistencies {
 
   /** The latest read index bounds the staleness: once it is applied, the state is no older than that request. */
   private isFresh({ maxStalenessMs = defaultStalenessMs }: ReadOptions): boolean {
-    const { reads, applied } = this.source;
+    const { reads, applied, clock } = this.source;
     const { newest } = reads;
-    return (
-      newest !== null && this.rules.clock.now() - newest.askedAt <= maxStalenessMs && newest.index <= applied.current
-    );
+    return newest !== null && clock.now() - newest.askedAt <= maxStalenessMs && newest.index <= applied.current;
   }
 
   late<Q, A>({ stage, options }: ReadCall<Q, A>): RaftError {

@@ -1,9 +1,8 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Gate } from '../../contracts/gate.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
+import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { Call, type Calls } from '../loop/pending-calls.js';
 
@@ -27,12 +26,9 @@ export interface WatchBatch<E> {
   readonly index: number;
 }
 
-interface WatchParts {
-  readonly replica: Pick<Replica, 'restoredIndex'>;
+interface WatchParts extends NodeContext {
   readonly applied: AppliedIndex;
   readonly calls: Calls;
-  readonly clock: Clock;
-  readonly options: { readonly stateMachine: Pick<StateMachine, 'openWatch'> };
 }
 
 interface Taken {

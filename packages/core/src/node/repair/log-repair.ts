@@ -1,17 +1,13 @@
-import type { Replica } from '../../consensus/replica.js';
 import type { EntryBlock } from '../../contracts/entry-block.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { Storage } from '../../contracts/storage.js';
 import { type DurableLog, rewriteOps } from '../../disk/durable-log.js';
 import { isCorruption, lostEntry } from '../../disk/record.js';
 import { type EntryRange, inspectLog } from '../../disk/verify-log.js';
 import type { LogPosition } from '../../log/terms.js';
+import type { NodeContext } from '../context/context.js';
 import { cutAt, type NoEntries, type PeerFetch } from './peer-fetch.js';
 
-export interface LogRepairParts {
-  readonly replica: Replica;
+export interface LogRepairParts extends NodeContext {
   readonly durable: DurableLog;
-  readonly options: { readonly storage: Storage; readonly logger: Logger };
   /** Replaces the log up to `index` by a snapshot. False if not all of it is applied. */
   cover(index: number): Promise<boolean>;
 }
@@ -63,8 +59,8 @@ export class LogRepair {
 
   /** The entries of a corrupt record that survive a truncation. Votes and acknowledgements wait for that write. */
   async salvage({ first, last }: EntryRange): Promise<readonly EntryBlock[] | null> {
-    const { replica, options } = this.parts;
-    options.logger.error({ first, last }, 'a log record is corrupt; rewriting the entries that remain');
+    const { replica, logger } = this.parts;
+    logger.error({ first, last }, 'a log record is corrupt; rewriting the entries that remain');
     const start = Math.max(first, replica.log.firstIndex);
     const blocks = this.fromMemory(start, last) ?? (await this.fromOthers(start, last));
     if (typeof blocks === 'string') return null;
@@ -79,10 +75,10 @@ export class LogRepair {
 
   /** Repairs the first corrupt record and returns its first index; null if there is none. */
   private async inspectFrom(from: number): Promise<number | null> {
-    const { replica, options } = this.parts;
+    const { replica, storage } = this.parts;
     const end = replica.writes.durableIndex;
     for (let next = from; next <= end; ) {
-      const { next: after, damaged } = await inspectLog(options.storage, next, end);
+      const { next: after, damaged } = await inspectLog(storage, next, end);
       if (damaged !== null) {
         await this.repair(damaged.first);
         return damaged.first;
@@ -93,16 +89,16 @@ export class LogRepair {
   }
 
   private async repairNow(from: number): Promise<void> {
-    const { replica, options } = this.parts;
+    const { replica, storage, logger } = this.parts;
     const { log, writes, compactableTo } = replica;
     replica.repairing = true;
     try {
       // The record may only have looked corrupt during a write. From here on, the durable entries do not change.
       const start = Math.max(from, log.firstIndex, compactableTo + 1);
-      const { damaged } = await inspectLog(options.storage, start, writes.durableIndex);
+      const { damaged } = await inspectLog(storage, start, writes.durableIndex);
       if (damaged === null) return;
       const { first, last } = damaged;
-      options.logger.error({ first, last }, 'a log record is corrupt; rewriting it');
+      logger.error({ first, last }, 'a log record is corrupt; rewriting it');
       await this.replace(damaged);
     } finally {
       replica.repairing = false;
@@ -111,12 +107,12 @@ export class LogRepair {
 
   /** Retries until a peer responds: a node that reaches no peer loses nothing by waiting. */
   private async replace({ first, last }: EntryRange): Promise<void> {
-    const { options, cover } = this.parts;
+    const { storage, cover } = this.parts;
     for (;;) {
       const blocks = this.fromMemory(first, last) ?? (await this.fromOthers(first, last));
       if (typeof blocks !== 'string') return this.write({ first, last }, blocks);
       if (await cover(last)) return;
-      if (blocks === 'missing' || this.stopped) throw lostEntry(options.storage, first);
+      if (blocks === 'missing' || this.stopped) throw lostEntry(storage, first);
     }
   }
 
@@ -139,9 +135,9 @@ export class LogRepair {
 
   /** Writes only if the in-memory log still has these entries. Storage writes are ordered, so a later change wins. */
   private async write({ first, last }: EntryRange, blocks: readonly EntryBlock[]): Promise<void> {
-    const { replica, options } = this.parts;
+    const { replica, storage } = this.parts;
     const isWanted = blocks.every(({ firstIndex, term }) => replica.log.matches(firstIndex, term));
     if (!isWanted || replica.log.start.index >= first) return;
-    await options.storage.batch(rewriteOps({ first, last }, blocks), { sync: true });
+    await storage.batch(rewriteOps({ first, last }, blocks), { sync: true });
   }
 }

@@ -1,9 +1,6 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { Storage } from '../../contracts/storage.js';
 import type { DurableLog } from '../../disk/durable-log.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Driver } from '../loop/driver.js';
@@ -14,23 +11,13 @@ import { PeerFetch } from './peer-fetch.js';
 import { Scrubber } from './scrubber.js';
 import { TailRepair } from './tail-repair.js';
 
-export interface RepairManagerParts {
-  readonly options: {
-    readonly storage: Storage;
-    readonly logger: Logger;
-    readonly heartbeatIntervalMs: number;
-    readonly electionTimeoutMinMs: number;
-    readonly scrubBytesPerSecond: number;
-  };
-  readonly replica: Replica;
+export interface RepairManagerParts extends NodeContext {
   readonly driver: Driver;
   readonly durable: DurableLog;
   readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'limit'>;
-  readonly clock: Clock;
   readonly applied: AppliedIndex;
   snapshots(): Snapshots;
-  onFailure(error: unknown): void;
 }
 
 /** The node does not participate during this delay. */

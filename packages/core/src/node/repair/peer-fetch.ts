@@ -1,8 +1,7 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { EntryBlock } from '../../contracts/entry-block.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { LogPosition } from '../../log/terms.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 
@@ -18,14 +17,10 @@ interface FetchRequest {
 /** `unanswered`: no peer responded. `missing`: no responding peer has them. */
 export type NoEntries = 'unanswered' | 'missing';
 
-export interface PeerFetchParts {
-  readonly replica: Replica;
+export interface PeerFetchParts extends NodeContext {
   readonly durable: DurableLog;
   readonly peerRpc: PeerRpc;
   readonly capabilities: Pick<Capabilities, 'limit'>;
-  readonly clock: Clock;
-  /** Peers have one election timeout to respond. */
-  readonly options: { readonly electionTimeoutMinMs: number };
 }
 
 /** Fetches lost entries from peers, and serves their requests. Needs no leader. */
@@ -34,7 +29,7 @@ export class PeerFetch {
     parts.peerRpc.on('entries', (_, request: FetchRequest) => this.respond(request));
   }
 
-  /** The first entries after `after`, at least one, from a log that contains `upTo`. */
+  /** The first entries after `after`, at least one, from a log that contains `upTo`. Peers have one election timeout to respond. */
   ask(after: LogPosition, upTo: LogPosition): Promise<readonly EntryBlock[] | NoEntries> {
     const { replica, peerRpc, clock, options } = this.parts;
     return new Promise((resolve) => {

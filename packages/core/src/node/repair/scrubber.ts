@@ -1,7 +1,6 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
-import type { Storage } from '../../contracts/storage.js';
+import type { Timer } from '../../contracts/clock.js';
 import { inspectLog } from '../../disk/verify-log.js';
+import type { NodeContext } from '../context/context.js';
 import type { Snapshots } from '../snapshots/manager.js';
 import type { LogRepair } from './log-repair.js';
 
@@ -14,13 +13,9 @@ const restMs = 60_000;
  */
 const minStepBytes = 64 * 1024;
 
-export interface ScrubberParts {
-  readonly replica: Replica;
+export interface ScrubberParts extends NodeContext {
   readonly log: LogRepair;
-  readonly clock: Clock;
-  readonly options: { readonly storage: Storage; readonly scrubBytesPerSecond: number };
   snapshots(): Snapshots;
-  onFailure(error: unknown): void;
 }
 
 /**
@@ -60,13 +55,13 @@ export class Scrubber {
 
   /** Returns the delay that keeps the configured rate. */
   private async step(): Promise<number> {
-    const { replica, log, options } = this.parts;
+    const { replica, log, options, storage } = this.parts;
     this.end = Math.min(this.end, replica.writes.durableIndex);
     const pauseFor = (bytes: number): number =>
       (1_000 * Math.max(bytes, minStepBytes)) / Math.max(1, options.scrubBytesPerSecond);
     this.entry = Math.max(this.entry, replica.log.firstIndex);
     if (this.entry <= this.end) {
-      const { next, bytes, damaged } = await inspectLog(options.storage, this.entry, this.end);
+      const { next, bytes, damaged } = await inspectLog(storage, this.entry, this.end);
       if (damaged !== null) await log.repair(damaged.first);
       this.entry = next;
       return pauseFor(bytes);

@@ -1,14 +1,10 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Timer } from '../../contracts/clock.js';
+import type { NodeContext } from '../context/context.js';
 import type { Driver } from '../loop/driver.js';
 import type { PeerFetch } from './peer-fetch.js';
 
-export interface TailRepairParts {
-  readonly replica: Replica;
+export interface TailRepairParts extends NodeContext {
   readonly driver: Pick<Driver, 'input'>;
-  readonly clock: Clock;
-  readonly options: { readonly heartbeatIntervalMs: number };
-  onFailure(error: unknown): void;
 }
 
 /**

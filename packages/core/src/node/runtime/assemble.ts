@@ -1,7 +1,7 @@
 import type { RaftTuning } from '../../api/tuning.js';
 import { Replica } from '../../consensus/replica.js';
 import type { ReplicaOptions } from '../../consensus/state/options.js';
-import { NotLeaderError, RaftError } from '../../contracts/errors.js';
+import { RaftError } from '../../contracts/errors.js';
 import type { Identity } from '../../disk/identity.js';
 import { ScopedClock } from '../../util/scoped-clock.js';
 import { Applier } from '../apply/applier.js';
@@ -13,17 +13,18 @@ import { OutcomeCheck } from '../apply/outcome-check.js';
 import { StateHashes } from '../apply/state-hashes.js';
 import { Bootstrapper } from '../bootstrap/manager.js';
 import type { ResolvedOptions } from '../config/options.js';
+import type { NodeContext } from '../context/context.js';
 import { PeerGate } from '../identity/peer-gate.js';
 import { LeaderService } from '../leadership/leader-service.js';
 import { PromisedStickiness } from '../leadership/lease-promise.js';
 import { Capabilities } from '../limits/capabilities.js';
 import { DiskReserve } from '../limits/disk-reserve.js';
 import { MemberCodes } from '../limits/member-codes.js';
+import { Memory } from '../limits/memory-budget.js';
 import { AppliedIndex } from '../loop/applied-index.js';
 import { Conditions } from '../loop/conditions.js';
 import { Driver } from '../loop/driver.js';
 import type { Emitter } from '../loop/emitter.js';
-import { Memory } from '../loop/memory-budget.js';
 import { PeerRpc } from '../loop/peer-rpc.js';
 import { Calls } from '../loop/pending-calls.js';
 import { RequestIds } from '../loop/request-ids.js';
@@ -44,7 +45,7 @@ import { Proposals } from '../writes/proposer.js';
 import { VersionGate } from '../writes/version-gate.js';
 import { EffectHandler } from './effects.js';
 import type { Loaded } from './load.js';
-import { addressOf, type Loop, type Parts } from './parts.js';
+import type { Loop, Parts, RequestParts, StateParts } from './parts.js';
 import { ReplicaEvents } from './replica-events.js';
 
 /** What the node's lifecycle provides to its parts. */
@@ -62,29 +63,22 @@ type Later<C, R, Q, A> = () => Parts<C, R, Q, A>;
 export function assemble<C, R, Q, A>(owner: Owner<C, R, Q, A>, loaded: Loaded<C, R>): Parts<C, R, Q, A> {
   const later: Later<C, R, Q, A> = () => parts;
   const loop = createLoop(owner, loaded, later);
-  const requests = { ...loop, ...createRequests(loop, later) };
-  const state = { ...requests, ...createState(requests, loaded, later) };
-  const parts: Parts<C, R, Q, A> = { ...state, ...createCluster(state, loaded, later) };
+  const requests = withRequests(loop, later);
+  const state = withState(requests, loaded, later);
+  const parts = withCluster(state, loaded, later);
   return parts;
 }
 
-function createLoop<C, R, Q, A>(
-  { options, emitter, onFailed, onHealthChanged }: Owner<C, R, Q, A>,
-  { identity, durable, state: { log, hardState }, recovered, promisedStickinessMs, runner, replayGuard }: Loaded<C, R>,
-  later: Later<C, R, Q, A>,
-): Loop<C, R, Q, A> {
-  const { transport, observers } = options;
+function createContext<C, R, Q, A>(
+  { options, emitter, onFailed }: Owner<C, R, Q, A>,
+  { identity, state, recovered, promisedStickinessMs, replayGuard }: Loaded<C, R>,
+): Pick<Loop<C, R, Q, A>, keyof NodeContext> {
+  const { nodeId, logger, observers, storage, transport } = options;
   const clock = new ScopedClock(options.clock);
   const time = { now: clock.now(), wall: clock.wallNow() };
   const consensus = consensusOptions(options, identity, promisedStickinessMs);
   const committed = Math.max(recovered.applied, replayGuard?.checksThrough ?? 0);
-  const replica = new Replica(consensus, log, hardState, time, committed);
-  const instrumentation = new Instrumentation({ observers, clock, log, options });
-  const proposalMetrics = new ProposalMetrics(clock, observers, instrumentation.traced);
-  const calls = new Calls(clock, (call, error) => {
-    if (call instanceof ApplyCall) proposalMetrics.failed(error);
-  });
-  const ids = new RequestIds(options.random);
+  const replica = new Replica(consensus, state.log, state.hardState, time, committed);
   const onFailure = (cause: unknown): void => {
     const error = RaftError.from(cause, 'RAFT_STORAGE_FAILED');
     if (error.code === 'RAFT_STORAGE_FAILED' || error.code === 'RAFT_STORAGE_CORRUPT') {
@@ -92,13 +86,26 @@ function createLoop<C, R, Q, A>(
     }
     onFailed(error);
   };
-  const onLevelInUse = (): void => later().nodeMonitor.peers.introduceAgain();
-  const capabilities = new Capabilities({ replica, options, onLevelInUse, onFailure });
+  return { nodeId, options, clock, logger, emitter, observers, storage, transport, replica, onFailure };
+}
+
+function createLoop<C, R, Q, A>(
+  owner: Owner<C, R, Q, A>,
+  loaded: Loaded<C, R>,
+  later: Later<C, R, Q, A>,
+): Loop<C, R, Q, A> {
+  const context = createContext(owner, loaded);
+  const { options, clock, observers, transport, replica } = context;
+  const { durable, runner, replayGuard } = loaded;
+  const instrumentation = new Instrumentation(context);
+  const proposalMetrics = new ProposalMetrics(clock, observers, instrumentation.traced);
+  const calls = new Calls(clock, (call, error) => {
+    if (call instanceof ApplyCall) proposalMetrics.failed(error);
+  });
+  const ids = new RequestIds(options.random);
+  const capabilities = new Capabilities({ ...context, onLevelInUse: () => later().nodeMonitor.peers.introduceAgain() });
   return {
-    options,
-    emitter,
-    clock,
-    replica,
+    ...context,
     runner,
     replayGuard,
     durable,
@@ -106,41 +113,25 @@ function createLoop<C, R, Q, A>(
     proposalMetrics,
     calls,
     ids,
-    onFailure,
-    onHealthChanged,
+    onHealthChanged: owner.onHealthChanged,
     driver: new Driver(replica, durable, transport, clock, new EffectHandler(later, replica.commit)),
     conditions: new Conditions(calls),
-    memory: new Memory({ log, calls, transport, options }),
+    memory: new Memory({ ...context, log: replica.log, calls }),
     peerRpc: new PeerRpc(transport, ids),
     applied: new AppliedIndex(),
     capabilities,
-    memberCodes: new MemberCodes({ replica, options, capabilities, peers: () => later().nodeMonitor.peers }),
-    notLeader() {
-      const { leader, id } = replica;
-      return new NotLeaderError({ nodeId: id, leaderId: leader, leaderAddress: addressOf(replica, leader) });
-    },
+    memberCodes: new MemberCodes({ ...context, capabilities, peers: () => later().nodeMonitor.peers }),
   };
 }
 
-type Requests = 'disk' | 'proposals' | 'versionGate' | 'forwarded' | 'reads';
-
-/** Writes and reads. */
-function createRequests<C, R, Q, A>(
-  loop: Loop<C, R, Q, A>,
-  later: Later<C, R, Q, A>,
-): Pick<Parts<C, R, Q, A>, Requests> {
-  const { options, replica, clock, ids } = loop;
-  const { transport } = options;
-  const { wake } = loop.driver;
+function withRequests<C, R, Q, A>(loop: Loop<C, R, Q, A>, later: Later<C, R, Q, A>): RequestParts<C, R, Q, A> {
   const disk = new DiskReserve({
-    replica,
-    options,
+    ...loop,
     isPeerLow: (id) => later().nodeMonitor.peers.introductionOf(id)?.isDiskLow === true,
     onChange: () => {
       later().nodeMonitor.peers.introduceAgain();
       loop.onHealthChanged();
     },
-    onFailure: loop.onFailure,
     compactLog: () => compactLog(later()),
     transferTo: (id) => {
       const { leaderService } = later();
@@ -148,44 +139,31 @@ function createRequests<C, R, Q, A>(
     },
   });
   return {
+    ...loop,
     disk,
-    proposals: new Proposals({ ...loop, transport, disk, addressOf: (id) => addressOf(replica, id) }),
+    proposals: new Proposals({ ...loop, disk }),
     versionGate: new VersionGate<R>({
       ...loop,
       versionOf: (id) => later().nodeMonitor.applicationVersionOf(id),
       release: (call) => later().proposals.enqueue(call),
     }),
-    forwarded: new ForwardedProposals({ ...loop, transport, disk }),
-    reads: new ReadIndexes(clock, options, wake, ids),
+    forwarded: new ForwardedProposals({ ...loop, disk }),
+    reads: new ReadIndexes(loop, loop.driver.wake, loop.ids),
   };
 }
 
-type State =
-  | 'sessions'
-  | 'repairManager'
-  | 'applier'
-  | 'catchUpCheck'
-  | 'applyTasks'
-  | 'clockProposer'
-  | 'stickiness'
-  | 'peerGate'
-  | 'snapshots'
-  | 'indexJump';
-
-/** The state machine, and the parts that keep this node's data intact. */
-function createState<C, R, Q, A>(
-  below: Pick<Parts<C, R, Q, A>, keyof Loop<C, R, Q, A> | Requests>,
+function withState<C, R, Q, A>(
+  below: RequestParts<C, R, Q, A>,
   { identity, store, state, recovered }: Loaded<C, R>,
   later: Later<C, R, Q, A>,
-): Pick<Parts<C, R, Q, A>, State> {
-  const { options, replica } = below;
-  const { transport, storage, stateMachine, codec } = options;
+): StateParts<C, R, Q, A> {
+  const { options, replica, transport, replayGuard } = below;
+  const { stateMachine, codec } = options;
   const { sessions } = recovered;
-  const repairing = { ...below, snapshots: (): Snapshots => snapshots };
-  const repairManager = new RepairManager(repairing);
+  const repairManager = new RepairManager({ ...below, snapshots: (): Snapshots => snapshots });
   const stateHashes = new StateHashes(stateMachine, (stateHash) => consistencyCheck.reached(stateHash));
   const idleAt = (): number | null => (applier.isIdle ? below.applied.current : null);
-  const consistencyCheck = new ConsistencyCheck({ ...repairing, stateHashes, idleAt });
+  const consistencyCheck = new ConsistencyCheck({ ...below, stateHashes, idleAt });
   const catchUpCheck = new CatchUpCheck(below);
   const outcomeCheck = new OutcomeCheck({ ...below, outcomes: below.runner.outcomes });
   const clockProposer = new ClockProposer({
@@ -202,7 +180,6 @@ function createState<C, R, Q, A>(
     later().nodeMonitor.peers.introduceAgain();
     below.clock.defer(() => controls.poll());
   };
-  const { replayGuard } = below;
   const applier: Applier<C, R, Q, A> = new Applier({
     ...below,
     stateMachine,
@@ -214,7 +191,7 @@ function createState<C, R, Q, A>(
     stateHashes,
     mayLend: (index) => transport.copiesMessages === true && index <= replica.writes.durableIndex,
     onApplied: (index) => {
-      below.replica.applied(index);
+      replica.applied(index);
       // A snapshot would keep a state that has not passed the check yet.
       if (index > (replayGuard?.checksThrough ?? 0)) snapshots.consider(index);
       below.versionGate.poll();
@@ -223,7 +200,7 @@ function createState<C, R, Q, A>(
     onRestored: (snapshot) => snapshots.restored(snapshot),
   });
   applier.startAt(recovered.applied, state.log.clusterTime, recovered.machineApplied);
-  const stickiness = new PromisedStickiness({ ...below, storage });
+  const stickiness = new PromisedStickiness(below);
   const peerGate = new PeerGate({
     ...below,
     identity,
@@ -254,6 +231,7 @@ function createState<C, R, Q, A>(
     { poll: () => replayGuard?.poll(applier.isIdle) },
   ];
   return {
+    ...below,
     sessions,
     repairManager,
     applier,
@@ -267,14 +245,11 @@ function createState<C, R, Q, A>(
   };
 }
 
-type Cluster = 'nodeMonitor' | 'leaderService' | 'bootstrapper' | 'elections' | 'events';
-
-/** Monitoring, the leader's services, and joining a cluster. */
-function createCluster<C, R, Q, A>(
-  below: Omit<Parts<C, R, Q, A>, Cluster>,
+function withCluster<C, R, Q, A>(
+  below: StateParts<C, R, Q, A>,
   { identity, held }: Loaded<C, R>,
   later: Later<C, R, Q, A>,
-): Pick<Parts<C, R, Q, A>, Cluster> {
+): Parts<C, R, Q, A> {
   const { options, replica, calls, runner } = below;
   const { admission } = below.peerGate;
   /** Voters with no known message loss, including this node. */
@@ -317,17 +292,9 @@ function createCluster<C, R, Q, A>(
     },
   });
   const elections = { won: 0, failed: 0 };
-  const { logger } = options;
-  const events = new ReplicaEvents({
-    ...below,
-    stalls: nodeMonitor.stalls,
-    logger,
-    elections,
-    leaderService,
-    bootstrapper,
-    admission,
-  });
-  return { nodeMonitor, leaderService, bootstrapper, elections, events };
+  const { stalls } = nodeMonitor;
+  const events = new ReplicaEvents({ ...below, stalls, elections, leaderService, bootstrapper, admission });
+  return { ...below, nodeMonitor, leaderService, bootstrapper, elections, events };
 }
 
 function consensusOptions(

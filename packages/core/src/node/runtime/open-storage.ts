@@ -1,29 +1,18 @@
-import type { Random } from '../../contracts/clock.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { BatchOp, Storage } from '../../contracts/storage.js';
-import type { PeerAddress } from '../../contracts/transport.js';
+import type { BatchOp } from '../../contracts/storage.js';
 import { type Boot, checkIdentity, drawName, type Identity, nextBoot, writeIdentity } from '../../disk/identity.js';
 import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/keys.js';
 import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';
 import { corruptRecord, setRecord } from '../../disk/record.js';
 import { memberOf } from '../../log/configuration.js';
 import { nothingPromised } from '../bootstrap/formation-ballots.js';
-
-export interface OpenDataOptions {
-  readonly clusterId: string;
-  readonly nodeId: string;
-  readonly peers: readonly PeerAddress[];
-  readonly storage: Storage;
-  readonly random: Random;
-  readonly logger: Logger;
-}
+import type { NodeOptions } from '../context/context.js';
 
 /**
  * Loads the node's data and begins a new boot. Corrupt data are kept, and repaired from the other members. Without
  * other members, the start fails with `RAFT_STORAGE_CORRUPT` and nothing is changed.
  */
 export async function openData(
-  options: OpenDataOptions,
+  options: NodeOptions,
   parts: Omit<StoredStateParts, 'storage'>,
 ): Promise<{ readonly identity: Identity & { readonly life: Boot }; readonly state: StoredState }> {
   const { storage, logger } = options;
@@ -54,12 +43,12 @@ export async function openData(
 }
 
 /** There is no peer to repair the data from. */
-function isAlone({ members }: StoredState, { nodeId, peers }: OpenDataOptions): boolean {
+function isAlone({ members }: StoredState, { nodeId, peers }: NodeOptions): boolean {
   const known = members.length > 0 ? members : peers;
   return known.length > 0 && known.every(({ id }) => id === nodeId);
 }
 
-function newIdentity({ identity, log, forgot }: StoredState, options: OpenDataOptions): Identity {
+function newIdentity({ identity, log, forgot }: StoredState, options: NodeOptions): Identity {
   const { clusterId, nodeId, random } = options;
   // Recorded even if it is unknown, because a node that has lost its hard state must not bootstrap a cluster.
   const former = identity?.incarnation ?? memberOf(log.configuration, nodeId)?.incarnation ?? 'unknown';

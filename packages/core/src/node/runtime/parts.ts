@@ -1,5 +1,3 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { RaftError } from '../../contracts/errors.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ScopedClock } from '../../util/scoped-clock.js';
@@ -9,18 +7,17 @@ import type { ClockProposer } from '../apply/clock-proposer.js';
 import type { MachineRunner } from '../apply/machine-runner.js';
 import type { ReplayGuard } from '../apply/replay-guard.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
-import type { ResolvedOptions } from '../config/options.js';
+import type { NodeContext, NodeOptions } from '../context/context.js';
 import type { PeerGate } from '../identity/peer-gate.js';
 import type { LeaderService } from '../leadership/leader-service.js';
 import type { PromisedStickiness } from '../leadership/lease-promise.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
 import type { MemberCodes } from '../limits/member-codes.js';
+import type { Memory } from '../limits/memory-budget.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
-import type { Emitter } from '../loop/emitter.js';
-import type { Memory } from '../loop/memory-budget.js';
 import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
@@ -36,13 +33,10 @@ import type { Proposals } from '../writes/proposer.js';
 import type { VersionGate } from '../writes/version-gate.js';
 import type { ElectionCounters, ReplicaEvents } from './replica-events.js';
 
-/** The base that every feature of a node depends on. */
-export interface Loop<C, R, Q, A> {
-  readonly options: ResolvedOptions<C, R, Q, A>;
-  readonly emitter: Emitter;
-  /** The node's clock, whose timers are cancelled when it stops. */
+/** The context, and the parts that any feature may use. */
+export interface Loop<C, R, Q, A> extends NodeContext<C, R, Q, A> {
+  readonly options: NodeOptions<C, R, Q, A>;
   readonly clock: ScopedClock;
-  readonly replica: Replica;
   readonly driver: Driver;
   readonly durable: DurableLog;
   readonly instrumentation: Instrumentation;
@@ -57,21 +51,22 @@ export interface Loop<C, R, Q, A> {
   readonly replayGuard: ReplayGuard | null;
   readonly capabilities: Capabilities;
   readonly memberCodes: MemberCodes;
-  notLeader(): RaftError;
-  /** Stops the node. An error that is not a `RaftError` counts as a storage failure. */
-  onFailure(error: unknown): void;
   /** The health checks should run before their next round. */
   onHealthChanged(): void;
 }
 
-/** Every part of a running node. */
-export interface Parts<C, R, Q, A> extends Loop<C, R, Q, A> {
-  readonly sessions: Sessions<R>;
+/** Adds the parts for writes and reads. */
+export interface RequestParts<C, R, Q, A> extends Loop<C, R, Q, A> {
   readonly disk: DiskReserve;
   readonly proposals: Proposals<R>;
   readonly versionGate: VersionGate<R>;
   readonly forwarded: ForwardedProposals;
   readonly reads: ReadIndexes;
+}
+
+/** Adds the state machine, and the parts that keep this node's data intact. */
+export interface StateParts<C, R, Q, A> extends RequestParts<C, R, Q, A> {
+  readonly sessions: Sessions<R>;
   readonly repairManager: RepairManager;
   readonly applier: Applier<C, R, Q, A>;
   readonly catchUpCheck: CatchUpCheck;
@@ -82,15 +77,13 @@ export interface Parts<C, R, Q, A> extends Loop<C, R, Q, A> {
   readonly peerGate: PeerGate;
   readonly snapshots: Snapshots;
   readonly indexJump: IndexJump;
+}
+
+/** Every part of a running node. Adds monitoring, the leader's services, and joining a cluster. */
+export interface Parts<C, R, Q, A> extends StateParts<C, R, Q, A> {
   readonly nodeMonitor: NodeMonitor;
   readonly leaderService: LeaderService;
   readonly bootstrapper: Bootstrapper;
   readonly elections: ElectionCounters;
   readonly events: ReplicaEvents;
-}
-
-/** `host:port` of a member's transport. */
-export function addressOf({ configuration }: Replica, id: string | null): string | null {
-  const member = configuration.members.find((candidate) => candidate.id === id);
-  return member === undefined ? null : `${member.address}:${member.port}`;
 }

@@ -1,13 +1,11 @@
-import type { Replica } from '../../consensus/replica.js';
 import type { ReplicaEvent } from '../../consensus/state/effects.js';
-import type { Logger } from '../../contracts/logger.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
+import type { NodeContext } from '../context/context.js';
 import type { Admission } from '../identity/admission-client.js';
 import type { LeaderService } from '../leadership/leader-service.js';
 import type { Capabilities } from '../limits/capabilities.js';
-import type { Emitter } from '../loop/emitter.js';
 import { stallAdvice } from '../loop/failure-detector.js';
 import type { Stalls } from '../monitoring/stalls.js';
 import type { Snapshots } from '../snapshots/manager.js';
@@ -19,10 +17,7 @@ export interface ElectionCounters {
   failed: number;
 }
 
-export interface ReplicaEventsParts {
-  readonly replica: Replica;
-  readonly emitter: Emitter;
-  readonly logger: Logger;
+export interface ReplicaEventsParts extends NodeContext {
   readonly elections: ElectionCounters;
   readonly proposals: Pick<Proposals<unknown>, 'leaderChanged'>;
   readonly leaderService: Pick<LeaderService, 'calls' | 'transfers'>;

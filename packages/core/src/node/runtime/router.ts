@@ -7,7 +7,7 @@ import type { Parts } from './parts.js';
 export function routes<C, R, Q, A>(
   parts: Parts<C, R, Q, A>,
 ): Pick<TransportContext, 'onMessage' | 'onReachable' | 'onUnreachable'> {
-  const { logger } = parts.options;
+  const { logger } = parts;
   return {
     onMessage: (from, message) => receive(parts, from, message),
     onReachable: (peer) => {

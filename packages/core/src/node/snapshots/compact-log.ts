@@ -1,14 +1,11 @@
-import type { RaftTuning } from '../../api/tuning.js';
-import type { Replica } from '../../consensus/replica.js';
 import { RaftError } from '../../contracts/errors.js';
+import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
 import type { Snapshots } from './manager.js';
 
-interface CompactionParts {
-  readonly options: RaftTuning;
-  readonly replica: Replica;
+interface CompactionParts extends NodeContext {
   readonly driver: Driver;
   readonly conditions: Conditions;
   readonly applied: AppliedIndex;

@@ -1,24 +1,18 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Logger } from '../../contracts/logger.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { Applier } from '../apply/applier.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Driver } from '../loop/driver.js';
 import { receivedKey } from './receiver.js';
 import type { Snapshotter } from './snapshotter.js';
 
-export interface IndexJumpParts {
-  readonly replica: Replica;
+export interface IndexJumpParts extends NodeContext {
   readonly driver: Driver;
-  readonly clock: Clock;
   readonly applied: { readonly current: number };
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture' | 'holdForRestore'>;
   readonly snapshotter: Pick<Snapshotter, 'busy' | 'writeChunks'>;
   readonly capabilities: Pick<Capabilities, 'use'>;
-  readonly options: { readonly logger: Logger };
-  onFailure(error: unknown): void;
 }
 
 /**
@@ -48,7 +42,7 @@ export class IndexJump {
   }
 
   private async jump(index: number): Promise<void> {
-    const { replica, driver, clock, applier, snapshotter, capabilities, options } = this.parts;
+    const { replica, driver, clock, applier, snapshotter, capabilities, logger } = this.parts;
     // A member of an older release would not tell its state machine about the jump, and would diverge.
     capabilities.use(FeatureLevel.indexJump);
     const capture = (await applier.capture(() => true))!;
@@ -60,7 +54,7 @@ export class IndexJump {
       replica.jump({ ...position, ...written, created: clock.wallNow() }, driver.time());
       applier.holdForRestore();
     });
-    options.logger.info({ from: capture.index, to: index }, 'the log continues above every index of the lost cluster');
+    logger.info({ from: capture.index, to: index }, 'the log continues above every index of the lost cluster');
   }
 
   private fail(cause: unknown): void {

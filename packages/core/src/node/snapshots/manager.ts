@@ -1,31 +1,18 @@
-import type { RaftTuning } from '../../api/tuning.js';
-import type { Replica } from '../../consensus/replica.js';
 import type { Effects, LogWrite } from '../../consensus/state/effects.js';
-import type { Clock } from '../../contracts/clock.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
-import type { StateMachine } from '../../contracts/state-machine.js';
-import type { Transport } from '../../contracts/transport.js';
 import { isCorruption } from '../../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Applier } from '../apply/applier.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Driver } from '../loop/driver.js';
-import type { Emitter } from '../loop/emitter.js';
 import { compactionTarget, wantsSnapshot } from './policy.js';
 import { receivedKey, SnapshotReceiver } from './receiver.js';
 import { SnapshotReaders } from './ref-counts.js';
 import { SnapshotSender } from './sender.js';
 import { Snapshotter } from './snapshotter.js';
 
-export interface SnapshotsParts {
-  readonly options: RaftTuning & {
-    readonly logger: Logger;
-    readonly transport: Transport;
-    readonly stateMachine: Pick<StateMachine, 'lastApplied'>;
-    readonly code: { readonly isReplayed: boolean };
-  };
-  readonly replica: Replica;
+export interface SnapshotsParts extends NodeContext {
   readonly driver: Driver;
   readonly applier: Pick<
     Applier<unknown, unknown, unknown, unknown>,
@@ -33,15 +20,12 @@ export interface SnapshotsParts {
   >;
   readonly store: SnapshotStore;
   readonly capabilities: Pick<Capabilities, 'limit'>;
-  readonly clock: Clock;
-  readonly emitter: Emitter;
   /** The snapshot that was found at the start. */
   readonly latest: StoredSnapshot | null;
   /** Wall-clock time of the oldest entry that was found at the start; null when there was none. */
   readonly oldestEntryAt: number | null;
   /** Asks for a new entry to be applied, so that another snapshot can be taken. */
   onStale(): void;
-  onFailure(error: unknown): void;
 }
 
 /** A failed snapshot costs as much as a successful one, and the next attempt usually fails too. */
@@ -66,8 +50,7 @@ export class Snapshots {
   private removing: Promise<void> = Promise.resolve();
 
   constructor(private readonly parts: SnapshotsParts) {
-    const { options, replica, driver, applier, store, clock, emitter, onFailure } = parts;
-    const { logger, transport } = options;
+    const { options, logger, replica, driver, clock, emitter } = parts;
     const latest = (): StoredSnapshot | null => this.latest;
     this.latest = parts.latest;
     // By the wall clock, so that a node that restarts often still takes its periodic snapshot.
@@ -81,32 +64,19 @@ export class Snapshots {
       },
     });
     this.sender = new SnapshotSender({
-      replica,
-      store,
+      ...parts,
       readers: this.readers,
-      capabilities: parts.capabilities,
-      transport,
-      clock,
-      logger,
-      options,
       onFailed: (peer) => driver.input(() => replica.snapshotFailed(peer, driver.time())),
       onCorrupt: (peer) => this.renew(() => driver.input(() => replica.snapshotFailed(peer, driver.time()))),
-      onFailure,
     });
     this.receiver = new SnapshotReceiver({
-      store,
-      logger,
+      ...parts,
       onStored: (from, index, offset) =>
         driver.input(() => replica.snapshotChunkStored(from, index, offset, driver.time())),
       onComplete: (from, snapshot) => this.received(from, snapshot),
-      onFailure,
     });
     this.snapshotter = new Snapshotter({
-      applier,
-      store,
-      replica,
-      clock,
-      options,
+      ...parts,
       latest,
       isInUse: (snapshot) => this.readers.has(snapshot),
       onStarted: (index) => emitter.emit('snapshot.started', { index }),
@@ -173,7 +143,7 @@ export class Snapshots {
 
   /** The latest snapshot is corrupt: replaces it as soon as a new entry is applied. */
   private renew(then?: () => void): void {
-    const { logger } = this.parts.options;
+    const { logger } = this.parts;
     logger.error({ index: this.latest?.metadata.index }, 'the latest snapshot is corrupt; taking a new one');
     this.renewing ??= [];
     if (then !== undefined) this.renewing.push(then);

@@ -1,9 +1,9 @@
 import { crc32 } from 'node:zlib';
 import type { IncomingChunk } from '../../consensus/state/effects.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { SnapshotKey } from '../../disk/keys.js';
 import type { SnapshotStore } from '../../disk/snapshot-store.js';
+import type { NodeContext } from '../context/context.js';
 
 interface Staging {
   readonly snapshot: SnapshotMetadata;
@@ -14,14 +14,12 @@ interface Staging {
   crc: number;
 }
 
-export interface SnapshotReceiverParts {
+export interface SnapshotReceiverParts extends NodeContext {
   readonly store: SnapshotStore;
-  readonly logger: Logger;
   /** The chunk was stored or ignored: requests the next one at `offset`. */
   onStored(from: string, snapshotIndex: number, offset: number): void;
   /** All chunks are stored, and the checksum matches. */
   onComplete(from: string, snapshot: SnapshotMetadata): void;
-  onFailure(error: unknown): void;
 }
 
 /** The key under which the bytes of a received snapshot are kept. */

@@ -1,11 +1,9 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
-import type { Logger } from '../../contracts/logger.js';
+import type { Timer } from '../../contracts/clock.js';
 import type { SnapshotMetadata, SnapshotResponse } from '../../contracts/messages.js';
-import type { Transport } from '../../contracts/transport.js';
 import { isCorruption } from '../../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import { configurationBytes } from '../../log/member-checks.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { SnapshotReaders } from './ref-counts.js';
 
@@ -38,24 +36,14 @@ interface SnapshotSend {
   paidAt: number;
 }
 
-export interface SnapshotSenderParts {
-  readonly replica: Replica;
+export interface SnapshotSenderParts extends NodeContext {
   readonly store: SnapshotStore;
   readonly readers: SnapshotReaders;
-  readonly transport: Transport;
   readonly capabilities: Pick<Capabilities, 'limit'>;
-  readonly clock: Clock;
-  readonly logger: Logger;
-  readonly options: {
-    readonly electionTimeoutMaxMs: number;
-    readonly snapshotBytesPerSecond: number;
-    readonly snapshotChunkBytes: number;
-  };
   /** The send was abandoned; consensus decides what follows. */
   onFailed(peer: string): void;
   /** The snapshot is corrupt, and the peer must wait for a new one. */
   onCorrupt(peer: string): void;
-  onFailure(error: unknown): void;
 }
 
 /**

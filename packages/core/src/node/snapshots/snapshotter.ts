@@ -1,13 +1,12 @@
 import { crc32 } from 'node:zlib';
 import type { SnapshotResult } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { NoLeaderError, RaftError, type RaftErrorCode, TimeoutError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { SnapshotKey } from '../../disk/keys.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import { chunksOf } from '../../util/chunks.js';
 import type { Applier, Capture } from '../apply/applier.js';
+import type { NodeContext } from '../context/context.js';
 import { Call } from '../loop/pending-calls.js';
 
 /** The request came too early or too late. The caller gets the error, but no snapshot has failed. */
@@ -21,12 +20,9 @@ export class SnapshotCall extends Call<SnapshotResult> {
   }
 }
 
-export interface SnapshotterParts {
+export interface SnapshotterParts extends NodeContext {
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture'>;
   readonly store: SnapshotStore;
-  readonly replica: Replica;
-  readonly clock: Clock;
-  readonly options: { readonly snapshotChunkBytes: number; readonly syncWrites: boolean };
   latest(): StoredSnapshot | null;
   /** Whether the bytes of the snapshot are still needed after it was replaced. */
   isInUse(snapshot: StoredSnapshot): boolean;

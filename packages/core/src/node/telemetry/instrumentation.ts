@@ -1,19 +1,9 @@
 import type { Effects, LogWrite, OutgoingMessage } from '../../consensus/state/effects.js';
-import type { Clock } from '../../contracts/clock.js';
 import type { EntryBlock } from '../../contracts/entry-block.js';
-import type { Logger } from '../../contracts/logger.js';
 import type { Message } from '../../contracts/messages.js';
-import type { RaftLog } from '../../log/raft-log.js';
-import type { Observers } from '../loop/observers.js';
+import type { NodeContext } from '../context/context.js';
 import { Flights } from './append-timings.js';
 import { TracedEntries } from './traced-entries.js';
-
-export interface InstrumentationParts {
-  readonly observers: Observers;
-  readonly clock: Clock;
-  readonly log: RaftLog;
-  readonly options: { readonly logger: Logger; readonly logRaftDetails: boolean };
-}
 
 /** Reports a node's activity to its observers. Without observers, each method costs only a field check. */
 export class Instrumentation {
@@ -21,22 +11,21 @@ export class Instrumentation {
   private readonly flights = new Flights();
   private applyingSince = 0;
 
-  constructor(private readonly parts: InstrumentationParts) {
-    const { observers, clock, log, options } = parts;
-    this.traced = new TracedEntries({ observers, clock, log, logger: options.logger });
+  constructor(private readonly context: NodeContext) {
+    this.traced = new TracedEntries(context);
   }
 
   /** Reports the messages just sent and the write just submitted. */
   carriedOut({ messages, write }: Effects): void {
     if (write !== null) this.traced.appended(write.blocks);
-    const { observers, options } = this.parts;
+    const { observers, options } = this.context;
     if (messages.length === 0 || (observers.current === null && !options.logRaftDetails)) return;
     for (const message of messages) this.sent(message);
   }
 
   received(peer: string, message: Message): void {
-    const { observers, options, clock } = this.parts;
-    if (options.logRaftDetails) options.logger.debug({ peer, ...detailsOf(message) }, `received ${message.type}`);
+    const { observers, options, logger, clock } = this.context;
+    if (options.logRaftDetails) logger.debug({ peer, ...detailsOf(message) }, `received ${message.type}`);
     const { current } = observers;
     if (current === null || message.type !== 'appendResponse' || !message.accepted) return;
     const flight = this.flights.acknowledged(peer, message.index);
@@ -54,21 +43,21 @@ export class Instrumentation {
       entries += block.count;
     }
     this.traced.appending(blocks, durationMs);
-    this.parts.observers.current?.written?.({ durationMs, bytes, entries });
+    this.context.observers.current?.written?.({ durationMs, bytes, entries });
   }
 
   committed(from: number, to: number): void {
     this.traced.committed(from, to);
-    this.parts.observers.current?.committed?.({ from, to });
+    this.context.observers.current?.committed?.({ from, to });
   }
 
   /** The state machine is about to get entries of `block`. */
   applying(block: EntryBlock): void {
-    if (block.traced || this.parts.observers.current !== null) this.applyingSince = this.parts.clock.now();
+    if (block.traced || this.context.observers.current !== null) this.applyingSince = this.context.clock.now();
   }
 
   applied(block: EntryBlock, from: number, to: number): void {
-    const { observers, clock } = this.parts;
+    const { observers, clock } = this.context;
     if (!block.traced && observers.current === null) return;
     const durationMs = clock.now() - this.applyingSince;
     this.traced.applied(block, from, to, durationMs);
@@ -76,8 +65,8 @@ export class Instrumentation {
   }
 
   private sent({ to: peer, message }: OutgoingMessage): void {
-    const { observers, options, clock } = this.parts;
-    if (options.logRaftDetails) options.logger.debug({ peer, ...detailsOf(message) }, `sent ${message.type}`);
+    const { observers, options, logger, clock } = this.context;
+    if (options.logRaftDetails) logger.debug({ peer, ...detailsOf(message) }, `sent ${message.type}`);
     if (observers.current === null || message.type !== 'appendRequest' || message.blocks.length === 0) return;
     const { blocks } = message;
     const lastIndex = blocks.at(-1)!.lastIndex;

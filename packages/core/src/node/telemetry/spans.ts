@@ -1,7 +1,8 @@
 import type { ObservedSpan, SpanAttributes, SpanEnd } from '../../api/observer.js';
 import type { Emitter } from '../loop/emitter.js';
-import type { LeaderMethods } from '../loop/leader-rpc.js';
 import type { Observers } from '../loop/observers.js';
+
+type Methods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
 
 /** Creates spans for elections, snapshots and membership changes. */
 export class Spans {
@@ -22,7 +23,7 @@ export class Spans {
   }
 
   /** Wraps each method that changes the membership or the leader in a span. */
-  around(methods: LeaderMethods): LeaderMethods {
+  around(methods: Methods): Methods {
     const wrapped = Object.entries(methods).map(([method, run]): [string, typeof run] => [
       method,
       (args, timeoutMs) => {

@@ -1,17 +1,7 @@
 import type { TracedStep } from '../../api/observer.js';
-import type { Clock } from '../../contracts/clock.js';
 import type { EntryBlock, LogEntry } from '../../contracts/entry-block.js';
-import type { Logger } from '../../contracts/logger.js';
-import type { RaftLog } from '../../log/raft-log.js';
-import type { Observers } from '../loop/observers.js';
+import type { NodeContext } from '../context/context.js';
 import { readTraceField } from './trace-field.js';
-
-export interface TracedEntriesParts {
-  readonly observers: Observers;
-  readonly logger: Logger;
-  readonly clock: Clock;
-  readonly log: RaftLog;
-}
 
 /** What all commands of a batch have in common. */
 type Timing = Pick<TracedStep, 'step' | 'peer' | 'durationMs'>;
@@ -39,7 +29,7 @@ export class TracedEntries {
   /** The last index of the newest traced block. */
   private newest = 0;
 
-  constructor(private readonly parts: TracedEntriesParts) {}
+  constructor(private readonly context: NodeContext) {}
 
   /** These blocks are in the log. */
   appended(blocks: readonly EntryBlock[]): void {
@@ -68,7 +58,7 @@ export class TracedEntries {
 
   committed(from: number, to: number): void {
     if (from > this.newest) return;
-    const wallNow = this.parts.clock.wallNow();
+    const wallNow = this.context.clock.wallNow();
     for (const entries of this.between(from, to)) {
       const durationMs = Math.max(0, wallNow - (entries[0]?.wallTime ?? wallNow));
       this.notify(entries, { step: 'commit', peer: null, durationMs });
@@ -81,12 +71,12 @@ export class TracedEntries {
   }
 
   private notify(entries: readonly Traced[], timing: Timing): void {
-    const { observers, logger, clock, log } = this.parts;
+    const { observers, logger, clock, replica } = this.context;
     const startedAt = clock.wallNow() - timing.durationMs;
     const steps: TracedStep[] = [];
     for (const { index, term, trace: field } of entries) {
       // The request of a replayed entry has ended long ago, and its steps were reported then.
-      if (field === '' || (index <= log.replayedTo && timing.step !== 'forward')) continue;
+      if (field === '' || (index <= replica.log.replayedTo && timing.step !== 'forward')) continue;
       const { trace, requestId } = readTraceField(field);
       const [, traceId, spanId] = trace.split('-');
       logger.debug({ requestId, traceId, spanId, index, term, peer: timing.peer }, lines[timing.step]);
@@ -100,7 +90,7 @@ export class TracedEntries {
     const found: LogEntry[][] = [];
     let index = from;
     while (index <= Math.min(to, this.newest)) {
-      const block = this.parts.log.cache.holding(index);
+      const block = this.context.replica.log.cache.holding(index);
       if (block === undefined) break;
       found.push(tracedOf(block, index, Math.min(to, block.lastIndex)));
       index = block.lastIndex + 1;

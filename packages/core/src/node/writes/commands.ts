@@ -1,22 +1,16 @@
 import { EntryType, type Proposal } from '../../contracts/entry-block.js';
 import { CommandRejected, RaftError } from '../../contracts/errors.js';
-import type { CommandNeeds, MachineHooks } from '../../contracts/machine-hooks.js';
-import type { Codec, StateMachine } from '../../contracts/state-machine.js';
+import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { nameAndCodeOf } from '../../sessions/rejection.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { isBytes, sharesMemory } from '../config/codecs.js';
 import { isLogForm, isPlain, type ReceivedCommand, toLogForm } from '../config/log-form.js';
 import { commandTypeOf, lacksCommand, type NodeCode, wholeMachine } from '../config/machine-code.js';
+import type { NodeContext } from '../context/context.js';
 import { tooLarge } from '../loop/error-factories.js';
 
-export interface CommandOptions<C> {
-  readonly codec: Codec<C>;
-  readonly hooks: MachineHooks<C>;
-  readonly code: Pick<NodeCode, 'own'>;
-  readonly maxCommandBytes: number;
-  readonly maxLargeCommandBytes: number;
-}
+type CommandOptions<C> = NodeContext<C>['options'];
 
 /** Encodes a command, and rejects one that is too large. The bytes may still be the caller's: see `sharesMemory`. */
 export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8Array {
@@ -43,17 +37,7 @@ export function bytesToPropose<C>(received: ReceivedCommand<C>, options: Command
 export function checkCommand<C>(
   original: C,
   data: Uint8Array,
-  {
-    codec,
-    stateMachine,
-    hooks,
-    code,
-  }: {
-    readonly codec: Codec<C>;
-    readonly hooks: MachineHooks<C>;
-    readonly code: Pick<NodeCode, 'own'>;
-    readonly stateMachine: Pick<StateMachine<C>, 'validate' | 'versionOf'>;
-  },
+  { codec, stateMachine, hooks, code }: CommandOptions<C>,
 ): number | CommandNeeds {
   const listsTypes = code.own.commandTypes?.[wholeMachine] !== undefined;
   if (stateMachine.validate === undefined && stateMachine.versionOf === undefined && !listsTypes) return 1;

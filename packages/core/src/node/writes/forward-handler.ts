@@ -1,24 +1,20 @@
-import type { Replica } from '../../consensus/replica.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { ProposeRequest } from '../../contracts/messages.js';
-import type { Sender, Transport } from '../../contracts/transport.js';
+import type { Sender } from '../../contracts/transport.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
+import type { Memory } from '../limits/memory-budget.js';
 import type { Driver } from '../loop/driver.js';
-import { fenced, memoryIsShort, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
-import type { Memory } from '../loop/memory-budget.js';
+import { fenced, memoryIsShort, notLeader, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
 import { commandBytes, maxUrgentBytes } from './commands.js';
 
-export interface ForwardedProposalsParts {
-  readonly replica: Replica;
+export interface ForwardedProposalsParts extends NodeContext {
   readonly driver: Driver;
-  readonly transport: Transport;
-  readonly options: { readonly heartbeatIntervalMs: number; readonly maxLargeCommandBytes: number };
   readonly memory: Pick<Memory, 'admits'>;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly disk: Pick<DiskReserve, 'admit'>;
-  notLeader(): RaftError;
 }
 
 /** Handles commands forwarded by a peer. A request is appended or rejected as a whole. */
@@ -42,8 +38,8 @@ export class ForwardedProposals {
     term,
     commands,
   }: ProposeRequest): RaftError | { readonly term: number; readonly firstIndex: number } {
-    const { replica, driver, notLeader, options, memory, capabilities } = this.parts;
-    if (replica.leadership === null) return notLeader();
+    const { replica, driver, options, memory, capabilities } = this.parts;
+    if (replica.leadership === null) return notLeader(replica);
     if (term !== 0 && term !== replica.term) return fenced(term, replica.term);
     const bytes = commands.reduce((sum, { data }) => sum + data.length, 0);
     // The request does not say whether its commands are urgent, but only small ones can be.
@@ -61,6 +57,6 @@ export class ForwardedProposals {
     if (outcome.accepted) return { term: outcome.term, firstIndex: outcome.firstIndex };
     return outcome.reason === 'overloaded'
       ? overloaded('too many bytes are not committed yet', options.heartbeatIntervalMs)
-      : notLeader();
+      : notLeader(replica);
   }
 }

@@ -1,6 +1,5 @@
-import type { Clock } from '../../contracts/clock.js';
 import { EntryType } from '../../contracts/entry-block.js';
-import type { Transport } from '../../contracts/transport.js';
+import type { NodeContext } from '../context/context.js';
 import type { RequestIds } from '../loop/request-ids.js';
 import { bytesOf } from './appended-proposals.js';
 import type { ApplyCall } from './proposal.js';
@@ -22,11 +21,8 @@ export interface Forwarded<R> {
   giveUpAt: number;
 }
 
-export interface ForwarderParts {
-  readonly transport: Transport;
-  readonly clock: Clock;
+export interface ForwarderParts extends NodeContext {
   readonly ids: RequestIds;
-  readonly options: { readonly heartbeatIntervalMs: number };
 }
 
 /** No leader is in this term, so every release rejects the request without appending anything. */

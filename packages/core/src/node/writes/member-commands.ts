@@ -1,16 +1,10 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { StateMachine } from '../../contracts/state-machine.js';
-import { type CommandOptions, checkCommand, encodeCommand } from './commands.js';
+import type { NodeContext } from '../context/context.js';
+import { checkCommand, encodeCommand } from './commands.js';
 import { ApplyCall } from './proposal.js';
 import type { Proposals } from './proposer.js';
 
-export interface MemberCommandsParts<C, R> {
-  readonly replica: Pick<Replica, 'id' | 'others' | 'leader' | 'admitted'>;
+export interface MemberCommandsParts<C, R> extends NodeContext<C, R> {
   readonly proposals: Pick<Proposals<R>, 'add'>;
-  readonly options: CommandOptions<C> & {
-    readonly stateMachine: Pick<StateMachine<C>, 'validate' | 'versionOf'>;
-    readonly electionTimeoutMaxMs: number;
-  };
 }
 
 /** Proposes what `MachineHooks.memberCommand` asks for, one command at a time. */

@@ -1,16 +1,14 @@
-import type { RaftTuning } from '../../api/tuning.js';
 import type { ApplyOptions } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
 import type { Time } from '../../consensus/state/options.js';
-import type { Clock, Timer } from '../../contracts/clock.js';
+import type { Timer } from '../../contracts/clock.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
 import type { ProposeResponse } from '../../contracts/messages.js';
-import type { Transport } from '../../contracts/transport.js';
 import type { Rejection } from '../../sessions/rejection.js';
+import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
+import type { Memory } from '../limits/memory-budget.js';
 import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
-import type { Memory } from '../loop/memory-budget.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
@@ -23,19 +21,14 @@ import { ProposalQueue } from './proposal-queue.js';
 import { StagingBuffer } from './staging-buffer.js';
 import type { VersionGate } from './version-gate.js';
 
-export interface ProposalsParts {
-  readonly replica: Replica;
+export interface ProposalsParts extends NodeContext {
   readonly driver: { wake(): void };
   readonly calls: Calls;
-  readonly clock: Clock;
-  readonly transport: Transport;
-  readonly options: RaftTuning & { readonly maxLargeCommandBytes: number };
   readonly ids: RequestIds;
   readonly proposalMetrics: ProposalMetrics;
   readonly memory: Pick<Memory, 'admits'>;
   readonly capabilities: Pick<Capabilities, 'limit'>;
   readonly disk: Pick<DiskReserve, 'admit'>;
-  addressOf(id: string): string | null;
 }
 
 /** Commands that keep their order among themselves. */
@@ -208,10 +201,9 @@ export class Proposals<R> {
   }
 
   private feedLeader(time: Time): void {
-    const { replica, options, capabilities, addressOf } = this.parts;
-    const { id: nodeId, leader, term } = replica;
-    const notLeader = (): RaftError =>
-      leaderElsewhere({ nodeId, leaderId: leader, leaderAddress: leader === null ? null : addressOf(leader) });
+    const { replica, options, capabilities } = this.parts;
+    const { leader, term } = replica;
+    const notLeader = (): RaftError => leaderElsewhere(replica);
     const maxBytes = Math.min(options.maxAppendBytes, options.maxUncommittedBytes, capabilities.limit.payloadBytes);
     for (const lane of this.lanes) {
       lane.queue.rejectLocal(notLeader);

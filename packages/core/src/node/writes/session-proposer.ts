@@ -8,7 +8,7 @@ import { CachedResult } from '../../sessions/result-text.js';
 import { type DeduplicationResult, isGeneratedId, openingNumbers } from '../../sessions/session-table.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ReceivedCommand } from '../config/log-form.js';
-import type { ResolvedOptions } from '../config/options.js';
+import type { NodeOptions } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Conditions } from '../loop/conditions.js';
 import type { Driver } from '../loop/driver.js';
@@ -68,25 +68,8 @@ const idPattern = /^[\x21-\x7e]{1,128}$/;
 const maxOpenCommands = 200_000;
 const noCommand = new Uint8Array(0);
 
-type Options<C, R> = Pick<
-  ResolvedOptions<C, R, unknown, unknown>,
-  | 'codec'
-  | 'stateMachine'
-  | 'hooks'
-  | 'code'
-  | 'resultCodec'
-  | 'maxCommandBytes'
-  | 'maxLargeCommandBytes'
-  | 'maxPendingProposals'
-  | 'heartbeatIntervalMs'
-  | 'applyTimeoutMs'
-  | 'sessionTtlMs'
-  | 'clock'
-  | 'random'
->;
-
 export interface SessionCallsParts<C, R> {
-  readonly options: Options<C, R>;
+  readonly options: NodeOptions<C, R>;
   /** Throws if the node is not running. */
   running(): {
     readonly proposals: Proposals<R>;

@@ -1,8 +1,7 @@
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { CommandNeeds, MachineHooks } from '../../contracts/machine-hooks.js';
-import { type NodeCode, wholeMachine } from '../config/machine-code.js';
+import type { CommandNeeds } from '../../contracts/machine-hooks.js';
+import { wholeMachine } from '../config/machine-code.js';
+import type { NodeContext } from '../context/context.js';
 import type { MemberCodes } from '../limits/member-codes.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { ApplyCall } from './proposal.js';
@@ -10,14 +9,11 @@ import type { ApplyCall } from './proposal.js';
 /** Time for the members to state their versions, and for the leader to raise the cluster's. */
 const riseMs = 2_000;
 
-export interface VersionGateParts<R> {
-  readonly replica: Pick<Replica, 'id' | 'others' | 'leader' | 'term' | 'log' | 'commit' | 'leaderCommit'>;
+export interface VersionGateParts<R> extends NodeContext {
   readonly applied: { readonly current: number };
   readonly runner: { readonly version: number };
   readonly memberCodes: MemberCodes;
-  readonly options: { readonly code: NodeCode; readonly hooks: Pick<MachineHooks, 'parts'> };
   readonly calls: Calls;
-  readonly clock: Clock;
   /** The application version of a member's code; null while it is not reached. */
   versionOf(id: string): number | null;
   release(call: ApplyCall<R>): void;

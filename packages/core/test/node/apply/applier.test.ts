@@ -5,12 +5,13 @@ import { joinState } from '../../../src/disk/snapshot-format.js';
 import type { StoredSnapshot } from '../../../src/disk/snapshot-store.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import { encodeRequest } from '../../../src/log/session-entry.js';
-import { Applier, type ApplierParts } from '../../../src/node/apply/applier.js';
+import { Applier } from '../../../src/node/apply/applier.js';
 import { StateHashes } from '../../../src/node/apply/state-hashes.js';
 import { jsonCodec } from '../../../src/node/config/codecs.js';
 import { AppliedIndex } from '../../../src/node/loop/applied-index.js';
 import { Sessions } from '../../../src/sessions/sessions.js';
-import { after, clock } from '../support/clock.js';
+import { after } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 import { type Add, Counter } from '../support/counter.js';
 import { machineParts } from '../support/machine-parts.js';
 
@@ -22,19 +23,20 @@ async function restored() {
   const log = new RaftLog(metadata);
   const skipped: number[] = [];
   const stream = () => joinState(sessions.pieces(), new Counter50().snapshot());
-  const applier = new Applier<Add, number, 'total', number>({
-    ...machineParts(machine, jsonCodec<Add>()),
-    log,
-    snapshots: { stream },
-    sessions,
-    proposals: { concerns: () => false, skipped: (index: number) => skipped.push(index) },
-    applied: new AppliedIndex(),
-    clock,
-    stateHashes: new StateHashes({}, () => {}),
-    instrumentation: { applying: () => {}, applied: () => {} },
-    onApplied: () => {},
-    onRestored: () => {},
-  } as unknown as ApplierParts<Add, number, 'total', number>);
+  const applier = new Applier<Add, number, 'total', number>(
+    contextWith({
+      ...machineParts(machine, jsonCodec<Add>()),
+      log,
+      snapshots: { stream },
+      sessions,
+      proposals: { concerns: () => false, skipped: (index: number) => skipped.push(index) },
+      applied: new AppliedIndex(),
+      stateHashes: new StateHashes({}, () => {}),
+      instrumentation: { applying: () => {}, applied: () => {} },
+      onApplied: () => {},
+      onRestored: () => {},
+    }),
+  );
   applier.startAt(0, 0, 10);
   applier.restoreFrom({ metadata } as StoredSnapshot);
   await after(1);
@@ -58,17 +60,18 @@ function sessionsAfter(...steps: readonly number[]): string {
   log.append(
     EntryBlock.encode(3, 1, { clusterTime: 500, wallTime: 0 }, [entry('long', 2, 1_000), entry('new', 1, 10)]),
   );
-  const applier = new Applier<Add, number, 'total', number>({
-    ...machineParts(new Counter(), jsonCodec<Add>()),
-    log,
-    sessions,
-    proposals: { concerns: () => false },
-    applied: new AppliedIndex(),
-    clock,
-    stateHashes: new StateHashes({}, () => {}),
-    instrumentation: { applying: () => {}, applied: () => {} },
-    onApplied: () => {},
-  } as unknown as ApplierParts<Add, number, 'total', number>);
+  const applier = new Applier<Add, number, 'total', number>(
+    contextWith({
+      ...machineParts(new Counter(), jsonCodec<Add>()),
+      log,
+      sessions,
+      proposals: { concerns: () => false },
+      applied: new AppliedIndex(),
+      stateHashes: new StateHashes({}, () => {}),
+      instrumentation: { applying: () => {}, applied: () => {} },
+      onApplied: () => {},
+    }),
+  );
   for (const step of steps) applier.applyTo(step);
   return sessions.serialize();
 }

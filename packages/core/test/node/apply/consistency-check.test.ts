@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Replica } from '../../../src/consensus/replica.js';
-import type { AppliedEntry, Clock, Logger, RaftNode } from '../../../src/index.js';
+import type { AppliedEntry, Logger, RaftNode } from '../../../src/index.js';
 import { silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { ConsistencyCheck } from '../../../src/node/apply/consistency-check.js';
@@ -8,6 +7,7 @@ import type { StateHash, StateHashes } from '../../../src/node/apply/state-hashe
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { after } from '../support/clock.js';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
+import { contextWith } from '../support/context.js';
 import { type Add, Counter } from '../support/counter.js';
 
 const three = ['a', 'b', 'c'];
@@ -83,16 +83,18 @@ function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly
       ask: (peer: string, method: string, args: unknown, answered: (answer: unknown) => void) =>
         answered(answers.get(`${peer} ${method}`)?.({ id }, args) ?? null),
     };
-    const consistencyCheck = new ConsistencyCheck({
-      replica: replica as unknown as Replica,
-      peerRpc: peerRpc as unknown as PeerRpc,
-      clock: { now: () => 0, setTimer: (callback: () => void) => timers.push(callback) } as unknown as Clock,
-      options: { logger: silentLogger, electionTimeoutMinMs: 1, code: { isApplications: false }, hooks: {} },
-      stateHashes: { at: () => stateHash } as unknown as StateHashes,
-      applied: { current: 0 },
-      idleAt: () => null,
-      onFailure: () => void stopped.push(id),
-    });
+    const consistencyCheck = new ConsistencyCheck(
+      contextWith({
+        replica,
+        peerRpc: peerRpc as unknown as PeerRpc,
+        clock: { now: () => 0, setTimer: (callback: () => void) => timers.push(callback) },
+        options: { electionTimeoutMinMs: 1, code: { isApplications: false }, hooks: {} },
+        stateHashes: { at: () => stateHash } as unknown as StateHashes,
+        applied: { current: 0 },
+        idleAt: () => null,
+        onFailure: () => void stopped.push(id),
+      }),
+    );
     return { consistencyCheck, stateHash: stateHash as StateHash | undefined };
   });
   for (const { consistencyCheck, stateHash } of members)

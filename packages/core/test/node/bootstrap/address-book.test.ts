@@ -1,23 +1,24 @@
 import { expect, it } from 'vitest';
-import type { Replica } from '../../../src/consensus/replica.js';
-import type { Transport } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { AddressBook, type AddressBookParts } from '../../../src/node/bootstrap/address-book.js';
+import { AddressBook } from '../../../src/node/bootstrap/address-book.js';
 import { addressOf } from '../support/cluster.js';
+import { contextWith } from '../support/context.js';
 
 it('a member with two addresses is tried for a while at one before the other', () => {
   const configuration = votersOnly([{ ...addressOf('b'), incarnation: 'b1' }]);
   const dialled: string[] = [];
   let now = 0;
-  const members = new AddressBook({
-    replica: { id: 'a', configuration, committedConfiguration: configuration } as unknown as Replica,
-    transport: { addPeer: ({ address }: { address: string }) => dialled.push(address) } as unknown as Transport,
-    accepted: () => [],
-    options: { peers: [], electionTimeoutMinMs: 1_000 },
-    discoveredPeers: { nodes: [], find: (id: string) => ({ ...addressOf(id), address: 'elsewhere' }) },
-    clock: { now: () => now },
-    isReached: () => false,
-  } as unknown as AddressBookParts);
+  const members = new AddressBook(
+    contextWith({
+      replica: { id: 'a', configuration, committedConfiguration: configuration },
+      transport: { addPeer: ({ address }: { address: string }) => dialled.push(address) },
+      accepted: () => [],
+      options: { peers: [], electionTimeoutMinMs: 1_000 },
+      discoveredPeers: { nodes: [], find: (id: string) => ({ ...addressOf(id), address: 'elsewhere' }) },
+      clock: { now: () => now },
+      isReached: () => false,
+    }),
+  );
   members.syncPeers();
   for (; now < 10_000; now += 10) members.unreachable('b');
   expect(dialled).toEqual(['elsewhere', 'memory', 'elsewhere', 'memory', 'elsewhere']);

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { rounds } from '../../../../../tooling/vitest/rounds.ts';
 import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
-import { Formation, type FormationParts } from '../../../src/node/bootstrap/formation.js';
+import { Formation } from '../../../src/node/bootstrap/formation.js';
 import { configurationOf } from '../../consensus/harness/logs.js';
 import { seededRandom } from '../../consensus/harness/random.js';
+import { contextWith } from '../support/context.js';
 import { InitialMembers } from '../support/initial-members.js';
 
 const seeds = Array.from({ length: Number(process.env.RAFT_FORMATION_ORDERS ?? rounds(1_500)) }, (_, i) => i + 1);
@@ -67,14 +68,15 @@ describe('an initial member that loses its disk during the bootstrap', () => {
 describe('a member without contact with a leader', () => {
   function member() {
     let removals = 0;
-    const formation = new Formation({
-      nodeId: 'a',
-      transport: { send: () => {} },
-      initialMembers: () => [],
-      membersNow: () => [],
-      isFormed: () => true,
-      onRemoved: () => removals++,
-    } as unknown as FormationParts);
+    const formation = new Formation(
+      contextWith({
+        transport: { send: () => {} },
+        initialMembers: () => [],
+        membersNow: () => [],
+        isFormed: () => true,
+        onRemoved: () => removals++,
+      }),
+    );
     formation.askMembership(configurationOf({ voters: ['a', 'b', 'c', 'd', 'e'], learners: ['f'] }));
     /** Whether it considers itself removed, once `from` has reported the members. */
     const isOut = (from: string, peers: readonly string[]): boolean => {

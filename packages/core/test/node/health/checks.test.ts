@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ClusterInfo, HealthLevel, HealthProbe, Storage, Transport } from '../../../src/index.js';
+import type { ClusterInfo, HealthLevel, HealthProbe, Transport } from '../../../src/index.js';
 import { certificatesCheck } from '../../../src/node/health/checks/certificates.js';
 import { clockCheck } from '../../../src/node/health/checks/clock.js';
 import { diskSpaceCheck } from '../../../src/node/health/checks/disk-space.js';
@@ -7,6 +7,7 @@ import { eventLoopCheck } from '../../../src/node/health/checks/event-loop.js';
 import { replicationLagCheck } from '../../../src/node/health/checks/replication-lag.js';
 import { transportCheck } from '../../../src/node/health/checks/transport.js';
 import type { Peers } from '../../../src/node/monitoring/peer-monitor.js';
+import { contextWith } from '../support/context.js';
 
 /** Self-signed, valid until 5 March 2035, 07:57 UTC. */
 const certificate = `-----BEGIN CERTIFICATE-----
@@ -47,10 +48,9 @@ async function levelOf(probe: HealthProbe): Promise<HealthLevel | undefined> {
 }
 
 describe('the check of certificates', () => {
-  const at = (date: string, pem: string | null = certificate): HealthProbe => {
-    const clock = { wallNow: () => Date.parse(date) } as Parameters<typeof certificatesCheck>[1];
-    return certificatesCheck({ certificate: () => pem } as Transport, clock);
-  };
+  const checkOn = (date: string, transport: Partial<Transport>): HealthProbe =>
+    certificatesCheck(contextWith({ transport, clock: { wallNow: () => Date.parse(date) } }));
+  const at = (date: string, pem: string | null = certificate): HealthProbe => checkOn(date, { certificate: () => pem });
 
   it.each([
     ['2026-12-16', 'unhealthy'],
@@ -68,7 +68,7 @@ describe('the check of certificates', () => {
   ])('on %s is %s because of the issuer, in the chain or among the authorities', async (date, level) => {
     expect(await levelOf(at(date, `${issued}\n${authority}`))).toBe(level);
     const transport = { certificate: () => issued, authorities: () => `${certificate}\n${authority}` } as Transport;
-    expect(await levelOf(certificatesCheck(transport, { wallNow: () => Date.parse(date) } as never))).toBe(level);
+    expect(await levelOf(checkOn(date, transport))).toBe(level);
   });
 
   it('ignores an expired authority that has not issued the certificate', async () => {
@@ -77,7 +77,7 @@ describe('the check of certificates', () => {
 
   it('reports nothing without TLS', async () => {
     expect(await levelOf(at('2035-02-25', null))).toBeUndefined();
-    expect(await levelOf(certificatesCheck({} as Transport, { wallNow: () => 0 } as never))).toBeUndefined();
+    expect(await levelOf(checkOn('2035-02-25', {}))).toBeUndefined();
   });
 });
 
@@ -92,7 +92,8 @@ describe('the check of the disk', () => {
     [0.05, 0.06, 'healthy'],
   ])('with %d of %d GiB free is %s', async (free, total, level) => {
     const diskSpace = async () => ({ freeBytes: free * GiB, totalBytes: total * GiB });
-    expect(await levelOf(diskSpaceCheck({ diskSpace } as Storage, { diskReserveBytes: 0 }))).toBe(level);
+    const context = contextWith({ storage: { diskSpace }, options: { diskReserveBytes: 0 } });
+    expect(await levelOf(diskSpaceCheck(context))).toBe(level);
   });
 });
 
@@ -102,13 +103,14 @@ it.each([
   [1_000, 'unhealthy'],
 ])('an event loop that is %d ms late is %s', async (delay, level) => {
   const options = { heartbeatIntervalMs: 150, electionTimeoutMinMs: 1_000 };
-  expect(await levelOf(eventLoopCheck({ options, delayMs: () => delay }))).toBe(level);
+  expect(await levelOf(eventLoopCheck(contextWith({ options }), () => delay))).toBe(level);
 });
 
 describe('the check of clocks', () => {
   const level = (skew: { wallMs: number; drift: number } | null, enableLeasedReads = false) => {
     const peers = { skewOf: () => skew } as unknown as Peers;
-    return levelOf(clockCheck({ peers, options: { maxClockDrift: 0.01, enableLeasedReads }, others: () => ['b'] }));
+    const options = { maxClockDrift: 0.01, enableLeasedReads };
+    return levelOf(clockCheck(contextWith({ options, replica: { others: () => ['b'] } }), peers));
   };
 
   it('reports wall clock offsets, and drift that leases cannot tolerate', async () => {
@@ -123,8 +125,8 @@ describe('the check of clocks', () => {
 describe('the check of the transport', () => {
   const level = (others: readonly string[], lost: readonly string[]) => {
     const lossOf = (id: string) => (lost.includes(id) ? { reason: 'refused', since: 0 } : null);
-    const clock = { now: () => 5_000 } as Parameters<typeof transportCheck>[0]['clock'];
-    return levelOf(transportCheck({ peers: { lossOf } as unknown as Peers, clock, others: () => others }));
+    const context = contextWith({ replica: { others: () => others } });
+    return levelOf(transportCheck(context, { lossOf } as unknown as Peers));
   };
 
   it('counts the unreachable members', async () => {

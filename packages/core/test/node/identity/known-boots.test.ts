@@ -4,12 +4,13 @@ import { memoryStorage } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { KnownBoots } from '../../../src/node/identity/known-boots.js';
 import { addressOf } from '../support/cluster.js';
+import { contextWith } from '../support/context.js';
 
 it('only the latest non-members are remembered, and all members', async () => {
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([{ ...addressOf('m'), incarnation: 'm1' }]) };
-  const knownBoots = new KnownBoots({ storage, replica, onFailure: () => {} });
+  const knownBoots = new KnownBoots(contextWith({ storage, replica }));
   await knownBoots.accept(parseBootId('m', 'm1.1.x'), 1);
   for (let i = 0; i < 250; i++) await knownBoots.accept(parseBootId(`stranger-${i}`, 's1.1.x'), 1);
   const keys = (await storage.getRange(Buffer.from('p'), Buffer.from('q'))).map(({ key }) =>
@@ -25,7 +26,7 @@ it('a node is accepted once that is durable, and its older copies are known afte
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([]) };
-  const knownBoots = new KnownBoots({ storage, replica, onFailure: () => {} });
+  const knownBoots = new KnownBoots(contextWith({ storage, replica }));
   const { batch } = storage;
   let write = (): void => {};
   storage.batch = async (...given) => {
@@ -38,7 +39,7 @@ it('a node is accepted once that is durable, and its older copies are known afte
   expect(isAccepted).toBe(false);
   write();
   await accepting;
-  const restarted = new KnownBoots({ storage, replica, onFailure: () => {} });
+  const restarted = new KnownBoots(contextWith({ storage, replica }));
   await restarted.load();
   expect(restarted.knowsLater(parseBootId('b', 'old.9.x'), 9, null)).toBe(true);
   expect(restarted.knowsLater(parseBootId('b', 'new.3.x'), 6, null)).toBe(true);

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Storage } from '../../../src/index.js';
 import { OwnBoot } from '../../../src/node/identity/own-boot.js';
-import { after, clock } from '../support/clock.js';
+import { after } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 
 it('a boot and its epoch are announced only once they are durable', async () => {
   const writes: (() => void)[] = [];
@@ -11,13 +12,12 @@ it('a boot and its epoch are announced only once they are durable', async () => 
   const told: string[] = [];
   const present = new OwnBoot(
     { ...data, life, admitted: false },
-    {
+    contextWith({
       storage,
-      clock,
-      renewalMs: 100,
+      options: { identityRenewalMs: 100 },
       onRaised: () => told.push(`raised to ${present.boot}`),
       onFailure: (error) => told.push(error.message),
-    },
+    }),
   );
   present.admitted(() => told.push('admitted'));
   await after(200);

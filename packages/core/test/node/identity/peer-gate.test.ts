@@ -1,24 +1,22 @@
 import { expect, it } from 'vitest';
-import type { Replica } from '../../../src/consensus/replica.js';
 import { nextEpochTerm } from '../../../src/consensus/rules/cluster-epoch.js';
-import { memoryStorage, silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import { PeerGate, type PeerGateParts } from '../../../src/node/identity/peer-gate.js';
+import { PeerGate } from '../../../src/node/identity/peer-gate.js';
 import { heartbeat, voteRequest } from '../../consensus/harness/index.js';
 import { capabilities } from '../support/capabilities.js';
-import { clock } from '../support/clock.js';
 import { addressOf } from '../support/cluster.js';
+import { contextWith } from '../support/context.js';
 
 function identificationOf(replica: object): PeerGate {
-  return new PeerGate({
-    capabilities,
-    options: { storage: memoryStorage(), logger: silentLogger, syncWrites: true },
-    identity: { clusterId: 'c', nodeId: 'a', formerly: [], previous: null, life: { name: 'a.1.x', boot: 1 } },
-    replica: replica as unknown as Replica,
-    peerRpc: { on: () => {}, ask: () => {} },
-    clock,
-    onFailure: () => {},
-  } as unknown as PeerGateParts);
+  return new PeerGate(
+    contextWith({
+      capabilities,
+      storage: { batch: async () => {} },
+      identity: { clusterId: 'c', nodeId: 'a', formerly: [], previous: null, life: { name: 'a.1.x', boot: 1 } },
+      replica,
+      peerRpc: { on: () => {}, ask: () => {} },
+    }),
+  );
 }
 
 it('a node processes no consensus message before it is admitted, or while its log is being repaired', () => {

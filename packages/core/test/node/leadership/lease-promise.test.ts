@@ -5,7 +5,8 @@ import { EntryBlock, EntryType, memoryStorage } from '../../../src/index.js';
 import { encodeConfiguration } from '../../../src/log/configuration.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
 import { loadPromisedStickiness, PromisedStickiness } from '../../../src/node/leadership/lease-promise.js';
-import { after, clock } from '../support/clock.js';
+import { after } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 
 async function nodeThatPromised(promisedStickinessMs: number) {
   const storage = memoryStorage();
@@ -15,10 +16,7 @@ async function nodeThatPromised(promisedStickinessMs: number) {
     options.promisedStickinessMs = ms;
   };
   const replica = { options, promiseStickiness } as unknown as Replica;
-  const onFailure = (error: unknown): never => {
-    throw error;
-  };
-  const stickiness = new PromisedStickiness({ replica, storage, clock, onFailure });
+  const stickiness = new PromisedStickiness(contextWith({ replica, storage }));
   const change = (ms: number): void => {
     options.leaderStickinessMs = ms;
     stickiness.update();

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { type LeadershipContext, silentLogger } from '../../../src/index.js';
-import { LeadershipTasks, type LeadershipTasksParts } from '../../../src/node/leadership/tasks.js';
+import type { LeadershipContext } from '../../../src/index.js';
+import { LeadershipTasks } from '../../../src/node/leadership/tasks.js';
 import { after, clock } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 
 function leader() {
   const replica = {
@@ -14,12 +15,8 @@ function leader() {
       return this.leaseUntil;
     },
   };
-  const parts = { replica: { ...replica, options: { electionTimeoutMinMs: 100 } }, clock, logger: silentLogger };
-  const tasks = new LeadershipTasks({
-    ...parts,
-    onThrow: () => {},
-    onIdle: () => {},
-  } as unknown as LeadershipTasksParts);
+  const parts = { replica: { ...replica, options: { electionTimeoutMinMs: 100 } } };
+  const tasks = new LeadershipTasks(contextWith({ ...parts, onThrow: () => {}, onIdle: () => {} }));
   return { replica: parts.replica, tasks };
 }
 

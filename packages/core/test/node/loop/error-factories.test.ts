@@ -10,9 +10,10 @@ import {
   silentLogger,
   TimeoutError,
 } from '../../../src/index.js';
-import { LeaderRpc, type LeaderRpcParts } from '../../../src/node/loop/leader-rpc.js';
+import { LeaderRpc } from '../../../src/node/leadership/leader-rpc.js';
 import { capabilities } from '../support/capabilities.js';
 import { placeOf, TestCluster, until } from '../support/cluster.js';
+import { contextWith } from '../support/context.js';
 import { Counter } from '../support/counter.js';
 
 describe('without a leader', () => {
@@ -67,12 +68,14 @@ it('a snapshot that a stopping node gives up has not failed', async () => {
 describe('a request to the leader of a term that is over', () => {
   it('is rejected, because it was not meant for the current leader', () => {
     const sent: CallResponse[] = [];
-    const calls = new LeaderRpc({
-      capabilities,
-      replica: { term: 5, leadership: {} },
-      transport: { send: (_: string, message: CallResponse) => sent.push(message) },
-      methods: { transferLeadership: () => Promise.reject(new Error('was done')) },
-    } as unknown as LeaderRpcParts);
+    const calls = new LeaderRpc(
+      contextWith({
+        capabilities,
+        replica: { term: 5, leadership: {} },
+        transport: { send: (_: string, message: CallResponse) => sent.push(message) },
+        methods: { transferLeadership: () => Promise.reject(new Error('was done')) },
+      }),
+    );
     const body = JSON.stringify({ args: {}, timeoutMs: 1_000, term: 3 });
     calls.serve({ id: 'b', incarnation: '' }, { type: 'callRequest', id: 1, method: 'transferLeadership', body });
     const error = StaleTermError.fromJSON(JSON.parse(sent[0]!.error));

@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { Transfers, type TransfersParts } from '../../../src/node/leadership/transfer.js';
+import { Transfers } from '../../../src/node/leadership/transfer.js';
 import { Conditions } from '../../../src/node/loop/conditions.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { after, clock } from '../support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
+import { contextWith } from '../support/context.js';
 
 const voters = (cluster: TestCluster, id: string): readonly string[] =>
   cluster.node(id).configuration().configuration.voters;
@@ -287,7 +288,7 @@ describe('a transfer of leadership', () => {
       transferLeadership: () => ({ accepted: true, target: 'b' }),
     };
     const driver = { input: (run: () => void) => run(), time: () => ({ now: 0, wall: 0 }) };
-    const transfers = new Transfers({ replica, driver, conditions } as unknown as TransfersParts);
+    const transfers = new Transfers(contextWith({ replica, driver, conditions }));
     const startedAt = clock.now();
     const transfer = transfers.transferNow('b', 30_000).catch((error: unknown) => error);
     Object.assign(replica, { leader: null, leadership: null });

@@ -1,13 +1,12 @@
 import { expect, it } from 'vitest';
-import type { Replica } from '../../../src/consensus/replica.js';
 import { DurableLog } from '../../../src/disk/durable-log.js';
 import { logKey } from '../../../src/disk/keys.js';
-import { EntryBlock, EntryType, memoryStorage, silentLogger, systemClock } from '../../../src/index.js';
+import { EntryBlock, EntryType, memoryStorage, systemClock } from '../../../src/index.js';
 import { RaftLog } from '../../../src/log/raft-log.js';
-import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { LogRepair } from '../../../src/node/repair/log-repair.js';
 import { PeerFetch } from '../../../src/node/repair/peer-fetch.js';
 import { capabilities } from '../support/capabilities.js';
+import { contextWith } from '../support/context.js';
 
 function block(firstIndex: number, term: number, count: number): EntryBlock {
   const entry = { type: EntryType.normal, data: Buffer.from(`of term ${term}`) };
@@ -39,14 +38,7 @@ async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: 
     ask: (peer: number, _: string, question: unknown, answered: (answer: unknown) => void) =>
       void others[peer]!(null, question).then(answered),
   };
-  const parts = {
-    replica: replica as unknown as Replica,
-    durable,
-    peerRpc: peerRpc as unknown as PeerRpc,
-    clock: systemClock,
-    options: { storage, logger: silentLogger, electionTimeoutMinMs: 1_000 },
-    cover: async () => false,
-  };
+  const parts = contextWith({ replica, storage, durable, peerRpc, clock: systemClock, cover: async () => false });
   const repair = new LogRepair(parts, new PeerFetch({ ...parts, capabilities }));
   const entries = async (): Promise<string[]> => {
     const read = await durable.read(1, 100, 1e6);

@@ -2,11 +2,11 @@ import { crc32 } from 'node:zlib';
 import { expect, it } from 'vitest';
 import type { Effects, LogWrite } from '../../../src/consensus/state/effects.js';
 import { SnapshotStore, type StoredSnapshot } from '../../../src/disk/snapshot-store.js';
-import { memoryStorage, silentLogger } from '../../../src/index.js';
-import { Snapshots, type SnapshotsParts } from '../../../src/node/snapshots/manager.js';
+import { memoryStorage } from '../../../src/index.js';
+import { Snapshots } from '../../../src/node/snapshots/manager.js';
 import { receivedKey, SnapshotReceiver } from '../../../src/node/snapshots/receiver.js';
 import { snapshotAt, snapshotRequest } from '../../consensus/harness/index.js';
-import { clock } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 
 const settled = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
@@ -29,23 +29,23 @@ async function bench() {
   }
   const { configuration } = metadata;
   const log = { snapshot: metadata, configurationAt: () => ({ index: 1, configuration }) };
-  const snapshots = new Snapshots({
-    options: { compactionIntervalMs: 0, snapshotChunkBytes: 3, logger: silentLogger },
-    applier: { capture: async () => ({ index: 9, term: 1, clusterTime: 0, stream: stream() }) },
-    replica: {
-      log,
-      installing: {},
-      commit: 0,
-      restored: () => {},
-      snapshotTaken: () => {},
-      installSnapshot: () => false,
-    },
-    driver: { input: (change: () => void) => change(), time: () => ({}) },
-    emitter: { emit: () => {} },
-    store,
-    clock,
-    latest,
-  } as unknown as SnapshotsParts);
+  const snapshots = new Snapshots(
+    contextWith({
+      options: { compactionIntervalMs: 0, snapshotChunkBytes: 3 },
+      applier: { capture: async () => ({ index: 9, term: 1, clusterTime: 0, stream: stream() }) },
+      replica: {
+        log,
+        installing: {},
+        commit: 0,
+        restored: () => {},
+        snapshotTaken: () => {},
+        installSnapshot: () => false,
+      },
+      driver: { input: (change: () => void) => change(), time: () => ({}) },
+      store,
+      latest,
+    }),
+  );
   return { store, latest, snapshots };
 }
 
@@ -115,15 +115,13 @@ it('nothing stays of a received snapshot that is not wanted any more', async () 
 
 it('a snapshot that has changed in flight is received again from its beginning', async () => {
   const heard: string[] = [];
-  const receiver = new SnapshotReceiver({
-    store: await emptyStore(),
-    logger: silentLogger,
-    onStored: (_, index, offset) => heard.push(`${index} from ${offset}`),
-    onComplete: (_, { index }) => heard.push(`${index} complete`),
-    onFailure: (error) => {
-      throw error;
-    },
-  });
+  const receiver = new SnapshotReceiver(
+    contextWith({
+      store: await emptyStore(),
+      onStored: (_, index, offset) => heard.push(`${index} from ${offset}`),
+      onComplete: (_, { index }) => heard.push(`${index} complete`),
+    }),
+  );
   const snapshot = snapshotAt(5, 2, { size: 4, checksum: crc32('true') });
   const receive = async (offset: number, text: string): Promise<void> => {
     receiver.receive({ from: 'b', request: snapshotRequest({ snapshot, offset, data: Buffer.from(text) }) });

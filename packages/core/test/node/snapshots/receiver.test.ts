@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { IncomingChunk } from '../../../src/consensus/state/effects.js';
-import { silentLogger } from '../../../src/index.js';
-import { SnapshotReceiver, type SnapshotReceiverParts } from '../../../src/node/snapshots/receiver.js';
+import { SnapshotReceiver } from '../../../src/node/snapshots/receiver.js';
 import { snapshotAt } from '../../consensus/harness/index.js';
 import { after } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 
 it('chunks that a hanging disk does not take are not kept, and the sender is asked for them later', async () => {
   const snapshot = snapshotAt(5, 2, { size: 400 });
@@ -13,17 +13,18 @@ it('chunks that a hanging disk does not take are not kept, and the sender is ask
   });
   const put: number[] = [];
   const stored: number[] = [];
-  const receiver = new SnapshotReceiver({
-    store: {
-      remove: async () => {},
-      putChunk: async (_: unknown, offset: number) => {
-        put.push(offset);
-        await hangs;
+  const receiver = new SnapshotReceiver(
+    contextWith({
+      store: {
+        remove: async () => {},
+        putChunk: async (_: unknown, offset: number) => {
+          put.push(offset);
+          await hangs;
+        },
       },
-    },
-    logger: silentLogger,
-    onStored: (_: string, __: number, offset: number) => stored.push(offset),
-  } as unknown as SnapshotReceiverParts);
+      onStored: (_: string, __: number, offset: number) => stored.push(offset),
+    }),
+  );
   const receive = (offset: number): void => {
     const request = { type: 'snapshotRequest', term: 2, round: 1, snapshot, offset, data: Buffer.alloc(4) } as const;
     receiver.receive({ from: 'a', request } as IncomingChunk);

@@ -1,28 +1,28 @@
 import { expect, it } from 'vitest';
 import type { SnapshotRequest } from '../../../src/contracts/messages.js';
-import { silentLogger } from '../../../src/index.js';
-import { SnapshotSender, type SnapshotSenderParts } from '../../../src/node/snapshots/sender.js';
+import { SnapshotSender } from '../../../src/node/snapshots/sender.js';
 import { snapshotAt } from '../../consensus/harness/index.js';
 import { capabilities } from '../support/capabilities.js';
-import { after, clock } from '../support/clock.js';
+import { after } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 
 /** Sends 40 bytes in chunks of 4, and notes the offsets. */
 function bench() {
   const offsets: number[] = [];
   const failed: string[] = [];
   const replica = { term: 2, leadership: { round: 1 } as object | null };
-  const sender = new SnapshotSender({
-    capabilities,
-    replica,
-    // Taken when chunks were larger.
-    store: { readFrom: async () => Buffer.alloc(9) },
-    transport: { send: (_: string, { offset }: SnapshotRequest) => offsets.push(offset) },
-    readers: { add: () => {}, leave: () => {} },
-    clock,
-    logger: silentLogger,
-    options: { electionTimeoutMaxMs: 200, snapshotBytesPerSecond: 0, snapshotChunkBytes: 4 },
-    onFailed: (peer: string) => failed.push(peer),
-  } as unknown as SnapshotSenderParts);
+  const sender = new SnapshotSender(
+    contextWith({
+      capabilities,
+      replica,
+      // Taken when chunks were larger.
+      store: { readFrom: async () => Buffer.alloc(9) },
+      transport: { send: (_: string, { offset }: SnapshotRequest) => offsets.push(offset) },
+      readers: { add: () => {}, leave: () => {} },
+      options: { electionTimeoutMaxMs: 200, snapshotBytesPerSecond: 0, snapshotChunkBytes: 4 },
+      onFailed: (peer: string) => failed.push(peer),
+    }),
+  );
   const sent = async (afterMs = 1): Promise<number[]> => {
     await after(afterMs);
     return offsets.splice(0);

@@ -10,6 +10,7 @@ import { KnownBoots } from '../../../src/node/identity/known-boots.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { addressOf } from './cluster.js';
+import { contextWith } from './context.js';
 
 /** The admission server of one follower of three, whose entries are all of term 1. */
 export async function follower({ term = 2, origin }: { readonly term?: number; readonly origin?: string } = {}) {
@@ -28,20 +29,22 @@ export async function follower({ term = 2, origin }: { readonly term?: number; r
     options: { incarnation: 'a1' },
     others: () => [],
   } as unknown as Replica;
-  const knownBoots = new KnownBoots({ storage, replica, onFailure: () => {} });
+  const knownBoots = new KnownBoots(contextWith({ storage, replica }));
   let rule: (request: AdmissionRequest) => Promise<AdmissionResponse> = () => Promise.reject(new Error('no rules'));
   const peerRpc = {
     on: (_: string, answer: (from: null, request: AdmissionRequest) => Promise<AdmissionResponse>) =>
       (rule = (request) => answer(null, request)),
   };
-  new AdmissionServer({
-    capabilities,
-    replica,
-    knownBoots,
-    peerRpc: peerRpc as unknown as PeerRpc,
-    onHardStateLost: () => {},
-    onMismatch: () => {},
-  });
+  new AdmissionServer(
+    contextWith({
+      capabilities,
+      replica,
+      knownBoots,
+      peerRpc: peerRpc as unknown as PeerRpc,
+      onHardStateLost: () => {},
+      onMismatch: () => {},
+    }),
+  );
   return { knownBoots, rule: (request: AdmissionRequest) => rule(request) };
 }
 

@@ -1,10 +1,10 @@
 import type { Random } from '../../../src/contracts/clock.js';
 import type { FormationMessage } from '../../../src/contracts/messages.js';
 import type { PeerAddress } from '../../../src/contracts/transport.js';
-import { silentLogger } from '../../../src/index.js';
 import { Formation } from '../../../src/node/bootstrap/formation.js';
 import { drawBelow } from '../../consensus/harness/random.js';
 import { addressOf } from './cluster.js';
+import { contextWith } from './context.js';
 
 interface Letter {
   readonly from: InitialMember;
@@ -42,44 +42,42 @@ class InitialMember {
     this.incarnation = `${this.id}${this.wipes}`;
     const { id, world, incarnation } = this;
     const isDead = (): boolean => this.formation !== formation;
-    const formation: Formation = new Formation({
-      nodeId: id,
-      incarnation,
-      discovers: true,
-      storage: {
-        get: async () => this.record,
-        set: (_, value) => new Promise((done) => (isDead() ? undefined : this.writes.push({ value, done }))),
-      },
-      transport: {
-        send: (to, message) => {
-          if (!isDead() && message.type === 'formation') world.letters.push({ from: this, incarnation, to, message });
+    const formation: Formation = new Formation(
+      contextWith({
+        nodeId: id,
+        incarnation,
+        discovers: true,
+        storage: {
+          get: async () => this.record,
+          set: (_, value) => new Promise((done) => (isDead() ? undefined : this.writes.push({ value, done }))),
         },
-      },
-      mayPropose: () => true,
-      clock: {
-        wallNow: () => 0,
-        setTimer: (callback) => {
-          this.timer = callback;
-          return { cancel: () => {} };
+        transport: {
+          send: (to, message) => {
+            if (!isDead() && message.type === 'formation') world.letters.push({ from: this, incarnation, to, message });
+          },
         },
-      },
-      logger: silentLogger,
-      options: { heartbeatIntervalMs: 1, bootstrapExpect: world.expected },
-      initialMembers: () => this.view,
-      discoveredPeers: () => world.nodes.map((node) => addressOf(node.id)),
-      membersNow: () => [],
-      onPromised: () => {},
-      onRemoved: () => {},
-      isFormed: () => this.cluster !== null,
-      onFormedWithout: () => {},
-      onFormed: ({ members }) => {
-        this.cluster = members.map((member) => member.incarnation).join();
-        world.clusters.add(this.cluster);
-      },
-      onFailure: (error) => {
-        throw error;
-      },
-    });
+        mayPropose: () => true,
+        clock: {
+          wallNow: () => 0,
+          setTimer: (callback) => {
+            this.timer = callback;
+            return { cancel: () => {} };
+          },
+        },
+        options: { heartbeatIntervalMs: 1, bootstrapExpect: world.expected },
+        initialMembers: () => this.view,
+        discoveredPeers: () => world.nodes.map((node) => addressOf(node.id)),
+        membersNow: () => [],
+        onPromised: () => {},
+        onRemoved: () => {},
+        isFormed: () => this.cluster !== null,
+        onFormedWithout: () => {},
+        onFormed: ({ members }) => {
+          this.cluster = members.map((member) => member.incarnation).join();
+          world.clusters.add(this.cluster);
+        },
+      }),
+    );
     this.formation = formation;
     await formation.load();
     formation.start();

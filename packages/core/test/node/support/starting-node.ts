@@ -1,5 +1,4 @@
-import type { Replica } from '../../../src/consensus/replica.js';
-import { type RaftError, silentLogger } from '../../../src/index.js';
+import type { RaftError } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { Admission } from '../../../src/node/identity/admission-client.js';
 import type {
@@ -9,8 +8,9 @@ import type {
 } from '../../../src/node/identity/admission-server.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
-import { after, clock } from './clock.js';
+import { after } from './clock.js';
 import { addressOf } from './cluster.js';
+import { contextWith } from './context.js';
 
 const retryAfterMs = 10;
 
@@ -50,18 +50,17 @@ export async function startingNode(
     const ruling = responses[id];
     if (ruling !== undefined) answered({ ...nothing, ...said, ...saidBy[id], ruling });
   };
-  const admission = new Admission({
-    capabilities,
-    replica: replica as unknown as Replica,
-    peerRpc: { ask } as unknown as PeerRpc,
-    clock,
-    logger: silentLogger,
-    life: { name: 'data.4.run', boot: 4, previous: null, admitted: (then) => then() },
-    formerly: [],
-    retryAfterMs,
-    syncWrites: true,
-    onRejected: (error) => refused.push(error),
-  });
+  const admission = new Admission(
+    contextWith({
+      capabilities,
+      replica,
+      peerRpc: { ask } as unknown as PeerRpc,
+      life: { name: 'data.4.run', boot: 4, previous: null, admitted: (then) => then() },
+      formerly: [],
+      options: { heartbeatIntervalMs: retryAfterMs },
+      onFailure: (error) => refused.push(error),
+    }),
+  );
   admission.start();
   const wasAdmittedAtOnce = admission.granted;
   await after(10 * retryAfterMs);

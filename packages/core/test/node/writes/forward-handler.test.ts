@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { ProposeResponse } from '../../../src/contracts/messages.js';
-import { ForwardedProposals, type ForwardedProposalsParts } from '../../../src/node/writes/forward-handler.js';
+import { ForwardedProposals } from '../../../src/node/writes/forward-handler.js';
 import { capabilities, disk } from '../support/capabilities.js';
+import { contextWith } from '../support/context.js';
 
 it.each([
   ['memory is short', [6, 6], 'RAFT_OVERLOADED'],
@@ -14,15 +15,17 @@ it.each([
     proposed += commands.length;
     return { accepted: true, term: 3, firstIndex: 8 };
   };
-  const forwarded = new ForwardedProposals({
-    capabilities,
-    disk,
-    replica: { leadership: {}, term: 3, propose },
-    driver: { input: (act: () => void) => act(), time: () => ({ now: 0, wall: 0 }) },
-    transport: { send: (_to: string, answer: ProposeResponse) => answers.push(answer) },
-    options: { heartbeatIntervalMs: 10, maxLargeCommandBytes: 8 },
-    memory: { admits: (bytes: number) => bytes <= 10 },
-  } as unknown as ForwardedProposalsParts);
+  const forwarded = new ForwardedProposals(
+    contextWith({
+      capabilities,
+      disk,
+      replica: { leadership: {}, term: 3, propose },
+      driver: { input: (act: () => void) => act(), time: () => ({ now: 0, wall: 0 }) },
+      transport: { send: (_to: string, answer: ProposeResponse) => answers.push(answer) },
+      options: { heartbeatIntervalMs: 10, maxLargeCommandBytes: 8 },
+      memory: { admits: (bytes: number) => bytes <= 10 },
+    }),
+  );
   const commands = sizes.map((bytes) => ({ data: Buffer.alloc(bytes), trace: '', session: false }));
   forwarded.receive({ id: 'b', incarnation: '' }, { type: 'proposeRequest', id: 1, term: 0, commands });
   const [{ error, firstIndex }] = answers as [ProposeResponse];

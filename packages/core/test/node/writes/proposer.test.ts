@@ -11,6 +11,7 @@ import { ApplyCall } from '../../../src/node/writes/proposal.js';
 import { Proposals } from '../../../src/node/writes/proposer.js';
 import { capabilities, disk } from '../support/capabilities.js';
 import { after, clock } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 
 const limits = {
   heartbeatIntervalMs: 10,
@@ -42,8 +43,10 @@ class Follower {
       this.woken = true;
     };
     const replica = { id: 'f', leader: 'l', leadership: null, term: 4 } as unknown as Replica;
-    const parts = { replica, clock, transport, ids, proposalMetrics, memory, capabilities, disk };
-    this.proposals = new Proposals({ ...parts, calls: new Calls(clock), options: limits, driver: { wake } });
+    const parts = { replica, transport, ids, proposalMetrics, memory, capabilities, disk };
+    this.proposals = new Proposals(
+      contextWith({ ...parts, calls: new Calls(clock), options: limits, driver: { wake } }),
+    );
   }
 
   /** Resolves with what the command ends with. */

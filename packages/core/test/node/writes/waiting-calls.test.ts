@@ -11,6 +11,7 @@ import { ApplyCall } from '../../../src/node/writes/proposal.js';
 import { Proposals } from '../../../src/node/writes/proposer.js';
 import { capabilities, disk } from '../support/capabilities.js';
 import { after, clock } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 import { CountingClock } from '../support/counting-clock.js';
 
 const times = { heartbeatIntervalMs: 10, electionTimeoutMaxMs: 100 };
@@ -42,7 +43,7 @@ function lateWaiters(count: number) {
 
 describe('reads that are over', () => {
   it('are dropped while there is no leader', async () => {
-    const reads = new ReadIndexes(clock, times, () => {}, new RequestIds(() => 0));
+    const reads = new ReadIndexes(contextWith({ options: times }), () => {}, new RequestIds(() => 0));
     const { seen, waiters } = lateWaiters(100);
     for (const waiter of waiters) reads.add(waiter);
     reads.feed({ leader: null } as Replica, { now: clock.now(), wall: 0 });
@@ -66,7 +67,7 @@ describe('reads that are over', () => {
 
 describe('a read that the leader could not answer', () => {
   it('is asked again', async () => {
-    const reads = new ReadIndexes(clock, times, () => {}, new RequestIds(() => 0));
+    const reads = new ReadIndexes(contextWith({ options: times }), () => {}, new RequestIds(() => 0));
     const asked: number[] = [];
     const replica = { leader: 'l', readIndex: (id: number) => asked.push(id) } as unknown as Replica;
     const reached: number[] = [];
@@ -211,14 +212,11 @@ describe('commands that are in a log', () => {
     };
     const ids = new RequestIds(() => 0);
     const replica = { id: 'f', leader: 'l', leadership: null, term: 4 };
-    const parts = { replica, calls, clock, transport, ids, proposalMetrics, capabilities, disk };
+    const parts = { replica, calls, transport, ids, proposalMetrics, capabilities, disk };
     const options = { ...limits, maxInflightBytes: 4_000 };
-    const proposals = new Proposals<number>({
-      ...parts,
-      options,
-      driver: { wake() {} },
-      memory: { admits: () => true },
-    });
+    const proposals = new Proposals<number>(
+      contextWith({ ...parts, options, driver: { wake() {} }, memory: { admits: () => true } }),
+    );
     const startedAt = clock.now();
     const lost = new Promise((resolve) => proposals.add(applyCall(resolve), undefined, 30_000));
     proposals.feed({ now: startedAt, wall: 0 });

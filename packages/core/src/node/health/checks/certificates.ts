@@ -1,7 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
-import type { Clock } from '../../../contracts/clock.js';
-import type { Transport } from '../../../contracts/transport.js';
+import type { NodeContext } from '../../context/context.js';
 
 const dayMs = 86_400_000;
 const renewOwn = 'renew the certificate; a running node reloads it';
@@ -11,7 +10,7 @@ const renewIssuer = 'have every node trust a new authority, then issue new certi
  * A certificate that expires within two weeks is `degraded`; one that has expired or is not yet valid is `unhealthy`.
  * Checks the node's own certificate and each of its issuers.
  */
-export function certificatesCheck(transport: Transport, clock: Clock): HealthProbe {
+export function certificatesCheck({ transport, clock }: NodeContext): HealthProbe {
   return () => {
     const [own, ...intermediates] = parse(transport.certificate?.());
     if (own === undefined) return null;

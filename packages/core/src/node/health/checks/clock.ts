@@ -1,21 +1,16 @@
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
+import type { NodeContext } from '../../context/context.js';
 import type { Peers } from '../../monitoring/peer-monitor.js';
 
 /** Wall clocks further apart than this make logs of several nodes hard to read together. */
 const maxSkewMs = 500;
 
-export interface ClockCheckParts {
-  readonly peers: Peers;
-  readonly options: { readonly maxClockDrift: number; readonly enableLeasedReads: boolean };
-  others(): readonly string[];
-}
-
 /** Compares this node's clocks with those of the others. */
-export function clockCheck({ peers, options, others }: ClockCheckParts): HealthProbe {
+export function clockCheck({ options, replica }: NodeContext, peers: Peers): HealthProbe {
   return () => {
     let compared = 0;
     let offset: HealthFinding | undefined;
-    for (const id of others()) {
+    for (const id of replica.others()) {
       const skew = peers.skewOf(id);
       if (skew === null) continue;
       compared++;

@@ -1,5 +1,5 @@
 import type { HealthProbe } from '../../../api/health.js';
-import type { Storage } from '../../../contracts/storage.js';
+import type { NodeContext } from '../../context/context.js';
 import { reserveOf } from '../../limits/disk-reserve.js';
 
 const MiB = 1024 ** 2;
@@ -7,7 +7,7 @@ const GiB = 1024 ** 3;
 const nextStep = 'free disk space, or lower snapshotMinBytes and trailingBytes';
 
 /** Less than a tenth free is `degraded`; less than a fiftieth, or than the reserve (at least 64 MiB or a quarter), is `unhealthy`. */
-export function diskSpaceCheck(storage: Storage, options: { readonly diskReserveBytes: number }): HealthProbe {
+export function diskSpaceCheck({ storage, options }: NodeContext): HealthProbe {
   return async () => {
     if (storage.diskSpace === undefined) return null;
     const { freeBytes, totalBytes } = await storage.diskSpace();

@@ -1,14 +1,10 @@
 import type { HealthProbe } from '../../../api/health.js';
-
-export interface MemoryCheckParts {
-  readonly memory: { readonly bytes: number };
-  readonly options: { readonly maxMemoryBytes: number };
-}
+import type { NodeContext } from '../../context/context.js';
 
 const MiB = 1024 ** 2;
 
 /** Above `maxMemoryBytes` is `degraded`: memory kept growing although proposals were rejected. */
-export function memoryCheck({ memory, options }: MemoryCheckParts): HealthProbe {
+export function memoryCheck({ options }: NodeContext, memory: { readonly bytes: number }): HealthProbe {
   return () => {
     const { bytes } = memory;
     const message = `the log and its queues use ${Math.ceil(bytes / MiB)} of ${Math.ceil(options.maxMemoryBytes / MiB)} MiB`;

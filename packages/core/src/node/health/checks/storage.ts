@@ -1,23 +1,13 @@
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
 import { RaftError } from '../../../contracts/errors.js';
-import type { Storage } from '../../../contracts/storage.js';
 import { healthCheckKey } from '../../../disk/keys.js';
-
-export interface StorageCheckParts {
-  readonly storage: Storage;
-  readonly options: { readonly syncWrites: boolean; readonly diskStallTimeoutMs: number };
-  /** How long the current log write has been pending; 0 if there is none. */
-  writingForMs(): number;
-  /** The on-disk state is unknown after this failure. */
-  onFailure(error: RaftError): void;
-}
+import type { NodeContext } from '../../context/context.js';
 
 /** Writes, reads and removes a scratch record, synced like a log write. */
-export function storageCheck(parts: StorageCheckParts): HealthProbe {
-  const { storage, options, onFailure } = parts;
+export function storageCheck({ storage, options, clock, replica, onFailure }: NodeContext): HealthProbe {
   let count = 0;
   return async ({ signal }) => {
-    const stalledMs = parts.writingForMs();
+    const stalledMs = clock.now() - replica.writes.writingSince;
     if (stalledMs >= options.diskStallTimeoutMs) return hangs(stalledMs);
     const value = Buffer.from(String(++count));
     try {
@@ -28,6 +18,7 @@ export function storageCheck(parts: StorageCheckParts): HealthProbe {
       await storage.delete(healthCheckKey);
     } catch (cause) {
       const error = RaftError.from(cause, 'RAFT_STORAGE_FAILED');
+      // After any other failure, the state of the disk is unknown.
       if (!signal.aborted && error.code !== 'RAFT_STORAGE_UNAVAILABLE') onFailure(error);
       return { level: 'unhealthy', message: error.message, nextStep: 'check the disk and the log of this node' };
     }

@@ -1,15 +1,13 @@
-import type { Transport } from '../../contracts/transport.js';
 import type { RaftLog } from '../../log/raft-log.js';
-import type { Calls } from './pending-calls.js';
+import type { NodeContext } from '../context/context.js';
+import type { Calls } from '../loop/pending-calls.js';
 
 /** Proposals are rejected above this fraction of the limit, so that work in progress has room to finish. */
 const admittedShare = 0.9;
 
-export interface MemoryParts {
+export interface MemoryParts extends NodeContext {
   readonly log: RaftLog;
   readonly calls: Pick<Calls, 'heldBytes'>;
-  readonly transport: Transport;
-  readonly options: { readonly maxMemoryBytes: number };
 }
 
 /** Tracks the node's memory: cached entries, pending commands and send queues. */

@@ -1,6 +1,4 @@
 import type { CallOptions } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
-import type { Clock } from '../../contracts/clock.js';
 import {
   LeadershipLostError,
   RaftError,
@@ -9,11 +7,13 @@ import {
   TimeoutError,
 } from '../../contracts/errors.js';
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
-import type { Sender, Transport } from '../../contracts/transport.js';
+import type { Sender } from '../../contracts/transport.js';
 import type { MessageLimit } from '../../log/message-limit.js';
-import type { Conditions } from './conditions.js';
-import { Call, type Calls } from './pending-calls.js';
-import type { RequestIds } from './request-ids.js';
+import type { NodeContext } from '../context/context.js';
+import type { Conditions } from '../loop/conditions.js';
+import { notLeader } from '../loop/error-factories.js';
+import { Call, type Calls } from '../loop/pending-calls.js';
+import type { RequestIds } from '../loop/request-ids.js';
 
 /** The methods that the leader runs for any member, by name. Arguments and results are JSON. */
 export type LeaderMethods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
@@ -80,17 +80,12 @@ interface Attempts {
   mayBeDone: boolean;
 }
 
-export interface LeaderRpcParts {
-  readonly replica: Replica;
-  readonly transport: Transport;
+export interface LeaderRpcParts extends NodeContext {
   readonly calls: Calls;
   readonly conditions: Conditions;
   readonly capabilities: { readonly limit: MessageLimit };
   readonly methods: LeaderMethods;
-  readonly clock: Clock;
   readonly ids: RequestIds;
-  readonly options: { readonly electionTimeoutMinMs: number; readonly heartbeatIntervalMs: number };
-  notLeader(): RaftError;
 }
 
 /** Runs a method on the leader, locally or remotely, and follows leader changes. */
@@ -145,7 +140,7 @@ export class LeaderRpc {
     const answer = (result: string, error: string): void =>
       transport.send(from.id, { type: 'callResponse', id, body: result, error });
     const run = Object.hasOwn(methods, method) ? methods[method]! : undefined;
-    if (replica.leadership === null) return answer('', JSON.stringify(this.parts.notLeader()));
+    if (replica.leadership === null) return answer('', JSON.stringify(notLeader(replica)));
     if (run === undefined) {
       const error = new RaftError(
         'RAFT_UNSUPPORTED_VERSION',

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
 import { RaftError } from '../../../src/index.js';
+import { LeaderRpc } from '../../../src/node/leadership/leader-rpc.js';
 import { Conditions } from '../../../src/node/loop/conditions.js';
-import { LeaderRpc, type LeaderRpcParts } from '../../../src/node/loop/leader-rpc.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { RequestIds } from '../../../src/node/loop/request-ids.js';
 import { capabilities } from '../support/capabilities.js';
 import { after, clock, until } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
 
 /** A follower of `a`, which never answers. */
 function follower() {
@@ -13,17 +14,18 @@ function follower() {
   const conditions = new Conditions(calls);
   const replica: { id: string; leader: string | null; term: number } = { id: 'b', leader: 'a', term: 1 };
   const asked: string[] = [];
-  const leaderRpc = new LeaderRpc({
-    capabilities,
-    replica,
-    transport: { send: (peer: string) => asked.push(peer) },
-    calls,
-    conditions,
-    methods: {},
-    clock,
-    ids: new RequestIds(() => 0),
-    options: { electionTimeoutMinMs: 100, heartbeatIntervalMs: 10 },
-  } as unknown as LeaderRpcParts);
+  const leaderRpc = new LeaderRpc(
+    contextWith({
+      capabilities,
+      replica,
+      transport: { send: (peer: string) => asked.push(peer) },
+      calls,
+      conditions,
+      methods: {},
+      ids: new RequestIds(() => 0),
+      options: { electionTimeoutMinMs: 100, heartbeatIntervalMs: 10 },
+    }),
+  );
   return { replica, asked, leaderRpc, conditions };
 }
 
