@@ -8,7 +8,6 @@ interface Hits {
 
 const rules = storeRules.with({
   call: 'RaftRateLimitStore',
-  lacks: { 'window limit max expiry': 'give it to rateLimit' },
 });
 
 /**

@@ -6,7 +6,7 @@ import { KeyvNamespaces } from './keyv-namespaces.js';
 
 const rules = storeRules.with({
   call: 'KeyvRaft',
-  lacks: { 'ttl namespace': 'give it to Keyv' },
+  rejects: { ttlMs: 'give it to Keyv' },
 });
 
 /** A store for Keyv, and so for cache-manager. The default `prefix` is `keyv/`. */

@@ -55,7 +55,6 @@ const requestRules = new OptionRules({
   call: 'request',
   code,
   types: { mode: 'unknown', ifAvailable: 'unknown', signal: 'unknown', steal: 'unknown' },
-  lacks: { timeout: 'use signal: AbortSignal.timeout(ms)', ttl: 'give ttlMs to the LockManager' },
 });
 
 const notSupported = (message: string): Error => new DOMException(message, 'NotSupportedError');

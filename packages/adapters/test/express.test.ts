@@ -276,9 +276,9 @@ describe('express-rate-limit', () => {
     expect(entries.map(({ key }) => key)).toEqual(['login/1000ms/ann', 'rate-limit/2000ms/ann']);
   });
 
-  it('says what belongs to rateLimit', async () => {
+  it('rejects an option of rateLimit', async () => {
     await using cluster = await createTestCluster();
-    expect(() => new RaftRateLimitStore(cluster.kv, { windowMs: 1 })).toThrow('give it to rateLimit');
+    expect(() => new RaftRateLimitStore(cluster.kv, { windowMs: 1 })).toThrow("has no field 'windowMs'");
     await expect(new RaftRateLimitStore(cluster.kv).increment('ann')).rejects.toThrow('give the store to rateLimit');
   });
 

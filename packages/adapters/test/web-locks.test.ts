@@ -70,7 +70,7 @@ it.each([
   ['x', { ifAvailable: true, signal: new AbortController().signal }, 'NotSupportedError'],
   ['x', { mode: 'read' }, 'TypeError'],
   ['x', { signal: AbortSignal.abort() }, 'AbortError'],
-  ['x', { timeout: 5 }, 'RaftError'],
+  ['x', 5, 'RaftError'],
 ])('rejects a request for %s with %o', async (name, options, error) => {
   await using cluster = await start();
   await expect(new LockManager(cluster.kv).request(name, options, expect.unreachable)).rejects.toMatchObject({

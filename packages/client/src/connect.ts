@@ -18,9 +18,8 @@ const graceMs = 250;
 export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown>(
   options: ConnectOptions<C>,
 ): Promise<RemoteNode<C, R, Q, A>> {
-  const isEncrypted = String(options?.endpoints).startsWith('https:');
   // biome-ignore lint/complexity/noArguments: rejects surplus arguments without declaring them.
-  rules.connect.check(options, arguments[1], isEncrypted ? { tls: true } : undefined);
+  rules.connect.check(options, arguments[1]);
   const settings = settingsOf(options);
   options.signal?.throwIfAborted();
   const dispatcher = new Dispatcher(settings, dial);

@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net';
-import { type Codec, jsonCodec } from '@raft/core';
+import { type Codec, jsonCodec, type RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 
 /** PEM text, not paths. */
@@ -73,30 +73,22 @@ export function settingsOf(options: ConnectOptions): Settings {
   const { endpoints: given, tls, token, codec, clusterId, followRestores = false } = options ?? {};
   const list = (typeof given === 'string' ? given.split(',') : given) ?? [];
   if (!Array.isArray(list) || list.length === 0) {
-    throw invalidArgument("endpoints must list the admin API of at least one node, as in ['10.0.0.1:8080']", {
-      code: 'RAFT_INVALID_CONFIG',
-    });
+    throw invalidConfig("endpoints must list the admin API of at least one node, as in ['10.0.0.1:8080']");
   }
   const endpoints = [...new Set(list.map((one) => endpointUrl(String(one).trim(), tls !== undefined)))];
   if (tls !== undefined && !endpoints.some((url) => url.startsWith('https:'))) {
-    throw invalidArgument('tls is set, but no endpoint uses it: write them with https://, or as host:port', {
-      code: 'RAFT_INVALID_CONFIG',
-    });
+    throw invalidConfig('tls is set, but no endpoint uses it: write them with https://, or as host:port');
   }
   if (typeof token !== 'function') authorizationOf(token);
   if (typeof followRestores !== 'boolean') {
-    throw invalidArgument(`followRestores must be true or false, not ${JSON.stringify(followRestores)}`, {
-      code: 'RAFT_INVALID_CONFIG',
-    });
+    throw invalidConfig(`followRestores must be true or false, not ${JSON.stringify(followRestores)}`);
   }
   const numbers = { ...defaults };
   for (const name of Object.keys(defaults) as (keyof typeof defaults)[]) {
     const value = options[name] ?? defaults[name];
     const most = name.endsWith('Ms') ? 2 ** 31 - 1 : Number.MAX_SAFE_INTEGER;
     if (typeof value !== 'number' || !(value >= 1 && value <= most)) {
-      throw invalidArgument(`${name} must be a number from 1 to ${most}, not ${value}`, {
-        code: 'RAFT_INVALID_CONFIG',
-      });
+      throw invalidConfig(`${name} must be a number from 1 to ${most}, not ${value}`);
     }
     numbers[name] = value;
   }
@@ -118,9 +110,7 @@ export function authorizationOf(token: string | undefined): { readonly Authoriza
   if (typeof token === 'string' && /^[\x21-\x7e\xa1-\xff]+$/.test(token.trim())) {
     return { Authorization: `Bearer ${token.trim()}` };
   }
-  throw invalidArgument('the token is empty, or has a space or a character that a header cannot carry', {
-    code: 'RAFT_INVALID_CONFIG',
-  });
+  throw invalidConfig('the token is empty, or has a space or a character that a header cannot carry');
 }
 
 function endpointUrl(text: string, usesTls: boolean): string {
@@ -128,9 +118,7 @@ function endpointUrl(text: string, usesTls: boolean): string {
   // URL would read a bare port number as an IPv4 address.
   if (url !== null && !/^\d*$/.test(text)) return url;
   const what = text.includes('@') ? 'an endpoint cannot contain credentials: set token' : `the endpoint '${text}'`;
-  throw invalidArgument(text.includes('@') ? what : `${what} must be host:port, or an http or https URL`, {
-    code: 'RAFT_INVALID_CONFIG',
-  });
+  throw invalidConfig(text.includes('@') ? what : `${what} must be host:port, or an http or https URL`);
 }
 
 function withPort(text: string): string {
@@ -144,4 +132,8 @@ export function normalUrl(text: string): string | null {
   const { protocol, username, password, search, origin, pathname } = new URL(text);
   if (!/^https?:$/.test(protocol) || username + password + search !== '') return null;
   return origin + pathname.replace(/\/+$/, '');
+}
+
+function invalidConfig(message: string): RaftError {
+  return invalidArgument(message, { code: 'RAFT_INVALID_CONFIG' });
 }

@@ -134,7 +134,7 @@ export class Client implements RemoteNode {
   read<T>(query: unknown, given?: ReadOptions, surplus?: unknown): Promise<ReadResult<T>> {
     return new Promise<ReadResult<unknown>>((resolve, reject) => {
       const dispatcher = this.#open();
-      const options = rules.read.check(given, surplus, query as object) ?? {};
+      const options = rules.read.check(given, surplus) ?? {};
       const { consistency, maxStalenessMs: staleness, minIndex } = options;
       checkIndex('minIndex', minIndex);
       // JSON has no Infinity.
@@ -157,7 +157,7 @@ export class Client implements RemoteNode {
     let watch: Watch;
     try {
       this.#open();
-      const options = rules.watch.check(given, surplus, query as object) ?? {};
+      const options = rules.watch.check(given, surplus) ?? {};
       const { from, progressIntervalMs = 1 } = options;
       checkIndex('from', from);
       if (!(progressIntervalMs > 0)) {

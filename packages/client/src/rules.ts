@@ -17,9 +17,7 @@ const tls = new OptionRules({
   call: 'tls',
   code,
   types: { ca: pem, cert: pem, key: pem, servername: 'string' },
-  // A misspelling of these only causes a warning: without them, the connection fails or is still verified.
-  tuning: ['ca', 'cert', 'key', 'servername'],
-  lacks: { 'crl checkServerIdentity': 'certificates are verified by ca and servername alone' },
+  rejects: { crl: 'certificates are verified by ca and servername alone' },
 });
 
 function checkTls(value: unknown): string | undefined {
@@ -63,31 +61,14 @@ export const rules = {
       maxPendingCalls: 'unknown',
       maxPendingBytes: 'unknown',
     },
-    tuning: [
-      'token',
-      'signal',
-      'connectTimeoutMs',
-      'applyTimeoutMs',
-      'readTimeoutMs',
-      'pingTimeoutMs',
-      'maxPendingCalls',
-      'maxPendingBytes',
-    ],
-    lacks: { 'prefix namespace': 'use the method namespace of KvClient' },
+    rejects: { prefix: 'use the method namespace of KvClient' },
   }),
-  apply: apply.with({ call: 'apply', lacks: { 'expect delayMs': 'it belongs in the command' } }),
-  applyMany: apply.with({ call: 'applyMany' }),
-  read: read.with({ call: 'read', lacks: { revision: 'it belongs in the query' } }),
-  watch: signal.with({
-    call: 'watch',
-    types: { from: 'number', progressIntervalMs: 'number' },
-    tuning: ['progressIntervalMs'],
-    lacks: { 'initial key prefix start end': 'the query says what is watched' },
-  }),
+  ...apply.forCalls('apply', 'applyMany'),
+  ...read.forCalls('read'),
+  watch: signal.with({ call: 'watch', types: { from: 'number', progressIntervalMs: 'number' } }),
   close: callRules.none.with({
     call: 'close',
     types: { timeoutMs: duration, releaseAfterMs: duration },
-    tuning: ['timeoutMs'],
     isRequest: (argument) => typeof argument === 'function',
   }),
 };

@@ -10,7 +10,7 @@ it('a wrong argument is rejected before anything is sent, and the client goes on
   await using cluster = await Cluster.start(1);
   for (const [options, message] of [
     [{ clusterID: 'a' }, "did you mean 'clusterId'?"],
-    [{ ca: 'x' }, "did you mean 'tls'?"],
+    [{ prefix: 'app/' }, 'use the method namespace'],
     [{ codec: 'json' }, 'must be a codec'],
     [{ signal: true }, 'must be an AbortSignal'],
     [{ tls: true }, 'must be an object'],
@@ -30,7 +30,7 @@ it('a wrong argument is rejected before anything is sent, and the client goes on
     }
   }
   await expect(remote.applyMany('ab')).rejects.toThrow('an array of commands');
-  await expect(remote.read(1, { revision: 1 })).rejects.toThrow("no option 'revision'");
+  await expect(remote.apply(1, { dryRun: true })).rejects.toThrow("no option 'dryRun'");
   expect((await remote.apply('first')).value).toBe(1);
 });
 

@@ -23,7 +23,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/sessions/responses.ts': ['resultCodec'],
   'core/src/storage/options.ts': ['memoryStorage()'],
   'core/src/storage/session-storage.ts': ['open()'],
-  'core/src/util/call-rules.ts': ['deleteRange', 'maxStalenessMs'],
+  'core/src/util/call-rules.ts': ['maxStalenessMs'],
   'core/src/node/config/application-version.ts': ['joinCluster'],
   'security/src/certificates/authority.ts': ['keyBits'],
   'security/src/certificates/validity.ts': ['notBefore'],

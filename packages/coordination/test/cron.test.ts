@@ -92,7 +92,6 @@ describe('cron', () => {
     [['0 0 * * MON-SUX', {}], 'is not a cron expression'],
     [['1,,1 * * * *', {}], 'is not a cron expression'],
     [['* * * * *', { timeoutMs: 0 }], 'timeoutMs must be'],
-    [['* * * * *', { timeout: 5 }], "did you mean 'timeoutMs'"],
     [['@reboot', {}], 'is not a cron expression'],
     [['* * * * *', { timeZone: 'Mars/Olympus' }], 'is not a time zone'],
     [['* * * * *', { timezone: 'UTC' }], "no option 'timezone'"],

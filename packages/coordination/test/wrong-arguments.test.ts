@@ -65,27 +65,16 @@ it('every method does, and what it belongs to goes on', async () => {
   await expectRejected(kv, () => jobs.push(1, { delay: 1 }), "did you mean 'delayMs'?");
   await expectRejected(kv, () => jobs.push(1, { jobId: 'a' }), 'give id');
   await expectRejected(kv, () => job.nack({ delay: 1 }), "did you mean 'delayMs'?");
-  await expectRejected(kv, () => job.extend({ ttlMs: 1 }), 'give ackWithinMs to queue()');
-  await expectRejected(kv, () => queue(kv, 'q', { visibilityTimeout: 1 }), "did you mean 'ackWithinMs'?");
-  await expectRejected(kv, () => tryLock(kv, 'l', { timeoutMs: 1 }), 'it does not wait');
-  await expectRejected(kv, () => lock(kv, 'l', { permits: 2 }), "no option 'permits'");
   await expectRejected(kv, () => cron(kv, 'c', ...yearly, { tz: 'UTC' }), "did you mean 'timeZone'?");
   await expectRejected(kv, () => cron(kv, 'c', ...yearly, { onError: 'log' }), 'must be a function');
   await expectRejected(kv, () => rateLimit(kv, 'r', { limit: 1, windowMs: 1, cost: 2 }), 'cost must be');
-  await expectRejected(kv, () => rateLimit(kv, 'r', { limit: 1, windowMs: 1, weight: 1 }), "did you mean 'cost'?");
-  await expectRejected(kv, () => rateLimit.reset(kv, 'r', { limit: 1 }), 'all limits of the name');
-  await expectRejected(kv, () => jobs.size({ state: 'due' }), "no option 'state'");
-  await expectRejected(kv, () => queue(kv, 'q', { deadLetterQueue: 'd' }), "no option 'deadLetterQueue'");
-  await expectRejected(kv, () => jobs.take({ timeout: 1 }), "did you mean 'timeoutMs'?");
-  await expectRejected(kv, () => lock(kv, 'l', { timeout: 1 }), "did you mean 'timeoutMs'?");
+  await expectRejected(kv, () => jobs.removeAll('dead', { olderThan: 1 }), 'it removes all jobs');
+  await expectRejected(kv, () => count.add(1, { ttl: 1 }), 'a counter does not expire');
   await expectRejected(kv, () => jobs.push(1, 5_000), 'must be an object');
   await expectRejected(kv, () => job.nack(5_000), 'must be an object');
   await expectRejected(kv, () => job.ack([jobs.pushStep(2)]), 'must be an object');
   expect(await job.ack()).toBe(true);
 
-  await using held = await lock(kv, 'l');
-  await expect(held.release({ delayMs: 1 })).rejects.toThrow("release has no option 'delayMs'");
-  expect(held.signal.aborted).toBe(false);
   await using schedule = cron(kv, 'c', ...yearly);
   expect(() => schedule.nextTick(new Date('2000-01-01'))).toThrow('too many');
 });
@@ -105,7 +94,6 @@ it('a queue rejects a wrong value for each option, and writes nothing', async ()
     [{ backoff: { type: 'fixed', delay: 1 } }, "backoff has no field 'type'"],
     [{ backoff: { delayMs: 9, maxDelayMs: 8 } }, 'backoff.maxDelayMs must be'],
     [{ backoff: { delayMs: 1, jitter: 2 } }, 'backoff.jitter must be'],
-    [{ retries: 3 }, "did you mean 'attempts'?"],
   ]) {
     await expectRejected(kv, () => jobs.push(1, options), message);
     await expectRejected(kv, () => jobs.pushStep(1, options), message);
@@ -113,13 +101,11 @@ it('a queue rejects a wrong value for each option, and writes nothing', async ()
   }
   for (const [call, message] of [
     [() => queue(kv, 'q', { attempts: 1.5 }), 'attempts must be'],
-    [() => queue(kv, 'q', { concurrency: 2 }), 'give concurrency to work()'],
     [() => queue(kv, 'q', { keepResultsMs: -1 }), 'keepResultsMs must be'],
     [() => jobs.pushMany('abc'), 'takes an array'],
     [() => jobs.pushMany([1, 2], { dedupeKey: 'a' }), 'give each'],
     [() => jobs.work({ concurrency: 2 }, () => {}), 'takes the handler first'],
     [() => jobs.work(() => {}, { concurrency: 0 }), 'concurrency must be'],
-    [() => jobs.work(() => {}, { attempts: 2 }), 'give it to push()'],
     [() => jobs.get({}), 'id must be'],
     [() => jobs.list('failed'), 'one of waiting, delayed, active, dead'],
     [() => jobs.list('dead', { limit: 1_001 }), 'limit must be'],
@@ -140,6 +126,19 @@ it('a harmless property gets one warning, from the call that was given it', asyn
     await (await lock(kv, 'l', { user: 'ann' })).release('SIGTERM', 15);
   }
   expect(warnings).toEqual(['push has no option "user"', 'lock has no option "user"']);
+});
+
+it('a name that is not dangerous gets a warning, and the call runs without it', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  const [warnings, kv] = [collectWarnings(), cluster.kv()];
+  const jobs = queue(kv, 'q', { visibilityTimeout: 1 });
+  await jobs.push(1, { retries: 3 });
+  expect(await jobs.take({ timeout: 1 })).toMatchObject({ value: 1 });
+  expect(warnings).toEqual([
+    'queue has no option "visibilityTimeout"',
+    'push has no option "retries"',
+    'take has no option "timeout"',
+  ]);
 });
 
 it('a name that only starts or ends like a missing feature is harmless', async () => {

@@ -87,43 +87,34 @@ describe('a wrong argument is rejected before anything is sent', () => {
 
   it.each([
     [(kv) => kv.set('k', 1, { leaseId: '1' }), "did you mean 'lease'?"],
-    [(kv) => kv.set('k', 1, { id: '1', ttlMs: 5, keepAlive() {} }), 'set takes { lease: lease.id }'],
     [(kv) => kv.set('k', 1, 60), 'was given 60, but options must be an object'],
-    [(kv) => kv.set('k', 1, { overwrite: false }), 'use cas'],
     [(kv) => kv.set('k', 1, { version: 0 }), 'use cas'],
     [(kv) => kv.set('k', 1, { NX: true }), 'use cas'],
     [(kv) => kv.set('k', 1, { expect: { version: 0 } }), 'use cas'],
     [(kv) => kv.set('k', 1, 'EX', 60), 'an argument too many'],
     [(kv) => kv.set('k', 1, { forward: 'no' }), 'as forward, which must be a boolean'],
-    [(kv) => kv.set('k', 1, { session: { id: 's', sequence: 1, inorder: true } }), "did you mean 'inOrder'?"],
-    [(kv) => kv.delete('k', { version: 3 }), 'give expect'],
-    [(kv) => kv.delete('k', { recursive: true }), 'deleteRange'],
+    [(kv) => kv.delete('k', { version: 3 }), "did you mean 'expect'?"],
+    [(kv) => kv.deleteRange({ prefix: 'a' }, { limit: 1 }), 'the first argument selects the keys'],
+    [(kv) => kv.set('k', 1, { dry_run: true }), 'it would write nevertheless'],
+    [(kv) => kv.get('k', { revison: 1 }), "did you mean 'revision'?"],
     [(kv) => kv.txn({ then: [{ type: 'set', key: 'k', value: 1 }] }, { ttlMs: 1 }), "txn has no option 'ttlMs'"],
     [(kv) => kv.txn({ success: [] }), 'It takes { if, then, else'],
     [(kv) => kv.txn([]), 'an Array, but options must be an object'],
     [(kv) => kv.txn(), 'undefined, but options must be an object'],
     [(kv) => kv.get('k', { consistency: 'eventual' }), 'one of linearizable, lease, bounded, local'],
-    [(kv) => kv.get('k', { rev: 1 }), "did you mean 'revision'?"],
     [(kv) => kv.get(['a', 'b']), 'a key must be a string'],
     [(kv) => kv.range('a/'), 'a string, but options must be an object'],
     [(kv) => kv.scan('a/'), 'a string, but options must be an object'],
     [(kv) => kv.range({ prefx: 'a/' }), "did you mean 'prefix'?"],
-    [(kv) => kv.range({ limt: 1 }), "did you mean 'limit'?"],
-    [(kv) => kv.range({ cursor: 'a' }), "did you mean 'after'?"],
-    [(kv) => kv.range({}, { limit: 1 }), 'the first argument selects the keys'],
     [(kv) => kv.range({ revision: 1 }, { revision: 2 }), 'two revisions'],
     [(kv) => kv.deleteRange({ prefix: 'a', except: 'b' }), "has no field 'except'"],
-    [(kv) => kv.watch({ prefix: 'a', revision: 1 }), "did you mean 'from'?"],
-    [(kv) => kv.watch({ prefix: 'a', timeoutMs: 1 }), 'with a signal'],
     [(kv) => kv.watch({ prefix: 'a', initial: 'false' }), 'must be a boolean'],
-    [(kv) => kv.grant({ ttlMs: 1, keepAlive: true }), "did you mean 'renew'?"],
     [(kv) => kv.limitHistory({ maxChange: 1 }), "did you mean 'maxChanges'?"],
     [(kv) => kv.setLimits({ quota: null }), 'It takes { quotaBytes'],
     [(kv) => kv.setMany({ k: 1 }), 'an array of { key, value }'],
     [(kv) => kv.setMany([['k', 1]]), 'an Array, but options must be an object'],
     [(kv) => kv.setMany([{ key: 'k', value: 1, ttlMs: 1 }]), 'one expiry for all entries'],
     [(kv) => kv.setMany([{ key: 'k', value: 1, lease: '1' }]), 'one expiry for all entries'],
-    [(kv) => kv.cas('k', { value: 1, verison: 2 }, 1), "did you mean 'version'?"],
     [(kv) => kv.cas('k', { key: 'other', version: 2 }, 1), 'another key'],
     [(kv) => kv.cas('k', null, 1), 'null, but options must be an object'],
     [() => new KvClient(Promise.resolve()), 'await it first'],
@@ -153,7 +144,7 @@ describe('a harmless property', () => {
     const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
     for (let i = 0; i < 100; i++) await kv.revision({ [`field${i}`]: 1 });
     expect(warnings).toHaveLength(32);
-    await expect(kv.revision({ minIdex: 1 })).rejects.toMatchObject({ details: { nearest: 'minIndex' } });
+    await expect(kv.revision({ minIndex: 'x' })).rejects.toMatchObject({ details: { option: 'minIndex' } });
   });
 
   it('lets an entry that was read be copied, or expected', async () => {

@@ -119,15 +119,11 @@ const asMember = common.with({
     transport: (value) =>
       typeof Object(value).send === 'function' ? undefined : 'a Transport; its settings go under config',
   },
-  lacks: { 'token tls followRestores': "it goes with endpoints; a member's settings are in config" },
 });
 
 const asClient = common.with({
+  call: 'joinCluster with endpoints',
   types: { endpoints: 'unknown', token: 'unknown', tls: 'unknown', followRestores: 'boolean' },
-  lacks: {
-    'dir id peer discovery bootstrapExpect secret adminPort config':
-      'it is for a member, and with endpoints the process is none',
-  },
 });
 
 export const stopRules = callRules.none.with({

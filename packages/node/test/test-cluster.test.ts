@@ -251,8 +251,8 @@ describe('a wrong argument', () => {
   it.each([
     [{ now: 'tomorrow' }, /as now, which must be a date/],
     [{ now: new Date(Number.NaN) }, /as now, which must be a date/],
-    [{ startDate: now }, /did you mean 'now'/],
-    [{ nodes: 3 }, /call addProcess\(\)/],
+    [{ startDate: now }, /no field 'startDate'. It takes .*now/],
+    [{ nodes: 3 }, /has no field 'nodes'/],
     [{ handlerWaitMs: -1 }, /must be a number of milliseconds/],
     [3, /options must be an object/],
   ])('%j of createTestCluster', async (options, message) => {

@@ -52,6 +52,17 @@ const corrected = {
     'every method does, and what it belongs to goes on',
     'gets none after 32 others',
     'each number is accepted at its limit',
+    'a queue rejects a wrong value for each option',
+    '{"timeout":5}] at the call',
+    'rejects a request for x with { timeout: 5 }',
+  ],
+  'An unknown field is still rejected, without a guess at what it meant.': [
+    'says what belongs to rateLimit',
+    'wrong options {"dataDir"',
+    '"token":"x"} is rejected',
+    '"endpoints":"127.0.0.1:1"} is rejected',
+    'a wrong argument {"startDate"',
+    '{"nodes":3} of createTestCluster',
   ],
   'The history drops values before changes, and a watch keeps its own events.': [
     'a burst that outruns the history ends a watch',

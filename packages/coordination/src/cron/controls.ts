@@ -32,20 +32,20 @@ export function controlsOf(kv: Kv, name: string, mustExist: boolean): CronContro
   };
   return {
     async pause(options) {
-      await change([], { type: 'set', key, value: { paused: true } }, rules.pauseSchedule.check(options, arguments[1]));
+      await change([], { type: 'set', key, value: { paused: true } }, rules.pause.check(options, arguments[1]));
     },
     async resume(options) {
       // Resuming a schedule that is not paused must not drop the ticks that it has missed.
       const paused = { key, value: { paused: true } as never };
       const step = { type: 'set', key, value: { paused: false, at: kv.clock.wallNow() } } as const;
-      await change([paused], step, rules.resumeSchedule.check(options, arguments[1]));
+      await change([paused], step, rules.resume.check(options, arguments[1]));
     },
     async runNow(options) {
       const step = { type: 'set', key: `${prefix}request`, value: kv.clock.wallNow() } as const;
       await change([{ key: step.key, exists: false }], step, rules.runNow.check(options, arguments[1]));
     },
     async status(options) {
-      const stored = await Stored.read(kv, prefix, rules.scheduleStatus.check(options, arguments[1]));
+      const stored = await Stored.read(kv, prefix, rules.status.check(options, arguments[1]));
       return statusOf(name, stored, kv.clock.wallNow());
     },
   };
@@ -61,7 +61,7 @@ export function cronSchedule(kv: Kv, name: string): CronSchedule {
     async remove(options) {
       const removed = await kv.txn(
         { if: [{ key: `${prefix}running`, exists: false }], then: [{ type: 'deleteRange', prefix }] },
-        rules.removeSchedule.check(options, arguments[1]),
+        rules.remove.check(options, arguments[1]),
       );
       if (removed.ok) return removed.results[0].deleted > 0;
       throw invalidArgument(

@@ -10,7 +10,6 @@ const signal = none.with({
 
 const call = signal.with({
   types: { timeoutMs: 'number' },
-  tuning: ['timeoutMs', 'signal'],
   // A callback would never be called.
   isRequest: (argument) => typeof argument === 'function',
 });
@@ -19,7 +18,6 @@ const sessionCommand = new OptionRules({
   call: 'session',
   code: 'RAFT_INVALID_COMMAND',
   types: { id: 'unknown', sequence: 'unknown', acknowledged: 'unknown', inOrder: 'boolean' },
-  tuning: ['acknowledged'],
 });
 
 const apply = call.with({
@@ -32,11 +30,10 @@ const apply = call.with({
     forward: 'boolean',
     term: 'number',
     urgent: 'boolean',
-    trace: 'label',
-    requestId: 'label',
+    trace: 'unknown',
+    requestId: 'unknown',
   },
-  tuning: ['forward', 'urgent'],
-  lacks: { dryRun: 'it would write nevertheless' },
+  rejects: { dryRun: 'it would write nevertheless' },
 });
 
 const read: OptionRules = call.with({
@@ -49,8 +46,6 @@ const read: OptionRules = call.with({
     },
     minIndex: 'number',
   },
-  // The default consistency is the strongest.
-  tuning: ['consistency', 'maxStalenessMs'],
 });
 
 /**

@@ -1,7 +1,7 @@
 import type { RaftError, RaftErrorCode } from '../contracts/errors.js';
-import { asksForNothing, isNameOf, standsFor } from './feature-names.js';
+import { asksForSomething, type DangerousOption, dangerousNames, dangerousOptionOf } from './dangerous-names.js';
 import { invalidArgument } from './invalid-argument.js';
-import { isMisspelling, spellingsOf } from './spelling.js';
+import { isMisspelling } from './spelling.js';
 
 type Options = Readonly<Record<string, unknown>>;
 
@@ -14,8 +14,8 @@ interface IntegerRange {
 }
 
 /**
- * A result of `typeof`, a range, or a function that says what a wrong value must be. `unknown` leaves the check to the call. So does
- * `label`, which marks an option that does not change what the call does: a similar name, such as `request` beside `requestId`, is harmless.
+ * A result of `typeof`, a range, or a function that says what a wrong value must be. `unknown` leaves the check to the
+ * call. `label` is the name that released packages also use for `unknown`.
  */
 type OptionType =
   | 'string'
@@ -27,41 +27,32 @@ type OptionType =
   | IntegerRange
   | ((value: unknown, options: Options) => string | undefined);
 
-/**
- * Further names that one call rejects. `names` is matched in lower case, without separators, with and without a
- * unit. The error suggests `option` if the call has it, and otherwise gives the `advice`.
- */
-export interface Request {
-  readonly names: RegExp;
-  readonly option?: string;
-  readonly advice?: string;
-}
-
 export interface OptionSpec {
   /** How messages name the call, or the argument. */
   readonly call?: string;
   readonly code?: RaftErrorCode;
   readonly types?: Readonly<Record<string, OptionType>>;
-  /** Options without which the result is still right, such as a timeout. A misspelling of one only gets a warning. */
-  readonly tuning?: readonly string[];
-  /**
-   * Features that the call lacks, and without which its result would be wrong. Each key lists some, separated by spaces, and its
-   * value is the advice.
-   */
-  readonly lacks?: Readonly<Record<string, string>>;
-  /** Whether a value in place of the options, or after them, asks for something, as in `set(key, value, 60)`. Default: any does. */
-  readonly isRequest?: (argument: unknown) => boolean;
-  /** @deprecated Use `lacks`, or add the name to `feature-names.ts`. */
-  readonly requests?: readonly Request[];
+  /** The rows of `dangerousNames` that throw although the call has no such option, each with the advice to give. */
+  readonly rejects?: Readonly<Partial<Record<DangerousOption, string>>>;
   /** Rejects every unknown name, also with the value `null`, for arguments in which none is harmless. */
   readonly isStrict?: boolean;
+  /**
+   * True if a stray argument must be rejected: one in place of the options or after them, as in `set(key, value, 60)`.
+   * Others cause a warning. By default all are rejected.
+   */
+  readonly isRequest?: (argument: unknown) => boolean;
+  /** @deprecated Ignored. */
+  readonly tuning?: unknown;
+  /** @deprecated Ignored. Use `rejects`. */
+  readonly lacks?: unknown;
+  /** @deprecated Ignored. Use `rejects`. */
+  readonly requests?: unknown;
 }
 
-/** What an unknown name stands for: the `nearest` option, a `feature` that the call lacks, or neither. */
-interface Meaning {
-  readonly nearest?: string;
-  readonly feature?: string;
-  readonly advice?: string | undefined;
+/** What a call knows about an unknown name: the option to suggest, or else the advice from `rejects`. */
+interface UnknownName {
+  readonly nearest: string | undefined;
+  readonly advice: string | undefined;
 }
 
 /** Each call warns about this many names, because they may come from a request. */
@@ -80,51 +71,43 @@ const booleans: ReadonlyMap<unknown, boolean> = new Map<unknown, boolean>([
 ]);
 
 /**
- * Checks the options of one call. It throws only if ignoring an argument would make the result wrong, because programs share one
- * object between calls and pass methods as callbacks. Anything else that is unknown is dropped with one process warning. A property
- * that is `undefined` or `null` is not checked.
+ * Checks the options of one call. A known option of the wrong type or range throws, and so does one of the
+ * `dangerousNames`. Any other unknown name is dropped with one process warning, because programs share one object
+ * between calls. A property that is `undefined` or `null` is not checked.
  *
  * @internal
  */
 export class OptionRules {
-  readonly #spec: Required<OptionSpec>;
+  readonly #spec: OptionSpec & { readonly call: string; readonly code: RaftErrorCode };
   readonly #types: ReadonlyMap<string, OptionType>;
   readonly #ranges: readonly [string, IntegerRange][];
   readonly #warned = new Set<string>();
-  readonly #meanings = new Map<string, Meaning>();
+  /** A cache, because a shared object brings the same unknown names to every call. */
+  readonly #unknownNames = new Map<string, UnknownName>();
 
-  constructor({
-    call = 'the call',
-    code = 'RAFT_VALIDATION',
-    types = {},
-    tuning = [],
-    lacks = {},
-    isRequest = () => true,
-    requests = [],
-    isStrict = false,
-  }: OptionSpec) {
-    this.#spec = { call, code, types, tuning, lacks, isRequest, requests, isStrict };
-    this.#types = new Map(Object.entries(types));
+  constructor(spec: OptionSpec) {
+    this.#spec = { call: 'the call', code: 'RAFT_VALIDATION', ...spec };
+    this.#types = new Map(Object.entries(spec.types ?? {}));
     this.#ranges = [...this.#types].filter((entry): entry is [string, IntegerRange] => typeof entry[1] === 'object');
   }
 
   /** These rules with further options. */
   with(more: OptionSpec): OptionRules {
-    const { types, tuning, lacks, requests } = this.#spec;
-    const merged = {
-      types: { ...more.types, ...types },
-      tuning: [...(more.tuning ?? []), ...tuning],
-      lacks: { ...lacks, ...more.lacks },
-      requests: [...(more.requests ?? []), ...requests],
-    };
-    return new OptionRules({ ...this.#spec, ...more, ...merged });
+    const types = { ...more.types, ...this.#spec.types };
+    const rejects = { ...this.#spec.rejects, ...more.rejects };
+    return new OptionRules({ ...this.#spec, ...more, types, rejects });
+  }
+
+  /** A copy of these rules for each call, which names that call in its messages. */
+  forCalls<Call extends string>(...calls: Call[]): Record<Call, OptionRules> {
+    return Object.fromEntries(calls.map((call) => [call, this.with({ call })])) as Record<Call, OptionRules>;
   }
 
   /**
-   * Returns the options without unknown properties, so that the calls below do not warn again. It allocates nothing if there are
-   * none. `surplus` is the argument that follows the options. `elsewhere` has the features that other arguments provide.
+   * Returns the options without unknown properties, so that the calls below do not warn again. It allocates nothing if
+   * there are none. `surplus` is the argument that follows the options. Released packages pass a third argument.
    */
-  check<T extends object>(options: T | undefined, surplus?: unknown, elsewhere?: object): T | undefined {
+  check<T extends object>(options: T | undefined, surplus?: unknown, _ignored?: object): T | undefined {
     if (surplus) {
       // `map` and `forEach` pass an index and the collection.
       if (typeof options !== 'object' && options !== undefined && /^(Array|Map|Set)$/.test(tagOf(surplus)))
@@ -137,13 +120,13 @@ export class OptionRules {
       this.#checkStray(options, `was given ${kindOf(options)}, but options must be an object`);
       return undefined;
     }
-    const known = this.#checkProperties(options, elsewhere);
+    const known = this.#checkProperties(options);
     return this.#ranges.length === 0 ? known : this.#checkRanges(known);
   }
 
   /** Like `check`, for an argument that cannot be left out. */
-  required<T extends object>(options: T, surplus?: unknown, elsewhere?: object): T {
-    const checked = this.check(options, surplus, elsewhere);
+  required<T extends object>(options: T, surplus?: unknown, _ignored?: object): T {
+    const checked = this.check(options, surplus);
     if (checked === undefined)
       throw this.error(`was given ${kindOf(options)}, but options must be an object. ${this.#usage()}`);
     return checked;
@@ -171,7 +154,7 @@ export class OptionRules {
     process.emitWarning(`${this.#spec.call} ${problem}`, { type: 'RaftOptionWarning' });
   }
 
-  #checkProperties<T extends object>(options: T, elsewhere: object | undefined): T {
+  #checkProperties<T extends object>(options: T): T {
     let copy: T | undefined;
     for (const name in options) {
       const value = options[name];
@@ -181,7 +164,7 @@ export class OptionRules {
         copy ??= this.pick(options);
         // The fields of an error, as in `.catch(job.nack)`, are no options.
         if (Object.hasOwn(options, name) && !(options instanceof Error) && (value !== null || this.#spec.isStrict))
-          this.#checkUnknown(name.slice(0, maxNameLength), options, elsewhere);
+          this.#checkUnknown(name.slice(0, maxNameLength), options as Options);
       } else if (value !== null && typeof type !== 'object') {
         const meant = this.#valueOf(name, type, options as Options);
         if (meant !== value) copy = { ...(copy ?? this.pick(options)), [name]: meant };
@@ -210,7 +193,7 @@ export class OptionRules {
   }
 
   #checkStray(argument: unknown, problem: string): void {
-    if (this.#spec.isRequest(argument)) throw this.error(`${problem}. ${this.#usage()}`);
+    if (this.#spec.isRequest?.(argument) ?? true) throw this.error(`${problem}. ${this.#usage()}`);
     this.warn('', `${problem}, so it ignores that argument. ${this.#usage()}`);
   }
 
@@ -225,18 +208,13 @@ export class OptionRules {
     return booleans.get(value);
   }
 
-  #checkUnknown(name: string, options: object, elsewhere: object | undefined): void {
-    const { isStrict, tuning } = this.#spec;
-    const meaning = this.#meanings.get(name) ?? this.#meaningOf(name);
-    if (this.#meanings.size < maxWarnings) this.#meanings.set(name, meaning);
-    const { nearest, feature = nearest, advice } = meaning;
-    const changesResult =
-      feature !== undefined &&
-      !tuning.includes(feature) &&
-      !asksForNothing(name, (options as Options)[name]) &&
-      (nearest === undefined || ((options as Options)[nearest] ?? null) === null) &&
-      (elsewhere as Options | undefined)?.[feature] === undefined;
-    if (isStrict || changesResult) {
+  #checkUnknown(name: string, options: Options): void {
+    const { isStrict } = this.#spec;
+    const { nearest, advice } = this.#unknownNames.get(name) ?? this.#lookUp(name);
+    // `{ ttl: 60, ttlMs: 60_000 }` is harmless, because the option itself is given too.
+    const isMissing = nearest !== undefined && nearest in dangerousNames && (options[nearest] ?? null) === null;
+    const isDangerous = (isMissing || advice !== undefined) && asksForSomething(name, options[name]);
+    if (isStrict || isDangerous) {
       const problem = `has no ${isStrict ? 'field' : 'option'} '${name}'`;
       if (nearest !== undefined) throw this.error(`${problem}: did you mean '${nearest}'?`, { option: name, nearest });
       throw this.error(`${problem}${advice ? `: ${advice}` : ''}. ${this.#usage()}`, { option: name });
@@ -246,20 +224,12 @@ export class OptionRules {
     this.warn(name, `has no option ${JSON.stringify(name)}, and ignores it. ${next}`);
   }
 
-  #meaningOf(name: string): Meaning {
-    const request = this.#spec.requests.find(({ names }) => spellingsOf(name).some((one) => names.test(one)));
-    const known = [...this.#types.keys()].filter((option) => this.#types.get(option) !== 'label');
-    const nearest =
-      known.find((option) => option === request?.option) ??
-      known.find((option) => isMisspelling(name, option)) ??
-      known.find((option) => standsFor(name, option));
-    if (nearest !== undefined) return { nearest };
-    if (request !== undefined) return { feature: name, advice: request.advice };
-    for (const [features, advice] of Object.entries(this.#spec.lacks)) {
-      const feature = features.split(' ').find((one) => isNameOf(name, one));
-      if (feature !== undefined) return { feature, advice };
-    }
-    return {};
+  #lookUp(name: string): UnknownName {
+    const listed = dangerousOptionOf(name);
+    const nearest = [...this.#types.keys()].find((option) => option === listed || isMisspelling(name, option));
+    const found = { nearest, advice: listed && this.#spec.rejects?.[listed] };
+    if (this.#unknownNames.size < maxWarnings) this.#unknownNames.set(name, found);
+    return found;
   }
 
   #usage(): string {

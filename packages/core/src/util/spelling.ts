@@ -1,23 +1,24 @@
 const unit = /(?<=..)(in)?(ms|msecs?|millis|milliseconds?|secs?|seconds?|mins?|minutes?|hours?|days?)$/;
 
-/** A name in lower case without separators; and the same without a unit of time, and without a plural s. */
-export function spellingsOf(name: string): readonly [whole: string, withoutUnit: string, singular: string] {
-  const whole = name.toLowerCase().replace(/[-_\s]/g, '');
-  return [whole, whole.replace(unit, ''), whole.replace(/s$/, '')];
+function lowerCaseOf(name: string): string {
+  return name.toLowerCase().replace(/[-_\s]/g, '');
+}
+
+/** The name in lower case, without separators and without a unit of time: `TTL_ms` gives `ttl`. */
+export function plainName(name: string): string {
+  return lowerCaseOf(name).replace(unit, '');
 }
 
 /** Whether `name` is `option` in another case or unit, or with a typing mistake. A long option may have two mistakes. */
 export function isMisspelling(name: string, option: string): boolean {
-  const [whole, withoutUnit] = spellingsOf(option);
-  return spellingsOf(name)
-    .slice(0, 2)
-    .some((given) =>
-      [whole, withoutUnit].some((known) => {
-        // Replacing a letter of a short word makes another word: `team` is not meant as `term`, nor `env` as `end`.
-        if (known.length <= 4 && given.length === known.length) return sorted(given) === sorted(known);
-        return isWithin(given, known, known.length >= 9 ? 2 : 1);
-      }),
-    );
+  const spellings = [lowerCaseOf(option), plainName(option)];
+  return spellings.some((known) => isTypoOf(lowerCaseOf(name), known) || isTypoOf(plainName(name), known));
+}
+
+function isTypoOf(given: string, known: string): boolean {
+  // Replacing a letter of a short word makes another word: `team` is not meant as `term`, nor `env` as `end`.
+  if (known.length <= 4 && given.length === known.length) return sorted(given) === sorted(known);
+  return isWithin(given, known, known.length >= 9 ? 2 : 1);
 }
 
 function sorted(word: string): string {

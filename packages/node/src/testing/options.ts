@@ -36,7 +36,6 @@ export const rules = {
       now: (value) => (timeOf(value) >= 0 ? undefined : "a date from 1970 on, such as '2030-01-01T00:00:00Z'"),
       handlerWaitMs: (value) => (isDuration(value) ? undefined : 'a number of milliseconds, 0 or more'),
     },
-    lacks: { 'size nodes members processes': 'call addProcess() for each further process' },
   }),
   advance: new OptionRules({ call: 'advance' }),
   addProcess: new OptionRules({ call: 'addProcess', isStrict: true }),

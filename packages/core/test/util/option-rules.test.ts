@@ -1,0 +1,62 @@
+import { readFileSync } from 'node:fs';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { callRules } from '../../src/util/call-rules.ts';
+import { dangerousNames } from '../../src/util/dangerous-names.ts';
+
+const rows = Object.entries(dangerousNames);
+
+function spyOnWarnings() {
+  const spy = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  onTestFinished(() => spy.mockRestore());
+  return spy;
+}
+
+it('the manual lists exactly the dangerous names', () => {
+  const manual = readFileSync(new URL('../../../../docs/reference/map.md', import.meta.url), 'utf8');
+  const table = manual.split('<!-- dangerous-names -->\n')[1].split('\n\n')[0];
+  const documented = table
+    .split('\n')
+    .slice(2)
+    .map((row) => row.split('|').slice(1, 3).join(' ').match(/\w+/g));
+  expect(documented).toEqual(rows.map(([option, others]) => [option, ...others]));
+});
+
+it.each(rows)('the names of %s throw only in a call that has or rejects it', (option, others) => {
+  spyOnWarnings();
+  const has = callRules.none.with({ types: { [option]: 'number' } });
+  const rejects = callRules.none.with({ rejects: { [option]: 'use another call' } });
+  for (const name of [option.toUpperCase(), ...others]) {
+    expect(() => has.check({ [name]: 1 })).toThrow(`did you mean '${option}'?`);
+    expect(() => rejects.check({ [name]: 1 })).toThrow('use another call');
+    expect(has.check({ [name]: 1, [option]: 2 })).toEqual({ [option]: 2 });
+    expect(rejects.check({ [name]: false })).toEqual({});
+    expect(callRules.none.check({ [name]: 1 })).toEqual({});
+  }
+});
+
+it('any other unknown name is dropped with one warning, which suggests a spelling', () => {
+  const warn = spyOnWarnings();
+  const rules = callRules.call.with({ call: 'lock' });
+  for (const _ of [1, 2]) expect(rules.check({ timeuot: 1 })).toEqual({});
+  expect(warn.mock.calls).toEqual([
+    [`lock has no option "timeuot", and ignores it. Did you mean 'timeoutMs'?`, { type: 'RaftOptionWarning' }],
+  ]);
+});
+
+it('valid options are returned without a copy', () => {
+  const options = { timeoutMs: 1, limit: 2 };
+  expect(callRules.call.with({ types: { limit: { min: 1 } } }).check(options)).toBe(options);
+});
+
+it('the rules of a released package still check types and dangerous names', () => {
+  spyOnWarnings();
+  const rules = callRules.apply.with({
+    types: { ttlMs: 'number', id: 'label' },
+    tuning: ['id'],
+    lacks: { 'expect revision': 'use cas' },
+    requests: [{ names: /^atomic$/ }],
+  });
+  expect(rules.check({ id: 1, revision: 2, atomic: true }, undefined, { revision: 2 })).toEqual({ id: 1 });
+  expect(() => rules.check({ ttlMs: '1' })).toThrow('must be a number');
+  expect(() => rules.check({ ex: 1 })).toThrow("did you mean 'ttlMs'?");
+});
