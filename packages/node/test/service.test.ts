@@ -18,10 +18,14 @@ const leftOut = {
     indexCall machineCode confirmState jobFigures access checkHealthSoon changeOptions tellOfConfig listen listenerCount`,
 };
 
+function membersOf(prototype: object): string[] {
+  if (prototype === Object.prototype) return [];
+  return [...Object.getOwnPropertyNames(prototype), ...membersOf(Object.getPrototypeOf(prototype))];
+}
+
 it('has every member of RaftNode, or lists it as left out', async () => {
   await using cluster = await createTestCluster();
-  const members = [RaftNode.prototype, Object.getPrototypeOf(RaftNode.prototype)].flatMap(Object.getOwnPropertyNames);
-  const missing = members.filter((name) => !Object.hasOwn(cluster, name));
+  const missing = membersOf(RaftNode.prototype).filter((name) => !Object.hasOwn(cluster, name));
   expect(new Set(missing)).toEqual(new Set(Object.values(leftOut).flatMap((names) => names.split(/\s+/))));
 });
 

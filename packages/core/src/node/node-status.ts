@@ -23,7 +23,10 @@ import { Reports } from './reports.js';
 export abstract class ReportingNode {
   private readonly reports: Reports;
 
-  constructor(private readonly parts: NodeParts) {
+  constructor(
+    /** @internal */
+    protected readonly parts: NodeParts,
+  ) {
     this.reports = new Reports(this, parts);
     parts.lifecycle.onLoaded = (runtime) => this.reports.serve(runtime);
   }

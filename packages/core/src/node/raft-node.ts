@@ -29,17 +29,13 @@ import { sharesMemory } from './config/codecs.js';
 import type { NodeCode } from './config/machine-code.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import type { Holdings } from './holdings.js';
-import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod } from './leadership/rpc-methods.js';
 import type { LeadershipTask } from './leadership/tasks.js';
-import type { TransferResult } from './leadership/transfer.js';
 import type { Lifecycle } from './lifecycle.js';
 import { timeoutOf } from './loop/pending-calls.js';
 import { within } from './loop/with-deadline.js';
-import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership/changer.js';
-import type { NewMember } from './membership/changes.js';
 import { type Change, type ChangesOptions, followChanges } from './monitoring/changes.js';
+import { ManagingNode } from './node-membership.js';
 import { makeParts, type NodeParts } from './node-parts.js';
-import { ReportingNode } from './node-status.js';
 import { IndexCall } from './reads/read-index.js';
 import { Consistencies, indexIsLate, lateRead, type Queryable, ReadCall } from './reads/reader.js';
 import { type WatchBatch, type WatchOptions, watchState } from './reads/watch.js';
@@ -57,7 +53,7 @@ import { SessionCalls } from './writes/session-proposer.js';
  * One member of a cluster: give it a state machine, a storage and a transport, and the same commands are applied in the
  * same order on every member.
  */
-export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extends ReportingNode {
+export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extends ManagingNode {
   private readonly options: ResolvedOptions<C, R, Q, A>;
   private readonly lifecycle: Lifecycle<C, R, Q, A>;
   private readonly sessionCalls: SessionCalls<C, R>;
@@ -323,75 +319,6 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Adds a member, from any node. It joins as a learner, catches up, and is then promoted unless `learner` is true.
-   * Resolves when that is committed. For an existing member at this address, it only updates whether a learner is to be
-   * promoted.
-   */
-  addNode(id: string, address: string, port: number, options: AddNodeOptions = {}): Promise<MembershipResult> {
-    const { learner = false, metadata } = options;
-    const member = { id, address, port, learner, ...(metadata !== undefined && { metadata }) };
-    return this.change('addNode', { member, ...waiting(options) }, options);
-  }
-
-  /**
-   * Removes a member, from any node; it may be the leader. Once this resolves the member may be shut down, since a
-   * removed leader has stepped down by then. Removing a non-member does nothing.
-   */
-  removeNode(id: string, options?: MembershipOptions): Promise<MembershipResult> {
-    return this.change('removeNode', { id, ...expected(options) }, options);
-  }
-
-  /** Promotes a learner to voter once it has caught up. If it has not by the deadline, it stays a learner. */
-  promoteNode(id: string, options?: ReachOptions): Promise<MembershipResult> {
-    return this.change('promoteNode', { id, ...waiting(options) }, options);
-  }
-
-  /** Demotes a voter to learner. */
-  demoteNode(id: string, options?: MembershipOptions): Promise<MembershipResult> {
-    return this.change('demoteNode', { id, ...expected(options) }, options);
-  }
-
-  /** Changes a member's address. `port` defaults to the current one. */
-  updateNode(id: string, address: string, port?: number, options?: MembershipOptions): Promise<MembershipResult> {
-    const place = port === undefined ? { address } : { address, port };
-    return this.change('updateNode', { id, ...place, ...expected(options) }, options);
-  }
-
-  /**
-   * Adds the new members as learners. Once they have caught up, one joint change promotes them and removes the others,
-   * so both the old and the new majority hold throughout.
-   */
-  replaceNodes(
-    { add = [], remove = [] }: { readonly add?: readonly NewMember[]; readonly remove?: readonly string[] },
-    options?: ReachOptions,
-  ): Promise<MembershipResult> {
-    return this.change('replaceNodes', { add, remove, ...waiting(options) }, options);
-  }
-
-  /**
-   * Replaces a member's storage after a lost disk. One change demotes it and allows a node with empty storage to start
-   * under its id, at `address` and `port` if given. Resolves when that node has caught up and votes again.
-   */
-  replaceNode(id: string, address?: string, port?: number, options?: ReachOptions): Promise<MembershipResult> {
-    const place = { ...(address !== undefined && { address }), ...(port !== undefined && { port }) };
-    return this.change('replaceNode', { id, ...place, ...waiting(options) }, options);
-  }
-
-  /** Transfers leadership to `target`, or to the most up-to-date voter. Resolves when the new leader is known. */
-  async transferLeadership(target?: string, options?: CallOptions): Promise<TransferResult> {
-    const result = await this.callLeader('transferLeadership', { target: target ?? null }, false, options);
-    return result as TransferResult;
-  }
-
-  /** Like `transferLeadership()` without a target, but only on the leader itself. */
-  async stepDown(options?: CallOptions): Promise<TransferResult> {
-    const { transfers, tasks } = this.lifecycle.running().leaderService;
-    const timeoutMs = timeoutOf(options, this.options.membershipTimeoutMs);
-    options?.signal?.throwIfAborted();
-    return tasks.exemptCaller(() => transfers.transfer(null, timeoutMs, options));
-  }
-
-  /**
    * Takes a snapshot and compacts the log. Resolves with the existing snapshot if nothing is new. The snapshot
    * continues if the call times out or is aborted.
    */
@@ -451,30 +378,6 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return () => ({ ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
   }
 
-  private async change<M extends MembershipMethod>(
-    method: M,
-    args: LeaderArguments[M],
-    options: MembershipOptions | undefined,
-  ): Promise<MembershipResult> {
-    if (options?.dryRun === true)
-      return (await this.callLeader('checkChange', { method, args }, true, options)) as MembershipResult;
-    if (method === 'addNode') this.lifecycle.running().bootstrapper.restoredStart.choose();
-    const repeatable = options?.expectedIndex === undefined;
-    return (await this.callLeader(method, args, repeatable, options)) as MembershipResult;
-  }
-
-  private async callLeader<M extends LeaderMethod>(
-    method: M,
-    args: LeaderArguments[M],
-    repeatable: boolean,
-    options: CallOptions | undefined,
-  ): Promise<unknown> {
-    const timeoutMs = timeoutOf(options, this.options.membershipTimeoutMs);
-    const { calls, tasks } = this.lifecycle.running().leaderService;
-    const call = (): Promise<unknown> => calls.call(method, args, timeoutMs, repeatable, options);
-    return deposes(this.nodeId, method, args) ? tasks.exemptCaller(call) : call();
-  }
-
   private indexCall(
     late: () => RaftError,
     isNear: (runtime: Runtime<C, R, Q, A>) => boolean,
@@ -497,16 +400,4 @@ const nobody: Queryable<undefined, undefined> = { query: () => undefined };
 function checkIndex(name: string, index: number): void {
   if (Number.isInteger(index) && index >= 0) return;
   throw invalidArgument(`${name} ${index} must be the index of an entry, an integer`);
-}
-
-function expected(options: MembershipOptions | undefined): { readonly expectedIndex?: number } {
-  return options?.expectedIndex === undefined ? {} : { expectedIndex: options.expectedIndex };
-}
-
-const defaultReachTimeoutMs = 5_000;
-
-function waiting(options: ReachOptions | undefined): Pick<ReachOptions, 'expectedIndex' | 'reachTimeoutMs'> {
-  const reachTimeoutMs = options?.reachTimeoutMs ?? options?.timeoutMs ?? defaultReachTimeoutMs;
-  // Arguments travel as JSON, which has no Infinity.
-  return { ...expected(options), ...(Number.isFinite(reachTimeoutMs) && { reachTimeoutMs }) };
 }

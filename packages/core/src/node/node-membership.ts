@@ -1,0 +1,116 @@
+import type { CallOptions } from '../api/types.js';
+import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod } from './leadership/rpc-methods.js';
+import type { TransferResult } from './leadership/transfer.js';
+import { timeoutOf } from './loop/pending-calls.js';
+import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership/changer.js';
+import type { NewMember } from './membership/changes.js';
+import { ReportingNode } from './node-status.js';
+
+/** The part of `RaftNode` that changes the membership and transfers leadership. */
+export abstract class ManagingNode extends ReportingNode {
+  /**
+   * Adds a member, from any node. It joins as a learner, catches up, and is then promoted unless `learner` is true.
+   * Resolves when that is committed. For an existing member at this address, it only updates whether a learner is to be
+   * promoted.
+   */
+  addNode(id: string, address: string, port: number, options: AddNodeOptions = {}): Promise<MembershipResult> {
+    const { learner = false, metadata } = options;
+    const member = { id, address, port, learner, ...(metadata !== undefined && { metadata }) };
+    return this.change('addNode', { member, ...waiting(options) }, options);
+  }
+
+  /**
+   * Removes a member, from any node; it may be the leader. Once this resolves the member may be shut down, since a
+   * removed leader has stepped down by then. Removing a non-member does nothing.
+   */
+  removeNode(id: string, options?: MembershipOptions): Promise<MembershipResult> {
+    return this.change('removeNode', { id, ...expected(options) }, options);
+  }
+
+  /** Promotes a learner to voter once it has caught up. If it has not by the deadline, it stays a learner. */
+  promoteNode(id: string, options?: ReachOptions): Promise<MembershipResult> {
+    return this.change('promoteNode', { id, ...waiting(options) }, options);
+  }
+
+  /** Demotes a voter to learner. */
+  demoteNode(id: string, options?: MembershipOptions): Promise<MembershipResult> {
+    return this.change('demoteNode', { id, ...expected(options) }, options);
+  }
+
+  /** Changes a member's address. `port` defaults to the current one. */
+  updateNode(id: string, address: string, port?: number, options?: MembershipOptions): Promise<MembershipResult> {
+    const place = port === undefined ? { address } : { address, port };
+    return this.change('updateNode', { id, ...place, ...expected(options) }, options);
+  }
+
+  /**
+   * Adds the new members as learners. Once they have caught up, one joint change promotes them and removes the others,
+   * so both the old and the new majority hold throughout.
+   */
+  replaceNodes(
+    { add = [], remove = [] }: { readonly add?: readonly NewMember[]; readonly remove?: readonly string[] },
+    options?: ReachOptions,
+  ): Promise<MembershipResult> {
+    return this.change('replaceNodes', { add, remove, ...waiting(options) }, options);
+  }
+
+  /**
+   * Replaces a member's storage after a lost disk. One change demotes it and allows a node with empty storage to start
+   * under its id, at `address` and `port` if given. Resolves when that node has caught up and votes again.
+   */
+  replaceNode(id: string, address?: string, port?: number, options?: ReachOptions): Promise<MembershipResult> {
+    const place = { ...(address !== undefined && { address }), ...(port !== undefined && { port }) };
+    return this.change('replaceNode', { id, ...place, ...waiting(options) }, options);
+  }
+
+  /** Transfers leadership to `target`, or to the most up-to-date voter. Resolves when the new leader is known. */
+  async transferLeadership(target?: string, options?: CallOptions): Promise<TransferResult> {
+    const result = await this.callLeader('transferLeadership', { target: target ?? null }, false, options);
+    return result as TransferResult;
+  }
+
+  /** Like `transferLeadership()` without a target, but only on the leader itself. */
+  async stepDown(options?: CallOptions): Promise<TransferResult> {
+    const { transfers, tasks } = this.parts.lifecycle.running().leaderService;
+    const timeoutMs = timeoutOf(options, this.parts.options.membershipTimeoutMs);
+    options?.signal?.throwIfAborted();
+    return tasks.exemptCaller(() => transfers.transfer(null, timeoutMs, options));
+  }
+
+  private async change<M extends MembershipMethod>(
+    method: M,
+    args: LeaderArguments[M],
+    options: MembershipOptions | undefined,
+  ): Promise<MembershipResult> {
+    if (options?.dryRun === true)
+      return (await this.callLeader('checkChange', { method, args }, true, options)) as MembershipResult;
+    if (method === 'addNode') this.parts.lifecycle.running().bootstrapper.restoredStart.choose();
+    const repeatable = options?.expectedIndex === undefined;
+    return (await this.callLeader(method, args, repeatable, options)) as MembershipResult;
+  }
+
+  /** @internal */
+  protected async callLeader<M extends LeaderMethod>(
+    method: M,
+    args: LeaderArguments[M],
+    repeatable: boolean,
+    options: CallOptions | undefined,
+  ): Promise<unknown> {
+    const timeoutMs = timeoutOf(options, this.parts.options.membershipTimeoutMs);
+    const { calls, tasks } = this.parts.lifecycle.running().leaderService;
+    const call = (): Promise<unknown> => calls.call(method, args, timeoutMs, repeatable, options);
+    return deposes(this.nodeId, method, args) ? tasks.exemptCaller(call) : call();
+  }
+}
+
+function expected(options: MembershipOptions | undefined): { readonly expectedIndex?: number } {
+  return options?.expectedIndex === undefined ? {} : { expectedIndex: options.expectedIndex };
+}
+
+const defaultReachTimeoutMs = 5_000;
+
+function waiting(options: ReachOptions | undefined): Pick<ReachOptions, 'expectedIndex' | 'reachTimeoutMs'> {
+  const reachTimeoutMs = options?.reachTimeoutMs ?? options?.timeoutMs ?? defaultReachTimeoutMs;
+  // Arguments travel as JSON, which has no Infinity.
+  return { ...expected(options), ...(Number.isFinite(reachTimeoutMs) && { reachTimeoutMs }) };
+}
