@@ -340,7 +340,7 @@ importers:
   packages/admin-http:
     dependencies:
       '@raft/client-server':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../client-server
       '@raft/middleware':
         specifier: workspace:>=0.3.0
@@ -349,7 +349,7 @@ importers:
         specifier: workspace:>=0.3.0
         version: link:../security
       '@raft/wire':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../wire
       ws:
         specifier: ^8.23.2
@@ -383,28 +383,31 @@ importers:
         specifier: ^1.9.0
         version: 1.10.0
       '@raft/admin-http':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../admin-http
       '@raft/client':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../client
       '@raft/config':
         specifier: workspace:^
         version: link:../config
       '@raft/coordination':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../coordination
+      '@raft/discovery-etcd':
+        specifier: workspace:~
+        version: link:../discovery-etcd
       '@raft/etcd-api':
         specifier: workspace:>=0.3.0
         version: link:../etcd-api
       '@raft/kv':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../kv
       '@raft/middleware':
         specifier: workspace:^
         version: link:../middleware
       '@raft/node':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../node
       '@raft/observability':
         specifier: workspace:^
@@ -447,7 +450,7 @@ importers:
   packages/client:
     dependencies:
       '@raft/wire':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../wire
       ws:
         specifier: ^8.23.2
@@ -472,7 +475,7 @@ importers:
   packages/client-server:
     dependencies:
       '@raft/wire':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../wire
     devDependencies:
       '@raft/core':
@@ -795,13 +798,13 @@ importers:
         specifier: ~1.9.0
         version: 1.9.1
       '@raft/admin-http':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../admin-http
       '@raft/client':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../client
       '@raft/client-server':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../client-server
       '@raft/config':
         specifier: workspace:^
@@ -819,7 +822,7 @@ importers:
         specifier: workspace:^
         version: link:../transport-grpc
       '@raft/wire':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../wire
     devDependencies:
       '@raft/coordination':

@@ -105,12 +105,12 @@ describe('installing into a project', () => {
 });
 
 test.each([...packages])(
-  '%s admits later versions of our packages, and installs no embedded library',
+  '%s admits later versions or patches of our packages, and installs no embedded library',
   (_, { manifest }) => {
     const ranges = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies });
-    expect(ranges.filter(([name, range]) => isOurs(name) && !/^>=[\d.]+$/.test(publishedRange(name, range)))).toEqual(
-      [],
-    );
+    expect(
+      ranges.filter(([name, range]) => isOurs(name) && !/^(>=|~)[\d.]+$/.test(publishedRange(name, range))),
+    ).toEqual([]);
     expect(ranges.filter(([name]) => isEmbeddedLibrary(name))).toEqual([]);
   },
 );

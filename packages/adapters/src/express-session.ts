@@ -1,4 +1,4 @@
-import { checkLibrary } from '@raft/core/internal';
+import { checkLibrary } from '@raft/core/extensions';
 import session, { type SessionData } from 'express-session';
 import { expiryOf, Folder, type Kv, positive, type StoreOptions, storeRules } from './folder.js';
 

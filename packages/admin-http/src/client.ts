@@ -15,7 +15,7 @@ import {
   type Stats,
   type TransferResult,
 } from '@raft/core';
-import { viaProxy } from '@raft/core/internal';
+import { viaProxy } from '@raft/core/extensions';
 import type { ProblemDocument } from '@raft/middleware';
 import { adminOperations, type MethodName } from '@raft/wire/client';
 import type { ClusterView } from './cluster/types.js';

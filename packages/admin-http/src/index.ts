@@ -1,4 +1,3 @@
-export { admitter } from './access/admit.js';
 export { type AdminApi, adminApi } from './api.js';
 export { type AdminClient, type AdminClientOptions, adminClient, type LeaderInfo, type NodeStatus } from './client.js';
 export type {
@@ -9,6 +8,7 @@ export type {
   MemberState,
   MemberView,
 } from './cluster/types.js';
+export { admitter } from './frozen.js';
 export type { Caller } from './http/caller.js';
 export type { AnyNode } from './node.js';
 export type { AdminApiOptions, AdminServerOptions, MetricsDocument } from './options.js';

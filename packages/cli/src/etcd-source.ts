@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import { RaftError } from '@raft/core';
-import { etcdClient, invalidArgument, viaProxy } from '@raft/core/internal';
+import { viaProxy } from '@raft/core/extensions';
+import { invalidArgument } from '@raft/core/internal';
+import { etcdClient } from '@raft/discovery-etcd/internal';
 import type { Etcd3, IKeyValue, IOptions } from 'etcd3';
 import type { Io } from './io.js';
 

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
 import { RaftError, type RaftErrorJson } from '@raft/core';
-import { agentFor, proxyFor } from '@raft/core/internal';
+import { agentFor, proxyFor } from '@raft/core/extensions';
 import { clientProtocol } from '@raft/wire/client';
 import { WebSocket } from 'ws';
 import type { Wire, WireEvents } from './link.js';

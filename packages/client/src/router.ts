@@ -1,5 +1,5 @@
 import { RaftError, type RaftErrorCode } from '@raft/core';
-import { viaProxy } from '@raft/core/internal';
+import { viaProxy } from '@raft/core/extensions';
 import type { NodeStatus } from '@raft/wire/client';
 import { ClusterIdentity } from './cluster-identity.js';
 import { type Dial, Link, type LinkListener, type Response } from './link.js';

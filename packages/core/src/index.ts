@@ -105,16 +105,7 @@ export {
   StaleTermError,
   TimeoutError,
 } from './contracts/errors.js';
-export type { Gate } from './contracts/gate.js';
-export {
-  type AnyLogger,
-  type Logger,
-  type LoggerLike,
-  type LogMethod,
-  silentLogger,
-  toLogger,
-} from './contracts/logger.js';
-export type { ClockContext, MachineHooks } from './contracts/machine-hooks.js';
+export { type AnyLogger, type Logger, type LoggerLike, type LogMethod, silentLogger } from './contracts/logger.js';
 export type {
   AppendRequest,
   AppendResponse,
@@ -140,8 +131,6 @@ export type {
   VoteResponse,
 } from './contracts/messages.js';
 export { laneOf } from './contracts/messages.js';
-export type { JobFigures, QueueFigures, ScheduleFigures } from './contracts/released-hooks.js';
-export type { StateAccess, StatePrincipal } from './contracts/state-access.js';
 export type {
   AppliedEntry,
   Attachment,
@@ -166,17 +155,41 @@ export type {
   TransportStats,
 } from './contracts/transport.js';
 export { begun, startStream } from './disk/snapshot-format.js';
-export { birthOf } from './log/origin.js';
+export {
+  attachmentAt,
+  type ByteAccount,
+  ByteBudget,
+  type ByteLimits,
+  birthOf,
+  boundedLogger,
+  type ClockContext,
+  callRules,
+  clusterUuidOfBackup,
+  defineJsonText,
+  type Gate,
+  type Holding,
+  Holdings,
+  heapBytes,
+  heapSizeOf,
+  isHotOption,
+  type JobFigures,
+  jsonTextOf,
+  type MachineHooks,
+  OptionRules,
+  Pacer,
+  type QueueFigures,
+  type ScheduleFigures,
+  type StateAccess,
+  type StatePrincipal,
+  toLogger,
+} from './frozen.js';
 export { MemoryRegistry, memoryDiscovery } from './memory/discovery.js';
 export { memoryStorage } from './memory/storage.js';
 export { MemoryNetwork, memoryTransport } from './memory/transport.js';
-export { attachmentAt } from './node/config/attachments.js';
-export { jsonCodec, jsonTextOf, rawCodec } from './node/config/codecs.js';
-export { isHotOption } from './node/config/live-options.js';
+export { jsonCodec, rawCodec } from './node/config/codecs.js';
 export { defaultTuning, type RaftNodeOptions } from './node/config/options.js';
 export { ClusterManager } from './node/helpers/cluster-manager.js';
 export { LeadershipChecker } from './node/helpers/leadership-checker.js';
-export { type Holding, Holdings } from './node/holdings.js';
 export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.js';
 export type { TransferResult } from './node/leadership/transfer.js';
 export type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './node/membership/changer.js';
@@ -186,17 +199,9 @@ export type { ReadLogOptions } from './node/monitoring/read-log.js';
 export { RaftNode } from './node/raft-node.js';
 export type { WatchBatch, WatchOptions } from './node/reads/watch.js';
 export { ClientSession, type SessionOptions } from './node/writes/client-session.js';
-export { clusterUuidOfBackup } from './offline/backup-format.js';
 export type { BootstrapOptions } from './offline/bootstrap.js';
 export type { ReadStoredLogOptions, StoredEntry, StoredNode } from './offline/inspect.js';
 export type { RecoverOptions, RecoveryReport } from './offline/recover.js';
 export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restore.js';
 export { diskSpaceAt } from './storage/disk-space.js';
-export { boundedLogger } from './util/bounded-logger.js';
-export { type ByteAccount, ByteBudget, type ByteLimits, heapSizeOf } from './util/byte-budget.js';
-export { callRules } from './util/call-rules.js';
-export { heapBytes } from './util/heap-limit.js';
-export { defineJsonText } from './util/json-text.js';
-export { OptionRules } from './util/option-rules.js';
-export { Pacer } from './util/pacer.js';
 export { systemClock, systemRandom } from './util/system-clock.js';

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { RaftError } from '@raft/core';
-import { agentFor } from '@raft/core/internal';
+import { agentFor } from '@raft/core/extensions';
 import Consul from 'consul';
 
 interface AgentOptions {

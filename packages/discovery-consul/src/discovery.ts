@@ -1,6 +1,6 @@
 import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
-import { viaProxy } from '@raft/core/internal';
+import { viaProxy } from '@raft/core/extensions';
 import { Agents } from './agents.js';
 
 export interface ConsulDiscoveryOptions {

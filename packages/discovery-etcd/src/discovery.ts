@@ -1,7 +1,8 @@
 import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
-import { etcdClient, etcdUrl, viaProxy } from '@raft/core/internal';
+import { viaProxy } from '@raft/core/extensions';
 import { Etcd3, EtcdLeaseInvalidError, type IOptions, isRecoverableError, type Lease } from 'etcd3';
+import { etcdClient, etcdUrl } from './etcd-client.js';
 
 export interface EtcdDiscoveryOptions {
   /** Default `http://127.0.0.1:2379`. With `https:` the connection is encrypted. */

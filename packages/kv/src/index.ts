@@ -1,5 +1,4 @@
 export { maxKeyBytes, maxRangeLimit } from './checks/fields.js';
-export { fromWire } from './client/bytes.js';
 export {
   KvClient,
   type KvDeleteOptions,
@@ -14,31 +13,31 @@ export type { KvDeleteAllOptions, KvDeleted } from './client/delete-all.js';
 export type { KvLease, KvRenewedLease } from './client/lease.js';
 export type { KvMirror, KvMirrorEvents, KvMirrorOptions } from './client/mirror/types.js';
 export type { KvNode } from './client/node.js';
-export { plainValue } from './client/plain-value.js';
+export type { KvTransaction, KvTransactOptions } from './client/transact/types.js';
+export type { KvWatchOptions } from './client/watch.js';
 export {
+  fromWire,
+  jobOptionsProblem,
+  type KvClaimedJob,
+  type KvJobTrace,
+  type KvQueueAction,
+  type KvQueueQuery,
+  type KvQueueResult,
+  type KvQueueStatus,
+  type KvRateCall,
+  type KvRateResult,
   notRenewed,
+  plainValue,
+  queueSettingsProblem,
   type Renewal,
   type RenewalOrder,
   type Renewer,
   renewLease,
   trustedShare,
-} from './client/renewal.js';
-export type { KvTransaction, KvTransactOptions } from './client/transact/types.js';
-export type { KvWatchOptions } from './client/watch.js';
+} from './frozen.js';
 export { type JsonFields, type JsonValue, jsonEqual, type KvInput, maxJsonDepth } from './json.js';
 export type { KvLimitChanges, KvUsage } from './protocol.js';
-export { jobOptionsProblem, queueSettingsProblem } from './recipes/queue/checks.js';
-export type {
-  KvBackoff,
-  KvClaimedJob,
-  KvJobTrace,
-  KvPushStep,
-  KvQueueAction,
-  KvQueueQuery,
-  KvQueueResult,
-  KvQueueStatus,
-} from './recipes/queue/types.js';
-export type { KvRateCall, KvRateResult } from './recipes/rate/command.js';
+export type { KvBackoff, KvPushStep } from './recipes/queue/types.js';
 export { KvStateMachine } from './state-machine.js';
 export type { KvLimits, KvStateMachineOptions } from './store/limits.js';
 export type {

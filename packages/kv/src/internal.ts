@@ -1,49 +1,20 @@
 /**
  * What `@raft/coordination` and the CLI need of the map beyond its public API.
+ * Only the names of `frozen.ts` stay. A package that imports another one takes the range `workspace:~`.
  * @internal
  * @module
  */
 
 export { maxRaisedSequence } from './checks/fields.js';
-export {
-  type MapCommands,
-  mayBeTooOld,
-  type QueueTxn,
-  type QueueTxnResult,
-  type QueueTxnStep,
-} from './client/commands.js';
 export { sendHeldWrites } from './client/held-writes.js';
 export type { OwnLease } from './client/lease.js';
 export { type LeasedTxn, leave } from './client/leased-txn.js';
-export { lockGuard } from './client/lock-guard.js';
 export { errorOfRejection } from './client/node.js';
-export { inWaves, isTooLarge, writeInParts } from './client/parts.js';
-export { closing } from './client/watch.js';
+export { isTooLarge } from './client/parts.js';
+// biome-ignore lint/performance/noReExportAll: that list never changes
+export * from './frozen.js';
 export type { MapSizes, SizePart } from './native/sizes.js';
 export { newLease } from './protocol.js';
-export { CronTicks, dayMs } from './recipes/cron-ticks.js';
-export type { CronFields, ZoneOffsets } from './recipes/cron-types.js';
-export {
-  kindPrefix,
-  namespaceLength,
-  namespaceProblem,
-  qualifiedName,
-  type RecipeKind,
-  recipeName,
-  recipePrefix,
-  recipesPrefix,
-} from './recipes/layout.js';
+export { recipesPrefix } from './recipes/layout.js';
 export type { QueueActivity } from './recipes/queue/activity.js';
-export {
-  isTraceparent,
-  jobOptionNames,
-  ownIdProblem,
-  progressProblem,
-  retentionProblem,
-} from './recipes/queue/checks.js';
-export { abortPrefix, queueKeyOf, removalKeptMs, removalMarker } from './recipes/queue/layout.js';
-export type { Meta as JobMeta } from './recipes/queue/records.js';
-export type { KvEvictions, KvJobOptions, KvScheduleRule, PushResult, QueueStep } from './recipes/queue/types.js';
-export { isJobId, queueVersionOf } from './recipes/queue/version.js';
-export { ByteQueue } from './snapshot/byte-queue.js';
-export { withMachinesMagic } from './snapshot/format.js';
+export type { KvEvictions, PushResult } from './recipes/queue/types.js';

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { viaProxy } from '@raft/core/internal';
+import { viaProxy } from '@raft/core/extensions';
 import { isSafeMethod } from './methods.js';
 
 /** Names the node that forwarded a request. */

@@ -3,10 +3,9 @@ export {
   type AccessControlOptions,
   type AccessRequest,
   accessControl,
-  type UserAccessRequest,
 } from './access/access-control.js';
 export type { AuditRecord } from './access/audit.js';
-export { credentialRoleOf, roleOfCertificate } from './access/certificate-role.js';
+export { roleOfCertificate } from './access/certificate-role.js';
 export { type CredentialRole, type GrantedRole, includesRole, type Role, roles } from './access/roles.js';
 export {
   type AccessToken,
@@ -14,7 +13,6 @@ export {
   type TokenAuthenticator,
   type TokenOptions,
   tokenAuthenticator,
-  type UserPrincipal,
 } from './access/token-authenticator.js';
 export { type AuthorityOptions, createAuthority, type RsaKeyBits } from './certificates/authority.js';
 export type { CertificateAndKey } from './certificates/certificate-and-key.js';
@@ -39,4 +37,5 @@ export {
   type RekeyOptions,
   type RekeyResult,
 } from './encryption/storage.js';
+export { credentialRoleOf, type UserAccessRequest, type UserPrincipal } from './frozen.js';
 export { type CertificateExpiry, type TlsFiles, type TlsFilesOptions, tlsFiles } from './tls/tls-files.js';

@@ -1,5 +1,6 @@
 import ts from 'typescript';
 import { loadVersions } from './declarations.mjs';
+import { isInternal } from './internals.mjs';
 import { TypeComparison } from './type-comparison.mjs';
 
 /**
@@ -7,11 +8,14 @@ import { TypeComparison } from './type-comparison.mjs';
  * gone or has changed incompatibly. Additions are not reported.
  * @param {import('./declarations.mjs').Declarations} released
  * @param {import('./declarations.mjs').Declarations} current
+ * @param {{ withInternals?: boolean }} [options] Whether the release promised what is marked `@internal`.
  * @returns {string[]}
  */
-export function breakingChanges(released, current) {
+export function breakingChanges(released, current, { withInternals = false } = {}) {
   const { checker, modules } = loadVersions([released, current]);
-  const [before = new Map(), after = new Map()] = modules;
+  const isPromised = (/** @type {ts.Symbol} */ symbol) => withInternals || !isInternal(symbol);
+  const [entries = new Map(), after = new Map()] = modules;
+  const before = new Map([...entries].filter(([, module]) => isPromised(module)));
   /** @param {ts.Symbol} symbol */
   const resolved = (symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
   /** @param {ts.Symbol} symbol */
@@ -24,6 +28,7 @@ export function breakingChanges(released, current) {
     if (!after.has(entry)) return [];
     const exports = new Map(checker.getExportsOfModule(after.get(entry)).map((symbol) => [symbol.name, symbol]));
     return checker.getExportsOfModule(module).flatMap((old) => {
+      if (!isPromised(resolved(old))) return [];
       const path = `${entry} ${old.name}`;
       const now = exports.get(old.name);
       if (now === undefined) problems.push(`${path}: was removed`);
@@ -33,7 +38,7 @@ export function breakingChanges(released, current) {
     });
   });
 
-  const comparison = new TypeComparison(checker, new Set(pairs.map(({ old }) => old)));
+  const comparison = new TypeComparison(checker, new Set(pairs.map(({ old }) => old)), isPromised);
   // Values first: their signatures tell which types a program passes in, and which it gets back.
   for (const { path, old, now } of pairs.filter((pair) => pair.isValue)) {
     problems.push(...comparison.compare(checker.getTypeOfSymbol(old), checker.getTypeOfSymbol(now), 'out', path));

@@ -40,6 +40,7 @@ const isPrivate = ({ name, valueDeclaration }) =>
 export class TypeComparison {
   #checker;
   #exported;
+  #isPromised;
   /** By identity, because an alias of a computed type, such as `z.output<…>`, does not keep its name. */
   #madeByLibrary;
   /** Results by direction and pair of types; empty while a pair is being compared. @type {Map<string, string[]>} */
@@ -59,8 +60,10 @@ export class TypeComparison {
   /**
    * @param {ts.TypeChecker} checker
    * @param {Set<ts.Symbol>} exported what the release exports
+   * @param {(member: ts.Symbol) => boolean} isPromised
    */
-  constructor(checker, exported) {
+  constructor(checker, exported, isPromised) {
+    this.#isPromised = isPromised;
     this.#checker = checker;
     this.#exported = exported;
     const made = [...exported].filter(({ name }) => madeByLibrary.has(name));
@@ -221,7 +224,7 @@ export class TypeComparison {
   /** @param {ts.Type} type */
   #properties(type) {
     // The checker numbers the names of members that are keyed by a symbol.
-    const visible = type.getProperties().filter((property) => !isPrivate(property));
+    const visible = type.getProperties().filter((property) => !isPrivate(property) && this.#isPromised(property));
     return new Map(visible.map((property) => [property.name.replace(/^__@(\w+)@\d+$/, '[$1]'), property]));
   }
 

@@ -67,13 +67,16 @@ function filesOf(path, entry) {
 }
 
 /**
- * A range as users get it. One for a package of ours names the lowest version that works, and has no upper limit,
- * because no release removes anything. `workspace:^` asks for that package as it is in this checkout.
+ * A range as users get it. One for a package of ours names the lowest version that works, and has no upper limit, because
+ * no release removes anything public. `workspace:^` asks for that package as it is in this checkout, or later.
+ * `workspace:~` admits only its patches, for a package that uses its internal exports.
  * @param {string} name
  * @param {string} range
  */
 export function publishedRange(name, range) {
-  return range === 'workspace:^' ? `>=${packages.get(name)?.manifest.version}` : range.replace('workspace:', '');
+  const version = packages.get(name)?.manifest.version;
+  if (range === 'workspace:~') return `~${version}`;
+  return range === 'workspace:^' ? `>=${version}` : range.replace('workspace:', '');
 }
 
 /**

@@ -62,8 +62,12 @@ export function tarballFields(source) {
       }),
     )
     .filter(({ name }) => !(name in dependencies))
-    // Of several ranges for the core, the last one counts, and it must be the highest.
-    .sort((a, b) => a.range.localeCompare(b.range, 'en', { numeric: true }));
+    // Of several ranges for the core, the last one counts, and it must be the narrowest.
+    .sort(
+      (a, b) =>
+        Number(a.range[0] === '~') - Number(b.range[0] === '~') ||
+        a.range.localeCompare(b.range, 'en', { numeric: true }),
+    );
   return {
     bin: source.manifest.bin,
     dependencies,

@@ -66,6 +66,23 @@ const cases = changes.map(([what, , problem], i) => {
   return { what, problem, found: problems.filter((line) => line.startsWith(`@raft/core/${i} `)).join('\n') };
 });
 
+test('an internal export or member may go, except from a release that promised them', () => {
+  const withText = (text) =>
+    new Map([
+      ['core/package.json', JSON.stringify({ name: '@raft/core', exports: { '.': { types: './dist/index.d.ts' } } })],
+      ['core/dist/index.d.ts', text],
+    ]);
+  const released = withText(
+    '/** @internal */ export function f(): void; export class C {\n/** @internal */\na(): void }',
+  );
+  const current = withText('export class C {}');
+  expect(breakingChanges(released, current)).toEqual([]);
+  expect(breakingChanges(released, current, { withInternals: true })).toEqual([
+    '@raft/core f: was removed',
+    expect.stringContaining('a: was removed'),
+  ]);
+});
+
 test.each(cases.filter(({ problem }) => problem === undefined))('$what is compatible', ({ found }) => {
   expect(found).toBe('');
 });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { breakingChanges } from '../../compat/api/breaking-changes.mjs';
 import { type Declarations, readDeclarations } from '../../compat/api/declarations.mjs';
+import { releasesWithFrozenInternals } from '../../compat/api/internals.mjs';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { missingNames, publicNames } from '../../compat/names.mjs';
 import { pinnedReleases, readPinned, unpackPinned } from '../../compat/releases.mjs';
@@ -26,7 +27,8 @@ describe.each(pinnedReleases())('a program written against release %s', (release
 
   // Reads the build, which `npm test` brings up to date. Each release has been compared with those before it.
   test.runIf(hasAllRounds || release === 'b2135ef')('finds every export, member and signature', async () => {
-    expect(breakingChanges(await declarationsOf(release), readDeclarations(root))).toEqual([]);
+    const withInternals = releasesWithFrozenInternals.includes(release);
+    expect(breakingChanges(await declarationsOf(release), readDeclarations(root), { withInternals })).toEqual([]);
   });
 
   test('finds every command, flag, route, configuration key, error code, event and metric', () => {
@@ -57,7 +59,7 @@ test.runIf(hasAllRounds)(
     edit('storage-postgres/dist/options.d.ts', 'timeoutMs?:', 'timeoutMs:');
     edit('wire/dist/transport/index.d.ts', 'hostAndPort', '');
     edit('testing/package.json', '"./linearizability"', '"./other"');
-    const problems = breakingChanges(released, changed).join('\n');
+    const problems = breakingChanges(released, changed, { withInternals: true }).join('\n');
     for (const expected of [
       'removeNode(id): was string, is number',
       'why: was removed',

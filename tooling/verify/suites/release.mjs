@@ -4,7 +4,7 @@
  * with those of a release: b2135ef, or the commit or built checkout that is given.
  */
 
-import { deepStrictEqual, match } from 'node:assert/strict';
+import { deepStrictEqual, match, ok } from 'node:assert/strict';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { builtCheckout } from '../../compat/checkout.mjs';
@@ -65,14 +65,29 @@ async function check(owner, site, log) {
   const patched = installed(user);
   writeFileSync(join(site.repository, '.changeset/minor.md'), "---\n'@raft/core': minor\n---\n\nA feature.\n");
   const minor = await release(owner, site, '@raft');
-  match(minor.join(), /^@raft\/core@[\d.]+$/);
-  await user.run('npm update --prefer-online');
-  deepStrictEqual(
-    installed(user).filter((one) => !patched.includes(one)),
-    minor,
+  // The packages that use its internal exports follow the core. No store, transport or discovery does.
+  const names = minor.map((one) => one.replace(/@[\d.]+$/, ''));
+  ok(
+    ['@raft/core', '@raft/kv', '@raft/node'].every((name) => names.includes(name)),
+    minor.join(),
   );
+  deepStrictEqual(
+    names.filter((name) => /storage|transport|discovery/.test(name)),
+    [],
+  );
+  await user.run('npm install --prefer-online @raft/node@latest @raft/coordination@latest');
+  const updated = installed(user).filter((one) => !patched.includes(one));
+  ok(
+    updated.some((one) => one.startsWith('@raft/core@')),
+    updated.join(),
+  );
+  deepStrictEqual(
+    updated.filter((one) => !minor.includes(one)),
+    [],
+  );
+  await runQuickStart(user);
   match(await runDnsQuickStart(user), /hello/);
-  log(`${minor} alone was published, and works with the other packages`);
+  log(`${minor} were published, and work with the other packages`);
 
   deepStrictEqual((await release(owner, site, '@acme')).length, packages.size);
   await runsQuickStart(site, '@acme');

@@ -57,5 +57,5 @@ export async function checkLowestVersions(checkout) {
       );
     }
   }
-  deepStrictEqual(missing, [], `these imports need the range workspace:^\n${missing.join('\n')}`);
+  deepStrictEqual(missing, [], `these imports need the range workspace:^ or workspace:~\n${missing.join('\n')}`);
 }

@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
-import { invalidArgument, proxyFor } from '@raft/core/internal';
+import { proxyFor } from '@raft/core/extensions';
+import { invalidArgument } from '@raft/core/internal';
 import { readCertificateFile, type TlsFilesOptions, tlsFiles } from '@raft/security';
 import type { Io } from '../io.js';
 

@@ -91,7 +91,7 @@ it('the parts of the map import only from lower layers', () => {
     ['entry points'],
   ];
   const partOf = (file) => {
-    if (/(^|\/)(index|internal)\.ts$/.test(file)) return 'entry points';
+    if (/(^|\/)(index|internal|frozen)\.ts$/.test(file)) return 'entry points';
     // The types of a feature's commands stand beside that feature, and need nothing of it.
     if (/(?<!transact\/)(types|protocol|rate\/command|queue\/version)\.ts$/.test(file)) return 'messages';
     return file.includes('/') ? posix.dirname(file).replace(/^client\/.*/, 'client') : file;
@@ -103,7 +103,7 @@ it('the recipes of coordination import only from lower layers', () => {
   const rows = [['.'], ['calendar'], ['locks', 'queue', 'rate-limit'], ['cron'], ['index.ts']];
   // A file of compat/ is named for its recipe, and is in that recipe's layer.
   const partOf = (file) =>
-    /^(index|internal)\.ts$/.test(file)
+    /^(index|internal|frozen)\.ts$/.test(file)
       ? 'index.ts'
       : (/^compat\/(queue|rate-limit|cron)-/.exec(file)?.[1] ?? posix.dirname(file));
   expectLayers('coordination', rows, partOf);

@@ -1,5 +1,5 @@
 /** Makes clients of the `etcd3` library follow `proxyFor`. Its gRPC library would read proxy variables by its own rules. */
-import { proxyFor } from './proxy.js';
+import { proxyFor } from '@raft/core/extensions';
 
 interface Options {
   readonly hosts: string | string[];

@@ -1,0 +1,29 @@
+// The internal exports of 0.3.0 and earlier. Released packages import them with open ranges, so none may change. Add none.
+
+export type { Gate } from './contracts/gate.js';
+export { toLogger } from './contracts/logger.js';
+export type { ClockContext, MachineHooks, PartVersions, VersionedParts } from './contracts/machine-hooks.js';
+export type { JobFigures, QueueFigures, ScheduleFigures } from './contracts/released-hooks.js';
+export type { StateAccess, StatePrincipal } from './contracts/state-access.js';
+export { startStream } from './disk/snapshot-format.js';
+export { birthOf } from './log/origin.js';
+export { applicationVersionOf, checkPartVersions } from './node/config/application-version.js';
+export { AttachedValue, attachmentAt, decodeAsAttached } from './node/config/attachments.js';
+export { jsonTextOf } from './node/config/codecs.js';
+export { isHotOption } from './node/config/live-options.js';
+export { fromLogForm, type ReceivedCommand, toLogForm } from './node/config/log-form.js';
+export { type Holding, Holdings } from './node/holdings.js';
+export { Emitter, type EventListener } from './node/loop/emitter.js';
+export { applyOneByOne, type CommandBatch } from './node/writes/command-batch.js';
+export { clusterUuidOfBackup } from './offline/backup-format.js';
+export { isGeneratedId, openingNumbers } from './sessions/session-table.js';
+export { Backoff } from './util/backoff.js';
+export { boundedLogger } from './util/bounded-logger.js';
+export { type ByteAccount, ByteBudget, type ByteLimits, heapSizeOf } from './util/byte-budget.js';
+export { callRules } from './util/call-rules.js';
+export { heapBytes } from './util/heap-limit.js';
+export { invalidArgument } from './util/invalid-argument.js';
+export { defineJsonText } from './util/json-text.js';
+export { OptionRules } from './util/option-rules.js';
+export { Pacer } from './util/pacer.js';
+export { isPromiseLike } from './util/promise-like.js';
