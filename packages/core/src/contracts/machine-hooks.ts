@@ -7,13 +7,13 @@ export interface Attachment {
   readonly path: readonly (string | number)[];
   /** Any JSON value, a string of well-formed Unicode, or a string in canonical base64, whose bytes are stored. */
   readonly form: 'json' | 'text' | 'base64';
-  /** What the string has before its base64. Default: nothing. */
+  /** The text that precedes the base64 in the string. Default: none. */
   readonly prefix?: string;
 }
 
 /**
- * What the members' wall clocks said at an entry. The true date lies between the bounds if a majority of the voters has
- * the right time. A bound is null while the leader knows too few clocks.
+ * Bounds of the date at an entry, from the members' wall clocks. The true date lies between them if a majority of the
+ * voters has the right time. A bound is null while the leader knows too few clocks.
  * @internal
  */
 export interface ClockContext {
@@ -50,7 +50,7 @@ export interface OwnCall {
   readonly part: string;
   readonly kind: 'command' | 'wake-up' | 'migration';
   readonly type?: string | undefined;
-  /** Of the result. Default: core hashes the result of the entry. */
+  /** A checksum of the result. Default: core hashes the result of the entry. */
   readonly checksum?: number | undefined;
 }
 
@@ -60,9 +60,9 @@ export interface OwnCall {
  * @internal
  */
 export interface VersionedParts {
-  /** Of this member's code. */
+  /** The versions that this member's code supports. */
   readonly supported: PartVersions;
-  /** At the last applied entry. */
+  /** The cluster's versions at the last applied entry. */
   current(): PartVersions;
   /** Deterministic, like `apply`. A version may be one that the part has already. */
   raise(versions: PartVersions, entry: EntryContext): void | Promise<void>;
@@ -76,9 +76,11 @@ export interface VersionedParts {
   readonly lazy?: readonly string[];
   /** Tells the versions at which the parts would start now; 0 for one that some member lacks. */
   onStartVersions?(versions: PartVersions): void;
-  /** The last call of a part's code, once. Default: every entry counts as a call of the state machine's. */
+  /**
+   * Returns the last call of a part's code, and forgets it. Default: every entry counts as a call of the state machine.
+   */
   takeCall?(): OwnCall | undefined;
-  /** Of the parts that have a version and a digest. */
+  /** The digest of each part that has a version and a digest. */
   digests?(): Readonly<Record<string, string>>;
   /** The parts in which two results of `StateMachine.digest` differ. */
   differing?(digest: string, other: string): readonly string[];

@@ -1,6 +1,6 @@
 /**
- * On whose behalf a server makes a request. A null `user` is a caller without a name. `login` and `token` name the credential, so that
- * a request fails if that was revoked meanwhile.
+ * The caller on whose behalf a server makes a request. A null `user` is an anonymous caller. `login` and `token` name
+ * the credential, so that a request fails if that was revoked meanwhile.
  * @internal
  */
 export interface StatePrincipal {

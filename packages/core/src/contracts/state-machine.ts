@@ -15,7 +15,7 @@ export interface AppliedEntry<C>
   readonly command: C;
 }
 
-/** What `snapshot` and `restore` are told. */
+/** The context that `snapshot` and `restore` get. */
 export interface SnapshotContext {
   /** The cluster's application version at the snapshot. Every member can read that version's format. */
   readonly version: number;
@@ -29,7 +29,7 @@ export interface SnapshotContext {
   readonly restoredIndex?: number;
 }
 
-/** What `StateMachine.watch` is told. */
+/** The context that `StateMachine.openWatch` gets. */
 export interface WatchContext {
   /** The log index of the first entry whose events are wanted. It may be in the past or in the future. */
   readonly from: number;

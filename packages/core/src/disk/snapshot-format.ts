@@ -84,7 +84,7 @@ export async function* joinState(
   yield* machine;
 }
 
-/** What the state machine is told when it restores a snapshot. */
+/** The context for `StateMachine.restore`. */
 export function restoreContext(snapshot: SnapshotMetadata, applicationVersion: number): SnapshotContext {
   const restoredIndex = restoredIndexAt(snapshot);
   return { version: applicationVersion, index: snapshot.index, ...(restoredIndex > 0 && { restoredIndex }) };
@@ -96,7 +96,7 @@ export function checkStateVersion(first: Uint8Array): void {
   if (found < version || found > withApplicationVersion) throw newerFormat(`a snapshot has version ${found}`);
 }
 
-/** Reads a snapshot to its end, for the errors that this throws. */
+/** Verifies a snapshot by reading it to its end. Throws if it is corrupt or has a newer format. */
 export async function readThrough(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
   let isFirst = true;
   for await (const chunk of snapshot) {

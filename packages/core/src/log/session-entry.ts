@@ -66,7 +66,10 @@ export function checkRequestVersion(data: Uint8Array): void {
   if (found < version || found > inOrderVersion) throw newerFormat(`a session entry has version ${found}`);
 }
 
-/** Entries of one session often follow each other. The same string needs no copy, and no new hash for the table. */
+/**
+ * The id in the last decoded entry. Entries of one session often follow each other, and reusing the string saves a copy
+ * and a hash.
+ */
 let lastId = '';
 
 function idIn(bytes: Buffer, end: number): string {

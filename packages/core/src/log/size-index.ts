@@ -2,7 +2,7 @@ interface Mark {
   readonly lastIndex: number;
   /** Bytes of all entries up to here since the index was made. */
   readonly total: number;
-  /** The same for blocks. */
+  /** The number of blocks up to here since the index was made. */
   readonly blocks: number;
 }
 

@@ -111,7 +111,10 @@ export class Lifecycle<C, R, Q, A> {
     return this.live?.leaderService.tasks.exemptCaller(stop) ?? stop();
   }
 
-  /** All pending requests are settled by now. Only exiting the process can end a stalled storage. */
+  /**
+   * Rejects if the storage does not close in time. All pending requests are settled by then, and only exiting the
+   * process can end a stalled storage.
+   */
   private unlessItHangs(closed: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
       const timer = this.options.clock.setTimer(() => {

@@ -121,7 +121,11 @@ export abstract class ReportingNode {
     };
   }
 
-  /** @internal Null unless the state machine is the map. */
+  /**
+   * The state machine's own metrics, which `@raft/observability` reads under this released name. Null unless the state
+   * machine is the map.
+   * @internal
+   */
   jobFigures(): JobFigures | null {
     const { hooks, clock } = this.parts.options;
     return (hooks.metrics?.(clock.wallNow()) as JobFigures | undefined) ?? null;

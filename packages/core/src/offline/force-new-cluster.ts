@@ -43,7 +43,10 @@ export interface Predecessor {
   readonly clusterTime: number;
 }
 
-/** An epoch that directly follows another is ahead of the clock by about a second; more means that the clock is wrong. */
+/**
+ * The longest wait for the clock to pass the new term. An epoch that directly follows another is about a second ahead
+ * of the clock. More means that the clock is wrong.
+ */
 const maxWaitMs = 3_000;
 
 /** The first term and cluster time of a successor: above all that its ancestors can have reached by now. */

@@ -8,7 +8,7 @@ export interface ResultCodec<R> extends Codec<R> {
   readonly isJson?: boolean;
 }
 
-/** JSON in ASCII is its own Latin-1 form, which saves the way through a buffer. */
+/** ASCII text equals its Latin-1 form, so it needs no conversion through a buffer. */
 function isAscii(text: string): boolean {
   return Buffer.byteLength(text) === text.length;
 }

@@ -231,7 +231,7 @@ export class SessionTable {
   }
 }
 
-/** Few enough to serialize in a few milliseconds. */
+/** Sessions per piece of a snapshot: few enough to serialize in a few milliseconds. */
 const sessionsPerPiece = 1_000;
 const maxPieceLength = 4 * 1024 * 1024;
 

@@ -47,7 +47,7 @@ function offHeap({ index, term, holder, fingerprint, kind }: Outcome, bytes: Buf
 const sessionBytes = 300;
 export const outcomeBytes = 150;
 
-/** More than a client has in flight at a time. */
+/** How many sequence numbers a new owner skips: more than a client has in flight at a time. */
 const skippedNumbers = 2 ** 20;
 
 /** The replicated state of one client session: its owner, and the responses that it has not acknowledged. */

@@ -73,7 +73,7 @@ export class Sessions<R> {
     const request = decodeRequest(entry.data);
     const decision = this.table.decide(request, entry.clusterTime);
     if (decision !== null) return decision;
-    // Before the state machine runs: it may change the bytes of the command.
+    // The fingerprint is taken before the state machine runs, because that may change the bytes of the command.
     const position = positionOf(entry, request);
     const result = run(request.command, entry);
     if (!isPromiseLike(result)) return this.done(request, position, result);

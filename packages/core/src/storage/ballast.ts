@@ -9,13 +9,13 @@ const MiB = 1024 * KiB;
 /** Enough to open an empty store. Also the step by which the file grows. */
 const minBytes = 512 * KiB;
 const usualMaxBytes = 32 * MiB;
-/** What an open store gives up at most. */
+/** The most bytes that the file frees while the store is open. */
 const reliefBytes = 2 * MiB;
 /** With less free space than this, the next write may fail. */
 const criticalBytes = 64 * KiB;
 
 export interface BallastOptions {
-  /** What the path of the store is. */
+  /** Whether the path of the store is a file or a directory. */
   readonly kind: 'file' | 'directory';
   /** The most that the library writes when it opens a store after a crash. */
   readonly recoveryBytes: number;
@@ -26,9 +26,9 @@ async function sizeOf(file: string): Promise<number> {
 }
 
 /**
- * A file without meaning beside a store, which is given up when the disk is full: every library needs free space to open
- * its files and to compact them. It is twice the size of the store, up to 32 MiB or `recoveryBytes`, and never
- * takes more than it leaves free.
+ * A placeholder file that reserves space, and frees it when the disk is full: every library needs free space to open
+ * its files and to compact them. The file is twice the size of the store, up to 32 MiB or `recoveryBytes`, and never
+ * takes more space than it leaves free.
  *
  * No method fails because of the file: a store works without it.
  */
@@ -39,7 +39,7 @@ export class Ballast {
   readonly #recoveryBytes: number;
   /** Changes of the file, one at a time. Never rejects. */
   #changes: Promise<void> = Promise.resolve();
-  /** An open store gives up a part, once, to keep running. The rest is for the next start. */
+  /** An open store frees a part of the file once, to keep running. The rest is reserved for the next start. */
   #hasRelieved = false;
   #borrowers = 0;
   /** The free bytes when the file was last fitted. */
@@ -102,7 +102,7 @@ export class Ballast {
     }
     if (freeBytes > size + 2 * reliefBytes) this.#hasRelieved = false;
     const available = freeBytes + size;
-    // Beyond an eighth of the disk, it leaves a little more than a node's default reserve.
+    // The file may exceed an eighth of the disk only if that leaves a little more than a node's default reserve free.
     const spare = Math.max(totalBytes / 8, available - Math.min(160 * MiB, (5 * totalBytes) / 16));
     const limit = Math.min(Math.max(this.#recoveryBytes, usualMaxBytes), spare, available / 2);
     if (size > 0 && size + minBytes > limit) return;

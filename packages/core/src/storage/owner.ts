@@ -88,6 +88,6 @@ function remove(file: string, descriptor: number): void {
     // In a directory that was replaced, the file belongs to another store.
     if (hasName(descriptor, file)) unlinkSync(file);
   } catch {
-    // A file that stays means nothing, as after a crash.
+    // A leftover owner file is harmless: a crash leaves one too.
   }
 }

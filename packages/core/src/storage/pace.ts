@@ -3,7 +3,10 @@ import type { MaybePromise } from './maybe-promise.js';
 /** Passing an operation to another thread adds little to one that takes this long. */
 const quickMs = 1;
 
-/** In the average, so that ten very slow operations in a row end a quick pace, and the short bursts of a busy fast disk do not. */
+/**
+ * The weight of each operation in the moving average. Ten very slow operations in a row make the disk count as slow,
+ * and the short bursts of a busy fast disk do not.
+ */
 const weight = 1 / 32;
 const maxCountedLimits = 4;
 
@@ -12,7 +15,7 @@ const stallMs = 100;
 const distrustFactor = 50;
 const maxDistrustMs = 60_000;
 
-/** The share of the time for which trials of a slow disk may block. */
+/** The share of the time for which a slow disk may block the event loop, to test whether it is fast again. */
 const trialShare = 0.005;
 
 /**

@@ -13,11 +13,14 @@ import type { RaftState } from '../state/raft-state.js';
 const firstEpochTerms = 2 ** 32;
 /** Terms of a later epoch differ by less than this: a member that has missed a million elections must be replaced. */
 const epochWidth = 2 ** 20;
-/** Above the terms that the first release drew at random. */
+/** The lowest term that comes from the clock. It is above the terms that the first release drew at random. */
 const clockBase = 2 ** 50;
 /** The start of 2020. */
 const clockStart = 1_577_836_800_000;
-/** Faster than any cluster elects. Terms stay safe integers until the year 2140. */
+/**
+ * Terms per millisecond of the wall clock: faster than any cluster elects. Terms stay safe integers until the year
+ * 2140.
+ */
 const termsPerMs = 2_048;
 /** How far the index jumps if the clock is evidently behind. */
 const indexesWithoutClock = 2 ** 32;

@@ -85,7 +85,7 @@ export class Progress {
   round = 0;
   /** Until when the follower has promised not to vote or campaign. */
   leaseUntil = Number.NEGATIVE_INFINITY;
-  /** When that round began. */
+  /** The start of the latest heartbeat round that the follower has confirmed. */
   confirmedRoundAt = Number.NEGATIVE_INFINITY;
   /** The commit index last sent to the follower in an append. */
   commitSent = 0;

@@ -10,8 +10,8 @@ import { Outbox } from './outbox.js';
 import { WriteQueue } from './write-queue.js';
 
 /**
- * One node's consensus state, and the operations that its rules share. Only `rules/` and `handlers/` change it; all
- * other code uses the inputs of `Replica`.
+ * One node's consensus state, and the operations that its rules share. Code outside `consensus/` changes it through the
+ * inputs of `Replica`, except that a node sets `admitted` and `repairing`, and tells `clusterClock` the leader's time.
  */
 export class RaftState {
   readonly id: string;

@@ -20,7 +20,9 @@ import type { StateHashes } from './state-hashes.js';
 
 /** How long applying may block the event loop before it yields to timers and sockets. */
 const sliceMs = 10;
-/** The same within one block, where a pause costs more. */
+/**
+ * How long the entries of one block may block the event loop. It is longer, because a pause within a block costs more.
+ */
 const blockSliceMs = 20;
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
@@ -54,7 +56,10 @@ export interface ApplierParts<C, R, Q, A> extends NodeContext {
   readonly applied: AppliedIndex;
   readonly stateHashes: StateHashes;
   readonly instrumentation: Instrumentation;
-  /** Whether the log cache alone refers to the blocks up to `index`. Absent: never. */
+  /**
+   * Whether only the log cache refers to the blocks up to `index`, so that the state machine may get their bytes
+   * without a copy. Default: never.
+   */
   mayLend?(index: number): boolean;
   onApplied(index: number): void;
   onRestored(snapshot: SnapshotMetadata): void;
@@ -231,8 +236,8 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * The applier then holds the state for as long as it waited, so that neither slow queries nor writes starve the
-   * other.
+   * Waits for the running queries. The applier then keeps new ones out for as long as it has waited, so that neither
+   * slow queries nor writes starve the other.
    */
   private async waitForQueries(): Promise<void> {
     const { applied, clock } = this.parts;
@@ -295,7 +300,10 @@ export class Applier<C, R, Q, A> {
     this.pausesAt = this.busySince + blockSliceMs;
   }
 
-  /** The entries of one block can be costly enough together to hold up heartbeats, or to fill the heap with their results. */
+  /**
+   * Whether to pause within a block. Its entries can together take long enough to delay heartbeats, or fill the heap
+   * with their results.
+   */
   private isOverdue(): boolean {
     const now = this.parts.clock.now();
     this.replayMs += now - this.busySince;

@@ -17,8 +17,9 @@ export interface CatchUpCheckParts extends DivergenceParts {
 }
 
 /**
- * A node that has caught up after a deploy may have applied entries with other code than the rest did. The periodic
- * comparison would find that only after the node has served its state, or has passed it on in a snapshot.
+ * Compares a node's state with the voters' right after it has caught up. After a deploy, it may have applied those
+ * entries with other code than they did. The periodic comparison would find that only after the node has served its
+ * state, or has passed it on in a snapshot.
  */
 export class CatchUpCheck {
   constructor(private readonly parts: CatchUpCheckParts) {
@@ -36,7 +37,7 @@ export class CatchUpCheck {
     const enough = majority(voters.length);
     if (replayGuard === null || replayGuard.lastCallIndex <= replayGuard.checksThrough) return;
     if (others.length < enough) return;
-    // Without such a barrier, as under a leader of 0.3.0 or none, the periodic comparison remains.
+    // If there is no leader, or it runs 0.3.0, no digests are kept. The periodic comparison still runs.
     const index = await digestBarrier().catch(() => 0);
     const ours = replayGuard.digestsAt(index);
     if (ours === undefined) return;
@@ -48,7 +49,10 @@ export class CatchUpCheck {
     }
   }
 
-  /** Ends when `equalSuffice` members have this node's state, since no majority can then have another. */
+  /**
+   * Asks the members for their digests at `index`. Stops once `equalSuffice` of them match this node's, since no
+   * majority can then differ.
+   */
   private async collect(
     members: readonly string[],
     index: number,

@@ -7,7 +7,9 @@ import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { Driver } from '../loop/driver.js';
 
-/** A wall clock minus this node's monotonic clock lies between these. They differ by the delay of messages. */
+/**
+ * Bounds of a member's wall clock minus this node's monotonic clock. They differ by the round-trip time of a message.
+ */
 export interface WallOffset {
   readonly low: number;
   readonly high: number;
@@ -21,7 +23,7 @@ export interface ClockProposerParts extends NodeContext {
   wallOffsetOf(id: string): WallOffset;
 }
 
-/** A smaller movement of a bound is not worth an entry. */
+/** The leader records the date again only when a bound has moved by more than this. */
 const toleranceMs = 100;
 
 /** On the leader: records the date that a quorum of the voters' clocks confirms. See `MachineHooks.onClock`. */
@@ -66,20 +68,29 @@ export class ClockProposer {
     return { earliest: dateOf(low), latest: dateOf(high + 1) };
   }
 
-  /** Recording the date must not be what prevents another member's rollback to a release without control entries. */
+  /**
+   * Whether to record the date. Beside other members, it waits until control entries are in use anyway, so that it
+   * never prevents a rollback.
+   */
   get #isWanted(): boolean {
     const { replica, options, capabilities } = this.#parts;
     if (options.hooks.onClock === undefined || options.applicationVersion === 1) return false;
     return (capabilities.stated.levelInUse ?? 0) >= FeatureLevel.controlEntries || replica.others().length === 0;
   }
 
-  /** A quorum of the clocks is at or above `low`, and a quorum at or below `high`. So a minority moves neither too far. */
+  /**
+   * The bounds that a majority confirms: a majority of the clocks is at or above `low`, and a majority at or below
+   * `high`. So a minority of wrong clocks cannot move either.
+   *
+   * Example: the offsets 0, 0 and 5 give 0 to 0. With two voters, the offsets 0 and 5 give 0 to 5.
+   */
   #agreed({ now, wall }: Time): WallOffset {
     const { replica, wallOffsetOf } = this.#parts;
     const own = wall - now;
     const offsets = replica.configuration.voters.map((id) => {
       const offset = id === replica.id ? null : wallOffsetOf(id);
-      // A clock that cannot be told from this one counts as equal, so that the delay of messages changes nothing.
+      // If this node's clock lies within a member's bounds, the two count as equal. Message delay then does not widen
+      // the result.
       const isEqual =
         offset === null || (offset.low - 1 <= own && own <= offset.high + 1 && Number.isFinite(offset.high));
       return isEqual ? { low: own, high: own } : offset;

@@ -41,7 +41,10 @@ export interface ConsistencyCheckParts extends DivergenceParts {
 export class ConsistencyCheck {
   private comparedAt = Number.NEGATIVE_INFINITY;
   private isAsking = false;
-  /** Limits that log line, since versions may return different results for as long as they run side by side. */
+  /**
+   * Different results are not logged again before this time. Two versions may return different ones for as long as they
+   * run side by side.
+   */
   private silentUntil = Number.NEGATIVE_INFINITY;
 
   private quiet = { index: 0, dueAt: Number.POSITIVE_INFINITY };

@@ -69,7 +69,8 @@ export class ControlProposer {
     const { wakeTime } = runner;
     if (wakeTime === undefined || !this.isReady) return Number.POSITIVE_INFINITY;
     const now = clock.now();
-    // A state machine that does not move its time must not flood the log.
+    // If `onWake` leaves its wake time unchanged, the next wake-up waits for a heartbeat interval, so that it cannot
+    // flood the log.
     const pauseMs = wakeTime === this.last.wakeTime ? this.last.at + options.heartbeatIntervalMs - now : 0;
     return Math.max(0, pauseMs, wakeTime - replica.leadership!.clusterTime(now));
   }
@@ -94,8 +95,9 @@ export class ControlProposer {
   }
 
   /**
-   * A restart of all members loses the time since the last entry, so deadlines would never come on an idle cluster that is restarted
-   * often. A wake-up that is not due records the time, and does nothing else. They become rarer the longer this leader lasts.
+   * Whether to append a wake-up only to record the cluster time. A restart of all members loses the time since the last
+   * entry, so on an idle cluster that restarts often, deadlines would never come. A wake-up that is not due changes no
+   * state. Such entries become rarer the longer this leader lasts.
    */
   private isTimeUnrecorded(untilWakeMs: number): boolean {
     const { replica, clock, options } = this.parts;

@@ -31,9 +31,15 @@ export class MachineRunner<C, R> {
   /** The state machine's `nextWakeTime` at the applied index. */
   wakeTime: number | undefined;
   readonly outcomes: Outcomes;
-  /** Whether an earlier process may have applied the entry, so that its outcome is checked otherwise. */
+  /**
+   * Whether an earlier process may have applied the entry. `ReplayCheck` then decides whether an unknown command stops
+   * the node.
+   */
   wasAppliedBefore = (_entry: LogPosition): boolean => false;
-  /** Whether every call of the state machine is one of the application's code. Parts report their own calls. */
+  /**
+   * True if every call of the state machine counts as the application's code. A state machine with parts reports those
+   * calls itself.
+   */
   private readonly tracksCalls: boolean;
   private lastCall: OwnCall | undefined;
   private lastRejection: CommandRejected | undefined;
@@ -125,7 +131,7 @@ export class MachineRunner<C, R> {
     }
     if (control.version <= previousVersion) {
       if (clock === undefined) return undefined;
-      // It can expire the keys of a map that the application's state machine wraps.
+      // `onClock` counts as a call, because it can expire the keys of a map that the application's state machine wraps.
       if (this.tracksCalls && hooks.onClock !== undefined) this.lastCall = { part: wholeMachine, kind: 'wake-up' };
       // No outcome is recorded, since members of earlier releases compare theirs.
       return this.call(entry, (context) => hooks.onClock?.({ ...context, ...clock, beforeStart: undefined }));

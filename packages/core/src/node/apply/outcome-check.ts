@@ -4,7 +4,7 @@ import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { Outcomes } from './outcomes.js';
 
 const compareEveryMs = 1_000;
-/** Versions of an application may differ for as long as they run side by side. */
+/** A difference is logged at most this often, because two versions may differ for as long as they run side by side. */
 const logEveryMs = 600_000;
 
 interface Range {

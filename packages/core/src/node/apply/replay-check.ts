@@ -25,7 +25,7 @@ export class ReplayCheck {
   private readonly digests: Map<number, Readonly<Record<string, string>>>;
   private readonly lastDigestAt: number;
   private readonly budget: TimeBudget;
-  /** By part, the calls since its state was last found equal. */
+  /** By part, the calls since its digest last matched. An error names them as the possible causes. */
   private readonly suspects = new Map<string, { readonly from: number; readonly calls: Set<string> }>();
 
   /** @param unrecorded the end of a log that was written without records, as by an earlier release */
@@ -89,7 +89,10 @@ export class ReplayCheck {
     this.suspects.clear();
   }
 
-  /** Nothing says what the entry did. But a missing global is far more often a lost preload than a logged mistake. */
+  /**
+   * Checks an entry that has no record. A `ReferenceError` counts as a difference: it far more often means that a
+   * preload is missing now than that the command has always failed.
+   */
   private checkSurroundings(index: number, call: CallOutcome): void {
     const cause = call.rejection?.cause;
     if (!(cause instanceof Error) || cause.name !== 'ReferenceError') return;

@@ -9,7 +9,7 @@ import type { MachineRunner } from './machine-runner.js';
 import { ReplayCheck } from './replay-check.js';
 import { ReplayRecorder } from './replay-recorder.js';
 
-/** Members start one after another, so few barriers are of interest at a time. */
+/** How many barriers keep their digests. Members start one after another, so few are needed at a time. */
 const keptDigests = 16;
 
 export interface ReplayGuardParts {
@@ -29,7 +29,7 @@ export class ReplayGuard {
   lastCallIndex = 0;
   private readonly check: ReplayCheck;
   private recorder: ReplayRecorder | null;
-  /** The last applied entry is one whose record must wait: see `applied`. */
+  /** True while entries without records are replayed, and so no record may be written: see `applied`. */
   private isHolding = false;
   private writing: Promise<void> | undefined;
   private readonly barrierDigests = new Map<number, Readonly<Record<string, string>>>();
@@ -39,7 +39,7 @@ export class ReplayGuard {
     const { storage, code, checkReplay } = parts.options;
     if (!code.isReplayed) return null;
     if (checkReplay) return new ReplayGuard(parts, await readReplayRecords(storage, parts.log));
-    // They would not fit the state that this replay makes.
+    // Without the check, the replay may make a state that the old records do not match.
     await storage.batch([removeReplayRecords()]);
     return new ReplayGuard(parts, []);
   }
@@ -66,7 +66,8 @@ export class ReplayGuard {
   applied(entry: LogEntry): void {
     const call = this.parts.runner.takeCall(entry.index);
     this.check.applied(entry, call);
-    // The first record would make the next start trust the rest of a log that has none.
+    // Nothing is recorded until an unrecorded log is replayed: after the first record, the next start would assume that
+    // all entries have one.
     this.isHolding = this.check.isUnrecorded(entry);
     if (entry.type === EntryType.barrier && entry.data.length > 0) this.keepDigests(entry.index);
     if (call === undefined) return;

@@ -67,7 +67,10 @@ export class ReplayRecorder {
     this.write();
   }
 
-  /** A snapshot has replaced the state, so what was not recorded yet never will be replayed. */
+  /**
+   * Drops what is not written yet. Call it after a restore, because the entries that a snapshot covers are never
+   * replayed.
+   */
   forget(): void {
     this.outcomes = [];
     this.undigested = null;

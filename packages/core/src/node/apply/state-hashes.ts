@@ -21,7 +21,7 @@ export interface StateHash {
 /** Hashes the applied log and state, at the same indexes on every member. */
 export class StateHashes {
   private readonly recent = new Map<number, StateHash>();
-  /** Made between the regular indexes. */
+  /** The hashes that `current` has made between the regular indexes. */
   private readonly partial = new Map<number, StateHash>();
   private checksum = 0;
   /** The checksum covers all entries since the last hash. */

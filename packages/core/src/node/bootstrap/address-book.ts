@@ -20,7 +20,10 @@ export interface AddressBookParts extends NodeContext {
 
 /** How long an address is tried before the next one, since connecting may take a while. */
 const attemptMs = 3_000;
-/** For an address from `peers` or from the peer itself: a member that was only down returns at its stored one. */
+/**
+ * How long an address from `peers` or from the member itself is tried. It is shorter, because a member that was only
+ * down returns at its stored address.
+ */
 const hintAttemptMs = 1_000;
 
 /**

@@ -113,7 +113,8 @@ export class Formation {
     if (this.stopped) return;
     switch (message.phase) {
       case 'query':
-        // What is being written may be a proposal that the response would not mention. The query is repeated.
+        // During a write, the response would omit the proposal that is being stored. So none is sent, and the peer
+        // repeats its query.
         return this.writing === null ? this.sendTo(from.id, 'status') : undefined;
       case 'status':
         return this.onStatus(from, message);

@@ -197,7 +197,7 @@ export class Bootstrapper {
     else this.rejoining.ask();
   }
 
-  /** On one machine a wildcard works like loopback, so it is no error. */
+  /** Warns of wildcard addresses. They are no error, because on one machine they work like loopback. */
   private reportWildcards(): void {
     const { options, transport, logger, replica } = this.parts;
     const places = [...options.peers, { id: replica.id, ...transport.address() }];

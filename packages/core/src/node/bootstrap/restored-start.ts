@@ -33,7 +33,7 @@ export class RestoredStart {
   /** Why the cluster has not started, in words for `why()`. */
   private obstacle: Obstacle = { reason: 'is checking whether its peers were restored too', isConflict: false };
   private logged = '';
-  /** An operator adds members here, so this node is the one that was meant to start. */
+  /** An operator has called `addNode` on this node, which chooses it as the one that starts the cluster. */
   private isChosen = false;
   private hasSeenCluster = false;
   private starting: Promise<void> | null = null;
@@ -100,7 +100,8 @@ export class RestoredStart {
     const { probes, options } = this.parts;
     const found = held.kind === 'restored' ? this.againstRestore(peers, held) : this.againstRecovery(peers, held);
     if (found !== null || this.isChosen) return found;
-    // Also those that refuse connections: nodes that are started together listen a moment apart.
+    // A peer that refuses connections is waited for too: nodes that are started together begin to listen a moment
+    // apart.
     const unresponsive = peers.filter((id) => !probes.of(id).hasResponded);
     if (unresponsive.length === 0 || now - this.since >= options.electionTimeoutMaxMs) return null;
     return { reason: `is checking whether ${unresponsive.join(', ')} were ${held.kind} too`, isConflict: false };

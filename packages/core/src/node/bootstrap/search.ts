@@ -30,7 +30,7 @@ export class Search {
     return place !== undefined && isRemote(place) && isLoopback(this.parts.advertised());
   }
 
-  /** Null if the registry is not the reason. */
+  /** Why the node has no cluster yet, with the next step; null if the registry is not the reason. */
   get why(): string | null {
     const { replica, options, discoveredPeers, guard } = this.parts;
     const { bootstrapExpect, peers, autoJoin, discovery } = options;

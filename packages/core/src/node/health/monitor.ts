@@ -103,7 +103,7 @@ export class HealthMonitor {
   private async run(isWanted: (name: string) => boolean): Promise<void> {
     this.controller = new AbortController();
     const { signal } = this.controller;
-    // Every check listens to it.
+    // Every check listens to this signal, so Node would warn of too many listeners.
     setMaxListeners(0, signal);
     const probes = Object.entries({ ...this.builtIn, ...Object.fromEntries(this.custom) });
     const { clock, healthCheckTimeoutMs } = this.options;

@@ -213,7 +213,7 @@ const behind: Explanation = ({ replica, nodeMonitor, applied }, now) => {
   return `follows ${replica.leader} and is catching up: ${entries} committed entries are not applied yet; wait`;
 };
 
-/** A restarted member applies its log again. A follower says so in `behind`. */
+/** A restarted leader is applying its log again. For a follower, `behind` reports the same. */
 const replaying: Explanation = ({ replica: { leadership, commit, log }, applied }) => {
   if (leadership === null || commit < leadership.firstIndex || applied.current >= leadership.firstIndex - 1)
     return null;

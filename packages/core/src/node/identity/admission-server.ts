@@ -207,7 +207,7 @@ export class AdmissionServer {
   }
 }
 
-/** A response is valid for one boot epoch only: a peer that knows a newer epoch rejects the older. */
+/** The key of the relayed responses. It includes the boot epoch, because a response is valid for one epoch only. */
 function stateOf({ life, boot }: AdmissionRequest): string {
   return `${life} ${boot}`;
 }

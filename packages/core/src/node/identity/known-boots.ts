@@ -80,7 +80,13 @@ export class KnownBoots {
     return memberOf(this.context.replica.configuration, id)?.incarnation ?? '';
   }
 
-  /** Whether this storage is known to have been further than it reports: in a boot unknown to it, or in this one. */
+  /**
+   * Whether the requester's data are an old copy: this node knows a boot or a boot epoch of that storage which the
+   * request does not account for.
+   *
+   * Example: this node knows boot epoch 7. A request whose previous boot ended at epoch 6 comes from a copy that was
+   * made before 7.
+   */
   knowsLater({ id, incarnation, life }: PeerIdentity, boot: number, previous: Boot | null): boolean {
     const known = this.known.get(id);
     if (known === undefined) return false;

@@ -50,7 +50,7 @@ export class PeerGate {
     this.admission = new Admission({ ...parts, life: this.life, formerly: identity.formerly });
   }
 
-  /** What the transport states in handshakes. */
+  /** The identity that the transport sends in its handshakes. */
   get stated(): LocalIdentity {
     const { clusterId, nodeId } = this.parts.identity;
     return { clusterId, nodeId, incarnation: this.life.name };

@@ -38,7 +38,7 @@ export interface ProbesParts extends NodeContext {
 }
 
 const unknown: Probe = Object.freeze({ report: null, hasResponded: false, loss: null });
-/** In minimum election timeouts. */
+/** A peer of the same cluster is polled again after this many minimum election timeouts. */
 const refreshEvery = 10;
 
 /**

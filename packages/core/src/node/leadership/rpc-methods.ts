@@ -22,7 +22,7 @@ export interface LeaderArguments {
     readonly expectedIndex?: number;
   };
   readonly replaceNode: { readonly id: string; readonly address?: string; readonly port?: number };
-  /** A method of its own: a leader of the first release would ignore a flag, and make the change. */
+  /** A dry run is a separate method, because a leader of the first release would ignore a flag and make the change. */
   readonly checkChange: { readonly method: MembershipMethod; readonly args: object };
   /** Up to 0.3.0, a leader ignores `keepsDigests`. */
   readonly barrier: { readonly keepsDigests?: boolean };

@@ -37,7 +37,8 @@ export class TaskDrain {
     const { leadership } = replica;
     const deadline = clock.now() + timeoutMs;
     const resume = tasks.pause();
-    // A signal that the pause has aborted is a task's own, and must not cancel what that task requested.
+    // If the pause has aborted the caller's signal, the caller is a task. Its request must go on, so the signal is
+    // dropped.
     const call = signal === undefined || signal.aborted ? {} : { signal };
     try {
       const waitMs = Math.max(timeoutMs / 2, timeoutMs - options.electionTimeoutMaxMs);

@@ -49,7 +49,7 @@ interface Running {
 interface TaskRun {
   /** Identifies the run in a stack trace. */
   readonly marker: string;
-  /** Its pending calls that wait for the tasks to finish. */
+  /** How many of this run's calls are waiting for all tasks to finish: see `exemptCaller`. */
   exemptions: number;
 }
 
@@ -82,7 +82,10 @@ export class LeadershipTasks {
     this.tasks.delete(task);
   }
 
-  /** Every run has finished, except those that are themselves waiting for that. */
+  /**
+   * Whether every run has finished. A run that waits for a stop or a transfer which it has requested counts as
+   * finished.
+   */
   get isIdle(): boolean {
     return [...this.busy.values()].every(({ exemptions }) => exemptions > 0);
   }
@@ -118,7 +121,10 @@ export class LeadershipTasks {
     if (this.running === null && holds && now >= this.restsUntil && !this.isResigning()) this.begin(now);
   }
 
-  /** A transfer or a removal can outlast the call that paused the tasks for it. */
+  /**
+   * Whether this node is giving up leadership. A transfer or a removal can outlast the call that paused the tasks for
+   * it.
+   */
   private isResigning(): boolean {
     const { leadership, configuration, id } = this.parts.replica;
     return this.pauses > 0 || leadership?.isTransferring === true || !configuration.voters.includes(id);

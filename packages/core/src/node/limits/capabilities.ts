@@ -51,7 +51,7 @@ export class Capabilities {
     return { featureLevel: supportedLevel, levelInUse: this.levelInUse, ...limit, ...(isListed && { code }) };
   }
 
-  /** As another member last stated it. */
+  /** The code of another member's state machine, as that member last stated it. */
   codeOf(id: string): MachineCode | undefined {
     return this.members.get(id)?.code;
   }
@@ -62,12 +62,12 @@ export class Capabilities {
     return Math.max(this.levelInUse, Math.min(supportedLevel, ...levels));
   }
 
-  /** Null until the member has stated it. */
+  /** The highest feature level that a member supports; null until it has stated one. */
   levelOf(id: string): number | null {
     return id === this.parts.replica.id ? supportedLevel : (this.members.get(id)?.featureLevel ?? null);
   }
 
-  /** Whether a node that has stated this understands everything that the cluster has used. */
+  /** Whether a node with these capabilities supports the feature level in use. */
   suffices(stated: StatedCapabilities | undefined): boolean {
     return (stated?.featureLevel ?? FeatureLevel.initial) >= this.levelInUse;
   }

@@ -134,7 +134,8 @@ export class DiskReserve {
       .then(() => storage.diskSpace!())
       .then((space) => this.measured(space, written))
       .catch((error: unknown) => {
-        // An idle node learns here that its files are gone. The health check reports any other error.
+        // An idle node writes nothing, so this is where it learns that its files were removed. The health check reports
+        // any other error.
         if (error instanceof RaftError && error.details.removed === true) this.parts.onFailure(error);
       })
       .finally(() => {

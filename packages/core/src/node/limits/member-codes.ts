@@ -22,13 +22,16 @@ export class MemberCodes {
     return [replica.id, ...replica.others()];
   }
 
-  /** Whether some member has just passed to another process, and does not know yet what code shares it. */
+  /**
+   * Whether another process has just taken over some member, and does not know yet what code the other processes of
+   * that member run.
+   */
   get isSettling(): boolean {
     const { replica, options, peers } = this.parts;
     return options.code.isSettling || replica.others().some((id) => peers().introductionOf(id)?.isSettling === true);
   }
 
-  /** Whether the member is reached, or known to be down. Otherwise it may be about to state its code. */
+  /** Whether the member is reached or known to be down. If it is neither, it may be about to state its code. */
   isKnown(id: string): boolean {
     const { replica, peers } = this.parts;
     return id === replica.id || peers().isReached(id) || peers().lossOf(id) !== null;
@@ -44,8 +47,9 @@ export class MemberCodes {
   }
 
   /**
-   * The version of a part that a member allows. One that is down allows no rise, because it may be being rolled back. But
-   * it must not keep a deployed part from taking its first command, so for `isStart` its last statement counts.
+   * The highest version of a part that a member allows. A member that is down allows no rise, because it may be being
+   * rolled back. To start a part (`isStart`), its last stated version counts, so that it does not block the first
+   * command.
    */
   versionOf(id: string, part: string, isStart: boolean): number {
     const { replica, options, capabilities, peers } = this.parts;
@@ -53,7 +57,7 @@ export class MemberCodes {
     return (peers().partsOf(id) ?? (isStart ? capabilities.codeOf(id)?.parts : undefined))?.[part] ?? 0;
   }
 
-  /** A member that keeps a command of `part` out of the log, for a message. */
+  /** Names a member that lacks a command of `part`, with the reason, for an error message. */
   describe(id: string, part: string): string {
     const { replica, peers } = this.parts;
     // This node has checked that its own code has the command.
@@ -84,7 +88,10 @@ export class MemberCodes {
     return rising.length === 0 ? undefined : Object.fromEntries(rising);
   }
 
-  /** Starting a part binds every member to it for good, so a lazy one waits until a command needs it. */
+  /**
+   * The version at which a part starts now; 0 for not yet. Once it has started, no member may drop it, so a lazy part
+   * waits until a command needs it.
+   */
   private startVersion(part: string): number {
     const { replica, options, peers } = this.parts;
     const wanted = replica.others().map((id) => peers().introductionOf(id)?.wantedParts);

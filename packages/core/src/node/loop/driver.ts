@@ -48,7 +48,10 @@ export class Driver {
   private scheduled = false;
   /** Inside `flush`, where a transport that delivers synchronously may call `receive`. */
   private isFlushing = false;
-  /** Once per event-loop iteration: with a transport within the process, sequential writes would starve the loop. */
+  /**
+   * Allows one early flush per event-loop iteration. With an in-process transport, sequential writes would otherwise
+   * starve the loop.
+   */
   private mayFlushEarly = true;
   private stopped = false;
   private timer: Timer | null = null;
@@ -84,19 +87,24 @@ export class Driver {
   }
 
   /**
-   * A tick that a microtask schedules runs after all microtasks, so after the callers whose promises a commit has resolved. The second
-   * tick lets a server send them their results first.
+   * Schedules `flushEarly` after the callers whose promises a commit has resolved. The first `nextTick` runs after all
+   * microtasks, and so after those callers. The second lets a server send them their results first.
    */
   private readonly awaitCallers = (): void => process.nextTick(process.nextTick, this.flushEarly);
 
-  /** Their next commands need not wait for the rest of this event-loop iteration. */
+  /**
+   * Flushes the commands that those callers have submitted, without waiting for the end of this event-loop iteration.
+   */
   private readonly flushEarly = (): void => {
     if (!this.scheduled || !this.mayFlushEarly) return;
     this.mayFlushEarly = false;
     this.flush();
   };
 
-  /** Callers wait for a response that may commit, and for a lone entry. Neither gains from being batched with later input. */
+  /**
+   * Whether to flush at once: after an acknowledgement that may commit, or an append of a single entry. A caller waits
+   * for each, and batching gains nothing.
+   */
   private isUrgent(message: ConsensusMessage): boolean {
     if (message.type === 'appendResponse') return message.accepted && message.index > this.replica.commit;
     if (message.type !== 'appendRequest' || this.scheduled) return false;
@@ -197,7 +205,10 @@ export class Driver {
     return false;
   }
 
-  /** A transport may send only in the next event-loop iteration. A follower's state machine must not delay that. */
+  /**
+   * A transport may put off sending until the next event-loop iteration. A follower then applies after the send, so
+   * that its state machine does not delay the acknowledgement. Returns true if it does.
+   */
   private sendBeforeApplying(applyTo: number): boolean {
     if (this.transport.flush === undefined) return false;
     let isSent = false;

@@ -129,7 +129,8 @@ export class Calls {
   resolve<T>(call: Call<T>, value: T): void {
     if (!this.settle(call)) return;
     call.resolve(value);
-    // They lead to the promise, and so to its value, which a list that still has the call must not keep in memory.
+    // These functions refer to the promise, and so to its value. A list that still has the call must not keep that in
+    // memory.
     call.resolve = call.reject = ignore;
   }
 

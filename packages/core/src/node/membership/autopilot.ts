@@ -63,7 +63,8 @@ export class Autopilot {
     const { replica, options, logTimes } = this.parts;
     const progress = replica.leadership?.progress.get(id);
     if (progress === undefined || progress.match === 0) return false;
-    // Until it has the entry that added it, its log may name it with an earlier incarnation, and then it does not vote.
+    // A learner must have the entry that added it. Before that, its log may list its id with an earlier incarnation,
+    // and it would not vote.
     if (!this.healthySince.has(id) && progress.match < replica.log.configurationIndex) return false;
     const { heartbeatIntervalMs, lastContactThresholdMs, maxTrailingEntries } = options;
     if (now - progress.lastContact > heartbeatIntervalMs + lastContactThresholdMs) return false;

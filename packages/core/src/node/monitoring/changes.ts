@@ -36,7 +36,7 @@ interface Followed<C> extends NodeContext<C> {
 }
 
 const batchSize = 1_000;
-/** Every pending call has a deadline; this one is then renewed. */
+/** Every pending call needs a deadline, so a wait for the next entry is renewed this often. */
 const renewAfterMs = 3_600_000;
 
 /** The applied index, once it has reached `index`, or an hour has passed. */

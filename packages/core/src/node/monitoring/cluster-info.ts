@@ -59,7 +59,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
   };
 }
 
-/** A cluster that runs the map alone gets no further fields. */
+/** Adds the versions of the application's state machines. A cluster that runs only the map gets no further fields. */
 function withMachines(
   members: readonly NodeInfo[],
   { nodeMonitor, runner, memberCodes }: Described,
@@ -80,7 +80,8 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Descri
   const progress = replica.leadership?.progress.get(id);
   const matchIndex = isSelf ? replica.writes.durableIndex : (progress?.match ?? null);
   const status = statusOf(replica, id, now);
-  // A new leader starts every member at 0. That is no measure of a member that has not responded since.
+  // A new leader starts every match index at 0, so it says nothing about the lag of a member that has not responded
+  // since.
   const isUnmeasured = !isSelf && matchIndex === 0 && (status !== 'active' || nodeMonitor.peers.lossOf(id) !== null);
   const reached = progress === undefined || isSelf ? matchIndex : reachedBy(progress, replica.log.lastIndex);
   const known = replica.leadership !== null && !isUnmeasured ? reached : null;

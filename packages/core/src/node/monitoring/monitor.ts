@@ -101,7 +101,10 @@ export class NodeMonitor {
     return ownVersions(hooks, version, id === this.parts.replica.id ? code.stated.parts : this.peers.partsOf(id));
   }
 
-  /** The same for this process's code, which may be newer than what its member states, and for the cluster. */
+  /**
+   * The versions of the application's state machines in this process (`own`) and in the cluster (`current`). `own` may
+   * be newer than what the member states.
+   */
   machinesAt(applicationVersion: number): { readonly own: PartVersions; readonly current: PartVersions } {
     const { hooks, code } = this.parts.options;
     return {

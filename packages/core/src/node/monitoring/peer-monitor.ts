@@ -12,13 +12,13 @@ export interface Introduction extends ClockReading {
   /** The URL of its admin API. */
   readonly adminUrl: string | null;
   readonly appUrl?: string;
-  /** Of its state machine; absent: 1. */
+  /** The version of its state machine. Default 1. */
   readonly applicationVersion?: number;
   readonly parts?: PartVersions;
   /** See `NodeCode`. Members of 0.3.0 state neither. */
   readonly wantedParts?: readonly string[];
   readonly isSettling?: boolean;
-  /** Only from a leader, for a follower that has restarted since the last entry. */
+  /** A leader's cluster time. A follower that has restarted since the last entry has no other way to learn it. */
   readonly leaderTime?: { readonly term: number; readonly clusterTime: number };
   readonly capabilities?: StatedCapabilities;
   /** Its disk is below the free-space reserve. */
@@ -68,7 +68,9 @@ export class Peers {
     return peer !== undefined && peer.lost === null && peer.respondedAt > Number.NEGATIVE_INFINITY;
   }
 
-  /** Undefined while the member is not reached: it may be being rolled back. */
+  /**
+   * The versions of a member's parts. Undefined while the member is not reached, because it may be being rolled back.
+   */
   partsOf(id: string): PartVersions | undefined {
     return this.isReached(id) ? this.introductionOf(id)?.parts : undefined;
   }
@@ -83,7 +85,9 @@ export class Peers {
     return this.isReached(id) ? this.peers.get(id)!.skew : null;
   }
 
-  /** By the member's last introduction, which stays a valid reading of the date if the member is lost. */
+  /**
+   * The offset of a member's wall clock, from its last introduction. It stays valid while the member is unreachable.
+   */
   wallOffsetOf(id: string): WallOffset {
     return this.of(id).wallOffset;
   }

@@ -153,7 +153,7 @@ export class Consistencies {
     }
   }
 
-  /** A later state is as good for a read as the one that it has waited for. */
+  /** Retries the query on the current state. That is at least as fresh as the state that the read has waited for. */
   private askAgain<Q, A>(call: ReadCall<Q, A>): void {
     if (!call.settled) this.source.applied.add(0, call);
   }

@@ -95,13 +95,16 @@ export function watchState<E>(
   const { replica, applied, calls, clock } = parts;
   const { stateMachine } = parts.options;
   let from = given ?? Math.max(applied.current, replica.restoredIndex) + 1;
-  /** The reader has chosen no start and got no events, so it has seen nothing that a restore could have undone. */
+  /**
+   * True while the reader has given no `from` and has got no events. It has then seen nothing that a restore could have
+   * undone.
+   */
   let isUnplaced = given === undefined;
   let watcher: Watcher | undefined;
   let call: TakeCall | undefined;
   let isClosed = false;
   let idleError: RaftError | undefined;
-  /** No caller sees it, so one instance is enough. */
+  /** The timeout error of an idle watch. No caller sees it, so one instance is enough. */
   const idle = (): RaftError => (idleError ??= new RaftError('RAFT_TIMEOUT', 'the watch had no events'));
 
   const checkRestore = (): void => {
@@ -121,7 +124,9 @@ export function watchState<E>(
     return taken;
   };
 
-  /** One function for all calls of the watch, so that it waits at the gate once, however many of them time out there. */
+  /**
+   * All calls of the watch share this function, so the gate holds it only once, however many of them time out there.
+   */
   const resume = (): void => call?.takeAt(0);
 
   const next = (acceptsNone: boolean): Promise<Taken | null> =>

@@ -29,7 +29,10 @@ export class PeerFetch {
     parts.peerRpc.on('entries', (_, request: FetchRequest) => this.respond(request));
   }
 
-  /** The first entries after `after`, at least one, from a log that contains `upTo`. Peers have one election timeout to respond. */
+  /**
+   * Fetches the entries that follow `after`, at least one, from a peer whose log contains `upTo`. Peers have one
+   * election timeout to respond.
+   */
   ask(after: LogPosition, upTo: LogPosition): Promise<readonly EntryBlock[] | NoEntries> {
     const { replica, peerRpc, clock, options } = this.parts;
     return new Promise((resolve) => {

@@ -49,7 +49,10 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
     snapshots.installed(write);
   }
 
-  /** Before V8 has optimized it, even a loop over an empty list is costly, and most lists are empty in most flushes. */
+  /**
+   * Hands the effects of a flush to the parts. The lists are checked for length first: most are empty in most flushes,
+   * and even an empty loop is costly until V8 has optimized it.
+   */
   carryOut(effects: Effects, applyTo: number): void {
     const { replica, instrumentation, conditions, leaderService, reads, snapshots } = this.parts;
     instrumentation.carriedOut(effects);

@@ -36,7 +36,10 @@ export async function loadRuntime<C, R, Q, A>(
   }
 }
 
-/** Before the node serves, votes or takes a snapshot, so that a replay that differs changes nothing. */
+/**
+ * Replays and checks the recorded entries before the node serves, votes or takes a snapshot, so that a difference
+ * changes nothing.
+ */
 async function replayRecorded<C, R, Q, A>(
   { replayGuard, applier, applied }: Parts<C, R, Q, A>,
   onReplay: (progress: ReplayProgress) => void,

@@ -28,7 +28,7 @@ export interface SnapshotsParts extends NodeContext {
   onStale(): void;
 }
 
-/** A failed snapshot costs as much as a successful one, and the next attempt usually fails too. */
+/** The pause after a failed snapshot. An attempt costs as much as a successful one, and the next usually fails too. */
 const retryAfterMs = 10_000;
 
 /** Tracks the latest snapshot, and coordinates taking, sending, receiving and replacing snapshots. */
@@ -53,7 +53,8 @@ export class Snapshots {
     const { options, logger, replica, driver, clock, emitter } = parts;
     const latest = (): StoredSnapshot | null => this.latest;
     this.latest = parts.latest;
-    // By the wall clock, so that a node that restarts often still takes its periodic snapshot.
+    // The snapshot's age comes from the wall clock, so that a node that restarts often still takes its periodic
+    // snapshot.
     this.lastAt =
       clock.now() -
       Math.max(0, clock.wallNow() - (parts.latest?.metadata.created ?? parts.oldestEntryAt ?? clock.wallNow()));
@@ -93,8 +94,8 @@ export class Snapshots {
   }
 
   /**
-   * Call at the start. Other code may have applied the entries that the snapshot covers. A member that lacks them must get
-   * the snapshot, because it would apply them with today's code.
+   * Call at the start, to compact the log up to the snapshot. Older code may have applied those entries. A member that
+   * lacks them must get the snapshot, because it would apply them with the current code.
    */
   dropCoveredEntries(): void {
     const { options, driver, replica } = this.parts;

@@ -15,8 +15,12 @@ const bytesPerMs = 32 * 1024;
 const leastReplayMs = 2_000;
 
 /**
- * Whether the log has grown enough since the last snapshot to justify another: in entries and also in bytes or blocks, or by
- * twice the bytes alone. A few entries can also be much work: `replayMs` is the time that applying them took.
+ * Whether the log has grown enough since the last snapshot to justify another. The minimum size is `snapshotMinBytes`,
+ * or the size of the last snapshot if that is larger. A snapshot is wanted in three cases:
+ *
+ * 1. The log has `snapshotThreshold` new entries, and has grown by the minimum size or by very many blocks.
+ * 2. It has grown by twice the minimum size, however few its entries.
+ * 3. Applying its entries took (`replayMs`) longer than loading a snapshot of the minimum size, and at least 2 s.
  */
 export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning, replayMs = 0): boolean {
   if (tuning.snapshotThreshold === 0) return false;
@@ -35,7 +39,10 @@ export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning,
   return log.sizes.bytesAfter(lastIndex) - unapplied >= wanted;
 }
 
-/** Writes that come one at a time make a block each. They need hours to fill many bytes, and would then delay a restart by a minute. */
+/**
+ * Whether `wanted` blocks were applied since the last snapshot. Sequential writes make one block each. By size they
+ * would need hours to trigger a snapshot, and replaying them would then delay a restart by a minute.
+ */
 function hasAppliedBlocks({ log }: Replica, applied: number, wanted: number): boolean {
   const { sizes } = log;
   return sizes.blocks >= wanted && sizes.blocksAfter(log.snapshot?.index ?? 0) - sizes.blocksAfter(applied) >= wanted;

@@ -9,7 +9,10 @@ import type { Applier, Capture } from '../apply/applier.js';
 import type { NodeContext } from '../context/context.js';
 import { Call } from '../loop/pending-calls.js';
 
-/** The request came too early or too late. The caller gets the error, but no snapshot has failed. */
+/**
+ * Errors of a request before there is any state, or during a stop. The caller gets them, but they do not count as a
+ * failed snapshot.
+ */
 const untimely: ReadonlySet<RaftErrorCode> = new Set(['RAFT_NO_LEADER', 'RAFT_STOPPED']);
 
 /** A caller that waits for a snapshot. */

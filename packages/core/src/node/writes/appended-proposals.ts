@@ -9,7 +9,7 @@ export interface Batch<R> {
   readonly firstIndex: number;
   readonly term: number;
   readonly calls: readonly ApplyCall<R>[];
-  /** Of its commands. */
+  /** The size of its commands. */
   readonly bytes: number;
   /** When the calls are abandoned because their leader is gone; Infinity while it is the leader. */
   giveUpAt: number;
@@ -31,12 +31,12 @@ function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
 
 /**
  * Calls whose commands a leader has appended. Each is settled by the entry applied at its index *and* term. A lagging
- * node has very many, so only the first are examined.
+ * node has very many, so an apply examines only the oldest batches.
  */
 export class AppendedProposals<R> {
   /** Sorted by term, then index, so the next applied entries always concern the first batches. */
   private all: Batch<R>[] = [];
-  /** Of all batches. */
+  /** The size of the commands in all batches. */
   bytes = 0;
   /** The bytes of the batches that were applied since the start. */
   appliedBytes = 0;

@@ -25,9 +25,9 @@ export class ClientSession<C, R> {
   private readonly holder: number;
   private window: Window | null = null;
   private opening: Promise<void> | null = null;
-  /** Why it could not be opened. */
+  /** Why the session could not be opened. */
   private rejection: unknown = null;
-  /** Starts the commands that wait for it to open. */
+  /** One function for each command that waits for the session to open. It starts that command. */
   private readonly waiting = new Set<(window: Window) => void>();
   private readonly late = (): RaftError => neverProposed(this.calls.parts.knowsLeader());
 
@@ -103,7 +103,7 @@ export class ClientSession<C, R> {
   private async open(): Promise<void> {
     try {
       this.window = new Window(await this.calls.open(this.id, this.holder));
-      // At once, because the next call would otherwise overtake them.
+      // The waiting commands start at once, because a new call would otherwise overtake them.
       for (const start of this.waiting) start(this.window);
     } catch (error) {
       if (!isLate(error)) this.rejection = error;

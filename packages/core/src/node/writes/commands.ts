@@ -25,7 +25,7 @@ export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8A
   return data;
 }
 
-/** A client's own bytes if they are fit for the log, and otherwise the command encoded again. */
+/** Returns the bytes that a client sent if they are already in the log's form. Otherwise encodes the command again. */
 export function bytesToPropose<C>(received: ReceivedCommand<C>, options: CommandOptions<C>): Uint8Array {
   // A copy, because `validate` may use the codec's buffer again.
   if (sharesMemory(options.codec)) return Buffer.from(encodeCommand(received.command, options));
@@ -76,5 +76,8 @@ export function commandBytes({ data, type }: Proposal): number {
   return type === EntryType.session ? commandBytesOf(data) : data.length;
 }
 
-/** An urgent command overtakes others and uses reserves, so only a small one can be. Includes a session's header. */
+/**
+ * The largest urgent command, including its session header. It must be small, because it overtakes others and uses the
+ * reserves.
+ */
 export const maxUrgentBytes = 1_024;

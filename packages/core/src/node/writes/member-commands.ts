@@ -23,7 +23,7 @@ export class MemberCommands<C, R> {
       | C
       | undefined;
     if (command === undefined) return;
-    // Whatever the outcome, the state shows by then whether it is still needed.
+    // The result is ignored. After this time the state shows whether the command is still needed.
     this.nextAt = now + timeoutMs;
     const ignore = (): void => {};
     const data = Buffer.from(encodeCommand(command, options));

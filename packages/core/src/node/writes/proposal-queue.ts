@@ -23,7 +23,7 @@ function carriedBytes<R>({ data, trace }: ApplyCall<R>): number {
  * Invariant: they leave in the order of the calls, also those that were put back.
  */
 export class ProposalQueue<R> {
-  /** Of the commands, including those of calls that have timed out. */
+  /** The size of the queued commands, including those whose calls have timed out. */
   bytes = 0;
   private waiting: ApplyCall<R>[] = [];
   /** Calls were put back behind later ones. They come one by one, so they are sorted once, before the next batch. */

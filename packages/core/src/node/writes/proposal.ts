@@ -9,7 +9,7 @@ import { Call } from '../loop/pending-calls.js';
 export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   /** `normal`, or `session` for a command that is applied once however often it is proposed. */
   type: EntryType = EntryType.normal;
-  /** The application version that the command needs, or all that it needs. */
+  /** What every member must have for this command: an application version, or a part with its version and type. */
   needs: number | CommandNeeds = 1;
   /** Sent to a leader, so the command may commit. */
   proposed = false;

@@ -63,7 +63,10 @@ export class Proposals<R> {
   private lastPosition = 0;
   /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
-  /** Ends the pause. There is only one: with a timer per rejected batch, each retry of the two lanes would double their number. */
+  /**
+   * Ends the pause after a rejection. There is only one timer: with one per rejected batch, each retry of the two lanes
+   * would double their number.
+   */
   private retryTimer: Timer | null = null;
   /** An upper bound of the calls that left the queue and are pending; recounted at the limit. */
   private inFlight = 0;
@@ -164,7 +167,10 @@ export class Proposals<R> {
     this.logged.sweep();
   }
 
-  /** A burst is admitted before its speed is known. The callers of its tail are told now, instead of at their deadlines. */
+  /**
+   * Rejects the queued calls that would miss their deadlines. A burst is admitted before the rate of applies is known,
+   * and its last callers should not wait only to time out.
+   */
   private shed(now: number): void {
     let bytesAhead = 0;
     let error: RaftError | undefined;
@@ -346,7 +352,7 @@ export class Proposals<R> {
     this.retryTimer = clock.setTimer(driver.wake, pauseMs);
   }
 
-  /** What the queued commands were waiting for may have ended. */
+  /** Schedules a flush, because the queued commands may no longer have to wait. */
   private resume(): void {
     if (this.queued > 0) this.parts.driver.wake();
   }
@@ -407,7 +413,8 @@ export class Proposals<R> {
     this.logged.applied(first, term, results);
     this.resume();
     if (!this.awaitsFormerLeader(term)) return;
-    // A former leader has responded by now, or will shortly. Only a command that cannot be sent again gains from waiting for that.
+    // An entry of a later term is applied, so a former leader has responded by now or will shortly. Only a command that
+    // cannot be sent again is worth that wait.
     for (const one of this.forwarded.filter((forwarded) => forwarded.term < term)) {
       const waits = !one.mayBeLost && one.calls.some((call) => !call.settled && !call.isRepeatableIn(one.term));
       this.giveUpLater([one], waits ? 2 * this.parts.options.heartbeatIntervalMs : 0);

@@ -32,7 +32,7 @@ interface Listener {
   reject(i: number, error: unknown): void;
 }
 
-/** A command has the session table's decision, or an error. */
+/** The end of one command: the decision of the session table, or an error. */
 interface Ended {
   readonly i: number;
   readonly decision: DeduplicationResult | null;
@@ -64,7 +64,10 @@ class WrittenCall extends Call<void> {
 }
 
 const idPattern = /^[\x21-\x7e]{1,128}$/;
-/** More than a session's owner has pending. The limit is for a caller that goes on numbering in such a session for good. */
+/**
+ * More commands than a `ClientSession` ever has pending. It bounds the cached responses if a caller keeps sending its
+ * own sequence numbers in such a session.
+ */
 const maxOpenCommands = 200_000;
 const noCommand = new Uint8Array(0);
 
@@ -184,7 +187,7 @@ export class SessionCalls<C, R> {
     });
   }
 
-  /** Does once what the commands from `first` on share, and returns the function that proposes each. */
+  /** Prepares the session data that a batch shares. Returns the function that proposes each of its commands. */
   private proposer(first: Numbered, options: ApplyOptions, listener: Listener): Propose {
     const { running, knowsLeader } = this.parts;
     const { applyTimeoutMs, sessionTtlMs: ttlMs, clock } = this.parts.options;
@@ -193,7 +196,8 @@ export class SessionCalls<C, R> {
     const deadline = clock.now() + timeoutMs;
     const { term, forward = true } = options;
     const trace = traceField(options);
-    // Only when needed, so that a cluster with few sessions can still be downgraded to the previous release.
+    // Tombstones raise the feature level, so they are turned on only when the table is crowded. A cluster with few
+    // sessions can still be downgraded.
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
     const { id, holder, acknowledged, inOrder = false } = first;
     const ended: Ended[] = [];

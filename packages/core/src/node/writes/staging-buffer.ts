@@ -23,12 +23,12 @@ export class StagingBuffer {
     return copy;
   }
 
-  /** The copies made so far stay valid for good. */
+  /** Keeps `rewind` from reusing the memory of the copies made so far. */
   pin(): void {
     this.isPinned = true;
   }
 
-  /** The copies that are not pinned are no longer needed. */
+  /** Reuses the memory, unless it is pinned. Call it when no copy is needed any more. */
   rewind(): void {
     if (!this.isPinned) this.used = 0;
   }

@@ -21,7 +21,7 @@ export interface VersionGateParts<R> extends NodeContext {
 
 /** Why a command cannot enter the log. */
 interface Obstacle {
-  /** Whether it is known to last. Otherwise a member is about to state its code, or a version is about to rise. */
+  /** True if waiting will not help. Otherwise a member is about to state its code, or a version is about to rise. */
   readonly isCertain: boolean;
   readonly error: RaftError;
 }
@@ -58,7 +58,7 @@ export class VersionGate<R> {
       decided++;
     }
     this.held.splice(0, decided);
-    // Later commands ask when it is their turn.
+    // Only the first waiting command asks the leader to start its part. Later ones ask when they are first.
     const needs = this.held[0]?.call.needs;
     const isUnstarted = typeof needs === 'object' && this.reached(needs.part) === 0;
     this.parts.options.code.want(isUnstarted && !this.obstacleTo(needs).isCertain ? [needs.part] : []);
@@ -120,7 +120,10 @@ export class VersionGate<R> {
     return { isCertain: members.some((id) => versionOf(id) !== null), error };
   }
 
-  /** Infinity while this node's version may be out of date. */
+  /**
+   * The time at which this node had applied what was committed in this term. Infinity until then, because its version
+   * may be out of date.
+   */
   private caughtUpAt(): number {
     const { replica, applied, clock } = this.parts;
     const { leader, term, log, commit, leaderCommit } = replica;

@@ -17,7 +17,7 @@ export function clockCheck({ options, replica }: NodeContext, peers: Peers): Hea
       if (Math.abs(skew.drift) > options.maxClockDrift) return drifts(id, skew.drift, options.enableLeasedReads);
       if (Math.abs(skew.wallMs) > maxSkewMs) offset ??= differs(id, skew.wallMs);
     }
-    // Only after all peers were compared, because drift is worse than an offset.
+    // An offset is reported only after all peers were compared, because drift is worse.
     if (offset !== undefined) return offset;
     return compared === 0 ? null : { level: 'healthy', message: `the clock agrees with ${compared} other members` };
   };
