@@ -1,4 +1,3 @@
-import { isLive } from './node/live-keys.js';
 import { rules } from './rules/validate.js';
 import { type CatalogKey, catalog } from './schema/catalog.js';
 
@@ -34,17 +33,8 @@ export function configReference(): readonly ConfigGroup[] {
   return catalog.map(({ path, about, keys }) => ({ path, about, keys: keys.map(describedKey) }));
 }
 
-function describedKey({ path, about, type, required, default: standard, otherwise }: CatalogKey): ConfigKey {
+function describedKey({ path, about, type, required, default: standard, otherwise, live }: CatalogKey): ConfigKey {
   const own = type.limits === '' ? [] : [type.limits];
   const others = rules.filter(({ key }) => key === path).map(({ must }) => `must ${must}`);
-  return {
-    path,
-    about,
-    type: type.name,
-    rules: [...own, ...others],
-    required,
-    default: standard,
-    otherwise,
-    live: isLive(path),
-  };
+  return { path, about, type: type.name, rules: [...own, ...others], required, default: standard, otherwise, live };
 }

@@ -54,9 +54,11 @@ describe('a reload', () => {
     expect(node.config.raft.heartbeat_interval).toBe(200);
     expect(await node.reload()).toEqual({ applied: ['raft.heartbeat_interval'], restart: [] });
     expect(node.config.raft.heartbeat_interval).toBe(150);
-    // Also options without a key, or with several.
-    await node.updateConfig({ logRaftDetails: true });
-    await node.reload();
+    // Also an option whose key is in a nested group, and one without a key.
+    await node.updateConfig({ logRaftDetails: true, scrubBytesPerSecond: 0 });
+    expect(node.config.observability.logging.log_raft_details).toBe(true);
+    expect(await node.reload()).toEqual({ applied: ['observability.logging.log_raft_details'], restart: [] });
+    expect(await node.updateConfig({ scrubBytesPerSecond: 0 })).toHaveProperty('scrubBytesPerSecond.from', 2 ** 20);
     expect(await node.updateConfig({ logRaftDetails: true })).toHaveProperty('logRaftDetails.from', false);
   });
 

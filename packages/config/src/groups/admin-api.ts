@@ -9,6 +9,7 @@ import {
   flag,
   list,
   listeningPort,
+  listOfObjects,
   path,
   secret,
   size,
@@ -16,8 +17,6 @@ import {
   word,
 } from '../schema/value-type.js';
 import { bufferKeys } from './buffers.js';
-
-const tokensMust = 'a list of tokens, each with token and role';
 
 const token = z.strictObject({
   token: requiredKey('The token, sent as `Authorization: Bearer …`.', secret()),
@@ -52,15 +51,7 @@ export const adminApi = group('The HTTP interface for operators.', {
   api_key_file: secretFileKey('api_key', { live: true }),
   tokens: key(
     'Tokens, each with its role.',
-    {
-      schema: z.array(token, { error: () => tokensMust }),
-      name: 'list of tokens',
-      must: tokensMust,
-      limits: '',
-      form: 'list',
-      secret: true,
-      format: (tokens) => JSON.stringify(tokens),
-    },
+    { ...listOfObjects('tokens', 'token and role', token), secret: true },
     [],
     { live: true },
   ),

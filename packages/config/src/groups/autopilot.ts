@@ -1,34 +1,15 @@
-import { defaultTuning as defaults } from '@raft/core';
-import { type GroupConfig, group, key } from '../schema/key.js';
-import { count, duration, flag } from '../schema/value-type.js';
+import { type GroupConfig, group } from '../schema/key.js';
+import { tuningKeys } from '../schema/tuning-keys.js';
 
 export const autopilot = group('Promotion of learners and removal of dead members.', {
-  stabilization_time: key(
-    'How long a learner must have been healthy before it is promoted to voter.',
-    duration(),
-    defaults.stabilizationTimeMs,
-  ),
-  max_trailing_entries: key(
-    'A learner that lags the leader by more than this is unhealthy.',
-    count({ min: 1 }),
-    defaults.maxTrailingEntries,
-  ),
-  last_contact_threshold: key(
-    'A learner whose response is overdue by more than this is unhealthy.',
-    duration({ min: 1 }),
-    defaults.lastContactThresholdMs,
-  ),
-  dead_server_cleanup: key(
-    'Remove members that have failed, as long as the others can do without them.',
-    flag(),
-    defaults.deadServerCleanup,
-  ),
-  auto_remove_after: key(
-    'How long a member must have been silent before it is removed. 0: until it counts as failed.',
-    duration(),
-    defaults.autoRemoveAfterMs,
-  ),
-  min_quorum: key('Never leave fewer voters than this.', count(), defaults.minQuorum),
+  ...tuningKeys('autopilot', {
+    stabilization_time: 'How long a learner must have been healthy before it is promoted to voter.',
+    max_trailing_entries: 'A learner that lags the leader by more than this is unhealthy.',
+    last_contact_threshold: 'A learner whose response is overdue by more than this is unhealthy.',
+    dead_server_cleanup: 'Remove members that have failed, as long as the others can do without them.',
+    auto_remove_after: 'How long a member must have been silent before it is removed. 0: until it counts as failed.',
+    min_quorum: 'Never leave fewer voters than this.',
+  }),
 });
 
 export type AutopilotConfig = GroupConfig<typeof autopilot>;

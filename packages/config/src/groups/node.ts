@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import { key, optionalKey, requiredKey } from '../schema/key.js';
-import { address, count, listeningPort, port, text, word } from '../schema/value-type.js';
+import { address, count, listeningPort, listOfObjects, port, text, word } from '../schema/value-type.js';
 
 const id = word('1 to 128 letters, digits, dots, underscores or hyphens', /^[A-Za-z0-9._-]{1,128}$/);
 
@@ -32,15 +32,7 @@ export const nodeKeys = {
   peers: key(
     'The initial members, including this node; the same list on every node. Used only at bootstrap: afterwards the ' +
       'stored membership applies. Empty: wait to be added to an existing cluster.',
-    {
-      schema: z.array(peer, { error: () => 'a list of members, each with id, address and port' }),
-      name: 'list of members',
-      must: 'a list of members, each with id, address and port',
-      limits: '',
-      form: 'list',
-      secret: false,
-      format: (peers) => JSON.stringify(peers),
-    },
+    listOfObjects('members', 'id, address and port', peer),
     [],
   ),
   bootstrap_expect: optionalKey(

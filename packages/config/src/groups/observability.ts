@@ -1,17 +1,14 @@
-import { defaultTuning as defaults } from '@raft/core';
 import { type GroupConfig, group, key } from '../schema/key.js';
-import { choice, duration, flag, ratio, text, word } from '../schema/value-type.js';
+import { tuningKeys } from '../schema/tuning-keys.js';
+import { choice, flag, ratio, text, word } from '../schema/value-type.js';
 
 const live = { live: true };
 
 const metrics = group('Prometheus metrics, at `GET /metrics` of the admin API.', {
   enabled: key('Collect metrics.', flag(), true, live),
-  collection_interval: key(
-    'The window for rates and percentiles. Set it to the scrape interval of Prometheus.',
-    duration({ min: 1 }),
-    defaults.statsPeriodMs,
-    live,
-  ),
+  ...tuningKeys('observability.metrics', {
+    collection_interval: 'The window for rates and percentiles. Set it to the scrape interval of Prometheus.',
+  }),
   names: key(
     "`go`: the Go package's metric names, for dashboards that were written for it.",
     choice(['raft', 'go']),
@@ -57,12 +54,9 @@ const logging = group('The log output of the node.', {
     'all',
     live,
   ),
-  log_raft_details: key(
-    'Also log every message between nodes, and everything else at level `debug`.',
-    flag(),
-    false,
-    live,
-  ),
+  ...tuningKeys('observability.logging', {
+    log_raft_details: 'Also log every message between nodes, and everything else at level `debug`.',
+  }),
 });
 
 export const observability = group('Metrics, traces and logs.', { metrics, tracing, logging });

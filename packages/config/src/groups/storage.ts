@@ -1,5 +1,5 @@
-import { defaultTuning as defaults } from '@raft/core';
 import { type GroupConfig, group, key, optionalKey, secretFileKey } from '../schema/key.js';
+import { tuningKeys } from '../schema/tuning-keys.js';
 import { choice, count, duration, flag, path, secret, size, text } from '../schema/value-type.js';
 
 const KiB = 1_024;
@@ -88,22 +88,19 @@ export const storage = group('Where the log, the votes and the snapshots of this
     path(),
     './data/consensus',
   ),
-  disk_reserve: key(
-    'Writes are rejected while less than this is free on the disk. At most a quarter of the disk; 0 turns it off.',
-    size(),
-    defaults.diskReserveBytes,
-  ),
-  sync_writes: key(
-    '`false`: a power cut loses acknowledged writes, which Raft does not survive. For tests.',
-    flag(),
-    true,
-  ),
+  ...tuningKeys('storage', {
+    disk_reserve:
+      'Writes are rejected while less than this is free on the disk. At most a quarter of the disk; 0 turns it off.',
+    sync_writes: '`false`: a power cut loses acknowledged writes, which Raft does not survive. For tests.',
+  }),
   max_batch_size: key(
     'The maximum entries per write; the smaller of this and `raft.replication_batch_size` applies.',
     count({ min: 1 }),
     5_000,
   ),
-  max_batch_delay: key('How long a write waits for more entries. 0: no wait.', duration({ max: 1_000 }), 0),
+  ...tuningKeys('storage', {
+    max_batch_delay: { about: 'How long a write waits for more entries. 0: no wait.', max: 1_000 },
+  }),
   compact_on_start: key('Return free space to the file system at every start.', flag(), false),
   sqlite,
   level: mergeTree('level'),

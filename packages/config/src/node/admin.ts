@@ -1,43 +1,35 @@
-import { isIP } from 'node:net';
 import type { Logger } from '@raft/core';
 import { describeConfig } from '../describe.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import { isLoopback, isWildcard } from '../values/address.js';
+import { isLoopback, isWildcard, serverUrl } from '../values/address.js';
 import type { Companion } from './companion.js';
 import { forOperators } from './operator-words.js';
+import { adminAccessNames } from './option-names.js';
 import { load } from './packages.js';
+import { renamed } from './renamed.js';
 import { adminLimitsOf } from './server-limits.js';
 import { credentialsOf } from './tls.js';
 import { advertised } from './transport.js';
 
 /** The admin API. It starts before the node and stops after it, so that it can report on both. */
 export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<Companion[]> {
-  const {
-    enabled,
-    bind_addr: host,
-    bind_port: port,
-    path_prefix,
-    cors_origins,
-    allow_unauthenticated,
-    dashboard,
-  } = config.admin_api;
-  if (!enabled) return [];
+  const { admin_api: api } = config;
+  if (!api.enabled) return [];
   const { adminServer, admitter } = await load('@raft/admin-http');
-  const tls = await credentialsOf(config.admin_api.tls, config.security, logger);
+  const tls = await credentialsOf(api.tls, config.security, logger);
   const access = await accessOf(config, logger);
   let stop = async (): Promise<void> => {};
   const server: Companion = {
     async start(node) {
       const started = adminServer(node, {
-        host,
-        port,
-        pathPrefix: path_prefix,
-        corsOrigins: cors_origins,
-        allowUnauthenticated: allow_unauthenticated,
-        dashboard,
+        host: api.bind_addr,
+        port: api.bind_port,
+        pathPrefix: api.path_prefix,
+        dashboard: api.dashboard,
+        ...renamed(api, adminAccessNames),
         ...adminLimitsOf(config),
-        headersTimeoutMs: config.admin_api.headers_timeout,
-        requestTimeoutMs: config.admin_api.request_timeout,
+        headersTimeoutMs: api.headers_timeout,
+        requestTimeoutMs: api.request_timeout,
         reword: forOperators,
         config: () => describeConfig(node.config),
         reload: () => node.reload(),
@@ -72,7 +64,7 @@ function serverUrlOf(config: ResolvedConfig): string | undefined {
   const reached = config.transport.type === 'memory' ? undefined : advertised(config).advertiseAddress;
   // A loopback URL would send other machines to themselves.
   if (host === undefined || (isLoopback(host) && reached !== undefined && !isLoopback(reached))) return undefined;
-  return `${tls.cert_file === undefined ? 'http' : 'https'}://${isIP(host) === 6 ? `[${host}]` : host}:${bind_port}`;
+  return serverUrl(host, bind_port, tls.cert_file !== undefined);
 }
 
 /** The access control of the admin API; null without authentication. */

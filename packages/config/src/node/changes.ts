@@ -10,12 +10,17 @@ export function changedKeys(before: ResolvedConfig, after: ResolvedConfig): stri
 
 /** `config`, but with the values that `keys` have in `other`. */
 export function withValuesOf(config: ResolvedConfig, other: ResolvedConfig, keys: readonly string[]): ResolvedConfig {
-  const result = keys.reduce<Tree>((tree, key) => withValue(tree, key.split('.'), valueIn(other, key)), config);
-  // Every value comes from the same key of a configuration.
-  return result as ResolvedConfig;
+  return withValues(config, new Map(keys.map((key) => [key, valueIn(other, key)])));
 }
 
-const valueIn = (config: ResolvedConfig, path: string): unknown => valueAt(config, path.split('.'));
+/** `config`, but with these values, by key. The caller ensures that each has the type of its key. */
+export function withValues(config: ResolvedConfig, values: ReadonlyMap<string, unknown>): ResolvedConfig {
+  let tree: Tree = config;
+  for (const [key, value] of values) tree = withValue(tree, key.split('.'), value);
+  return tree as ResolvedConfig;
+}
+
+export const valueIn = (config: ResolvedConfig, path: string): unknown => valueAt(config, path.split('.'));
 
 function withValue(tree: Tree, [name = '', ...rest]: readonly string[], value: unknown): Tree {
   const inner = tree[name];

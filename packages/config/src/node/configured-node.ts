@@ -11,12 +11,12 @@ import {
 import { withDerived } from '../derived.js';
 import { invalidConfig, type LoadedConfig, missingFile } from '../load.js';
 import { brokenIn, rules } from '../rules/validate.js';
+import { isLive } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Sections } from '../sources/sections.js';
 import { changedKeys, withValuesOf } from './changes.js';
 import type { Admission, Companion, MetricsPage, ReloadResult } from './companion.js';
 import { FileWatch } from './file-watch.js';
-import { isLive } from './live-keys.js';
 import type { Observation } from './observation.js';
 import { changedTuning, tuningOf, withOptions } from './tuning.js';
 

@@ -1,7 +1,6 @@
-import { isIP } from 'node:net';
 import { type Logger, RaftError, type StateMachine } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
-import { isWildcard } from '../values/address.js';
+import { isWildcard, serverUrl } from '../values/address.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { etcdLimitsOf } from './server-limits.js';
@@ -53,5 +52,5 @@ function advertiseUrlOf(config: ResolvedConfig): string | undefined {
   if (advertise_url !== undefined || !isWildcard(bind_addr) || bind_port === 0) return advertise_url;
   const host = advertised(config).advertiseAddress;
   if (host === undefined) return undefined;
-  return `${tls.cert_file === undefined ? 'http' : 'https'}://${isIP(host) === 6 ? `[${host}]` : host}:${bind_port}`;
+  return serverUrl(host, bind_port, tls.cert_file !== undefined);
 }

@@ -9,12 +9,11 @@ const denials: readonly unknown[] = ['RAFT_UNAUTHENTICATED', 'RAFT_FORBIDDEN', '
 
 /** The log level that several loggers share. A reload can change it. */
 export class LogThreshold {
-  #lowest: number;
-  #audit: ResolvedConfig['observability']['logging']['audit'];
+  #lowest = 0;
+  #audit: ResolvedConfig['observability']['logging']['audit'] = 'all';
 
   constructor(config: ResolvedConfig) {
-    this.#lowest = lowestOf(config);
-    this.#audit = config.observability.logging.audit;
+    this.adopt(config);
   }
 
   adopt(config: ResolvedConfig): void {

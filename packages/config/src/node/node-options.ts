@@ -5,7 +5,9 @@ import type { Companion } from './companion.js';
 import { discoveryOf } from './discovery.js';
 import { etcdApiOf } from './etcd-api.js';
 import { mapOf } from './map.js';
+import { identityNames, joiningNames, replayNames } from './option-names.js';
 import type { Part } from './part.js';
+import { renamed } from './renamed.js';
 import { silentEvents } from './silent-events.js';
 import { compactionOf, encrypted, storageOf } from './storage.js';
 import { tlsOf } from './tls.js';
@@ -41,33 +43,17 @@ export async function nodeOptions<C, R, Q, A>(
   companions.push(...compactionOf(store, config), ...adjusting(transport), ...(await adminOf(config, logger)));
   companions.push(...(await etcdApiOf(config, given.stateMachine, logger)));
   const discovery = given.discovery ?? (await discoveryOf(config, given, companions));
+  const adminUrl = adminUrlOf(config);
   return {
     ...given,
     ...tuningOf(config),
-    ...identityOf(config),
+    ...renamed(config, identityNames),
+    ...renamed(config.discovery, joiningNames),
+    ...renamed(config.raft, replayNames),
+    ...(adminUrl !== undefined && { adminUrl }),
+    silentEvents: silentEvents(config),
     storage: await encrypted(store, config, logger),
     transport,
     ...(discovery !== null && { discovery }),
-  };
-}
-
-/** The node's identity, initial members, admin URL and disabled events. */
-function identityOf(config: ResolvedConfig) {
-  const adminUrl = adminUrlOf(config);
-  const { remove_unlisted_after: removeUnlistedAfterMs } = config.discovery;
-  const { bootstrap_expect: bootstrapExpect } = config;
-  return {
-    nodeId: config.node_id,
-    clusterId: config.cluster_id,
-    peers: config.peers,
-    ...(bootstrapExpect !== undefined && { bootstrapExpect }),
-    autoJoin: config.discovery.auto_join,
-    autoRejoin: config.discovery.auto_rejoin,
-    ...(removeUnlistedAfterMs !== undefined && { removeUnlistedAfterMs }),
-    ...(adminUrl !== undefined && { adminUrl }),
-    ...(config.app_url !== undefined && { appUrl: config.app_url }),
-    ...(config.raft.skip_entries.length > 0 && { skipEntries: config.raft.skip_entries }),
-    ...(!config.raft.check_replay && { checkReplay: false }),
-    silentEvents: silentEvents(config),
   };
 }

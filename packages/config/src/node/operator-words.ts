@@ -1,3 +1,4 @@
+import * as optionNames from './option-names.js';
 import { optionKeys } from './tuning.js';
 
 /** The command for each method that messages name, given the member's id. */
@@ -14,14 +15,13 @@ const commands: Readonly<Record<string, (id: string) => string>> = {
   why: () => 'raft why',
 };
 
+/** The full name of the key of each option that messages name. */
 const keys: ReadonlyMap<string, string> = new Map([
   ...optionKeys,
-  ['nodeId', 'node_id'],
-  ['clusterId', 'cluster_id'],
-  ['bootstrapExpect', 'bootstrap_expect'],
-  ['autoJoin', 'discovery.auto_join'],
-  ['autoRejoin', 'discovery.auto_rejoin'],
-  ['removeUnlistedAfterMs', 'discovery.remove_unlisted_after'],
+  ...keysIn('', { ...optionNames.identityNames, ...optionNames.bufferNames }),
+  ...keysIn('discovery.', optionNames.joiningNames),
+  ...keysIn('raft.', optionNames.replayNames),
+  ...keysIn('admin_api.', { ...optionNames.adminAccessNames, ...optionNames.adminLimitNames }),
   ['advertiseAddress', 'advertise_addr'],
   ['advertisePort', 'advertise_port'],
   ['maxMessageBytes', 'transport.max_message_size'],
@@ -30,17 +30,7 @@ const keys: ReadonlyMap<string, string> = new Map([
   ['peerNames', 'security.peer_names'],
   ['keyPassphrase', 'security.key_passphrase'],
   ['skipVerify', 'security.skip_verify'],
-  ['allowUnauthenticated', 'admin_api.allow_unauthenticated'],
-  ['skipEntries', 'raft.skip_entries'],
-  ['checkReplay', 'raft.check_replay'],
   ['workerThread', 'storage.sqlite.worker_thread'],
-  ['appUrl', 'app_url'],
-  ['maxEventStreams', 'admin_api.max_event_streams'],
-  ['maxClientConnections', 'admin_api.max_client_connections'],
-  ['maxClientWatches', 'admin_api.max_client_watches'],
-  ['maxBufferedBytes', 'max_buffered_bytes'],
-  ['maxConnectionBufferedBytes', 'max_connection_buffered_bytes'],
-  ['corsOrigins', 'admin_api.cors_origins'],
   ['previousKeys', 'security.previous_encryption_keys'],
 ]);
 
@@ -74,4 +64,8 @@ export function forOperators(message: string): string {
     if (method === undefined) return keys.get(text) ?? text;
     return Object.hasOwn(commands, method) ? `\`${commands[method]!(id ?? 'ID')}\`` : text;
   });
+}
+
+function keysIn(prefix: string, table: Readonly<Record<string, string>>): [option: string, key: string][] {
+  return Object.entries(table).map(([key, option]) => [option, prefix + key]);
 }

@@ -1,8 +1,12 @@
+import { messageOverheadBytes } from '@raft/core/internal';
 import { withDerived } from '../derived.js';
 import type { Rule } from './rule.js';
 
-/** The room that a message needs in addition to its entries. */
-export const envelopeBytes = 64 * 1_024;
+const fitsInMessage = (name: 'max_command_bytes' | 'snapshot_chunk_size'): Rule => ({
+  key: `raft.${name}`,
+  must: 'be at least 64KiB less than `transport.max_message_size`',
+  holds: ({ raft, transport }) => raft[name] + messageOverheadBytes <= transport.max_message_size,
+});
 
 /** Times and sizes that depend on each other. */
 export const raftRules: readonly Rule[] = [
@@ -26,16 +30,8 @@ export const raftRules: readonly Rule[] = [
     must: 'be at least four times `raft.max_append_bytes`',
     holds: ({ raft, advanced }) => advanced.max_memory_usage >= 4 * raft.max_append_bytes,
   },
-  {
-    key: 'raft.max_command_bytes',
-    must: 'be at least 64KiB less than `transport.max_message_size`',
-    holds: ({ raft, transport }) => raft.max_command_bytes + envelopeBytes <= transport.max_message_size,
-  },
-  {
-    key: 'raft.snapshot_chunk_size',
-    must: 'be at least 64KiB less than `transport.max_message_size`',
-    holds: ({ raft, transport }) => raft.snapshot_chunk_size + envelopeBytes <= transport.max_message_size,
-  },
+  fitsInMessage('max_command_bytes'),
+  fitsInMessage('snapshot_chunk_size'),
   {
     key: 'election.leader_stickiness',
     must: 'be at least `raft.leader_lease_timeout` × (1 + `raft.max_clock_drift`) when that lease is set or `advanced.enable_leased_reads` is true',

@@ -31,6 +31,9 @@ export function catalogKey(path: string): CatalogKey | undefined {
   return keysByPath.get(path.replace(/\[\d+\]/g, '[]'));
 }
 
+/** Whether a reload applies a new value of the key. */
+export const isLive = (path: string): boolean => catalogKey(path)?.live ?? false;
+
 export const isGroup = (path: string): boolean => groupPaths.has(path);
 
 /** The paths of all keys, except those of list items. */

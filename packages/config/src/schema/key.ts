@@ -10,7 +10,7 @@ export interface KeyInfo {
   readonly default: string | null;
   /** What applies when a key without a default is not set; null if nothing does. */
   readonly otherwise: string | null;
-  /** Whether a reload applies it. For the options of `RaftNode`, core's `isHotOption` decides instead. */
+  /** Whether a reload applies it. */
   readonly live: boolean;
 }
 

@@ -28,9 +28,9 @@ export interface ValueType<S extends z.ZodType = z.ZodType> {
   format(value: z.output<S>): string;
 }
 
-interface Range {
+export interface Range {
   readonly min?: number;
-  readonly max?: number;
+  readonly max?: number | undefined;
 }
 
 /** The longest timer in Node, about 24 days. A longer one would fire at once. */
@@ -81,7 +81,7 @@ export function count({ min = 0, max = Number.MAX_SAFE_INTEGER }: Range = {}) {
 }
 
 /** Any number in a range. */
-export function decimal({ min, max }: Required<Range>) {
+export function decimal({ min, max }: { readonly min: number; readonly max: number }) {
   const limits = `from ${min} to ${max}`;
   const must = `a number ${limits}`;
   const error = (): string => must;
@@ -147,6 +147,13 @@ export function list<S extends z.ZodType>(item: ValueType<S>) {
   const format = (values: z.output<S>[]): string => `[${values.map(item.format).join(', ')}]`;
   const { name, limits, secret } = item;
   return typeOf(schema, { name: `list of ${name}`, must, limits, form: 'list', secret, format, item });
+}
+
+/** Objects that `item` describes; `fields` names their required keys, for messages. */
+export function listOfObjects<S extends z.ZodObject>(name: string, fields: string, item: S) {
+  const must = `a list of ${name}, each with ${fields}`;
+  const schema = z.array(item, { error: () => must });
+  return typeOf(schema, { name: `list of ${name}`, must, limits: '', form: 'list', format: JSON.stringify });
 }
 
 type Essential = 'name' | 'must' | 'limits';

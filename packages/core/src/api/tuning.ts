@@ -72,10 +72,11 @@ export interface RaftTuning {
    */
   readonly snapshotThreshold: number;
   /**
-   * `snapshotThreshold` is ignored until the log since the last snapshot is at least this large, and at least as large
-   * as that snapshot. From 8,192 batches on, each counts as 8 KiB at least, so that single writes do not make a restart slow. At
-   * twice that size, a snapshot is taken regardless of the entry count. So it is after entries that took 2 s to apply
-   * for each 64 MiB of that size. Default 64 MiB.
+   * How much the log must grow before `snapshotThreshold` applies. Raise it for fewer snapshots. Default 64 MiB.
+   *
+   * The required growth is this value or the size of the last snapshot, whichever is larger. From 8,192 batches on,
+   * each counts as at least 8 KiB, so that single writes do not make a restart slow. A snapshot is taken regardless of
+   * the entry count at twice that growth, or once the entries have taken 2 s to apply for each 64 MiB of it.
    */
   readonly snapshotMinBytes: number;
   /** A snapshot is also taken after this long, if there are new entries; 0 turns this off. Default 30 minutes. */

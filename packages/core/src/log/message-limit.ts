@@ -1,4 +1,7 @@
-/** Room reserved in a message for everything but its payload, such as per-entry fields. */
+/**
+ * Room reserved in a message for everything but its payload, such as per-entry fields.
+ * @internal
+ */
 export const messageOverheadBytes = 64 * 1024;
 
 /** The smallest message size limit among the members. */

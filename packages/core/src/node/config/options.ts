@@ -18,6 +18,7 @@ import { Observers } from '../loop/observers.js';
 import { applicationVersionOf } from './application-version.js';
 import { jsonCodec, resultCodecOf } from './codecs.js';
 import { NodeCode } from './machine-code.js';
+import { defaultTuning, rangeProblems } from './tuning-options.js';
 
 /** The options of a `RaftNode`. */
 export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown> extends Partial<RaftTuning> {
@@ -84,24 +85,15 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
 }
 
 /** Validated options, with defaults filled in. */
-export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
-  readonly nodeId: string;
+export interface ResolvedOptions<C, R, Q, A>
+  extends Omit<RaftNodeOptions<C, R, Q, A>, keyof RaftTuning | 'observer'>,
+    Required<RaftTuning> {
   readonly clusterId: string;
   readonly peers: readonly PeerAddress[];
-  readonly discovery?: Discovery;
-  readonly bootstrapExpect?: number;
   readonly autoJoin: boolean;
-  readonly autoRejoin?: boolean;
-  readonly removeUnlistedAfterMs?: number;
   readonly silentEvents: readonly RaftEventType[];
-  readonly stateMachine: StateMachine<C, R, Q, A>;
-  readonly storage: Storage;
-  readonly transport: Transport;
-  readonly adminUrl?: string;
-  readonly appUrl?: string;
-  readonly skipEntries?: readonly string[];
   readonly checkReplay: boolean;
-  /** Of the state machine, when the node was made. */
+  /** The state machine's version when the node was created. */
   readonly applicationVersion: number;
   readonly code: NodeCode;
   readonly hooks: MachineHooks<C>;
@@ -115,68 +107,6 @@ export interface ResolvedOptions<C, R, Q, A> extends Required<RaftTuning> {
   readonly clock: Clock;
   readonly random: Random;
 }
-
-const MiB = 1024 * 1024;
-
-/** The defaults of all tuning options. */
-export const defaultTuning: Required<RaftTuning> = Object.freeze({
-  heartbeatIntervalMs: 150,
-  electionTimeoutMinMs: 1_000,
-  electionTimeoutMaxMs: 2_000,
-  preVote: true,
-  checkQuorum: true,
-  leaderStickinessMs: 1_000,
-  diskStallTimeoutMs: 2_000,
-  loopStallTimeoutMs: 2_000,
-  leaderLeaseTimeoutMs: 900,
-  maxClockDrift: 0.01,
-  enableLeasedReads: false,
-  enableReadIndex: true,
-  stepDownOnRemove: true,
-  priorityElection: false,
-  priority: 0,
-  maxAppendEntries: 4_096,
-  maxAppendBytes: MiB,
-  maxInflightAppends: 64,
-  maxInflightBytes: 16 * MiB,
-  disablePipeline: false,
-  maxUncommittedBytes: 64 * MiB,
-  maxCommandBytes: MiB,
-  maxPendingProposals: 100_000,
-  replicationBatchSize: 4_096,
-  maxBatchDelayMs: 0,
-  logCacheBytes: 64 * MiB,
-  snapshotThreshold: 10_000,
-  snapshotMinBytes: 64 * MiB,
-  snapshotIntervalMs: 30 * 60_000,
-  snapshotChunkBytes: MiB,
-  snapshotBytesPerSecond: 0,
-  trailingLogs: 10_000,
-  trailingBytes: 64 * MiB,
-  compactionIntervalMs: 60 * 60_000,
-  sessionTtlMs: 60 * 60_000,
-  applyTimeoutMs: 30_000,
-  readTimeoutMs: 10_000,
-  membershipTimeoutMs: 30_000,
-  snapshotTimeoutMs: 5 * 60_000,
-  identityRenewalMs: 10 * 60_000,
-  scrubBytesPerSecond: MiB,
-  diskReserveBytes: 128 * MiB,
-  syncWrites: true,
-  maxMemoryBytes: 1024 * MiB,
-  healthCheckIntervalMs: 10_000,
-  healthCheckTimeoutMs: 5_000,
-  unhealthyThreshold: 3,
-  healthyThreshold: 2,
-  stabilizationTimeMs: 10_000,
-  maxTrailingEntries: 250,
-  lastContactThresholdMs: 200,
-  deadServerCleanup: false,
-  autoRemoveAfterMs: 30 * 60_000,
-  minQuorum: 3,
-  statsPeriodMs: 15_000,
-  logRaftDetails: false,
-});
 
 /** Fills in the defaults and checks everything at once; throws `RAFT_INVALID_CONFIG` with all problems. */
 export function resolveOptions<C, R, Q, A>(
@@ -240,35 +170,8 @@ function definedOnly<T extends object>(options: T): T {
   return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined)) as T;
 }
 
-const mayBeZero: ReadonlySet<string> = new Set<keyof RaftTuning>([
-  'leaderStickinessMs',
-  'maxClockDrift',
-  'priority',
-  'logCacheBytes',
-  'snapshotThreshold',
-  'snapshotMinBytes',
-  'snapshotIntervalMs',
-  'identityRenewalMs',
-  'trailingLogs',
-  'trailingBytes',
-  'snapshotBytesPerSecond',
-  'scrubBytesPerSecond',
-  'compactionIntervalMs',
-  'maxBatchDelayMs',
-  'healthCheckIntervalMs',
-  'stabilizationTimeMs',
-  'autoRemoveAfterMs',
-  'minQuorum',
-  'diskReserveBytes',
-]);
-
 function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[] {
-  const problems: string[] = [];
-  for (const name of Object.keys(defaultTuning) as (keyof RaftTuning)[]) {
-    const value: unknown = options[name];
-    if (typeof value !== typeof defaultTuning[name]) problems.push(`${name} must be a ${typeof defaultTuning[name]}`);
-    else if (typeof value === 'number' && !isSane(name, value)) problems.push(`${name} cannot be ${value}`);
-  }
+  const problems = rangeProblems(options);
   if (!isNodeId(options.nodeId)) {
     problems.push(`nodeId '${options.nodeId}' must be 1 to 128 letters, digits, dots, underscores or hyphens`);
   }
@@ -300,9 +203,7 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
 }
 
 /** A command too large for a message would block all entries after it. */
-function messageProblems(
-  options: Pick<ResolvedOptions<never, never, never, never>, 'transport'> & RaftTuning,
-): string[] {
+function messageProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[] {
   const most = options.transport?.maxMessageBytes;
   if (most === undefined) return [];
   const sizes = ['maxCommandBytes', 'maxAppendBytes', 'snapshotChunkBytes'] as const;
@@ -339,10 +240,6 @@ function scalingProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): stri
   return problems;
 }
 
-function isSane(name: string, value: number): boolean {
-  return Number.isFinite(value) && (value > 0 || (value === 0 && mayBeZero.has(name)));
-}
-
 function tuningProblems(options: RaftTuning): string[] {
   const { heartbeatIntervalMs, electionTimeoutMinMs, electionTimeoutMaxMs } = options;
   const problems: string[] = [];
@@ -353,7 +250,6 @@ function tuningProblems(options: RaftTuning): string[] {
   if (options.maxMemoryBytes < 2 * (options.logCacheBytes + options.maxAppendBytes)) {
     problems.push('maxMemoryBytes must be at least twice the sum of logCacheBytes and maxAppendBytes');
   }
-  if (options.priority > 100) problems.push(`priority ${options.priority} must be between 0 and 100`);
   if (electionTimeoutMinMs < 2 * heartbeatIntervalMs) {
     problems.push(`electionTimeoutMinMs ${electionTimeoutMinMs} must be at least twice heartbeatIntervalMs`);
   }
