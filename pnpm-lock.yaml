@@ -187,6 +187,9 @@ importers:
       '@raft/middleware':
         specifier: workspace:*
         version: link:../../packages/middleware
+      '@raft/node':
+        specifier: workspace:*
+        version: link:../../packages/node
       '@raft/observability':
         specifier: workspace:*
         version: link:../../packages/observability

@@ -7,7 +7,7 @@
  * gracefully, and it also stops when its parent process ends.
  */
 
-import { messageOf, reportToLauncher } from '@raft/cli/launcher';
+import { messageOf, type NodeProgram, runNodeProcess } from '@raft/cli/launcher';
 import { boundedLogger } from '@raft/core';
 import { httpConfigOf, urlOf } from './config.js';
 import { createApp } from './http/app.js';
@@ -20,25 +20,16 @@ import { jsonLogger } from './log.js';
 import { makeService } from './service.js';
 import { exportTraces } from './tracing.js';
 
-/** The process exits if a stop takes longer. That is safe: acknowledged writes are already on disk. */
-const stopDeadlineMs = 10_000;
-
-const [configPath] = process.argv.slice(2);
 // Writes to a file or a pipe are synchronous, so the last lines before a crash are kept.
 const logger = jsonLogger((line) => process.stdout.write(line));
 // A log that cannot be written loses lines, and must not end the node.
 process.stdout.on('error', () => {});
-let stopping = false;
 
-try {
-  if (configPath === undefined) throw new Error('usage: node dist/node.js CONFIG.yaml');
-  await run(configPath);
-} catch (error) {
-  // A stop rejects a start in progress, and then exits by itself.
-  if (!stopping) await fail(error);
-}
+await runNodeProcess(createProgram, logger);
 
-async function run(path: string): Promise<void> {
+async function createProgram(): Promise<NodeProgram> {
+  const [, , path] = process.argv;
+  if (path === undefined) throw new Error('usage: node dist/node.js CONFIG.yaml');
   const sendLastSpans = await exportTraces(process.env);
   const service = await makeService(path, logger);
   const { node, kv } = service;
@@ -48,44 +39,33 @@ async function run(path: string): Promise<void> {
   const endWatches = new AbortController();
   const routers = [kvRoutes(kv, config), watchRoutes(kv, config, endWatches.signal), statusRoutes(service)];
   let http: HttpServer | undefined;
-
-  const stop = async (why: string, graceful: boolean): Promise<void> => {
-    if (stopping) return;
-    stopping = true;
-    log.info({}, `stopping: ${why}`);
-    setTimeout(() => process.exit(1), stopDeadlineMs).unref();
-    endWatches.abort();
-    await http?.close(stopDeadlineMs / 4);
-    await node.stop({ graceful, timeoutMs: stopDeadlineMs / 4 });
-    await sendLastSpans().catch((error: unknown) => log.warn({ err: error }, 'the last spans were not sent'));
-    log.info({}, 'stopped');
-    process.exit(0);
-  };
   // The node logs the outcome of a reload.
   process.on('SIGHUP', () => void node.reload().catch(() => {}));
-  process.on('SIGTERM', () => void stop('SIGTERM', true));
-  process.on('SIGINT', () => void stop('SIGINT', true));
-  // The whole cluster is stopping, so there is no node to transfer leadership to.
-  const orphaned = (): void => void stop('the process that started this node has ended', false);
-  process.on('disconnect', orphaned);
-  if (process.send !== undefined && !process.connected) return orphaned();
 
-  await node.start();
-  node.closed.catch(fail);
-  const { admission } = node;
-  if (admission !== undefined) routers.unshift(authentication(admission));
-  else if (!/^(localhost|::1|127\.[\d.]+)$/.test(host))
-    log.warn({}, `anyone who can reach ${host}:${port} can read and change the data: set admin_api.enable_auth`);
-  const url = urlOf(config, admission?.tls ? 'https' : 'http');
-  http = new HttpServer(createApp(routers, boundedLogger(log), node.nodeId), admission?.tls);
-  try {
-    await http.listen(host, port);
-  } catch (error) {
-    await node.stop({ graceful: false });
-    throw new Error(`cannot serve ${url}: ${describeListenError(error)}`, { cause: error });
+  async function start(): Promise<void> {
+    await service.start();
+    const { admission } = node;
+    if (admission !== undefined) routers.unshift(authentication(admission));
+    else if (!/^(localhost|::1|127\.[\d.]+)$/.test(host))
+      log.warn({}, `anyone who can reach ${host}:${port} can read and change the data: set admin_api.enable_auth`);
+    const url = urlOf(config, admission?.tls ? 'https' : 'http');
+    http = new HttpServer(createApp(routers, boundedLogger(log), node.nodeId), admission?.tls);
+    try {
+      await http.listen(host, port);
+    } catch (error) {
+      await node.stop({ graceful: false });
+      throw new Error(`cannot serve ${url}: ${describeListenError(error)}`, { cause: error });
+    }
+    log.info({ url, pid: process.pid }, 'serving');
   }
-  log.info({ url, pid: process.pid }, 'serving');
-  await reportToLauncher({ type: 'serving' });
+
+  const stop: NodeProgram['stop'] = async (options) => {
+    endWatches.abort();
+    await http?.close(options.timeoutMs);
+    await node.stop(options);
+    await sendLastSpans().catch((error: unknown) => log.warn({ err: error }, 'the last spans were not sent'));
+  };
+  return { node, start, stop };
 }
 
 function describeListenError(error: unknown): string {
@@ -93,10 +73,4 @@ function describeListenError(error: unknown): string {
   if (code === 'EADDRINUSE') return 'the port is in use by another process';
   if (code === 'EACCES') return 'this user may not use the port';
   return messageOf(error);
-}
-
-async function fail(error: unknown): Promise<never> {
-  logger.error({ err: error }, `the node has failed: ${messageOf(error)}`);
-  await reportToLauncher({ type: 'failed', message: messageOf(error) });
-  process.exit(1);
 }

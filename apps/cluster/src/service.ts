@@ -1,6 +1,6 @@
-import { type ConfiguredNode, createNode } from '@raft/config';
 import type { Logger, RaftNode } from '@raft/core';
 import { type KvAnswer, KvClient, type KvCommand, type KvQuery, type KvResult, KvStateMachine } from '@raft/kv';
+import { createMember, type GuardedMember } from '@raft/node/internal';
 import { sections } from './config.js';
 
 /** One node of the replicated map, put together as its configuration file says. */
@@ -10,22 +10,18 @@ export interface Service {
   readonly kv: KvClient;
 }
 
-export async function makeService(
-  configPath: string,
-  logger: Logger,
-): Promise<Service & { readonly node: ConfiguredNode<KvCommand, KvResult, KvQuery, KvAnswer> }> {
+type MapMember = GuardedMember<KvCommand, KvResult, KvQuery, KvAnswer>;
+
+export async function makeService(configPath: string, logger: Logger): Promise<Service & MapMember> {
   const machine = new KvStateMachine();
-  const node = await createNode<KvCommand, KvResult, KvQuery, KvAnswer>(configPath, {
-    stateMachine: machine,
-    logger,
-    sections,
-    checkFiles: 'error',
-  });
+  // This is `createNode` of `@raft/config`, with the guard of the data directory that `raft start` has too.
+  const member: MapMember = await createMember(configPath, { stateMachine: machine, logger, sections });
+  const { node } = member;
   const { enabled, enable_auth } = node.config.admin_api;
   if (enable_auth && !enabled) {
     await node.stop();
     throw new Error('the application takes its authentication from the admin API: set admin_api.enabled to true');
   }
   node.watchConfig();
-  return { node, machine, kv: new KvClient(node) };
+  return { ...member, machine, kv: new KvClient(node) };
 }

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { joinCluster } from '@raft/node';
 import { expect, it, vi } from 'vitest';
 import { Program } from '../../../tooling/processes/program.mjs';
 import { freeBase } from '../dist/launcher/ports.js';
@@ -42,5 +43,16 @@ it('the http section may use variables, and SIGHUP reloads the configuration', a
       node.signal('SIGTERM');
     }
     expect((await node.exited).code).toBe(0);
+  });
+}, 60_000);
+
+it('rejects the directory of an application with a state machine of its own', async () => {
+  await inFolder(async (folder) => {
+    const stateMachine = new URL('../../../packages/node/test/support/bank.mjs', import.meta.url);
+    await (await joinCluster({ dir: join(folder, 'data'), stateMachine, thread: false })).stop();
+    const consensus = 'node_id: a, peers: [a=memory:1], transport: { type: memory }, storage: { path: data }';
+    const node = startNode(folder, `consensus: { ${consensus}, admin_api: { enabled: no } }`);
+    expect((await node.exited).code).toBe(1);
+    expect(node.output).toContain("runs the state machine 'bank', but this process has the map. Nothing was changed");
   });
 }, 60_000);

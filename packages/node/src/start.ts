@@ -1,5 +1,5 @@
 import type { ConfiguredNode } from '@raft/config';
-import { type StopOptions, toLogger } from '@raft/core';
+import type { StopOptions } from '@raft/core';
 import { type JsonValue, type KvAnswer, KvClient, type KvCommand, type KvQuery, type KvResult } from '@raft/kv';
 import { exitIfUnhandled } from './member/exit.js';
 import { checkStartOptions, type StartOptions } from './start-options.js';
@@ -28,10 +28,7 @@ export async function startNode(options: StartOptions): Promise<StartedNode> {
   const { startMember } = await import('./member/start.js');
   signal?.throwIfAborted();
   const logging = logger === undefined ? { logTo: process.stderr } : { logger };
-  const member = await startMember({ ...options, hasLogger: logger !== undefined }, logging, (why, isSilent) => {
-    if (logger !== undefined) toLogger(logger).warn({}, why);
-    else if (!isSilent) process.stderr.write(`${why}\n`);
-  });
+  const member = await startMember({ ...options, hasLogger: logger !== undefined }, logging);
   const node = member.node as StartedNode['node'];
   try {
     await member.current(signal);

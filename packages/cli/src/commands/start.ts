@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createNode, createStorage } from '@raft/config';
+import { createStorage } from '@raft/config';
 import { KvStateMachine } from '@raft/kv';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
@@ -19,14 +19,16 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
         const invocation = Invocation.of(command, io);
         const sources = await sourcesOf(config, io.env);
         const { dryRun } = invocation.options;
-        const node = await createNode(sources, {
+        // Loaded on demand, so that other commands start sooner.
+        const { createMember } = await import('@raft/node/internal');
+        const { node, guard, start } = await createMember(sources, {
           stateMachine: new KvStateMachine(),
           ...(!dryRun && { logTo: { write: io.note } }),
           env: io.env,
-          checkFiles: 'error',
         });
         if (dryRun) {
           await node.stop();
+          await guard.check();
           await checkStoragePlace(await createStorage(sources, { env: io.env }));
           invocation.isDry(`start ${node.nodeId}`);
           return ExitCode.healthy;
@@ -35,7 +37,7 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
         process.on('SIGHUP', reload);
         node.watchConfig();
         try {
-          await node.start();
+          await start();
           invocation.print.data('started', { nodeId: node.nodeId, clusterId: node.config.cluster_id });
           const interrupted = io.signal.aborted ? undefined : once(io.signal, 'abort');
           // A failed node ends the process, so that its supervisor restarts it.

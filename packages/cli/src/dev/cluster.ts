@@ -4,7 +4,7 @@ import type { Config } from '@raft/config';
 import { defaultEndpoint } from '../connection/endpoint.js';
 import type { ClusterKind, Running } from '../launcher/launch.js';
 import type { MemberProcess } from '../launcher/member-process.js';
-import { isObject } from '../launcher/members.js';
+import { isObject, loopbackLayout } from '../launcher/members.js';
 import { baseConfigOf, ProcessCluster, type ProcessClusterOptions } from '../launcher/process-cluster.js';
 
 export const endpointOf = ({ url }: MemberProcess): string => `${url}/consensus`;
@@ -46,14 +46,7 @@ class DevCluster extends ProcessCluster {
 export const devCluster: ClusterKind<DevCluster> = {
   format: 'raft-dev',
   defaultBase: Number(new URL(defaultEndpoint).port),
-  layout: (count, base) =>
-    Array.from({ length: count }, (_, i) => ({
-      id: `node-${i + 1}`,
-      host: '127.0.0.1',
-      httpPort: base + i,
-      adminPort: base + i,
-      raftPort: base + 100 + i,
-    })),
+  layout: loopbackLayout({ http: 0, admin: 0, raft: 100 }),
   create: (options) => new DevCluster(options),
   async writeAndRead(writer, reader, value) {
     const key = 'start-check';

@@ -15,6 +15,18 @@ export interface MemberConfig {
 /** The members of a cluster of `count` nodes whose ports are counted from `base`. */
 export type Layout = (count: number, base: number) => MemberConfig[];
 
+/** Members on this machine. The first has its ports at these offsets from the base, and each other one port higher. */
+export function loopbackLayout(offsets: Readonly<Record<'http' | 'raft' | 'admin', number>>): Layout {
+  return (count, base) =>
+    Array.from({ length: count }, (_, i) => ({
+      id: `node-${i + 1}`,
+      host: '127.0.0.1',
+      httpPort: base + offsets.http + i,
+      raftPort: base + offsets.raft + i,
+      adminPort: base + offsets.admin + i,
+    }));
+}
+
 export function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -21,7 +21,8 @@ export function conflictWithRecord(recorded: Profile, given: Profile, extendsMap
   if (recorded.module !== given.module && !mayBeSame && !(recorded.module === null && extendsMap)) {
     return `runs ${machineOf(recorded)}, but this process has ${machineOf(given)}`;
   }
-  if (!recorded.hasPeers) return null;
+  // A server's file is its whole configuration, so what the file leaves out is not forgotten.
+  if (!recorded.hasPeers || recorded.isServer || given.isServer) return null;
   if (isAlone(given)) return needsPeers;
   if (recorded.hasTls && !given.hasTls) return 'uses TLS, but this process does not';
   const lacksSecret = recorded.secretDigest !== null && given.secretDigest === null;

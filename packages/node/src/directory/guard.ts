@@ -3,76 +3,91 @@ import { RaftError, RaftNode } from '@raft/core';
 import { storeTypesIn } from '@raft/core/storage';
 import { type MemberSettings, sourcesOf } from '../member/sources.js';
 import { conflictWithRecord, isAlone, needsPeers } from './conflicts.js';
-import { type Profile, profileOf } from './profile.js';
-import { checkMachines, readRecord, recordFileOf, writeRecord } from './record.js';
+import { type Profile, profileOf, serverProfileOf } from './profile.js';
+import { checkMachines, readRecord, recordFileOf, rejection, writeRecord } from './record.js';
+
+type GuardedNode = Pick<ConfiguredNode, 'config' | 'access' | 'start'>;
+
+const nextSteps = {
+  application: 'Give the options of that member, or another dir',
+  server: 'Start the application that these data belong to, or choose another storage.path',
+};
 
 /** Starts a node only if its options match those recorded in its directory, and updates that record. */
 export class DirectoryGuard {
   readonly profile: Profile;
-  readonly #node: Pick<ConfiguredNode, 'config' | 'access' | 'start'>;
-  readonly #settings: MemberSettings;
+  readonly #dir: string;
+  readonly #node: GuardedNode;
+  /** Undefined for a server. */
+  readonly #settings: MemberSettings | undefined;
   readonly #warn: (message: string) => void;
 
-  constructor(
-    node: Pick<ConfiguredNode, 'config' | 'access' | 'start'>,
-    settings: MemberSettings,
-    warn: (message: string) => void,
-  ) {
+  constructor(node: GuardedNode, settings: MemberSettings | undefined, warn: (message: string) => void) {
     this.#node = node;
     this.#settings = settings;
     this.#warn = warn;
-    this.profile = profileOf(settings, node.config);
+    this.#dir = settings?.dir ?? node.config.storage.path;
+    this.profile = settings === undefined ? serverProfileOf(node.config) : profileOf(settings, node.config);
   }
 
   async start(): Promise<void> {
-    const { type, path } = this.#node.config.storage;
-    const isNew = this.#settings.hasOwn?.storage === true || (type !== 'postgres' && storeTypesIn(path).length === 0);
-    if (!isNew) await this.#check();
+    const isNew = this.#isNew();
+    await this.check();
     await this.#node.start();
     if (isNew) this.record();
   }
 
-  /**
-   * Writes the directory's record. Call it once the member has caught up, which proves that the settings fit its data
-   * and its cluster.
-   */
-  record(neededMachines: readonly string[] = []): void {
-    if (this.#settings.hasOwn?.storage === true || this.#node.config.storage.type === 'memory') return;
-    const { dir } = this.#settings;
-    try {
-      writeRecord(dir, { ...this.profile, neededMachines });
-    } catch (error) {
-      // Only warn, because a member must be able to start on a full disk.
-      this.#warn(
-        `cannot write ${recordFileOf(dir)}, so wrong options may go unnoticed: ${RaftError.from(error).message}`,
-      );
-    }
-  }
-
-  async #check(): Promise<void> {
-    const { dir } = this.#settings;
-    const rejection = (conflict: string, more = ''): RaftError =>
-      new RaftError(
-        'RAFT_INVALID_CONFIG',
-        `the member in ${dir} ${conflict}. Nothing was changed. Give the options of that member, or another dir${more}`,
-      );
-    checkMachines(this.#settings);
+  /** Rejects if this process must not run the directory's member. It writes nothing. */
+  async check(): Promise<void> {
+    if (this.#isNew() || !this.#hasDirectory()) return;
+    const dir = this.#dir;
+    const settings = this.#settings;
+    const nextStep = settings === undefined ? nextSteps.server : nextSteps.application;
+    const orOverride = `${nextStep}. If the change is intended, remove ${recordFileOf(dir)}, which holds no data`;
+    if (settings === undefined) checkMachines({ dir }, orOverride);
+    else checkMachines(settings);
     const recorded = readRecord(dir);
     const conflict = recorded && conflictWithRecord(recorded, this.profile, this.#node.access !== undefined);
-    if (conflict)
-      throw rejection(conflict, `. If the change is intended, remove ${recordFileOf(dir)}, which holds no data`);
+    if (conflict) throw rejection(dir, conflict, orOverride);
     const wasAlone = recorded !== undefined && isAlone(recorded);
-    if (isAlone(this.profile) && !wasAlone && (await this.#storedMembers()) > 1) throw rejection(needsPeers);
+    if (settings === undefined || wasAlone || !isAlone(this.profile)) return;
+    if ((await storedMembers(settings)) > 1) throw rejection(dir, needsPeers, nextStep);
   }
 
-  async #storedMembers(): Promise<number> {
-    const { storage } = await createStorage(await sourcesOf(this.#settings));
+  /**
+   * Writes the directory's record. For an existing store, call it once the member has caught up, which proves that the
+   * settings fit its data and its cluster.
+   */
+  record(neededMachines: readonly string[] = []): void {
+    if (!this.#hasDirectory() || this.#node.config.storage.type === 'memory') return;
     try {
-      return (await RaftNode.inspect(storage)).configuration.members.length;
+      writeRecord(this.#dir, { ...this.profile, neededMachines });
     } catch (error) {
-      if (RaftError.from(error).details.inUse === true) throw error;
-      // Leave any other error to the node, which repairs or reports it when it starts.
-      return 0;
+      // Only warn, because a member must be able to start on a full disk.
+      const { message } = RaftError.from(error);
+      this.#warn(`cannot write ${recordFileOf(this.#dir)}, so wrong options may go unnoticed: ${message}`);
     }
+  }
+
+  #isNew(): boolean {
+    const { type, path } = this.#node.config.storage;
+    return type !== 'postgres' && storeTypesIn(path).length === 0;
+  }
+
+  /** A server with its data elsewhere does not use `storage.path`, which may be read-only or another program's. */
+  #hasDirectory(): boolean {
+    if (this.#settings !== undefined) return this.#settings.hasOwn?.storage !== true;
+    return !['postgres', 'memory'].includes(this.#node.config.storage.type);
+  }
+}
+
+async function storedMembers(settings: MemberSettings): Promise<number> {
+  const { storage } = await createStorage(await sourcesOf(settings));
+  try {
+    return (await RaftNode.inspect(storage)).configuration.members.length;
+  } catch (error) {
+    if (RaftError.from(error).details.inUse === true) throw error;
+    // Leave any other error to the node, which repairs or reports it when it starts.
+    return 0;
   }
 }

@@ -28,6 +28,8 @@ export interface Profile {
   /** What the member serves if this process runs it. */
   readonly ports: readonly ('peers' | 'admin' | 'etcd')[];
   readonly isSilent: boolean;
+  /** True for `raft start` and the like, which have a configuration file and share their directory with no process. */
+  readonly isServer?: true;
 }
 
 /** A truncated hash: long enough to detect a mismatch, and too short to identify a secret. */
@@ -62,6 +64,11 @@ export function profileOf(settings: MemberSettings, config: ResolvedConfig): Pro
     ports: (['peers', 'admin', 'etcd'] as const).filter((port) => serves[port]),
     isSilent: config.observability.logging.level === 'silent',
   };
+}
+
+/** The fingerprint is empty, so that no process of `joinCluster` takes a server's record for its own profile. */
+export function serverProfileOf(config: ResolvedConfig): Profile {
+  return { ...profileOf({ dir: config.storage.path, hasLogger: false }, config), fingerprint: '', isServer: true };
 }
 
 /**

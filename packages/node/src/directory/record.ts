@@ -3,6 +3,7 @@
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RaftError } from '@raft/core';
+import type { MemberSettings } from '../member/sources.js';
 import type { Profile } from './profile.js';
 
 export const recordFileOf = (dir: string): string => join(dir, 'member.json');
@@ -27,15 +28,15 @@ export function writeRecord(dir: string, profile: Profile): void {
 }
 
 /** Throws if this process could not run the member, because it lacks one of the cluster's state machines. */
-export function checkMachines({
-  dir,
-  machines = [],
-}: {
-  readonly dir: string;
-  readonly machines?: readonly string[] | undefined;
-}): void {
+export function checkMachines(
+  { dir, machines = [] }: Pick<MemberSettings, 'dir' | 'machines'>,
+  nextStep = 'Give it in the option machines',
+): void {
   const missing = readRecord(dir)?.neededMachines?.find((name) => !machines.includes(name));
   if (missing === undefined) return;
-  const message = `the member in ${dir} runs the state machine '${missing}', but this process does not have it. Nothing was changed. Give it in the option machines`;
-  throw new RaftError('RAFT_INVALID_CONFIG', message);
+  throw rejection(dir, `runs the state machine '${missing}', but this process does not have it`, nextStep);
+}
+
+export function rejection(dir: string, conflict: string, nextStep: string): RaftError {
+  return new RaftError('RAFT_INVALID_CONFIG', `the member in ${dir} ${conflict}. Nothing was changed. ${nextStep}`);
 }

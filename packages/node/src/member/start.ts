@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type ConfiguredNode, type CreateNodeOptions, createNode } from '@raft/config';
-import { DirectoryGuard } from '../directory/guard.js';
+import type { ConfiguredNode, CreateNodeOptions } from '@raft/config';
 import type { Profile } from '../directory/profile.js';
 import { createMachine } from '../machines/code.js';
 import { MapWithMachines } from '../machines/map-with-machines.js';
 import type { LoadedMachine, Machines } from '../machines/source.js';
+import { createMember } from './create.js';
 import { type MemberSettings, sourcesOf } from './sources.js';
 import { untilCurrent } from './until-current.js';
 
@@ -28,11 +28,10 @@ export interface StartedMember {
  */
 const deployWithinMs = 3_000;
 
-/** Creates and starts a member. On failure, it closes everything before it rejects. */
+/** Starts the member of `joinCluster` or `startNode`. On failure, it closes everything before it rejects. */
 export async function startMember(
   settings: MemberSettings,
   parts: MemberParts,
-  warn: (message: string, isSilent: boolean) => void,
   beforeStart: (node: ConfiguredNode) => void = () => {},
 ): Promise<StartedMember> {
   const { stateMachine: _, machines: __, ...others } = parts;
@@ -41,20 +40,12 @@ export async function startMember(
   const combined = machine.stateMachine instanceof MapWithMachines ? machine.stateMachine : undefined;
   const { bootstrapExpect } = settings;
   const founding = parts.discovery && bootstrapExpect !== undefined && { bootstrapExpect };
-  const node = await createNode<unknown>(sources, { ...others, ...machine, ...founding, checkFiles: 'error' });
-  const report = (message: string): void => warn(message, node.config.observability.logging.level === 'silent');
-  const guard = new DirectoryGuard(node, settings, report);
-  if (guard.profile.module !== null) node.machineCode.declare(guard.profile.module);
+  const { node, guard, warn, start } = await createMember(sources, { ...others, ...machine, ...founding }, settings);
   beforeStart(node);
-  try {
-    await guard.start();
-  } catch (error) {
-    await node.stop({ graceful: false });
-    throw error;
-  }
+  await start();
   const record = (): void => guard.record(Object.keys(combined?.versions ?? {}));
   async function current(signal: AbortSignal | undefined): Promise<void> {
-    await untilCurrent(node, report, signal);
+    await untilCurrent(node, warn, signal);
     await node.confirmState().catch((error: unknown) => Promise.reject(node.failure ?? error));
     record();
     if (combined !== undefined) combined.onVersions = record;

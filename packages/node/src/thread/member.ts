@@ -160,14 +160,9 @@ export class Member implements OwnMember {
   async #start(): Promise<StartedMember & { readonly sharedCode: SharedCode }> {
     const logging = this.#logger === undefined ? { logTo: standardError } : { logger: this.#logger };
     let sharedCode!: SharedCode;
-    const started = await startMember(
-      this.#plan,
-      { ...this.#parts, ...logging },
-      (why, isSilent) => this.#warn(why, isSilent),
-      (node) => {
-        sharedCode = new SharedCode(node, this.#isTakeover);
-      },
-    );
+    const started = await startMember(this.#plan, { ...this.#parts, ...logging }, (node) => {
+      sharedCode = new SharedCode(node, this.#isTakeover);
+    });
     return { ...started, sharedCode };
   }
 
@@ -183,10 +178,10 @@ export class Member implements OwnMember {
     this.#tell(outcome);
   }
 
-  #warn(message: string, isSilent = this.#isSilent): void {
+  #warn(message: string): void {
     try {
       if (this.#logger !== undefined) this.#logger.warn({}, message);
-      else if (!isSilent) standardError.write(`${message}\n`);
+      else if (!this.#isSilent) standardError.write(`${message}\n`);
     } catch {
       // A closed or full pipe must not stop the member.
     }

@@ -1,0 +1,6 @@
+/**
+ * What the CLI and the example application need of this package beyond its public API.
+ * @internal
+ * @module
+ */
+export { createMember, type GuardedMember } from './member/create.js';
