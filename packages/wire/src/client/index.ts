@@ -15,6 +15,7 @@ export {
   type OperationRoute,
 } from './admin-operations.js';
 export { decodeBinaryFrame, encodeBinaryFrame, isBinaryFrame } from './binary-frame.js';
+export { type ServiceCallName, serviceCalls } from './frozen.js';
 export {
   type ApplyFields,
   type ClientMessage,
@@ -25,5 +26,4 @@ export {
   type ReadFields,
   type WatchFields,
 } from './messages.js';
-export { type ServiceCallName, serviceCalls } from './released.js';
 export { decodeValue, encodeBytes, encodeProperty, encodeValue, type WireValue } from './values.js';
