@@ -9,7 +9,7 @@ export function flagsOfProcess(): Flag[] {
   return [fromVariable.map(unquoted), process.execArgv].flatMap(flagsIn);
 }
 
-/** Node takes no separate value that starts with a dash, so it need not be known which flags have one. */
+/** A flag's separate value never starts with a dash, so no list of the flags that take a value is needed. */
 function flagsIn(words: readonly string[]): Flag[] {
   return words.flatMap((word, i): Flag[] => {
     if (!/^--?[^-]/.test(word)) return [];
@@ -25,8 +25,8 @@ const wordsOf = ([name, value]: Flag): string[] =>
   value === undefined ? [name] : name.startsWith('--') ? [`${name}=${value}`] : [name, value];
 
 /**
- * Calls `start` with the flags that a worker accepts. It rejects those that hold for the whole process anyway, such as
- * V8's. Node has no list of them, but names them in its error.
+ * Calls `start` with the flags that a worker accepts. A worker rejects process-wide flags, such as V8's. Node has no
+ * list of those, but names them in its error, so the call is repeated without them.
  */
 export function withAcceptedFlags<T>(flags: readonly Flag[], start: (execArgv: string[]) => T): T {
   try {

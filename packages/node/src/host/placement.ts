@@ -29,8 +29,8 @@ export async function placeMember(
     const file = threadFile();
     if (file === undefined) throw new RaftError('RAFT_INVALID_CONFIG', bundlerAdvice);
     const locations = await mapMachines(loaded, ({ location }) => location!);
-    // A `stateMachine` may need a preload, as it got them all in 0.2.0. But one that cannot run twice, because it
-    // opens a port for example, must not prevent the start.
+    // A `stateMachine` may depend on the process's preloads, so the first attempt runs them. A preload that cannot run
+    // twice, because it opens a port for example, must not prevent the start, so the second attempt omits them.
     for (const runsPreloads of loaded.stateMachine !== undefined && hasOtherPreloads() ? [true, false] : [false]) {
       const thread = new Thread({ ...common, runs: file, locations, runsPreloads });
       await thread.online();
@@ -58,14 +58,17 @@ async function obstacleOf(machines: readonly LoadedMachine[], demandsThread: boo
     if (location === undefined)
       return `a state machine is given as an object, or is in the application's entry file. Give a definition \`module: import.meta.url\`, or give its URL. ${ownModuleAdvice}`;
     const file = await applicationFileOf(location.url);
-    // A module may import a function that joins, and not call it. Only its author knows, and says so with `thread: true`.
+    // A module may import code that calls `joinCluster` without running it. `thread: true` asserts that this is so.
     if (file === undefined || (demandsThread && (await isExported(location, made)))) continue;
     return `a thread that imports ${location.url} could start the application again, since ${file} uses joinCluster. ${ownModuleAdvice}`;
   }
   return undefined;
 }
 
-/** Ends the recursion if an application was not recognised, for example because it joins through another package. */
+/**
+ * Throws if `joinCluster` is called in a member's thread, which would otherwise start threads without end. That happens
+ * if a state machine's module contains the application and `applicationFileOf` has missed it.
+ */
 export function rejectInMemberThread(): void {
   if (!('hostAliveAt' in Object(workerData))) return;
   const message = `the module of a state machine has called joinCluster in the member's thread, so it contains the application. ${ownModuleAdvice}`;

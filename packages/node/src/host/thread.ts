@@ -31,7 +31,7 @@ interface Events {
 export interface ThreadOptions extends Pick<ThreadData, 'plan' | 'maxStallMs' | 'locations'> {
   /** The thread's entry file, or the parts of a member that runs in this event loop instead. */
   readonly runs: string | MemberParts;
-  /** Whether the thread runs all of the process's preloads. If it then ends before it is online, that is a `loadError`. */
+  /** Whether the thread runs all of the process's preloads. If so, an exit before it is online counts as a `loadError`. */
   readonly runsPreloads?: boolean;
   readonly logger: Logger | undefined;
   /** The thread or its member has ended by itself, with this error if it has failed. */

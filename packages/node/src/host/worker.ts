@@ -10,7 +10,7 @@ const preloads = /^(-r|--require|--import|--(experimental-)?loader)$/;
 const conditions = /^(-C|--conditions)$/;
 /**
  * The flags that say which program runs and how. With them the thread would not run its own file, would wait for a
- * debugger, or would read again a file whose variables it inherits.
+ * debugger, or would read an `--env-file` again, whose variables it inherits anyway.
  */
 const ofMainProgram =
   /^(-(e|p|pe|c|i)|--(eval|print|check|interactive|input-type|entry-url|run|(test|watch|inspect|debug|env-file)(-.*)?))$/;

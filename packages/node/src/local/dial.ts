@@ -13,7 +13,7 @@ export interface OwnMember {
   contend(): void;
   /** Prepares a takeover, and resolves to whether this process is willing to run the member. */
   prepare?(): Promise<boolean>;
-  /** Gets the reason why another process does not answer yet, or null if no process listens. */
+  /** Called with the reason why the member's process does not respond yet, or with null if no process listens. */
   waitsFor?(why: string | null): void;
 }
 

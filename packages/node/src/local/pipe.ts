@@ -3,8 +3,8 @@
  * Node cannot set a pipe's access list. So each side proves that it can read the directory before anything else is
  * sent: the client sends its key, and the member responds with its own.
  *
- * The keys and the name are new for every listener. Whoever takes the name after the member has ended learns only a
- * client key that nothing accepts any more.
+ * The keys and the name are new for every listener. A program that takes the name after the member has ended learns
+ * only a client key that is no longer valid.
  */
 import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
 import { once } from 'node:events';

@@ -5,7 +5,8 @@ import type { ClientServer, ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 
 /**
- * A larger frame counts towards the member's budget until the client has read it, since a blocked client reads nothing.
+ * A frame above this length counts towards the member's budget until the client confirms it. Otherwise the frames for
+ * a blocked client would pile up without a limit.
  */
 const smallLength = 8 * 1024;
 

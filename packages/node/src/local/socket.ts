@@ -31,7 +31,7 @@ export interface Hello {
   readonly primary?: number;
   /** The client has used this directory's member before. */
   readonly wasServed?: boolean;
-  /** Set by the `raft` command, which has no options to agree on. */
+  /** Which service the `raft` command wants. It never runs the member, so its options are not compared. */
   readonly visit?: 'admin' | 'map';
 }
 
@@ -50,7 +50,7 @@ export type Notice =
 /** A client's socket, which can be written to at once. */
 export interface Dialed {
   readonly socket: Socket;
-  /** Whether the member was reached. What the socket receives before that is not a frame. */
+  /** Whether the member was reached. Bytes that arrive earlier belong to the key exchange of Windows. */
   readonly established: Promise<boolean>;
 }
 

@@ -13,7 +13,10 @@ const typeImportsAndComments = /^[ \t]*(?:(?:im|ex)port\s+type\s[^;'"=]*['"][^'"
 /** How long a module that may be waiting for `joinCluster` gets to finish loading. */
 const loadWithinMs = 5_000;
 
-/** The package stays outside of a bundle, so its name and its export survive minification. Its scope may be renamed. */
+/**
+ * Whether a module's text uses `joinCluster`. Bundles keep this package external, so both names survive minification.
+ * Any scope matches, because the packages may be installed under another one.
+ */
 const joins = (text: string): boolean => /["'`]@[\w.-]+\/node["'`]/.test(text) && /\bjoinCluster\b/.test(text);
 
 /**

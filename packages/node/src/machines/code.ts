@@ -26,8 +26,9 @@ export function createMachine(loaded: Machines<LoadedMachine>): Promise<StateMac
 }
 
 /**
- * Undefined if that takes an instance which may open files, as only the process that runs the member may do: that of a
- * function, or of a persistent class.
+ * The versions and commands that these state machines support. Finding them takes an instance of each. For a
+ * `stateMachine` that is a function or a persistent class, the result is undefined: its instance may open files, which
+ * only the process that runs the member may do.
  */
 export async function codeOf(loaded: Machines<LoadedMachine>): Promise<MachineCode | undefined> {
   const isHarmless = ({ made }: LoadedMachine): boolean =>

@@ -63,7 +63,7 @@ export class HostedMachine {
     this.#called = called;
   }
 
-  /** Whether nothing can happen to its state before its first command. A migration may ask for a wake-up. */
+  /** True if it can start with its first command, because it needs no wake-up before that. A migration could schedule one. */
   get isLazy(): boolean {
     const { machine } = this;
     return machine.nextWakeTime === undefined || (this.supported === 1 && machine.nextWakeTime() === undefined);
@@ -173,7 +173,7 @@ export class HostedMachine {
   }
 }
 
-/** Chunk by chunk, because the stream may reuse its buffer. */
+/** Reads a stream into one buffer. Each chunk is copied, because the stream may reuse its memory. */
 async function copyOf(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
   const chunks: Buffer[] = [];
   for await (const chunk of stream) chunks.push(Buffer.from(chunk));

@@ -22,8 +22,8 @@ const firstMapVersion = 4;
  * The map and other state machines, on one log.
  *
  * Invariant: until the log gives a state machine a version, this behaves exactly as it would without that one, in its
- * results, digests and snapshots. So members with and without it can run side by side during a deploy. That happens just
- * before its first command, so until then the deploy can also be rolled back.
+ * results, digests and snapshots. So members with and without it can run side by side during a deploy. A state machine
+ * normally gets its version just before its first command, so until then the deploy can also be rolled back.
  */
 export class MapWithMachines implements StateMachine {
   readonly map = new KvStateMachine();
@@ -169,7 +169,7 @@ export class MapWithMachines implements StateMachine {
     return target !== undefined && (target.version > 0 || target.startVersion > 0) ? target : undefined;
   }
 
-  /** Takes the words of two digests. If only the map's differs, the application's code is not the cause. */
+  /** The names of the state machines whose parts of two digests differ. The first part is the map's, and is ignored. */
   #differing([, ...ours]: readonly string[], [, ...theirs]: readonly string[]): string[] {
     const names = this.#active.map(({ name }) => name);
     // A state machine's own digest may have spaces too.
@@ -188,7 +188,7 @@ export class MapWithMachines implements StateMachine {
 const wakeTimeOf = (machine: Pick<StateMachine, 'nextWakeTime'>): number =>
   machine.nextWakeTime?.() ?? Number.POSITIVE_INFINITY;
 
-/** By name, leaving out the state machines without a value. */
+/** Maps each state machine's name to the result of `read`, and omits those for which it is undefined. */
 function tableOf<T>(
   machines: readonly HostedMachine[],
   read: (one: HostedMachine) => T | undefined,

@@ -1,6 +1,6 @@
 /**
- * The error for a call of a state machine that is not deployed everywhere. A member that has it holds back such commands
- * itself. This is for queries, and for members that lack it.
+ * The error for a call of a state machine that is not deployed everywhere. A member that has the state machine
+ * checks its commands itself. This file covers queries, and calls through members that lack the state machine.
  */
 import { type ClusterInfo, type NodeInfo, RaftError } from '@raft/core';
 import { notDeployed } from './messages.js';
@@ -29,7 +29,10 @@ export function clusterAsker(clusterInfo: (options: { readonly timeoutMs: number
  */
 const unknownToMap = /a (?:command's type must be set|query's type must be get|watch has no field 'type')/;
 
-/** Returns any other error as it is. */
+/**
+ * Turns the rejection of a call for an undeployed state machine into an error that names the members to upgrade. Any
+ * other error is returned unchanged.
+ */
 export async function explained(error: unknown, name: string, ask?: AskCluster): Promise<unknown> {
   if (!(error instanceof RaftError)) return error;
   const isUnknown = unknownToMap.test(error.message);

@@ -23,7 +23,7 @@ export interface MemberSettings {
 /** The name of the member of a cluster of one. */
 export const loneId = 'a';
 
-/** The configuration that the settings stand for, in layers. */
+/** Translates the settings into configuration sources. A later source overrides an earlier one. */
 export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[]> {
   const { id, peers, config } = settings;
   const sources = config === undefined ? [baseOf(settings)] : [baseOf(settings), config as ConfigSource];

@@ -14,7 +14,8 @@ export interface MemberSpans {
     | (SpanEnd & { readonly name: string; readonly startTime: number; readonly endTime: number });
 }
 
-// The API ignores an SDK that was registered through an older minor version, so package.json asks for the oldest.
+// The API ignores an SDK that was registered through an older minor version, so package.json asks for the oldest
+// version of the API.
 let modules:
   | Promise<[typeof import('@raft/observability'), { default: Pick<typeof import('@opentelemetry/api'), 'trace'> }]>
   | undefined;

@@ -28,7 +28,8 @@ export async function startMember(time: VirtualTime, stateMachine: MapWithMachin
     snapshotIntervalMs: 0,
   });
   await time.through(member.start());
-  // There is no deploy to roll back, and an entry before a test's first command would surprise it.
+  // Start the state machines now. A test has no deploy to roll back, and does not expect an extra entry before its first
+  // command.
   const names = Object.keys(member.machineCode.own.parts ?? {});
   member.machineCode.want(names);
   const hasStarted = (): boolean => names.every((name) => name in stateMachine.versions);

@@ -7,9 +7,9 @@ import type { SharedTime, ToThread } from './protocol.js';
 
 export type Renew = Extract<ToThread, { type: 'renew' }>;
 
-/** How long after a request the thread reads the slots. */
+/** The delay between the request for a scan and the scan of the slots. */
 export const scanAfterMs = 100;
-/** A shorter lease is due for renewal too soon after that. */
+/** A lease with a shorter TTL is sent in a message, because its first renewal cannot wait for a scan. */
 const leastTtlMs = 20 * scanAfterMs;
 const slotCount = 1_024;
 
@@ -63,7 +63,7 @@ export class LeaseOffers {
 
 /** The thread's side: takes every lease that is offered. Call `free` when the application has said to forget it. */
 export function* takeOffers(cells: BigInt64Array): Generator<Renew & { free(): void }> {
-  // First, so that an offer that this scan misses asks for another.
+  // Clear the request before the scan, so that an offer which this scan misses requests another scan.
   Atomics.store(cells, scanCell, 0n);
   for (let at = 0; at < scanCell; at += cellsPerSlot) {
     const ticket = Atomics.load(cells, at + cell.ticket);

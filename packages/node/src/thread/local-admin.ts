@@ -30,7 +30,7 @@ export class LocalAdmin {
       const { adminServer } = await import('@raft/admin-http');
       if (socket.destroyed) return;
       this.#server ??= adminServer(node, {
-        // The timeout guards against strangers, and here would only count the time for which this thread is busy.
+        // Only trusted clients reach this socket, and the default timeout could expire while this thread is busy.
         headersTimeoutMs: 60_000,
         reword: forOperators,
         metrics: (accept) => node.metricsOnDemand(accept),

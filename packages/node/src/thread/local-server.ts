@@ -26,7 +26,7 @@ export class LocalServer {
   /** The connections that wait until the member has caught up with its cluster; null afterwards. */
   #waiting: Set<() => void> | null = new Set();
   #removeFile = (): void => {};
-  /** The connections that end from now on are of processes that still share the directory. */
+  /** Once it is set, a closed connection does not mean that its process has left, so that process's code still counts. */
   #isClosed = false;
   readonly #node: ConfiguredNode;
   readonly #plan: MemberPlan;

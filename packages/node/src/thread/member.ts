@@ -65,7 +65,7 @@ export class Member implements OwnMember {
     return profileOf(this.#plan, (await loadConfig(await sourcesOf(this.#plan))).config);
   }
 
-  /** Gets ready to take the member over, at any later time. */
+  /** Loads the modules that a takeover needs, so that this process can take the member over at any later time. */
   async prepare(): Promise<boolean> {
     if (this.#node !== undefined) return true;
     this.#isTakeover = true;

@@ -3,11 +3,14 @@ import type { RaftNode } from '@raft/core';
 import type { MachineCode } from '@raft/core/internal';
 import type { Hello } from '../local/socket.js';
 
-/** The other processes dial every 50 ms. This is how long a member waits for them before it serves, and before a version rises. */
+/**
+ * The time that the other processes need to reconnect after a takeover; they dial every 50 ms. The member waits `usual`
+ * before it serves, and `most` before it lets a version rise.
+ */
 const reconnectMs = { usual: 100, most: 1_000 };
 
 /**
- * Keeps a member to what every process of its directory can apply. Any of them may have to take it over, so during a reload
+ * Limits a member to what every process of its directory can apply. Any of them may have to take it over, so during a reload
  * no version rises and no new command enters the log until the last process with the old code has gone.
  */
 export class SharedCode {
@@ -22,7 +25,10 @@ export class SharedCode {
     this.#update();
   }
 
-  /** Call once the other processes can connect. Resolves when they usually have, if a command could depend on it. */
+  /**
+   * Call it once the socket listens. After a takeover, it waits for the other processes to reconnect if the state
+   * machines list their commands, because only the commands that all processes have are accepted.
+   */
   async listening(): Promise<void> {
     if (!this.#isSettling) return;
     setTimeout(() => {
@@ -43,7 +49,7 @@ export class SharedCode {
     if (this.#others.delete(connection)) this.#update();
   }
 
-  /** For a process that does not state its code. Before 0.3.0 it has no profile either. */
+  /** Guesses what a process can apply if its hello does not say. A process of 0.2.0 sends no profile either. */
   #assumedCode({ hasStateMachine, profile, code }: Hello): MachineCode {
     // A process of this release sends null if it cannot tell, and must not hold the version back for ever.
     if (code === null) return this.#code.own;
