@@ -1,9 +1,9 @@
 // The internal exports of 0.3.0 and earlier. Released packages import them with open ranges, so none may change. Add none.
 
 export type { Gate } from './contracts/gate.js';
+export type { JobFigures, QueueFigures, ScheduleFigures } from './contracts/job-figures.js';
 export { toLogger } from './contracts/logger.js';
 export type { ClockContext, MachineHooks, PartVersions, VersionedParts } from './contracts/machine-hooks.js';
-export type { JobFigures, QueueFigures, ScheduleFigures } from './contracts/released-hooks.js';
 export type { StateAccess, StatePrincipal } from './contracts/state-access.js';
 export { startStream } from './disk/snapshot-format.js';
 export { birthOf } from './log/origin.js';

@@ -17,7 +17,7 @@ import { applyAccess, isRequestAs } from './access/requests.js';
 import type { KvPrincipal } from './access/types.js';
 import { isObject, type Problem } from './checks/fields.js';
 import { checkOptions } from './checks/options.js';
-import { ReleasedHooks } from './compat/released-hooks.js';
+import { HookForwarders } from './compat/hook-forwarders.js';
 import type { Moment } from './engine/lease-times.js';
 import { atOnce, type Sliced } from './engine/operations.js';
 import { applyEtcd } from './etcd/commands.js';
@@ -53,7 +53,7 @@ const notUpgraded = (version: number): string =>
  *
  * Values are stored as immutable text, so callers never hold a reference into the state.
  */
-export class KvStateMachine extends ReleasedHooks implements StateMachine<KvCommand, KvResult, KvQuery, KvAnswer> {
+export class KvStateMachine extends HookForwarders implements StateMachine<KvCommand, KvResult, KvQuery, KvAnswer> {
   /**
    * Version 2 adds transactions, leases, byte values, and history in snapshots. Version 3 adds the limits, the quota,
    * queues and users. Version 4 counts downtime, and makes a push pay for its job's failure. Version 5 adds suspect

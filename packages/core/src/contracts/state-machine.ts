@@ -1,6 +1,6 @@
 import type { EntryContext } from './entry-context.js';
+import type { HookMethods } from './hook-methods.js';
 import type { MachineHooks } from './machine-hooks.js';
-import type { ReleasedHooks } from './released-hooks.js';
 
 export type { EntryContext } from './entry-context.js';
 export type { Attachment } from './machine-hooks.js';
@@ -55,7 +55,7 @@ export interface Watcher<E = unknown> {
  * `apply` must be deterministic, depending only on the entry and the state: no clock, no randomness, and no I/O whose
  * result may differ between nodes.
  */
-export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown> extends ReleasedHooks<C> {
+export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown> extends HookMethods<C> {
   /**
    * Changes the state and returns the caller's result. Throw `CommandRejected` to reject a command deterministically:
    * it counts as applied and the caller gets `RAFT_COMMAND_REJECTED`. Any other throw stops the node with

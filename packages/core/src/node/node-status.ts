@@ -7,7 +7,7 @@ import type { CallOptions, ClusterInfo, NodeState, SnapshotInfo, Stats } from '.
 import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
-import type { JobFigures } from '../contracts/released-hooks.js';
+import type { JobFigures } from '../contracts/job-figures.js';
 import type { StateAccess } from '../contracts/state-access.js';
 import type { TransportStats } from '../contracts/transport.js';
 import { healthStatus } from './health/status.js';

@@ -1,5 +1,5 @@
+import { hooksOf } from '../../contracts/hook-methods.js';
 import type { CommandTypes, MachineCode, MachineHooks, PartVersions } from '../../contracts/machine-hooks.js';
-import { hooksOf } from '../../contracts/released-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
 import { applicationVersionOf } from './application-version.js';
 

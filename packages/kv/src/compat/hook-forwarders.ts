@@ -3,9 +3,10 @@ import type { KvQueueStatus } from '../recipes/queue/types.js';
 import type { KvCommand } from '../types.js';
 
 /**
- * Release 0.2 had the hooks on `KvStateMachine` itself, and a state machine that wraps it may pass them on one by one.
+ * Methods that forward to `raftHooks`. Release 0.2 had the hooks on `KvStateMachine` itself, and a state machine that
+ * wraps it may still pass them on one by one.
  */
-export abstract class ReleasedHooks {
+export abstract class HookForwarders {
   abstract readonly raftHooks: MachineHooks<KvCommand>;
 
   /** @internal */
