@@ -1,6 +1,6 @@
 /**
- * The text of a rejection is the result of a logged command. Members store it in their sessions and compare it, so it keeps
- * the paths that the manual's pages had when it was released. This gives a message the paths of today.
+ * Updates the manual's paths in the text of a rejection. That text is the result of a logged command, which members
+ * cache and compare, so it keeps the paths that the pages had when it was released.
  */
 export function withCurrentPaths(problem: string): string {
   return problem

@@ -24,7 +24,7 @@ const resultBudget = { share: 1 / 8, leastBytes: 2 * 1024 * 1024 };
  * Long errors and worker names are truncated once the map exceeds this share of its quota, so that they never fill it.
  */
 const detailsShare = 3 / 4;
-/** What is kept of an error in a full map, once the claims and failures of jobs exceed the size of `reserve`. */
+/** A full map truncates a job's error to this length once `Account.deliveries` exceeds `reserve`. */
 const briefErrorBytes = 32;
 /** The budget for the claims of all queues while the map is full, and about what one claim takes. */
 const claimBudget = { share: 1 / 8, leastBytes: 4 * 1024 * 1024, bytesEach: 500 };
@@ -74,8 +74,8 @@ export class Account {
 }
 
 /**
- * The sizes at which the map is full, or was first found above this quota. From application version 5, the reserve for
- * running jobs counts from here. Replicated state.
+ * The baseline of the reserve for running jobs, from application version 5: the sizes at which the map reaches this
+ * quota, or the sizes that it had when it was first found above it. It is replicated state.
  */
 export type FullMark = readonly [quotaBytes: number, data: number, recipes: number];
 
@@ -142,7 +142,8 @@ export class MapQuota implements Quota {
     const { data, locks, recipes, deliveries } = this.#before;
     const bytes = this.#keptBefore();
     if (this.#keptBytes() <= settings.quotaBytes + this.#jobReserveBytes) return;
-    // Room that deliveries give back is not for new jobs, which could fail in turn and grow the map without a bound.
+    // Admit a command that does not grow the map. Bytes that `deliveries` frees do not count: new jobs could fill them,
+    // fail in turn, and so grow the map without a bound.
     if (this.#keptBytes() - account.deliveries <= bytes - deliveries) return;
     const locksFit = this.#lockBytes() <= locks || this.#fitsReserve(this.#lockBytes(), this.#reserveBytes());
     const othersFit =
@@ -210,7 +211,10 @@ export class MapQuota implements Quota {
     return kept;
   }
 
-  /** The mark stays while the map is above one quota, so that the reserve cannot be used twice. */
+  /**
+   * Updates `fullMark`. It is left unchanged while the map stays above the same quota, so that the reserve cannot be
+   * used twice.
+   */
   #mark(): void {
     const parts = this.#parts;
     const { quotaBytes } = parts.settings;

@@ -225,7 +225,10 @@ export class Planner {
     return now + repeatMs;
   }
 
-  /** Plans for a stored `tick` that is ahead of this instance's clock: tries to open a gap, or else waits. */
+  /**
+   * Plans for a stored `tick` that is ahead of this instance's clock. It tries to open the gap that contains the
+   * current time (see `gaps.ts`), and otherwise waits.
+   */
   async #stand({ stored, state, isOwn, now, floor }: Place, known: Gap | undefined, reading: Reading): Promise<Plan> {
     const { schedule, reporter, prefix } = this.#setup;
     const gap = known ?? (await this.#unrecordedGap(stored, state, now, reading));

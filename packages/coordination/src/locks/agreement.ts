@@ -22,11 +22,12 @@ export function isEmpty(prefix: string): KvCondition<never> {
 }
 
 /**
- * The condition to try next, from the results of `surveyOf`. Throws if the line has another number of permits.
+ * Chooses the condition for the next attempt to join, from the results of `surveyOf`. It must prove that the line is
+ * empty or uses the same number of permits. Throws if the line uses another number.
  *
- * Each contender keeps a key under `markers`, a prefix that includes its number. Their count remains a proof however
- * fast the contenders come and go. Those of earlier releases have no marker, so the proof is then that one of their
- * keys still exists.
+ * Each contender keeps a key under `markers`, a prefix that includes its number of permits. The condition that a marker
+ * exists stays true however fast contenders come and go. Contenders of earlier releases have no marker, so the
+ * condition is then that one of their keys still exists.
  */
 export function nextProof(
   { prefix, permits, markers }: { readonly prefix: string; readonly permits: number; readonly markers: string },

@@ -68,8 +68,8 @@ export async function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSig
 }
 
 /**
- * Makes a contender that has joined the line the holder, or else revokes its lease. `wait` resolves to a revision that
- * shows its turn; without it, the turn has come.
+ * Waits until a contender that has joined the line holds the lock. If that fails, it revokes the lease, which leaves
+ * the line. `wait` resolves to a revision at which the contender holds; without `wait`, it holds already.
  */
 export async function contend(
   kv: Kv,
@@ -82,6 +82,7 @@ export async function contend(
     using scope = wait && new Scope(signal, lease.signal);
     const index = scope === undefined ? own.version : await wait!(scope.signal);
     signal?.throwIfAborted();
+    // The lease may have run out while the process was paused, before its signal could abort.
     if (!lease.isHeld()) throw lease.signal.reason;
     return hold(kv, lease, own, index);
   } catch (error) {
@@ -182,7 +183,7 @@ function hold(kv: Kv, lease: OwnLease, { key, version, sequence: token }: Append
   };
 }
 
-/** A lease that cannot be revoked now is no longer renewed, and ends by itself. */
+/** Revokes a lease, and ignores transient errors. The lease is no longer renewed, so it expires anyway. */
 export async function revokeQuietly(lease: KvRenewedLease): Promise<void> {
   try {
     await lease.revoke();

@@ -36,10 +36,12 @@ export interface Holder {
 }
 
 const maxResultBytes = 256 * 1024;
-/** The steps of a command that an acknowledgement keeps for itself. */
+/** How many of a command's steps are reserved for the acknowledgement itself. */
 const ownSteps = 3;
 const leastSnoozeMs = 50;
-/** A shutdown this soon after the start of a run may be the job's doing, so the map allows fewer of them. */
+/**
+ * A shutdown this soon after the start of a run may have been caused by the job, so the map tolerates fewer of them.
+ */
 const earlyMs = 10_000;
 
 /** One delivery of a job, for its worker. */

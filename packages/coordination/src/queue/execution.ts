@@ -98,7 +98,10 @@ export class JobExecution<T> {
     else if (cause === 'timeout' || cause === 'removed') this.#after(this.#graceMs, () => this.#cutOff?.(reason));
   }
 
-  /** The job has come to this worker again, and its new run waits for this one, but only for the grace period. */
+  /**
+   * Call when the job was delivered to this worker again. The new run waits for this one, so this one is cut off after
+   * the grace period.
+   */
   supersede(): void {
     this.#after(this.#graceMs, () => {
       const reason = new RaftError('RAFT_LEASE_EXPIRED', 'the job was delivered again, and this run did not end');

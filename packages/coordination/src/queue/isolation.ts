@@ -4,8 +4,8 @@ import type { KvQueueResult } from '@raft/kv';
 import type { Kv } from '../keys.js';
 
 /**
- * How long a suspect keeps the others of its process waiting, so that a long one does not do so for hours. Each stall
- * after the second multiplies it by ten.
+ * The longest time for which a running suspect blocks the other suspects of its process. Without a limit, a long job
+ * would block them for hours. Each stall after the second multiplies it by ten.
  */
 const turnMs = 60_000;
 
@@ -30,12 +30,18 @@ export class Isolation {
     this.#turn.listeners.add(onFree);
   }
 
-  /** The map does not wake a worker for a suspect that it has passed. */
+  /**
+   * True if the worker must claim without being woken: it has skipped a suspect and may now run one. The map does not
+   * wake a worker twice for the same suspect.
+   */
   get mustClaim(): boolean {
     return this.#hasPassed && !this.#turn.isTaken;
   }
 
-  /** What the next claim does at a suspect. Call `end()` when its jobs have started. */
+  /**
+   * Whether the next claim skips suspects or takes one. Taking one reserves the process's turn, so call `end()` once
+   * the claimed jobs have started.
+   */
   nextClaim(): 'pass' | 'one' {
     if (!this.#sawSuspect || this.#turn.isTaken) return 'pass';
     [this.#turn.isTaken, this.#held] = [true, {}];
@@ -53,7 +59,10 @@ export class Isolation {
     this.#held = { execution, timer: this.#kv.clock.setTimer(() => this.end(execution), limitMs) };
   }
 
-  /** Passes the turn on if this execution has it, or without an argument if the claim has started no suspect. */
+  /**
+   * Releases the process's turn if `execution` has it. Without an argument, releases a turn that was reserved for a
+   * claim that started no suspect.
+   */
   end(execution?: object): void {
     if (this.#held === undefined || this.#held.execution !== execution) return;
     this.#held.timer?.cancel();

@@ -21,7 +21,8 @@ export async function readNewest<A>(kv: Kv, page: PageRequest, options: ReadOpti
     return (await kv.commands.readQueue<A>({ read: 'newest', ...page, state }, options)).value;
   } catch (cause) {
     if (!mayBeTooOld(cause)) throw cause;
-    // The member's release decides, not the application version. If the default order fails too, that error is the cause.
+    // This read depends on the member's release, and not on the application version. Try the default order: if that
+    // fails too, its error is the real cause.
     await readQueue(kv, 'list', { read: 'jobs', ...page, limit: 1 }, options);
     const message = 'this member cannot list jobs newest first. Upgrade @raft/kv on it, or list in the default order';
     throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { cause });

@@ -22,7 +22,7 @@ interface HeldPush {
 /** A larger command would save little more. It has fewer steps than the 1,000 of a transaction. */
 const maxBatchBytes = 64 * 1024;
 const bytesPerStep = 100;
-/** A larger push gains less from sharing than its copy costs. */
+/** A larger push is sent alone, because copying it for a batch would cost more than batching saves. */
 const maxPushBytes = 8 * 1024;
 /** How long pushes wait for an answer that a batch depends on. Then they are sent without it. */
 const maxHoldMs = 1_000;

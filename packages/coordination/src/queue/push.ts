@@ -64,7 +64,10 @@ export function sizeOf(value: unknown): number {
   return isUint8Array(value) ? Math.ceil((value.length * 4) / 3) : Buffer.byteLength(JSON.stringify(value) ?? '');
 }
 
-/** A signal, a timeout, a session or a trace applies to a whole command, so a push that has one shares none. */
+/**
+ * Batches the push with others if it can. A signal, timeout, session or trace applies to a whole command, so a push
+ * that has one is sent alone.
+ */
 export function pushOne(api: QueueApi, step: Step, call?: ApplyOptions): Promise<string> {
   const hasOptions = call !== undefined && Object.values(call).some((option) => (option ?? null) !== null);
   const needsOwnCommand = hasOptions || traceOf(api) !== undefined || firstProbe(api) !== undefined;

@@ -26,7 +26,10 @@ export function reporterOf<J extends { readonly id: string }>(
   return (error, job) => void (async () => (onError ?? warn)(error, job))().catch((thrown) => warn(thrown, job));
 }
 
-/** Follows the counts in the results of claims, and reports at most once an hour that they have grown. */
+/**
+ * Returns a function that takes the eviction counts from the result of each claim. It reports when they have grown, at
+ * most once an hour.
+ */
 export function evictionReporterOf(api: QueueApi, report: (error: unknown) => void): (counts?: KvEvictions) => void {
   let known: number | undefined;
   let quietUntil = Number.NEGATIVE_INFINITY;

@@ -89,6 +89,7 @@ export class Runner<T> {
     return renewed.catch(() => sentAt);
   }
 
+  /** Renews the lease of a claim. If it may be lost, aborts the signals of the claim's jobs, and tries to regain it. */
   #keep(id: string, sentAt: number, open: ReadonlySet<JobExecution<T>>): void {
     const { api, settings } = this.#source;
     const lost = (why: string, cause: unknown): void => {

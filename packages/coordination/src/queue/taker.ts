@@ -7,8 +7,8 @@ import { reporterOf } from './reporter.js';
 import type { Job } from './types.js';
 
 /**
- * How long a place in the line is kept for the next `take`. Shorter than the time that the map gives a woken worker to
- * claim.
+ * How long a consumer stays among the idle workers after an acknowledgement, in case `take` is called again. It is
+ * shorter than the time that the map gives a woken worker to claim.
  */
 const keepPlaceMs = 250;
 

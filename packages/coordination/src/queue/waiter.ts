@@ -32,7 +32,11 @@ export class Waiter implements Consumer {
   readonly #ttlMs: number;
   /** The waiter's name, which the state machine assigns at the first claim. */
   #name: string | undefined;
-  /** The log indexes of this waiter's latest claim or wait, and of its latest known wake-up. */
+  /**
+   * The log indexes of this waiter's latest claim or wait, and of its latest known wake-up. It sleeps only while
+   * `#wokenAt < #index`. Responses and watch events can arrive in either order, so they are compared by index, and a
+   * wake-up is never lost.
+   */
   #index = 0;
   #wokenAt = 0;
   #isInLine = false;

@@ -193,6 +193,10 @@ export class Worker<T> {
     );
   }
 
+  /**
+   * Sends one command that ends the finished deliveries and claims jobs. An ending stays in `#finished` until the
+   * cluster has answered, so it is sent again after a transient error. Its token makes that safe.
+   */
   async #exchange(): Promise<void> {
     const { signal } = this.#draining;
     // This also lets handlers that end in the same iteration of the event loop share the command.

@@ -39,7 +39,7 @@ export function guardOf(map: GuardedMap, principal: KvPrincipal | undefined): Gu
   return user.roles.includes(rootRole) ? undefined : new Guard(map, name, access.grantsOf(user));
 }
 
-/** Whether every lease that is granted now gets an owner. */
+/** Whether new leases record their owner. */
 const marksOwners = ({ access, store }: GuardedMap): boolean => access.enabled && store.level >= 4;
 
 /** The owner of the leases that a request grants. No user has the empty name. */
@@ -152,8 +152,9 @@ export class Guard {
   }
 
   /**
-   * Nobody knows who holds a lease from before Auth was enabled. While it has no keys, renewing it harms nobody.
-   * Attaching a key stays forbidden, since that would let the user revoke the lease and shut its holder out.
+   * A lease that was granted before authentication was enabled has no owner. Any user who can write may renew it while
+   * it has no keys, which is harmless. Attaching a key stays forbidden, because the user could then revoke the lease
+   * and lock out its holder.
    */
   #mayRenewUnowned(id: string): boolean {
     const { leases } = this.#map.store;

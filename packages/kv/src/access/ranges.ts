@@ -13,7 +13,7 @@ export function bytePrefixRange(start: string): KeyRange {
   return { start, end: prefixEnd(start.slice(0, length)) };
 }
 
-/** A range of byte strings that has all the keys, and perhaps more. Null if there can be no keys. */
+/** A range of byte strings that contains all of `keys`, and may be wider. Null if `keys` is an empty range. */
 export function byteRangeOf(keys: Keys): KeyRange | null {
   if (keys.kind === 'one') {
     const start = byteKey(keys.key);

@@ -75,8 +75,8 @@ export class MapCommands {
   }
 
   /**
-   * A version never falls, so only a negative answer, which may be out of date, is asked for again. Callers share the
-   * request, so that they keep their order.
+   * Whether the cluster has application version 5. A version never falls, so true is cached and false is requested
+   * again. Concurrent callers share one request, which keeps their commands in order.
    */
   #hasVersion5({ signal }: CallOptions): boolean | Promise<boolean> {
     const root = this.#node.inNamespace?.of ?? this.#node;
@@ -130,7 +130,10 @@ export class MapCommands {
     },
   };
 
-  /** A method, so that a recipe reaches the copy of this package that its client comes from. */
+  /**
+   * This is a method, and not an import, because a process may have several copies of this package. A recipe must
+   * register with the copy that created its client.
+   */
   beforeNextWrite(send: () => void): void {
     beforeNextWrite(send);
   }

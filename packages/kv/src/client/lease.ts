@@ -75,7 +75,8 @@ export async function keepRenewed(
 
 function renewed(lease: KvLease, ageMs: number, holdings: Holdings, start: (order: RenewalOrder) => Renewal): OwnLease {
   const { id, ttlMs } = lease;
-  // Most holders never ask for the signal. It and its error cost more than the rest of a short hold.
+  // The signal and its error are created on demand. Most holders never use them, and they cost more than the rest of a
+  // short hold.
   let controller: AbortController | undefined;
   let ending: (() => RaftError) | undefined;
   let onEnd = (): void => {};

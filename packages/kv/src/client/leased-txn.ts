@@ -6,7 +6,7 @@ import { resultsFromWire, txnToWire } from './bytes.js';
 import { type KvLease, keepRenewed, type LeaseClient, leaseOf, type OwnLease } from './lease.js';
 import { applyOnce, type KvNode } from './node.js';
 
-/** How long a stop waits for a lease to be revoked whose caller has given up. */
+/** The timeout for revoking a lease whose caller has given up. A stop of the node waits this long for it. */
 const leaveWithinMs = 1_000;
 
 /** A transaction whose steps in `then` can name a lease that it grants, as `newLease`. */
@@ -60,8 +60,9 @@ async function send({ node }: Host, txn: Omit<TxnCommand, 'type'>, call?: CallOp
 }
 
 /**
- * An abort does not reach the command. Otherwise its key could be added without anybody learning the lease, and would
- * block others until it expires.
+ * Grants the lease and runs the steps in one command. `signal` rejects the call but does not abort that command: it
+ * could still add its key, and with the lease's id unknown the key would block others until it expires. Instead the
+ * lease is revoked when the response arrives.
  */
 function inOne(host: Host, { ttlMs, ...txn }: LeasedTxn, signal: AbortSignal | undefined): Promise<Sent> {
   const { client } = host;
@@ -105,5 +106,5 @@ async function inTwo(host: Host, { ttlMs, ...txn }: LeasedTxn, call: CallOptions
   }
 }
 
-/** A lease that cannot be revoked now ends by itself. */
+/** Revokes a lease and ignores errors, because the lease expires anyway. */
 export const leave = (lease: KvLease): Promise<void> => lease.revoke({ timeoutMs: leaveWithinMs }).catch(() => {});

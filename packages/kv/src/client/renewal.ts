@@ -78,6 +78,8 @@ export function renewLease({ ttlMs, ageMs, lost }: RenewalOrder, means: RenewalM
     lost(why, lastError);
   };
 
+  // Count from when the request was sent. The cluster starts the TTL later, when it applies the request, so the holder
+  // always gives up first.
   const extend = (sentAt: number): void => {
     for (const timer of timers) timer.cancel();
     lastError = undefined;

@@ -36,6 +36,8 @@ export class SharedSession {
         const onError = (error: unknown): void => {
           const hasExpired = error instanceof RaftError && error.code === 'RAFT_SESSION_EXPIRED';
           if (hasExpired && session === this.#session) this.#replace();
+          // Repeat a command once, and only if it certainly had no effect: the new session cannot recognize it as a
+          // duplicate.
           if (hasExpired && mayRepeat && !error.indeterminate) start(false);
           else reject(error);
           this.#ended();
@@ -55,6 +57,7 @@ export class SharedSession {
     this.#waiting ??= new Map();
   }
 
+  /** Once the expired session has no call in flight, resends the waiting calls in their original order. */
   #ended(): void {
     const waiting = this.#waiting;
     if (--this.#inFlight > 0 || waiting === null) return;

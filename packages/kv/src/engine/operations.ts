@@ -1,4 +1,7 @@
-/** What both protocols compile to. Nothing here knows a protocol's syntax, results or error texts. */
+/**
+ * The operations that the native protocol and etcd's compile to. They contain no protocol's syntax, results or error
+ * texts.
+ */
 
 import type { JsonValue } from '../json.js';
 import type { Scale } from '../store/change.js';

@@ -17,7 +17,7 @@ export interface State {
 
 /** Reads ranges of byte strings, whose order is not that of the tree. */
 export interface ByteOrder {
-  /** A range of the tree that has all the keys, and perhaps more. */
+  /** A range of the tree that contains all keys of `range`, and may be wider. */
   treeRange(range: KeyRange): KeyRange;
   scan(state: State, range: KeyRange, meter: Meter, visit: Visitor): Sliced<void>;
   /** Only for a range with a bound that is not ASCII. */
@@ -27,7 +27,7 @@ export interface ByteOrder {
 /** Returns false to end the scan. */
 export type Visitor = (pair: Pair) => boolean;
 
-/** A range of the tree that has all the keys, and for a range of bytes perhaps more. */
+/** A range of the tree that contains all of `keys`. For a range of bytes it may be wider. */
 export function treeRangeOf(keys: Keys): KeyRange {
   if (keys.kind === 'one') return { start: keys.key, end: keyAfter(keys.key) };
   return keys.kind === 'range' ? keys.range : storedRange(keys.range);

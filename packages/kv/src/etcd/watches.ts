@@ -25,7 +25,7 @@ export class EtcdWatches implements EtcdWatchSource {
 
   get agingRevision(): number {
     const { history, compactedNumber } = this.#watches.map.store;
-    // What a client has compacted is gone in etcd too.
+    // Report no aging changes below a client's compaction, because etcd would not have those either.
     return history.agingNumber < compactedNumber ? 0 : history.agingNumber;
   }
 

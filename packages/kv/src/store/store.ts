@@ -161,6 +161,7 @@ export class Store {
     return this.#pending.length;
   }
 
+  /** Makes the pending changes visible to leases, the history and watches, under one change number. */
   commit(): void {
     const changes = this.#pending.length > 1 ? merged(this.#pending) : this.#pending;
     this.#pending = [];
@@ -172,6 +173,7 @@ export class Store {
       this.history.add(change);
       this.#observer.committed(change);
     }
+    // Drop leases only after all changes are indexed, because a later change may attach another key to the same lease.
     for (const { previous } of changes) if (previous?.lease) this.leases.dropIfUnused(previous.lease);
     if (this.#pendingLeases.length === 0) return;
     for (const id of this.#pendingLeases.splice(0)) this.leases.dropIfUnused(id);

@@ -14,7 +14,7 @@ export interface CursorOptions {
   notify(): void;
 }
 
-/** What the cursors of a member share. */
+/** What a cursor needs of `Watches`. */
 export interface CursorHost {
   readonly history: ReadableHistory;
   /** The cursor has reached the end of the history, or has left it. */
@@ -65,6 +65,10 @@ export class Cursor {
     return this.#isLive && this.#held.length === 0;
   }
 
+  /**
+   * Buffers a new change for a live cursor. Only the first change of an empty buffer notifies the reader, which then
+   * takes until none is left.
+   */
   offer(change: Change): void {
     if (change[this.#options.scale] < this.#next) return;
     this.#count(sizeOf(change));
@@ -109,6 +113,10 @@ export class Cursor {
     this.#count(-this.heldBytes);
   }
 
+  /**
+   * Reads the next batch from the history. The cursor becomes live in the call that reaches the end, so no commit can
+   * fall between the two.
+   */
   #read(): Batch {
     const { history } = this.#host;
     const { scale, needsPrevious } = this.#options;

@@ -60,6 +60,10 @@ export class Watches implements CursorHost {
     for (const { notify } of this.#guarded) notify();
   }
 
+  /**
+   * Offers a committed change to the live cursors of its key. It runs within `apply`, so its work and memory are
+   * bounded.
+   */
   changed(change: Change): void {
     const steps = this.#live.forEachOf(change.key, (cursor) => cursor.offer(change));
     if (steps === 0) return;

@@ -1,7 +1,9 @@
 /**
- * Optimistic transactions on a hot key would waste a log entry for every conflict, and the same caller could lose for ever.
- * So within a process they take turns, in order. Between processes, which then have one contender each, the one that keeps
- * winning leaves gaps, and steps back when another has used one.
+ * Reduces conflicts on a hot key. Each conflict wastes a log entry, and one caller could lose every time.
+ *
+ * Within a process, transactions on the same key take turns in the order of their calls, so each process has one
+ * contender. Between processes, one that commits many times in a row pauses briefly. If another process commits during
+ * that gap, the first backs off for about as long as its streak has lasted.
  */
 import type { Clock } from '@raft/core';
 
@@ -16,11 +18,14 @@ const rememberedKeys = 1_000;
 
 /** What this process knows of one key. */
 interface KeyState {
-  /** Resolves when all that have asked for a turn so far have had it. */
+  /** Resolves when every call that has joined the line so far has finished its turn. */
   last: Promise<void> | undefined;
   /** The revision of this process's last commit that wrote the key. */
   revision: number;
-  /** The commits that have followed each other without a pause: their number, and when they began and ended. */
+  /**
+   * The current run of consecutive commits: their number, when the run began and ended, and when it last left a gap and
+   * will leave the next.
+   */
   streak: { count: number; readonly since: number; until: number; gapAt: number; gapAfter: number } | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Lays the writes that a function has made so far over what it reads. */
+/** Read-your-writes for `transact`: applies the function's buffered writes to what it reads from the snapshot. */
 import { maxRangeLimit } from '../../checks/fields.js';
 import { defaultLimit, pageKeysOf } from '../../native/compile.js';
 import { contains, type KeyRange, overlapOf, rangeOf } from '../../store/key-range.js';

@@ -15,12 +15,13 @@ export type PageQuery = Omit<KvRange, 'type' | 'revision'>;
 type Count = Extract<KvCondition, { readonly count: number }>;
 
 /**
- * Reads the map at one revision, and keeps the conditions under which every read would give the same again. A page stays
- * the same if its keys keep their versions, which shows that none has left, and their number, which then shows that none
- * has entered.
+ * Reads the map at one revision, and collects the conditions under which every read would still give the same result.
+ *
+ * A page needs two kinds. If its keys keep their versions, none was changed or deleted. If the range also keeps its
+ * number of keys, none was added.
  */
 export class Snapshot {
-  /** That of the first read, which is linearizable. 0 until it has answered. */
+  /** The revision of the first read, which is linearizable. It is 0 until that read has returned. */
   revision = 0;
   /** The history no longer has the revision, so the function must run again. */
   isTooOld = false;

@@ -19,8 +19,8 @@ export interface TransactHost {
 }
 
 /**
- * One call of `transact`. It runs the function on a snapshot, and commits its writes on the condition that its reads would
- * still give the same. So the whole takes effect at the commit, or without writes at the first read.
+ * One call of `transact`. It runs the function on a snapshot, and commits its writes on the condition that its reads
+ * are still current. The transaction therefore takes effect at the commit, or at the first read if it has no writes.
  */
 export class Transact<V, R> {
   readonly #host: TransactHost;
@@ -67,7 +67,8 @@ export class Transact<V, R> {
   async #plan(run: Run, work: (tx: KvTransaction<V>) => R | PromiseLike<R>): Promise<{ result: R; plan: Plan | null }> {
     const { snapshot, steps, required } = run;
     const result = await run.call(work);
-    // A failed commit does not say which condition has failed. A requirement that holds here can only have conflicted.
+    // Evaluate `tx.require` on the snapshot, because a failed commit does not say which condition has failed. If it
+    // holds here and fails at the commit, that is a conflict, and the function runs again.
     for (const condition of required) if (!(await snapshot.holds(condition))) throw notMet(condition);
     if (steps.length === 0 && !this.#committer.isAlwaysNeeded) return { result, plan: null };
     if (snapshot.hasBounds && !(await this.#host.countsWithinBounds(this.#options(1)))) await snapshot.widen();
@@ -91,7 +92,8 @@ export class Transact<V, R> {
       return true;
     }
     const commitMs = clock.now() - sentAt;
-    // It writes none of the keys that it reads, so only now is it known that they are contended.
+    // A run that writes none of the keys that it reads has not taken a turn. This conflict shows that those keys are
+    // contended, so it takes one now.
     const { versions, counts } = run.snapshot;
     const read = [...[...counts.values()].map(({ prefix }) => prefix), ...versions.keys()];
     if (this.#turn === undefined) await this.#takeTurn(run, read);
@@ -127,7 +129,10 @@ export class Transact<V, R> {
     if (this.#leftMs <= 0) throw this.#late();
   }
 
-  /** Only for work before a commit, whose end leaves no doubt that nothing was written. */
+  /**
+   * Rejects at the deadline or the signal, without waiting for `work`. It must not wrap a commit, because its error
+   * says that nothing was written.
+   */
   #inTime<T>(work: () => Promise<T>): Promise<T> {
     const signal = this.#signal;
     this.#checkTime();

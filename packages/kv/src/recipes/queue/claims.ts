@@ -45,9 +45,12 @@ export function claim(editor: QueueEditor, step: Action<'claim'>, place: number)
 interface Taken {
   readonly jobs: readonly KvClaimedJob[];
   readonly lease?: string;
-  /** The worker takes no suspect, or no further one. */
+  /** True if the worker skips suspects, from the start or after it has taken one. */
   readonly passes: boolean;
-  /** Only a claim with `stop` or `alone` leaves the line, or stops before a job. */
+  /**
+   * Set only for the modes `stop` and `alone` of application version 4: the worker does not wait for further jobs, or
+   * the claim has stopped before a suspect.
+   */
   readonly leavesLine?: boolean;
   readonly isStalledNext?: boolean;
 }
@@ -75,6 +78,7 @@ function take(editor: QueueEditor, step: Action<'claim'>, most: number, place: n
     bytes += size;
     editor.meter.produce(size);
     editor.put(`claims/${id}`, meta.id === undefined ? holder : JSON.stringify({ worker, id: meta.id }), lease);
+    // This write also gives the delivery its token: the key's new version, which is the index of this entry.
     editor.put(`attempts/${id}`, String(attempt));
     jobs.push(withValue({ id, attempt, ...detailsOf(editor, job) }, record));
   }
@@ -82,7 +86,7 @@ function take(editor: QueueEditor, step: Action<'claim'>, most: number, place: n
   return { jobs, lease, passes, leavesLine: isAlone || isStalledNext, isStalledNext };
 }
 
-/** Whether workers keep the job apart from others of its kind. */
+/** Whether the job is a suspect, which workers run in isolation from other suspects. */
 function isMarked({ store }: QueueEditor, { meta }: Job): boolean {
   return (store.level >= 5 ? meta.isSuspect : meta.hasStalled) === true;
 }

@@ -1,5 +1,6 @@
 /**
- * Which results give way when they do not fit. An own id keeps a job from running twice, so it outlasts results.
+ * Chooses the results to evict when the map is full. A caller-chosen id keeps its job from being pushed twice, so
+ * results are evicted before such ids.
  *
  * All of it decides the results of commands, so it must be equal in every release that has application version 5.
  */
@@ -17,8 +18,9 @@ import { isJobId } from './version.js';
 /** The most evictions of one log entry. The next entries continue. */
 export const maxEvictions = 20_000;
 /**
- * A queue's results outlast the own ids of a larger queue while they take less than about this share of the quota. So a
- * map that is full of ids does not make `finished` useless for every other queue.
+ * A queue whose expendable results take less than about this share of the quota keeps them, and the ids of a larger
+ * queue are evicted first. Otherwise one queue that fills the map with ids would make `finished` useless for all
+ * others.
  */
 const sparedShare = 1 / 256;
 const evictedResult = 'it was evicted to make room';
@@ -43,7 +45,7 @@ export function evictResults(host: QueueHost, moment: Moment): void {
     new QueueEditor(host, queue, moment).put('retention', JSON.stringify({ ...queue.retention, evicted }));
 }
 
-/** The largest queue gives way, so that a busy queue cannot evict a quiet one's results. */
+/** Evicts from the largest queue first, so that a busy queue cannot displace a quiet one's results. */
 function nextQueue({ queues, quota, settings }: QueueHost, index: number): QueueIndex | undefined {
   const hasAny = (queue: QueueIndex): boolean => nextEntry(queue, index) !== undefined;
   const overBudget = quota.exceedsResultBudget ? queues.byUnretained.find(hasAny) : undefined;
@@ -64,7 +66,7 @@ function evict(editor: QueueEditor, entry: ResultEntry): KvEvictions {
   const isExpendable = entry === queue.results.oldestExpendable;
   const rest = isExpendable && isJobId(name) ? reduced(editor.get(`results/${name}`)!, entry) : undefined;
   editor.evict(entry);
-  // Under the record's own key, watchers would take the write for a second completion.
+  // Write the reduced record under a new key. Watchers would take a write of the old key for a second completion.
   if (rest !== undefined) store.put(flatKey(queue.prefix, `results/${name}${idSuffix}`), rest, moment.index, '');
   return { results: Number(isExpendable && isRecordName(name)), ids: Number(!isExpendable) };
 }

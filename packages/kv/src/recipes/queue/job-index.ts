@@ -65,7 +65,7 @@ export class JobIndex {
   };
   /** The waiting jobs that are not blocked by another job of their group, in delivery order. */
   readonly ready = new Sorted<Job>();
-  /** The suspects among them are here instead, so that a claim can pass them. */
+  /** Like `ready`, for suspects. They have an index of their own, so that a claim can skip them. */
   readonly suspects = new Sorted<Job>();
   /** Jobs without a value whose other keys are left, as after the acknowledgement of a worker of version 2. */
   readonly orphans = new Sorted<Job>();
@@ -161,6 +161,10 @@ export class JobIndex {
     this.usedBytes += sign * usedCost;
   }
 
+  /**
+   * Adds the job to the indexes of its state, or removes it. Their keys depend on the job's fields, so it must be
+   * removed before those change, and added again afterwards.
+   */
   #place(job: Job, isPresent: boolean): void {
     const { id, state, meta } = job;
     if (state === undefined) {

@@ -50,6 +50,10 @@ class Maintenance {
     if (waiterForSuspect !== undefined && this.hasTime) this.#wake(editor, waiterForSuspect, 1);
   }
 
+  /**
+   * Wakes a waiter by rewriting its key, and reserves `jobs` for it. The key moves to a short lease, so a dead worker
+   * loses its reservation after `answerWithinMs`.
+   */
   #wake(editor: QueueEditor, { name, wants }: Waiter, jobs: number): void {
     this.#lease ??= editor.grant(answerWithinMs, maxOperations - 1);
     editor.put(`waiters/${name}`, JSON.stringify({ wants, woken: Math.max(1, Math.min(wants, jobs)) }), this.#lease);

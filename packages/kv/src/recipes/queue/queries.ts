@@ -90,7 +90,10 @@ export function answerQueue(
   }
 }
 
-/** When a contender has joined its line. Its key ends with a sequence number, which is the cluster time in microseconds. */
+/**
+ * The date on which a contender joined its line. Its key ends with a sequence number, which is the cluster time in
+ * microseconds.
+ */
 function requestOf({ store, dateOffsetMs }: QueriedMap, key: string): { readonly requestedAt?: number } {
   const clusterTime = Math.floor(Number(key.slice(-16)) / 1_000);
   // After an import the numbers can run ahead of the cluster time, and then give no date.

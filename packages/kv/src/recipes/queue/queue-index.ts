@@ -30,7 +30,7 @@ export class QueueIndex {
   readonly jobs: JobIndex;
   /** The waiters that were not woken, the one that has waited longest first. */
   readonly asleep = new Sorted<Waiter>();
-  /** Those of them that must be woken for a suspect. */
+  /** The waiters in `asleep` that have not been told of the next suspect, and so must be woken for it. */
   readonly #unaware = new Sorted<Waiter>();
   /** The number of jobs reserved for woken workers that have not claimed yet. */
   promised = 0;

@@ -24,11 +24,11 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   readonly stalls?: number | undefined;
   /** In application version 4: the latest delivery has stalled. */
   readonly hasStalled?: true | undefined;
-  /** The job may be what ends its processes. */
+  /** The job is a *suspect*: it has stalled or been interrupted so often that it may be what crashes its workers. */
   readonly isSuspect?: true | undefined;
   /** The points for its interrupted runs: see `transitions.ts`. */
   readonly interruptions?: number | undefined;
-  /** The job has given way, and is delivered after the one with this sequence number. */
+  /** The job has lost its place in the queue, and is delivered after the job with this sequence number. */
   readonly behind?: number | undefined;
   /** The number of deliveries in a row that have ended by `nack`. */
   readonly nacks?: number | undefined;

@@ -40,7 +40,7 @@ export class Sorted<V> {
 
   /** Counts the leading values for which `isBefore` holds, by bisection. */
   rank(isBefore: (value: V) => boolean): number {
-    // A key of an inner node may have been deleted, and then stands for the next one.
+    // `rank` also passes the separators of inner nodes, whose keys may have been deleted. Use the next key that exists.
     const holds = (key: string): boolean => {
       const pair = this.first(key);
       return pair !== undefined && isBefore(pair[1]);

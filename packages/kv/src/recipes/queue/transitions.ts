@@ -28,7 +28,10 @@ const points = { early: 5, late: 1, keepsPlace: 5, free: 25 };
 const interruptionBackoff = { delayMs: 1_000, maxDelayMs: 30_000 };
 const interruptedTooOften =
   'the job was interrupted too often, as by a shutdown of its worker. Check whether it makes its process exit. If deploys are the cause, raise its maxStalls';
-/** How many jobs pass one that gives way. With more, a long backlog would hold up the job and its group for hours. */
+/**
+ * How many jobs overtake one that loses its place. With more, a long backlog would delay that job and its group for
+ * hours.
+ */
 const passingJobs = 100;
 
 const plusOne = (count = 0): number => Math.min(count + 1, Number.MAX_SAFE_INTEGER);
@@ -112,7 +115,10 @@ export function countStall(editor: QueueEditor, job: Job, error: string, marksOf
   else editor.setMeta(job.id, changes);
 }
 
-/** A job is a suspect before its last stall at the latest, so that it does not die beside another suspect. */
+/**
+ * Marks the job as a suspect after `stallsOfSuspect` stalls, or earlier if its next stall would make it a dead letter.
+ * Suspects run in isolation, so another suspect's crash cannot cause that last stall.
+ */
 function suspicionOf(editor: QueueEditor, job: Job, stalls: number): Meta {
   return stalls < Math.min(stallsOfSuspect, maxStallsOf(job.meta))
     ? {}

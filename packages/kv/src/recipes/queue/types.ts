@@ -297,7 +297,10 @@ export type KvQueueQuery =
   | { readonly read: 'status'; readonly queue: string; readonly now: number }
   | { readonly read: 'job' | 'trace' | 'completed' | 'schedule'; readonly queue: string; readonly id: string }
   | { readonly read: 'schedules'; readonly queue: string; readonly limit: number; readonly after?: string | undefined }
-  /** A read of its own, because releases up to 0.3 would ignore an option of `jobs`. They reject this one. */
+  /**
+   * This is a separate read, and not an option of `jobs`, because releases up to 0.3 would ignore an option. They
+   * reject an unknown read.
+   */
   | {
       readonly read: 'newest';
       readonly queue: string;
