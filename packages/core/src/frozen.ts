@@ -1,5 +1,6 @@
 // The internal exports of 0.3.0 and earlier. Released packages import them with open ranges, so none may change. Add none.
 
+export { isHotOption } from './api/tuning.js';
 export type { Gate } from './contracts/gate.js';
 export type { JobFigures, QueueFigures, ScheduleFigures } from './contracts/job-figures.js';
 export { toLogger } from './contracts/logger.js';
@@ -11,7 +12,6 @@ export { applicationVersionOf, checkPartVersions } from './node/config/applicati
 export { AttachedValue, attachmentAt, decodeAsAttached } from './node/config/attachments.js';
 export { jsonTextOf } from './node/config/codecs.js';
 export { fromLogForm, type ReceivedCommand, toLogForm } from './node/config/log-form.js';
-export { isHotOption } from './node/config/tuning-options.js';
 export { type Holding, Holdings } from './node/holdings.js';
 export { Emitter, type EventListener } from './node/loop/emitter.js';
 export { applyOneByOne, type CommandBatch } from './node/writes/command-batch.js';

@@ -45,7 +45,7 @@ export type {
   TracedStep,
 } from './api/observer.js';
 export type { MemberLink, MemberReport, MemberReportOptions } from './api/report.js';
-export type { OptionChange, OptionChanges, RaftTuning } from './api/tuning.js';
+export { defaultTuning, type OptionChange, type OptionChanges, type RaftTuning } from './api/tuning.js';
 export type {
   ApplyOptions,
   ApplyResult,
@@ -188,7 +188,6 @@ export { memoryStorage } from './memory/storage.js';
 export { MemoryNetwork, memoryTransport } from './memory/transport.js';
 export { jsonCodec, rawCodec } from './node/config/codecs.js';
 export type { RaftNodeOptions } from './node/config/options.js';
-export { defaultTuning } from './node/config/tuning-options.js';
 export { ClusterManager } from './node/helpers/cluster-manager.js';
 export { LeadershipChecker } from './node/helpers/leadership-checker.js';
 export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.js';

@@ -5,13 +5,13 @@
  * @module
  */
 
+export { type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
 export type { CommandNeeds, MachineCode, OwnCall } from './contracts/machine-hooks.js';
 // biome-ignore lint/performance/noReExportAll: that list never changes
 export * from './frozen.js';
 export { messageOverheadBytes } from './log/message-limit.js';
 export { UnknownCommand } from './node/apply/own-calls.js';
 export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/machine-code.js';
-export { type TuningOption, tuningEntries, tuningOptions } from './node/config/tuning-options.js';
 export { within } from './node/loop/with-deadline.js';
 export { queryFailure } from './sessions/rejection.js';
 export { detached } from './util/detached.js';

@@ -19,6 +19,7 @@ const layers = [
   ['node/config'],
   ['node/context'],
   ['node/limits', 'node/telemetry'],
+  ['node/shared'],
   ['node/writes', 'node/reads'],
   ['node/apply'],
   ['node/snapshots'],

@@ -5,20 +5,9 @@
  * @module
  */
 
-export { bytePrefixRange } from '../access/ranges.js';
-export { newUserToken } from '../access/tokens.js';
-export type {
-  AccessChange,
-  AccessFailure,
-  AccessResult,
-  AccessUser,
-  AccessView,
-  KvPrincipal,
-  Permission,
-} from '../access/types.js';
-export { byteRangeText } from '../access/words.js';
+// biome-ignore lint/performance/noReExportAll: released packages import all of these from here
+export * from '../access/index.js';
 export { isMap, readEtcd, writeEtcd } from '../client/etcd.js';
-export { accessViewOf, changeAccess, readAccess } from '../client/users.js';
 export type { WireEntry, WireValue } from '../protocol.js';
 export { byteKey } from '../store/byte-keys.js';
 export { WatchIndex, type WatchScope } from '../watch/watch-index.js';

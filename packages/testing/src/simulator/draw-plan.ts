@@ -1,7 +1,8 @@
 import { drawMonitoring } from './draw-monitoring.js';
+import { drawTuningNumbers, type RaftTuningNumbers } from './draw-tuning.js';
 import { Rng } from './engine/random.js';
 import { applicationKinds, faultKinds } from './faults/index.js';
-import type { Plan, PlanOverrides, RaftTuningNumbers } from './plan.js';
+import type { Plan, PlanOverrides } from './plan.js';
 
 /** Faults that destroy storage. */
 export const harms: readonly string[] = ['damage', 'lost-logs', 'rot', 'wipes', 'old-copies'];
@@ -88,31 +89,7 @@ function drawNodes(rng: Rng): number {
 }
 
 function drawTuning(rng: Rng, faults: readonly string[]): Pick<Plan, 'tuning' | 'tuningOf' | 'leases'> {
-  // Most heartbeats carry nothing new, so long intervals halve the steps for the same faults.
-  const heartbeatIntervalMs = rng.pick([100, 200, 350, 500]);
-  const electionTimeoutMinMs = heartbeatIntervalMs * rng.int(3, 7);
-  const keepsMuch = rng.chance(0.15);
-  const tuning: RaftTuningNumbers = {
-    heartbeatIntervalMs,
-    electionTimeoutMinMs,
-    electionTimeoutMaxMs: electionTimeoutMinMs * rng.between(1.3, 2.2),
-    maxAppendEntries: rng.pick([1, 4, 32, 4_096]),
-    maxAppendBytes: rng.pick([200, 2_000, 1_048_576]),
-    maxInflightAppends: rng.pick([1, 2, 4, 8, 64]),
-    maxInflightBytes: rng.pick([1_000, 20_000, 16_777_216]),
-    maxUncommittedBytes: rng.pick([2_000, 20_000, 67_108_864]),
-    logCacheBytes: rng.pick([0, 500, 5_000, 67_108_864]),
-    snapshotThreshold: keepsMuch ? 10_000 : rng.int(20, 200),
-    snapshotMinBytes: 0,
-    snapshotChunkBytes: rng.pick([100, 700, 4_096, 1_048_576]),
-    trailingLogs: keepsMuch ? 10_000 : rng.pick([0, 1, 10, 50]),
-    trailingBytes: rng.pick([0, 70_000, 67_108_864]),
-    replicationBatchSize: rng.pick([1, 8, 4_096]),
-    sessionTtlMs: rng.pick([5_000, 30_000, 3_600_000]),
-    maxPendingProposals: rng.pick([8, 100_000, 100_000]),
-    identityRenewalMs: rng.pick([0, 20_000, 120_000]),
-    scrubBytesPerSecond: rng.pick([0, 100_000, 10_000_000]),
-  };
+  const tuning = drawTuningNumbers(rng);
   const preVote = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
   const drawnQuorum = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
   const drawnSticky = rng.chance(0.8);
@@ -134,7 +111,7 @@ function drawTuning(rng: Rng, faults: readonly string[]): Pick<Plan, 'tuning' | 
       ...tuning,
       preVote: isOn(preVote, node),
       checkQuorum: isOn(checkQuorum, node),
-      leaderStickinessMs: sticky ? electionTimeoutMinMs : 0,
+      leaderStickinessMs: sticky ? tuning.electionTimeoutMinMs : 0,
     }),
   };
 }

@@ -1,4 +1,5 @@
 import type { RaftTuning } from '@raft/core';
+import type { RaftTuningNumbers } from './draw-tuning.js';
 
 /** Everything that a seed decides before the run begins. */
 export interface Plan {
@@ -34,29 +35,6 @@ export interface Plan {
   readonly leases: boolean;
   tuningOf(node: number): Partial<RaftTuning>;
 }
-
-export type RaftTuningNumbers = Pick<
-  RaftTuning,
-  | 'heartbeatIntervalMs'
-  | 'electionTimeoutMinMs'
-  | 'electionTimeoutMaxMs'
-  | 'maxAppendEntries'
-  | 'maxAppendBytes'
-  | 'maxInflightAppends'
-  | 'maxInflightBytes'
-  | 'maxUncommittedBytes'
-  | 'logCacheBytes'
-  | 'snapshotThreshold'
-  | 'snapshotMinBytes'
-  | 'snapshotChunkBytes'
-  | 'trailingLogs'
-  | 'trailingBytes'
-  | 'replicationBatchSize'
-  | 'sessionTtlMs'
-  | 'maxPendingProposals'
-  | 'identityRenewalMs'
-  | 'scrubBytesPerSecond'
->;
 
 type Settings = Pick<Plan, 'sessionClients' | 'sessionHolders' | 'durableMachines' | 'padShare' | 'padBytes'>;
 

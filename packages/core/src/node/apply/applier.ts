@@ -10,9 +10,7 @@ import type { Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../config/codecs.js';
-import type { NodeContext } from '../context/context.js';
-import type { AppliedIndex } from '../loop/applied-index.js';
-import type { Instrumentation } from '../telemetry/instrumentation.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { Proposals } from '../writes/proposer.js';
 import type { MachineRunner } from './machine-runner.js';
 import type { ReplayGuard } from './replay-guard.js';
@@ -43,19 +41,17 @@ interface CaptureRequest {
   readonly reject: (error: unknown) => void;
 }
 
-export interface ApplierParts<C, R, Q, A> extends NodeContext {
+export interface ApplierParts<C, R, Q, A> extends ContextWith<'applied' | 'instrumentation'> {
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly codec: Codec<C>;
+  readonly durable: Pick<DurableLog, 'read'>;
   readonly runner: MachineRunner<C, R>;
   readonly replayGuard?: Pick<ReplayGuard, 'applied' | 'batchApplied' | 'restored'> | null;
   readonly log: RaftLog;
-  readonly durable: Pick<DurableLog, 'read'>;
   readonly snapshots: SnapshotStore;
   readonly sessions: Sessions<R>;
   readonly proposals: Proposals<R>;
-  readonly applied: AppliedIndex;
   readonly stateHashes: StateHashes;
-  readonly instrumentation: Instrumentation;
   /**
    * Whether only the log cache refers to the blocks up to `index`, so that the state machine may get their bytes
    * without a copy. Default: never.

@@ -1,7 +1,6 @@
 import { majority } from '../../consensus/state/quorum.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { Conditions } from '../loop/conditions.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { agreeing, type DivergenceParts, stopDiverged } from './divergence.js';
 import type { ReplayGuard } from './replay-guard.js';
 
@@ -10,10 +9,8 @@ type Digests = Readonly<Record<string, string>>;
 /** How soon a member is asked again that has not applied the barrier yet. */
 const askAgainMs = 20;
 
-export interface CatchUpCheckParts extends DivergenceParts {
+export interface CatchUpCheckParts extends DivergenceParts, ContextWith<'peerRpc' | 'conditions'> {
   readonly replayGuard: ReplayGuard | null;
-  readonly peerRpc: PeerRpc;
-  readonly conditions: Conditions;
 }
 
 /**

@@ -3,9 +3,7 @@ import { EntryType } from '../../contracts/entry-block.js';
 import type { ClockContext } from '../../contracts/machine-hooks.js';
 import { encodeControl } from '../../log/control-entry.js';
 import { FeatureLevel } from '../../log/feature-level.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { Driver } from '../loop/driver.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 /**
  * Bounds of a member's wall clock minus this node's monotonic clock. They differ by the round-trip time of a message.
@@ -15,9 +13,7 @@ export interface WallOffset {
   readonly high: number;
 }
 
-export interface ClockProposerParts extends NodeContext {
-  readonly driver: Driver;
-  readonly capabilities: Pick<Capabilities, 'use' | 'stated'>;
+export interface ClockProposerParts extends ContextWith<'driver' | 'capabilities'> {
   /** The times of the last entry or snapshot that was found at the start. */
   readonly beforeStart: ClockContext['beforeStart'];
   wallOffsetOf(id: string): WallOffset;

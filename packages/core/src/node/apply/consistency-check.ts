@@ -2,7 +2,7 @@ import { majority } from '../../consensus/state/quorum.js';
 import { RaftError } from '../../contracts/errors.js';
 import { replaceAdvice } from '../../util/advice.js';
 import { wholeMachine } from '../config/machine-code.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { agreeing, type DivergenceParts, divergenceManual, stopDiverged } from './divergence.js';
 import type { StateHash, StateHashes } from './state-hashes.js';
 
@@ -25,9 +25,7 @@ interface Finding {
   readonly agreed: { readonly value: string | number; readonly ids: readonly string[] } | null;
 }
 
-export interface ConsistencyCheckParts extends DivergenceParts {
-  readonly peerRpc: PeerRpc;
-  readonly applied: { readonly current: number };
+export interface ConsistencyCheckParts extends DivergenceParts, ContextWith<'peerRpc' | 'applied'> {
   readonly stateHashes: StateHashes;
   /** The applied index; null while the state is changing. */
   idleAt(): number | null;

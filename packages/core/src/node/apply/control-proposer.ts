@@ -2,19 +2,12 @@ import type { Timer } from '../../contracts/clock.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { type Control, encodeControl } from '../../log/control-entry.js';
 import { FeatureLevel } from '../../log/feature-level.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { MemberCodes } from '../limits/member-codes.js';
-import type { Driver } from '../loop/driver.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { ClockProposer } from './clock-proposer.js';
 
-export interface ControlProposerParts extends NodeContext {
-  readonly driver: Driver;
+export interface ControlProposerParts extends ContextWith<'driver' | 'applied' | 'capabilities' | 'memberCodes'> {
   readonly clockProposer: Pick<ClockProposer, 'dateAt'>;
-  readonly applied: { readonly current: number };
   readonly runner: { readonly version: number; readonly wakeTime: number | undefined };
-  readonly capabilities: Pick<Capabilities, 'use'>;
-  readonly memberCodes: Pick<MemberCodes, 'isSettling' | 'risingParts' | 'startVersions'>;
   /** The application version of a member's code; null while it is not reached. */
   versionOf(id: string): number | null;
 }

@@ -1,6 +1,4 @@
-import type { NodeContext } from '../context/context.js';
-import type { AppliedIndex } from '../loop/applied-index.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { Outcomes } from './outcomes.js';
 
 const compareEveryMs = 1_000;
@@ -12,9 +10,7 @@ interface Range {
   readonly to: number;
 }
 
-export interface OutcomeCheckParts extends NodeContext {
-  readonly peerRpc: PeerRpc;
-  readonly applied: Pick<AppliedIndex, 'current'>;
+export interface OutcomeCheckParts extends ContextWith<'peerRpc' | 'applied'> {
   readonly outcomes: Outcomes;
 }
 

@@ -3,10 +3,9 @@ import { RaftError } from '../../contracts/errors.js';
 import { isDialable } from '../../log/member-checks.js';
 import { sourceOf } from '../../log/origin.js';
 import { isLoopback } from '../../util/loopback.js';
-import type { NodeContext } from '../context/context.js';
 import type { Place } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { isSamePlace } from './discovered-peers.js';
 
 /** The requester's address. Its connection identifies it. */
@@ -20,8 +19,7 @@ interface JoinResponse {
   readonly refusal: string;
 }
 
-export interface JoiningParts extends NodeContext {
-  readonly peerRpc: PeerRpc;
+export interface JoiningParts extends ContextWith<'peerRpc'> {
   readonly leaderRpc: LeaderRpc;
   address(): Place;
   /** The node was restored from this cluster's backup, so it need not catch up. */

@@ -4,14 +4,12 @@ import type { Identity } from '../../disk/identity.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable, notDialable } from '../../log/member-checks.js';
-import type { NodeContext } from '../context/context.js';
 import type { Admission } from '../identity/admission-client.js';
 import type { Place } from '../identity/probes.js';
 import { type PeerReport, Probes } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
-import type { Driver } from '../loop/driver.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
 import { UnlistedMembers } from '../membership/unlisted-members.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { AddressBook } from './address-book.js';
 import { BootstrapGuard } from './bootstrap-guard.js';
 import { DiscoveredPeers, isSamePlace } from './discovered-peers.js';
@@ -24,11 +22,9 @@ import { Rejoining } from './rejoin.js';
 import { RestoredStart } from './restored-start.js';
 import { Search } from './search.js';
 
-export interface BootstrapperParts extends NodeContext {
+export interface BootstrapperParts extends ContextWith<'driver' | 'peerRpc'> {
   readonly identity: Identity;
   readonly held: HeldStart | null;
-  readonly driver: Driver;
-  readonly peerRpc: PeerRpc;
   readonly leaderRpc: LeaderRpc;
   readonly admission: Admission;
   /** Whether messages to the peer arrive. */

@@ -6,9 +6,9 @@ import { originOf } from '../identity/admission-server.js';
 import type { Place } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import { statusOf } from '../loop/failure-detector.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
 import { planReset } from '../membership/changes.js';
 import { type ChangingParts, tryChange } from '../membership/try-change.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 /** The requester's address. Its connection gives its id and incarnation. */
 interface RejoinRequest extends Place {
@@ -19,8 +19,7 @@ interface RejoinRequest extends Place {
 /** Empty if the request was granted, otherwise the reason. Null from a node that is not the leader. */
 type RejoinResponse = { readonly refusal: string } | null;
 
-export interface RejoiningParts extends ChangingParts {
-  readonly peerRpc: PeerRpc;
+export interface RejoiningParts extends ChangingParts, ContextWith<'peerRpc'> {
   readonly leaderRpc: LeaderRpc;
   address(): Place;
   /** The ids of the other nodes in the registry. */

@@ -3,12 +3,10 @@ import { unstartedKey } from '../../disk/keys.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { sourceOf } from '../../log/origin.js';
 import { isAfter } from '../../log/terms.js';
-import type { NodeContext } from '../context/context.js';
 import type { PeerReport, Probes } from '../identity/probes.js';
-import type { Driver } from '../loop/driver.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
-export interface RestoredStartParts extends NodeContext {
-  readonly driver: Pick<Driver, 'input' | 'time'>;
+export interface RestoredStartParts extends ContextWith<'driver'> {
   readonly probes: Pick<Probes, 'of'>;
   /** The configured and discovered peers; null while the registry has not answered. */
   peers(): readonly string[] | null;

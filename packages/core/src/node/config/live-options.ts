@@ -1,6 +1,11 @@
-import type { OptionChange, OptionChanges, RaftTuning } from '../../api/tuning.js';
+import {
+  defaultTuning,
+  type OptionChange,
+  type OptionChanges,
+  type RaftTuning,
+  tuningEntries,
+} from '../../api/tuning.js';
 import { invalidOptions, type RaftNodeOptions, type ResolvedOptions, resolveOptions } from './options.js';
-import { defaultTuning, tuningEntries } from './tuning-options.js';
 
 /** A node's options as one shared object. Hot options change in place, so every part sees them. */
 export class LiveOptions<C, R, Q, A> {

@@ -1,6 +1,6 @@
 import type { RaftEventType } from '../../api/events.js';
 import type { Observer } from '../../api/observer.js';
-import type { RaftTuning } from '../../api/tuning.js';
+import { defaultTuning, type RaftTuning, rangeProblems } from '../../api/tuning.js';
 import type { Clock, Random } from '../../contracts/clock.js';
 import type { Discovery } from '../../contracts/discovery.js';
 import { RaftError } from '../../contracts/errors.js';
@@ -18,7 +18,6 @@ import { Observers } from '../loop/observers.js';
 import { applicationVersionOf } from './application-version.js';
 import { jsonCodec, resultCodecOf } from './codecs.js';
 import { NodeCode } from './machine-code.js';
-import { defaultTuning, rangeProblems } from './tuning-options.js';
 
 /** The options of a `RaftNode`. */
 export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown> extends Partial<RaftTuning> {

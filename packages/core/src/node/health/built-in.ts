@@ -1,9 +1,8 @@
 import type { HealthFinding, HealthProbe } from '../../api/health.js';
 import type { ClusterInfo } from '../../api/types.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
-import type { NodeContext } from '../context/context.js';
-import type { AppliedIndex } from '../loop/applied-index.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { certificatesCheck } from './checks/certificates.js';
 import { clockCheck } from './checks/clock.js';
 import { diskSpaceCheck } from './checks/disk-space.js';
@@ -15,9 +14,8 @@ import { replicationLagCheck } from './checks/replication-lag.js';
 import { storageCheck } from './checks/storage.js';
 import { transportCheck } from './checks/transport.js';
 
-export interface BuiltInChecksParts extends NodeContext {
+export interface BuiltInChecksParts extends ContextWith<'applied'> {
   readonly nodeMonitor: NodeMonitor;
-  readonly applied: AppliedIndex;
   readonly bootstrapper: Pick<Bootstrapper, 'agreement'>;
   clusterInfo(): ClusterInfo;
   why(): string;

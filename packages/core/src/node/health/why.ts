@@ -1,13 +1,12 @@
 import type { NodeState } from '../../api/types.js';
-import type { Replica } from '../../consensus/replica.js';
 import { laggingVoters, stalledForMs } from '../../consensus/rules/check-commit.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
 import type { RaftError } from '../../contracts/errors.js';
 import { recoverAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
-import type { DiskReserve } from '../limits/disk-reserve.js';
 import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../loop/failure-detector.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 /** How far the replay before a start has come, in entries. */
 export type ReplayProgress = () => { readonly applied: number; readonly total: number };
@@ -20,23 +19,9 @@ export interface WhyParts {
   readonly runtime: RunningParts | null;
 }
 
-interface RunningParts {
-  readonly replica: Replica;
-  readonly nodeMonitor: Pick<NodeMonitor, 'peers' | 'commitTimes'>;
-  readonly bootstrapper: Pick<
-    Bootstrapper,
-    | 'formation'
-    | 'members'
-    | 'probes'
-    | 'agreement'
-    | 'restoredStart'
-    | 'search'
-    | 'rejoining'
-    | 'hasIncarnationMismatch'
-  >;
-  readonly disk: Pick<DiskReserve, 'why'>;
-  readonly applied: { readonly current: number };
-  readonly driver: { time(): { readonly now: number } };
+interface RunningParts extends ContextWith<'driver' | 'applied' | 'disk'> {
+  readonly nodeMonitor: NodeMonitor;
+  readonly bootstrapper: Bootstrapper;
 }
 
 type Explanation = (running: RunningParts, now: number) => string | null;

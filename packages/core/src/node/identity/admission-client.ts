@@ -7,9 +7,7 @@ import { RaftError } from '../../contracts/errors.js';
 import { newerFormat } from '../../contracts/newer-format.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import {
   type AdmissionRequest,
   type AdmissionResponse,
@@ -24,11 +22,9 @@ import type { OwnBoot } from './own-boot.js';
 /** How many rounds of requests the remaining members have to object after a majority has accepted. */
 const graceRounds = 2;
 
-export interface AdmissionParts extends NodeContext {
-  readonly peerRpc: PeerRpc;
+export interface AdmissionParts extends ContextWith<'peerRpc' | 'capabilities'> {
   readonly life: Pick<OwnBoot, 'name' | 'boot' | 'previous' | 'admitted'>;
   readonly formerly: readonly string[];
-  readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
 }
 
 /**

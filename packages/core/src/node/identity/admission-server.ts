@@ -8,9 +8,7 @@ import { memberOf } from '../../log/configuration.js';
 import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import { isAfter, type LogPosition } from '../../log/terms.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { KnownBoots } from './known-boots.js';
 
 /** A starting node's request to be admitted in this boot. */
@@ -72,10 +70,8 @@ export interface AdmissionResponse {
   readonly capabilities?: StatedCapabilities;
 }
 
-export interface AdmissionServerParts extends NodeContext {
+export interface AdmissionServerParts extends ContextWith<'peerRpc' | 'capabilities'> {
   readonly knownBoots: KnownBoots;
-  readonly peerRpc: PeerRpc;
-  readonly capabilities: Pick<Capabilities, 'stated' | 'suffices' | 'learn'>;
   onHardStateLost(id: string, incarnation: string): void;
   /** A node with another incarnation has started under the id of the member with this incarnation. */
   onMismatch(id: string, expected: string): void;

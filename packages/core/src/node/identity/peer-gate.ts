@@ -5,21 +5,13 @@ import type { ConsensusMessage, MessageType } from '../../contracts/messages.js'
 import type { LocalIdentity, Sender } from '../../contracts/transport.js';
 import type { Boot, Identity } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
 import { Admission } from './admission-client.js';
-import { AdmissionServer } from './admission-server.js';
+import { AdmissionServer, type AdmissionServerParts } from './admission-server.js';
 import { KnownBoots } from './known-boots.js';
 import { OwnBoot } from './own-boot.js';
 
-export interface PeerGateParts extends NodeContext {
+export interface PeerGateParts extends Omit<AdmissionServerParts, 'knownBoots'> {
   readonly identity: Identity & { readonly life: Boot };
-  readonly peerRpc: PeerRpc;
-  readonly capabilities: Capabilities;
-  /** On the leader: a member has lost its hard state, and continues as `incarnation`. */
-  onHardStateLost(id: string, incarnation: string): void;
-  onMismatch(id: string, expected: string): void;
 }
 
 const leaderMessages: ReadonlySet<MessageType> = new Set(['appendRequest', 'heartbeatRequest', 'snapshotRequest']);

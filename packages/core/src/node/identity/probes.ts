@@ -1,7 +1,6 @@
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { HeldStart } from '../../disk/unstarted.js';
-import type { NodeContext } from '../context/context.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { originOf } from './admission-server.js';
 
 /** What a node reports to any peer, member or not. */
@@ -25,8 +24,7 @@ export interface Probe {
   readonly loss: string | null;
 }
 
-export interface ProbesParts extends NodeContext {
-  readonly peerRpc: PeerRpc;
+export interface ProbesParts extends ContextWith<'peerRpc'> {
   /** The other members, and the configured and discovered peers. */
   peers(): readonly string[];
   address(): Place;

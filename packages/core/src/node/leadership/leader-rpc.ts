@@ -8,12 +8,9 @@ import {
 } from '../../contracts/errors.js';
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Sender } from '../../contracts/transport.js';
-import type { MessageLimit } from '../../log/message-limit.js';
-import type { NodeContext } from '../context/context.js';
-import type { Conditions } from '../loop/conditions.js';
 import { notLeader } from '../loop/error-factories.js';
-import { Call, type Calls } from '../loop/pending-calls.js';
-import type { RequestIds } from '../loop/request-ids.js';
+import { Call } from '../loop/pending-calls.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 /** The methods that the leader runs for any member, by name. Arguments and results are JSON. */
 export type LeaderMethods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
@@ -80,12 +77,8 @@ interface Attempts {
   mayBeDone: boolean;
 }
 
-export interface LeaderRpcParts extends NodeContext {
-  readonly calls: Calls;
-  readonly conditions: Conditions;
-  readonly capabilities: { readonly limit: MessageLimit };
+export interface LeaderRpcParts extends ContextWith<'calls' | 'conditions' | 'capabilities' | 'ids'> {
   readonly methods: LeaderMethods;
-  readonly ids: RequestIds;
 }
 
 /** Runs a method on the leader, locally or remotely, and follows leader changes. */

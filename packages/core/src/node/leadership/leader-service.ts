@@ -1,15 +1,11 @@
 import type { CallOptions } from '../../api/types.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { LeadershipLostError, type RaftError, TimeoutError } from '../../contracts/errors.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { Conditions } from '../loop/conditions.js';
-import type { Driver } from '../loop/driver.js';
 import { notLeader } from '../loop/error-factories.js';
-import type { Calls } from '../loop/pending-calls.js';
-import type { RequestIds } from '../loop/request-ids.js';
 import { Autopilot } from '../membership/autopilot.js';
 import { Membership } from '../membership/changer.js';
 import { NewMembers, type NewMembersParts } from '../membership/new-members.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import { Spans } from '../telemetry/spans.js';
 import { LeaderRpc } from './leader-rpc.js';
@@ -18,12 +14,9 @@ import { TaskDrain } from './task-drain.js';
 import { LeadershipTasks } from './tasks.js';
 import { Transfers } from './transfer.js';
 
-export interface LeaderServiceParts extends NewMembersParts {
-  readonly driver: Driver;
-  readonly calls: Calls;
-  readonly ids: RequestIds;
-  readonly conditions: Conditions;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
+export interface LeaderServiceParts
+  extends NewMembersParts,
+    ContextWith<'driver' | 'calls' | 'ids' | 'conditions' | 'capabilities'> {
   /** When the leader's log reached each index. */
   readonly logTimes: Pick<IndexTimes, 'at'>;
   /** Resolves once a majority has confirmed the current leader. */

@@ -1,11 +1,9 @@
 import type { CallOptions } from '../../api/types.js';
 import { TimeoutError } from '../../contracts/errors.js';
-import type { NodeContext } from '../context/context.js';
-import type { Conditions } from '../loop/conditions.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { LeadershipTasks } from './tasks.js';
 
-export interface TaskDrainParts extends NodeContext {
-  readonly conditions: Conditions;
+export interface TaskDrainParts extends ContextWith<'conditions'> {
   readonly tasks: LeadershipTasks;
 }
 

@@ -1,10 +1,8 @@
 import type { CallOptions } from '../../api/types.js';
 import { checkTransfer, type TransferOutcome, type TransferRejection } from '../../consensus/rules/transfer.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
-import type { NodeContext } from '../context/context.js';
-import type { Conditions } from '../loop/conditions.js';
-import type { Driver } from '../loop/driver.js';
 import { notLeader } from '../loop/error-factories.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { TaskDrain } from './task-drain.js';
 
 export interface TransferResult {
@@ -12,9 +10,7 @@ export interface TransferResult {
   readonly term: number;
 }
 
-export interface TransfersParts extends NodeContext {
-  readonly driver: Driver;
-  readonly conditions: Conditions;
+export interface TransfersParts extends ContextWith<'driver' | 'conditions'> {
   readonly taskDrain: Pick<TaskDrain, 'before'>;
 }
 

@@ -1,4 +1,3 @@
-import type { RaftLog } from '../../log/raft-log.js';
 import type { NodeContext } from '../context/context.js';
 import type { Calls } from '../loop/pending-calls.js';
 
@@ -6,7 +5,6 @@ import type { Calls } from '../loop/pending-calls.js';
 const admittedShare = 0.9;
 
 export interface MemoryParts extends NodeContext {
-  readonly log: RaftLog;
   readonly calls: Pick<Calls, 'heldBytes'>;
 }
 
@@ -17,8 +15,8 @@ export class Memory {
   constructor(private readonly parts: MemoryParts) {}
 
   get bytes(): number {
-    const { log, calls } = this.parts;
-    return log.cache.heldBytes + calls.heldBytes + this.toSend;
+    const { replica, calls } = this.parts;
+    return replica.log.cache.heldBytes + calls.heldBytes + this.toSend;
   }
 
   /** Whether there is room for a command of this size. An urgent one may use the reserve. */

@@ -1,13 +1,11 @@
 import type { Configuration } from '../../contracts/configuration.js';
-import type { NodeContext } from '../context/context.js';
-import type { Driver } from '../loop/driver.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import { type Plan, planPromote, planRemove } from './changes.js';
 import { tryChange } from './try-change.js';
 
-export interface AutopilotParts extends NodeContext {
-  readonly driver: Pick<Driver, 'time' | 'input'>;
+export interface AutopilotParts extends ContextWith<'driver'> {
   /** When the leader's log reached each index. */
   readonly logTimes: Pick<IndexTimes, 'at'>;
 }

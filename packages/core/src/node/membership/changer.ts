@@ -3,11 +3,8 @@ import { type MembershipRejection, type MembershipTarget, rejectionOf } from '..
 import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { Conditions } from '../loop/conditions.js';
-import type { Driver } from '../loop/driver.js';
 import { notLeader } from '../loop/error-factories.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { Autopilot } from './autopilot.js';
 import {
   type NewMember,
@@ -46,10 +43,7 @@ export interface MembershipResult {
   readonly index: number;
 }
 
-export interface MembershipParts extends NodeContext {
-  readonly driver: Driver;
-  readonly conditions: Conditions;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
+export interface MembershipParts extends ContextWith<'driver' | 'conditions' | 'capabilities'> {
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
   readonly newMembers: NewMembers;
   /** Ends the leader tasks before a change that costs this node its leadership. */

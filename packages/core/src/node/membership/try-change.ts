@@ -1,10 +1,7 @@
-import type { NodeContext } from '../context/context.js';
-import type { Driver } from '../loop/driver.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { Plan } from './changes.js';
 
-export interface ChangingParts extends NodeContext {
-  readonly driver: Pick<Driver, 'time' | 'input'>;
-}
+export type ChangingParts = ContextWith<'driver'>;
 
 /**
  * Starts a change on the leader at once, so that the caller's checks still hold. `onAccepted` is not called if consensus

@@ -1,11 +1,8 @@
 import type { QuorumStatus } from '../../api/events.js';
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import { coreVersion } from '../../util/version.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { DiskReserve } from '../limits/disk-reserve.js';
 import type { Memory } from '../limits/memory-budget.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { Histogram } from '../telemetry/histogram.js';
 import { IndexTimes } from '../telemetry/index-times.js';
 import { Rates, type Sample } from '../telemetry/rates.js';
@@ -16,13 +13,8 @@ import { QuotaMonitor } from './quota.js';
 import { Stalls } from './stalls.js';
 import { Ticker } from './ticker.js';
 
-export interface NodeMonitorParts extends NodeContext {
-  readonly peerRpc: PeerRpc;
-  readonly capabilities: Pick<Capabilities, 'stated' | 'learn'>;
-  readonly disk: Pick<DiskReserve, 'isLow' | 'review'>;
-  /** From the call of `apply` to its result, of calls on this node. */
-  readonly applyLatency: Histogram;
-  readonly memory: Memory;
+export interface NodeMonitorParts
+  extends ContextWith<'peerRpc' | 'capabilities' | 'disk' | 'memory' | 'proposalMetrics'> {
   /** Commands applied since the start, and how many of them failed. */
   applied(): Omit<Sample, 'at'>;
   quorumStatus(): QuorumStatus;
@@ -36,6 +28,7 @@ export class NodeMonitor {
   readonly syncLatency = new Histogram();
   /** Event-loop delay. */
   readonly loopDelay = new Histogram();
+  /** From the call of `apply` to its result, of calls on this node. */
   readonly applyLatency: Histogram;
   readonly memory: Memory;
   readonly peers: Peers;
@@ -52,7 +45,7 @@ export class NodeMonitor {
 
   constructor(private readonly parts: NodeMonitorParts) {
     const { replica, clock, options } = parts;
-    this.applyLatency = parts.applyLatency;
+    this.applyLatency = parts.proposalMetrics.latency;
     this.memory = parts.memory;
     this.startedAt = clock.wallNow();
     this.rotatedAt = clock.now();

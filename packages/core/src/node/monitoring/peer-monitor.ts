@@ -1,8 +1,7 @@
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { WallOffset } from '../apply/clock-proposer.js';
-import type { NodeContext } from '../context/context.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { type ClockReading, ClockSkew } from './clock-skew.js';
 
 /** What a node reports to its peers about itself. */
@@ -39,8 +38,7 @@ interface Peer {
   wallOffset: WallOffset;
 }
 
-export interface PeersParts extends NodeContext {
-  readonly peerRpc: PeerRpc;
+export interface PeersParts extends ContextWith<'peerRpc'> {
   /** This node's current introduction. */
   self(): Introduction;
   onIntroduced(id: string, introduction: Introduction): void;

@@ -1,9 +1,8 @@
 import type { LogEntry } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { DurableLog } from '../../disk/durable-log.js';
 import { corruptRecord } from '../../disk/record.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
-import type { NodeContext } from '../context/context.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 export interface ReadLogOptions {
   /** The first index. Default: the start of the last `limit` entries. */
@@ -15,13 +14,9 @@ export interface ReadLogOptions {
 const maxLimit = 10_000;
 const maxBytes = 4 * 1024 * 1024;
 
-export interface ReadLogParts extends NodeContext {
-  readonly durable: DurableLog;
-}
-
 /** Reads entries from disk. A missing record is an error, never a shorter result. */
 export async function readLog(
-  { replica: { log, writes }, durable, storage }: ReadLogParts,
+  { replica: { log, writes }, durable, storage }: ContextWith<'durable'>,
   { from, limit = 100 }: ReadLogOptions,
 ): Promise<readonly LogEntry[]> {
   if (!Number.isInteger(limit) || limit < 1 || limit > maxLimit) {

@@ -2,9 +2,9 @@ import { RaftError } from '../../contracts/errors.js';
 import type { Gate } from '../../contracts/gate.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
-import type { NodeContext } from '../context/context.js';
-import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
-import { Call, type Calls } from '../loop/pending-calls.js';
+import type { IndexWaiter } from '../loop/applied-index.js';
+import { Call } from '../loop/pending-calls.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 export interface WatchOptions {
   /** The log index to start at, inclusive. Default: the next entry that this node applies after the call. */
@@ -26,10 +26,7 @@ export interface WatchBatch<E> {
   readonly index: number;
 }
 
-interface WatchParts extends NodeContext {
-  readonly applied: AppliedIndex;
-  readonly calls: Calls;
-}
+type WatchParts = ContextWith<'applied' | 'calls'>;
 
 interface Taken {
   events: readonly unknown[];

@@ -1,13 +1,12 @@
 import type { EntryBlock } from '../../contracts/entry-block.js';
-import { type DurableLog, rewriteOps } from '../../disk/durable-log.js';
+import { rewriteOps } from '../../disk/durable-log.js';
 import { isCorruption, lostEntry } from '../../disk/record.js';
 import { type EntryRange, inspectLog } from '../../disk/verify-log.js';
 import type { LogPosition } from '../../log/terms.js';
-import type { NodeContext } from '../context/context.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { cutAt, type NoEntries, type PeerFetch } from './peer-fetch.js';
 
-export interface LogRepairParts extends NodeContext {
-  readonly durable: DurableLog;
+export interface LogRepairParts extends ContextWith<'durable'> {
   /** Replaces the log up to `index` by a snapshot. False if not all of it is applied. */
   cover(index: number): Promise<boolean>;
 }

@@ -1,22 +1,12 @@
 import { RaftError } from '../../contracts/errors.js';
-import type { DurableLog } from '../../disk/durable-log.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { AppliedIndex } from '../loop/applied-index.js';
-import type { Driver } from '../loop/driver.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { Snapshots } from '../snapshots/manager.js';
 import { LogRepair } from './log-repair.js';
 import { PeerFetch } from './peer-fetch.js';
 import { Scrubber } from './scrubber.js';
 import { TailRepair } from './tail-repair.js';
 
-export interface RepairManagerParts extends NodeContext {
-  readonly driver: Driver;
-  readonly durable: DurableLog;
-  readonly peerRpc: PeerRpc;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
-  readonly applied: AppliedIndex;
+export interface RepairManagerParts extends ContextWith<'driver' | 'durable' | 'peerRpc' | 'capabilities' | 'applied'> {
   snapshots(): Snapshots;
 }
 

@@ -1,9 +1,6 @@
 import { EntryBlock } from '../../contracts/entry-block.js';
-import type { DurableLog } from '../../disk/durable-log.js';
 import type { LogPosition } from '../../log/terms.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 /** Maximum bytes of entries per response; a larger block is sent alone. */
 const responseBytes = 256 * 1024;
@@ -17,15 +14,9 @@ interface FetchRequest {
 /** `unanswered`: no peer responded. `missing`: no responding peer has them. */
 export type NoEntries = 'unanswered' | 'missing';
 
-export interface PeerFetchParts extends NodeContext {
-  readonly durable: DurableLog;
-  readonly peerRpc: PeerRpc;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
-}
-
 /** Fetches lost entries from peers, and serves their requests. Needs no leader. */
 export class PeerFetch {
-  constructor(private readonly parts: PeerFetchParts) {
+  constructor(private readonly parts: ContextWith<'durable' | 'peerRpc' | 'capabilities'>) {
     parts.peerRpc.on('entries', (_, request: FetchRequest) => this.respond(request));
   }
 

@@ -1,11 +1,6 @@
 import type { Timer } from '../../contracts/clock.js';
-import type { NodeContext } from '../context/context.js';
-import type { Driver } from '../loop/driver.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { PeerFetch } from './peer-fetch.js';
-
-export interface TailRepairParts extends NodeContext {
-  readonly driver: Pick<Driver, 'input'>;
-}
 
 /**
  * A node with an incomplete log does not vote. If no leader can be elected without it, it fetches the lost entries from
@@ -16,7 +11,7 @@ export class TailRepair {
   private stopped = false;
 
   constructor(
-    private readonly parts: TailRepairParts,
+    private readonly parts: ContextWith<'driver'>,
     private readonly others: PeerFetch,
   ) {}
 

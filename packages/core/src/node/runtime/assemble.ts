@@ -116,7 +116,7 @@ function createLoop<C, R, Q, A>(
     onHealthChanged: owner.onHealthChanged,
     driver: new Driver(replica, durable, transport, clock, new EffectHandler(later, replica.commit)),
     conditions: new Conditions(calls),
-    memory: new Memory({ ...context, log: replica.log, calls }),
+    memory: new Memory({ ...context, calls }),
     peerRpc: new PeerRpc(transport, ids),
     applied: new AppliedIndex(),
     capabilities,
@@ -257,7 +257,6 @@ function withCluster<C, R, Q, A>(
     replica.configuration.voters.filter((id) => nodeMonitor.peers.lossOf(id) === null).length;
   const nodeMonitor: NodeMonitor = new NodeMonitor({
     ...below,
-    applyLatency: below.proposalMetrics.latency,
     applied: () => ({ applied: runner.appliedCommands, failed: runner.rejectedCommands }),
     onTick: (now) => {
       leaderService.autopilot.poll(now);

@@ -1,4 +1,3 @@
-import type { DurableLog } from '../../disk/durable-log.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ScopedClock } from '../../util/scoped-clock.js';
 import type { Applier } from '../apply/applier.js';
@@ -11,53 +10,29 @@ import type { NodeContext, NodeOptions } from '../context/context.js';
 import type { PeerGate } from '../identity/peer-gate.js';
 import type { LeaderService } from '../leadership/leader-service.js';
 import type { PromisedStickiness } from '../leadership/lease-promise.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { DiskReserve } from '../limits/disk-reserve.js';
-import type { MemberCodes } from '../limits/member-codes.js';
-import type { Memory } from '../limits/memory-budget.js';
-import type { AppliedIndex } from '../loop/applied-index.js';
-import type { Conditions } from '../loop/conditions.js';
-import type { Driver } from '../loop/driver.js';
-import type { PeerRpc } from '../loop/peer-rpc.js';
-import type { Calls } from '../loop/pending-calls.js';
-import type { RequestIds } from '../loop/request-ids.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ReadIndexes } from '../reads/read-index.js';
 import type { RepairManager } from '../repair/manager.js';
+import type { SharedParts } from '../shared/shared-parts.js';
 import type { IndexJump } from '../snapshots/index-jump.js';
 import type { Snapshots } from '../snapshots/manager.js';
-import type { Instrumentation } from '../telemetry/instrumentation.js';
-import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 import type { ForwardedProposals } from '../writes/forward-handler.js';
 import type { Proposals } from '../writes/proposer.js';
 import type { VersionGate } from '../writes/version-gate.js';
 import type { ElectionCounters, ReplicaEvents } from './replica-events.js';
 
 /** The context, and the parts that any feature may use. */
-export interface Loop<C, R, Q, A> extends NodeContext<C, R, Q, A> {
+export interface Loop<C, R, Q, A> extends NodeContext<C, R, Q, A>, Omit<SharedParts, 'disk'> {
   readonly options: NodeOptions<C, R, Q, A>;
   readonly clock: ScopedClock;
-  readonly driver: Driver;
-  readonly durable: DurableLog;
-  readonly instrumentation: Instrumentation;
-  readonly proposalMetrics: ProposalMetrics;
-  readonly calls: Calls;
-  readonly conditions: Conditions;
-  readonly memory: Memory;
-  readonly ids: RequestIds;
-  readonly peerRpc: PeerRpc;
-  readonly applied: AppliedIndex;
   readonly runner: MachineRunner<C, R>;
   readonly replayGuard: ReplayGuard | null;
-  readonly capabilities: Capabilities;
-  readonly memberCodes: MemberCodes;
   /** The health checks should run before their next round. */
   onHealthChanged(): void;
 }
 
 /** Adds the parts for writes and reads. */
-export interface RequestParts<C, R, Q, A> extends Loop<C, R, Q, A> {
-  readonly disk: DiskReserve;
+export interface RequestParts<C, R, Q, A> extends Loop<C, R, Q, A>, SharedParts {
   readonly proposals: Proposals<R>;
   readonly versionGate: VersionGate<R>;
   readonly forwarded: ForwardedProposals;

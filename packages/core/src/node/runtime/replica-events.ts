@@ -2,12 +2,11 @@ import type { ReplicaEvent } from '../../consensus/state/effects.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
-import type { NodeContext } from '../context/context.js';
 import type { Admission } from '../identity/admission-client.js';
 import type { LeaderService } from '../leadership/leader-service.js';
-import type { Capabilities } from '../limits/capabilities.js';
 import { stallAdvice } from '../loop/failure-detector.js';
 import type { Stalls } from '../monitoring/stalls.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { Snapshots } from '../snapshots/manager.js';
 import type { Proposals } from '../writes/proposer.js';
 
@@ -17,7 +16,7 @@ export interface ElectionCounters {
   failed: number;
 }
 
-export interface ReplicaEventsParts extends NodeContext {
+export interface ReplicaEventsParts extends ContextWith<'capabilities'> {
   readonly elections: ElectionCounters;
   readonly proposals: Pick<Proposals<unknown>, 'leaderChanged'>;
   readonly leaderService: Pick<LeaderService, 'calls' | 'transfers'>;
@@ -26,7 +25,6 @@ export interface ReplicaEventsParts extends NodeContext {
   readonly snapshots: Snapshots;
   readonly stalls: Stalls;
   onHealthChanged(): void;
-  readonly capabilities: Pick<Capabilities, 'refresh'>;
 }
 
 type Handlers = { readonly [T in ReplicaEvent['type']]: (event: Extract<ReplicaEvent, { readonly type: T }>) => void };

@@ -1,14 +1,8 @@
 import { RaftError } from '../../contracts/errors.js';
-import type { NodeContext } from '../context/context.js';
-import type { AppliedIndex } from '../loop/applied-index.js';
-import type { Conditions } from '../loop/conditions.js';
-import type { Driver } from '../loop/driver.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { Snapshots } from './manager.js';
 
-interface CompactionParts extends NodeContext {
-  readonly driver: Driver;
-  readonly conditions: Conditions;
-  readonly applied: AppliedIndex;
+interface CompactionParts extends ContextWith<'driver' | 'conditions' | 'applied'> {
   readonly snapshots: Snapshots;
 }
 

@@ -1,18 +1,13 @@
 import { RaftError } from '../../contracts/errors.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { Applier } from '../apply/applier.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { Driver } from '../loop/driver.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { receivedKey } from './receiver.js';
 import type { Snapshotter } from './snapshotter.js';
 
-export interface IndexJumpParts extends NodeContext {
-  readonly driver: Driver;
-  readonly applied: { readonly current: number };
+export interface IndexJumpParts extends ContextWith<'driver' | 'applied' | 'capabilities'> {
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture' | 'holdForRestore'>;
   readonly snapshotter: Pick<Snapshotter, 'busy' | 'writeChunks'>;
-  readonly capabilities: Pick<Capabilities, 'use'>;
 }
 
 /**

@@ -3,23 +3,19 @@ import type { SnapshotMetadata } from '../../contracts/messages.js';
 import { isCorruption } from '../../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Applier } from '../apply/applier.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { Driver } from '../loop/driver.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { compactionTarget, wantsSnapshot } from './policy.js';
 import { receivedKey, SnapshotReceiver } from './receiver.js';
 import { SnapshotReaders } from './ref-counts.js';
 import { SnapshotSender } from './sender.js';
 import { Snapshotter } from './snapshotter.js';
 
-export interface SnapshotsParts extends NodeContext {
-  readonly driver: Driver;
+export interface SnapshotsParts extends ContextWith<'driver' | 'capabilities'> {
   readonly applier: Pick<
     Applier<unknown, unknown, unknown, unknown>,
     'capture' | 'holdForRestore' | 'restoreFrom' | 'replayMs'
   >;
   readonly store: SnapshotStore;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
   /** The snapshot that was found at the start. */
   readonly latest: StoredSnapshot | null;
   /** Wall-clock time of the oldest entry that was found at the start; null when there was none. */

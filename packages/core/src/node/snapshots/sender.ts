@@ -3,8 +3,7 @@ import type { SnapshotMetadata, SnapshotResponse } from '../../contracts/message
 import { isCorruption } from '../../disk/record.js';
 import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
 import { configurationBytes } from '../../log/member-checks.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { SnapshotReaders } from './ref-counts.js';
 
 /** Chunks sent ahead of the receiver's responses. */
@@ -36,10 +35,9 @@ interface SnapshotSend {
   paidAt: number;
 }
 
-export interface SnapshotSenderParts extends NodeContext {
+export interface SnapshotSenderParts extends ContextWith<'capabilities'> {
   readonly store: SnapshotStore;
   readonly readers: SnapshotReaders;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
   /** The send was abandoned; consensus decides what follows. */
   onFailed(peer: string): void;
   /** The snapshot is corrupt, and the peer must wait for a new one. */

@@ -2,24 +2,13 @@ import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { ProposeRequest } from '../../contracts/messages.js';
 import type { Sender } from '../../contracts/transport.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { DiskReserve } from '../limits/disk-reserve.js';
-import type { Memory } from '../limits/memory-budget.js';
-import type { Driver } from '../loop/driver.js';
 import { fenced, memoryIsShort, notLeader, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { commandBytes, maxUrgentBytes } from './commands.js';
-
-export interface ForwardedProposalsParts extends NodeContext {
-  readonly driver: Driver;
-  readonly memory: Pick<Memory, 'admits'>;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
-  readonly disk: Pick<DiskReserve, 'admit'>;
-}
 
 /** Handles commands forwarded by a peer. A request is appended or rejected as a whole. */
 export class ForwardedProposals {
-  constructor(private readonly parts: ForwardedProposalsParts) {}
+  constructor(private readonly parts: ContextWith<'driver' | 'memory' | 'capabilities' | 'disk'>) {}
 
   receive(from: Sender, request: ProposeRequest): void {
     const { driver, transport } = this.parts;

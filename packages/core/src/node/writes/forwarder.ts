@@ -1,6 +1,5 @@
 import { EntryType } from '../../contracts/entry-block.js';
-import type { NodeContext } from '../context/context.js';
-import type { RequestIds } from '../loop/request-ids.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { bytesOf } from './appended-proposals.js';
 import type { ApplyCall } from './proposal.js';
 
@@ -21,10 +20,6 @@ export interface Forwarded<R> {
   giveUpAt: number;
 }
 
-export interface ForwarderParts extends NodeContext {
-  readonly ids: RequestIds;
-}
-
 /** No leader is in this term, so every release rejects the request without appending anything. */
 const probeTerm = Number.MAX_SAFE_INTEGER;
 
@@ -40,7 +35,7 @@ export class Forwarder<R> {
   private isTimerSet = false;
 
   constructor(
-    private readonly parts: ForwarderParts,
+    private readonly parts: ContextWith<'ids'>,
     private readonly onLost: (calls: readonly ApplyCall<R>[]) => void,
   ) {}
 

@@ -4,14 +4,8 @@ import type { Timer } from '../../contracts/clock.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
 import type { ProposeResponse } from '../../contracts/messages.js';
 import type { Rejection } from '../../sessions/rejection.js';
-import type { NodeContext } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { DiskReserve } from '../limits/disk-reserve.js';
-import type { Memory } from '../limits/memory-budget.js';
 import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
-import type { Calls } from '../loop/pending-calls.js';
-import type { RequestIds } from '../loop/request-ids.js';
-import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { AppendedProposals, type Batch } from './appended-proposals.js';
 import { Backlog } from './backlog.js';
 import { commandBytes, maxUrgentBytes } from './commands.js';
@@ -21,15 +15,9 @@ import { ProposalQueue } from './proposal-queue.js';
 import { StagingBuffer } from './staging-buffer.js';
 import type { VersionGate } from './version-gate.js';
 
-export interface ProposalsParts extends NodeContext {
-  readonly driver: { wake(): void };
-  readonly calls: Calls;
-  readonly ids: RequestIds;
-  readonly proposalMetrics: ProposalMetrics;
-  readonly memory: Pick<Memory, 'admits'>;
-  readonly capabilities: Pick<Capabilities, 'limit'>;
-  readonly disk: Pick<DiskReserve, 'admit'>;
-}
+export type ProposalsParts = ContextWith<
+  'driver' | 'calls' | 'ids' | 'proposalMetrics' | 'memory' | 'capabilities' | 'disk'
+>;
 
 /** Commands that keep their order among themselves. */
 interface Lane<R> {

@@ -9,10 +9,8 @@ import { type DeduplicationResult, isGeneratedId, openingNumbers } from '../../s
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ReceivedCommand } from '../config/log-form.js';
 import type { NodeOptions } from '../context/context.js';
-import type { Capabilities } from '../limits/capabilities.js';
-import type { Conditions } from '../loop/conditions.js';
-import type { Driver } from '../loop/driver.js';
 import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { traceField } from '../telemetry/trace-field.js';
 import type { CommandBatch } from './command-batch.js';
 import { bytesToPropose, checkCommand } from './commands.js';
@@ -74,14 +72,10 @@ const noCommand = new Uint8Array(0);
 export interface SessionCallsParts<C, R> {
   readonly options: NodeOptions<C, R>;
   /** Throws if the node is not running. */
-  running(): {
+  running(): ContextWith<'calls' | 'conditions' | 'driver' | 'capabilities'> & {
     readonly proposals: Proposals<R>;
     readonly versionGate: VersionGate<R>;
     readonly sessions: Sessions<R>;
-    readonly calls: Calls;
-    readonly conditions: Conditions;
-    readonly driver: Driver;
-    readonly capabilities: Capabilities;
   };
   knowsLeader(): boolean;
   /** Whether a `ClientSession` has opened this session, as far as this node has applied. */

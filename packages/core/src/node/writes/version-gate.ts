@@ -1,19 +1,14 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { wholeMachine } from '../config/machine-code.js';
-import type { NodeContext } from '../context/context.js';
-import type { MemberCodes } from '../limits/member-codes.js';
-import type { Calls } from '../loop/pending-calls.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import type { ApplyCall } from './proposal.js';
 
 /** Time for the members to state their versions, and for the leader to raise the cluster's. */
 const riseMs = 2_000;
 
-export interface VersionGateParts<R> extends NodeContext {
-  readonly applied: { readonly current: number };
+export interface VersionGateParts<R> extends ContextWith<'applied' | 'memberCodes' | 'calls'> {
   readonly runner: { readonly version: number };
-  readonly memberCodes: MemberCodes;
-  readonly calls: Calls;
   /** The application version of a member's code; null while it is not reached. */
   versionOf(id: string): number | null;
   release(call: ApplyCall<R>): void;

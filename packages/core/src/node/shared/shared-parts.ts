@@ -1,0 +1,34 @@
+import type { DurableLog } from '../../disk/durable-log.js';
+import type { NodeContext } from '../context/context.js';
+import type { Capabilities } from '../limits/capabilities.js';
+import type { DiskReserve } from '../limits/disk-reserve.js';
+import type { MemberCodes } from '../limits/member-codes.js';
+import type { Memory } from '../limits/memory-budget.js';
+import type { AppliedIndex } from '../loop/applied-index.js';
+import type { Conditions } from '../loop/conditions.js';
+import type { Driver } from '../loop/driver.js';
+import type { PeerRpc } from '../loop/peer-rpc.js';
+import type { Calls } from '../loop/pending-calls.js';
+import type { RequestIds } from '../loop/request-ids.js';
+import type { Instrumentation } from '../telemetry/instrumentation.js';
+import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
+
+/** The parts that many features use. */
+export interface SharedParts {
+  readonly driver: Driver;
+  readonly durable: DurableLog;
+  readonly calls: Calls;
+  readonly conditions: Conditions;
+  readonly ids: RequestIds;
+  readonly peerRpc: PeerRpc;
+  readonly applied: AppliedIndex;
+  readonly memory: Memory;
+  readonly capabilities: Capabilities;
+  readonly memberCodes: MemberCodes;
+  readonly disk: DiskReserve;
+  readonly instrumentation: Instrumentation;
+  readonly proposalMetrics: ProposalMetrics;
+}
+
+/** The context, and the shared parts that a feature names. */
+export type ContextWith<Names extends keyof SharedParts> = NodeContext & Pick<SharedParts, Names>;
