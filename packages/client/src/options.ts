@@ -49,7 +49,7 @@ export interface ConnectOptions<C = unknown> {
   readonly maxPendingBytes?: number;
 }
 
-const defaults = {
+export const defaults = {
   connectTimeoutMs: 10_000,
   applyTimeoutMs: 30_000,
   readTimeoutMs: 10_000,

@@ -1,6 +1,7 @@
 /** The options of each call. `OptionRules` says which unknown names are rejected, and which only cause a warning. */
 import { isUint8Array } from 'node:util/types';
 import { callRules, OptionRules } from '@raft/core';
+import { defaults } from './options.js';
 
 const code = 'RAFT_INVALID_CONFIG';
 
@@ -54,17 +55,14 @@ export const rules = {
       clusterId: 'string',
       followRestores: 'unknown',
       signal: (value) => void signal.with({ call: 'connect', code }).check({ signal: value }),
-      connectTimeoutMs: 'unknown',
-      applyTimeoutMs: 'unknown',
-      readTimeoutMs: 'unknown',
-      pingTimeoutMs: 'unknown',
-      maxPendingCalls: 'unknown',
-      maxPendingBytes: 'unknown',
+      // `settingsOf` checks the range of each option that has a default.
+      ...Object.fromEntries(Object.keys(defaults).map((name) => [name, 'unknown' as const])),
     },
     rejects: { prefix: 'use the method namespace of KvClient' },
   }),
-  ...apply.forCalls('apply', 'applyMany'),
-  ...read.forCalls('read'),
+  apply: apply.with({ call: 'apply' }),
+  applyMany: apply.with({ call: 'applyMany' }),
+  read: read.with({ call: 'read' }),
   watch: signal.with({ call: 'watch', types: { from: 'number', progressIntervalMs: 'number' } }),
   close: callRules.none.with({
     call: 'close',

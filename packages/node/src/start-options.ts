@@ -1,7 +1,7 @@
-import type { Config } from '@raft/config';
 import { type LoggerLike, type PeerAddress, RaftError } from '@raft/core';
+import type { JoinAsMember } from './join-options.js';
 
-export interface StartOptions {
+export interface StartOptions extends Pick<JoinAsMember, 'secret' | 'adminPort' | 'config' | 'signal'> {
   /** This member's name: one of `peers`, and the same at every start. */
   readonly id: string;
   /**
@@ -11,19 +11,8 @@ export interface StartOptions {
   readonly peers: string | readonly (string | PeerAddress)[];
   /** The directory of this member's data. It is created if it is missing, and must outlast restarts. */
   readonly dir: string;
-  /** Shared by all members, to keep others from connecting as one. Set it unless all of them are on loopback. */
-  readonly secret?: string | undefined;
-  /**
-   * Serves the admin API, for the `raft` command, the dashboard, metrics and `@raft/client`, on loopback. Default: not
-   * served.
-   */
-  readonly adminPort?: number | undefined;
-  /** Any other settings, as an object or a file. They override these options, and `RAFT_…` variables override both. */
-  readonly config?: Partial<Config> | string | URL;
   /** Default: warnings and errors go to `process.stderr`. */
   readonly logger?: LoggerLike;
-  /** Aborts the wait for the cluster, and stops the node. It has no effect afterwards. */
-  readonly signal?: AbortSignal;
 }
 
 const known = ['id', 'peers', 'dir', 'secret', 'adminPort', 'config', 'logger', 'signal'];

@@ -4,7 +4,7 @@ import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import { joinState, restoreContext, splitState, startStream } from '../../disk/snapshot-format.js';
-import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
+import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import type { Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
@@ -41,14 +41,13 @@ interface CaptureRequest {
   readonly reject: (error: unknown) => void;
 }
 
-export interface ApplierParts<C, R, Q, A> extends ContextWith<'applied' | 'instrumentation'> {
+export interface ApplierParts<C, R, Q, A> extends ContextWith<'store' | 'applied' | 'instrumentation'> {
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly codec: Codec<C>;
   readonly durable: Pick<DurableLog, 'read'>;
   readonly runner: MachineRunner<C, R>;
   readonly replayGuard?: Pick<ReplayGuard, 'applied' | 'batchApplied' | 'restored'> | null;
   readonly log: RaftLog;
-  readonly snapshots: SnapshotStore;
   readonly sessions: Sessions<R>;
   readonly proposals: Proposals<R>;
   readonly stateHashes: StateHashes;
@@ -409,8 +408,8 @@ export class Applier<C, R, Q, A> {
   }
 
   private async restoreNow(snapshot: StoredSnapshot): Promise<void> {
-    const { stateMachine, sessions, snapshots, applied, proposals, onRestored, runner } = this.parts;
-    const state = await splitState(snapshots.stream(snapshot));
+    const { stateMachine, sessions, store, applied, proposals, onRestored, runner } = this.parts;
+    const state = await splitState(store.stream(snapshot));
     await applied.holdAfterQueries();
     if (this.stopped) return;
     runner.setVersion(state.applicationVersion);

@@ -83,15 +83,12 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   readonly random?: Random;
 }
 
+type Defaulted = 'clusterId' | 'peers' | 'autoJoin' | 'silentEvents' | 'checkReplay' | 'clock' | 'random';
+
 /** Validated options, with defaults filled in. */
 export interface ResolvedOptions<C, R, Q, A>
-  extends Omit<RaftNodeOptions<C, R, Q, A>, keyof RaftTuning | 'observer'>,
-    Required<RaftTuning> {
-  readonly clusterId: string;
-  readonly peers: readonly PeerAddress[];
-  readonly autoJoin: boolean;
-  readonly silentEvents: readonly RaftEventType[];
-  readonly checkReplay: boolean;
+  extends Omit<RaftNodeOptions<C, R, Q, A>, keyof RaftTuning | 'observer' | Defaulted>,
+    Required<Pick<RaftNodeOptions<C, R, Q, A>, keyof RaftTuning | Defaulted>> {
   /** The state machine's version when the node was created. */
   readonly applicationVersion: number;
   readonly code: NodeCode;
@@ -103,8 +100,6 @@ export interface ResolvedOptions<C, R, Q, A>
   /** Adds the ids of node and cluster to every line. */
   readonly logger: Logger;
   readonly observers: Observers;
-  readonly clock: Clock;
-  readonly random: Random;
 }
 
 /** Fills in the defaults and checks everything at once; throws `RAFT_INVALID_CONFIG` with all problems. */

@@ -1,5 +1,4 @@
 import type { HealthFinding, HealthProbe } from '../../api/health.js';
-import type { ClusterInfo } from '../../api/types.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -9,24 +8,22 @@ import { diskSpaceCheck } from './checks/disk-space.js';
 import { eventLoopCheck } from './checks/event-loop.js';
 import { membershipCheck } from './checks/membership.js';
 import { memoryCheck } from './checks/memory.js';
-import { quorumCheck } from './checks/quorum.js';
+import { type QuorumCheckParts, quorumCheck } from './checks/quorum.js';
 import { replicationLagCheck } from './checks/replication-lag.js';
 import { storageCheck } from './checks/storage.js';
 import { transportCheck } from './checks/transport.js';
 
-export interface BuiltInChecksParts extends ContextWith<'applied'> {
+export interface BuiltInChecksParts extends ContextWith<'applied'>, QuorumCheckParts {
   readonly nodeMonitor: NodeMonitor;
   readonly bootstrapper: Pick<Bootstrapper, 'agreement'>;
-  clusterInfo(): ClusterInfo;
-  why(): string;
 }
 
 /** The checks that every node has, by their names. */
 export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string, HealthProbe>> {
-  const { clock, nodeMonitor, applied, bootstrapper, clusterInfo, why } = parts;
+  const { clock, nodeMonitor, applied, bootstrapper, clusterInfo } = parts;
   return {
     'raft-node': () => raftNode(parts),
-    quorum: quorumCheck({ clusterInfo, why }),
+    quorum: quorumCheck(parts),
     membership: membershipCheck(bootstrapper.agreement),
     storage: storageCheck(parts),
     transport: transportCheck(parts, nodeMonitor.peers),

@@ -2,11 +2,10 @@ import type { CallOptions } from '../../api/types.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { LeadershipLostError, type RaftError, TimeoutError } from '../../contracts/errors.js';
 import { notLeader } from '../loop/error-factories.js';
-import { Autopilot } from '../membership/autopilot.js';
+import { Autopilot, type AutopilotParts } from '../membership/autopilot.js';
 import { Membership } from '../membership/changer.js';
 import { NewMembers, type NewMembersParts } from '../membership/new-members.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import type { IndexTimes } from '../telemetry/index-times.js';
 import { Spans } from '../telemetry/spans.js';
 import { LeaderRpc } from './leader-rpc.js';
 import { leaderMethods } from './rpc-methods.js';
@@ -16,9 +15,8 @@ import { Transfers } from './transfer.js';
 
 export interface LeaderServiceParts
   extends NewMembersParts,
-    ContextWith<'driver' | 'calls' | 'ids' | 'conditions' | 'capabilities'> {
-  /** When the leader's log reached each index. */
-  readonly logTimes: Pick<IndexTimes, 'at'>;
+    AutopilotParts,
+    ContextWith<'calls' | 'ids' | 'conditions' | 'capabilities'> {
   /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }

@@ -96,7 +96,7 @@ function createLoop<C, R, Q, A>(
 ): Loop<C, R, Q, A> {
   const context = createContext(owner, loaded);
   const { options, clock, observers, transport, replica } = context;
-  const { durable, runner, replayGuard } = loaded;
+  const { durable, store, runner, replayGuard } = loaded;
   const instrumentation = new Instrumentation(context);
   const proposalMetrics = new ProposalMetrics(clock, observers, instrumentation.traced);
   const calls = new Calls(clock, (call, error) => {
@@ -109,6 +109,7 @@ function createLoop<C, R, Q, A>(
     runner,
     replayGuard,
     durable,
+    store,
     instrumentation,
     proposalMetrics,
     calls,
@@ -154,7 +155,7 @@ function withRequests<C, R, Q, A>(loop: Loop<C, R, Q, A>, later: Later<C, R, Q, 
 
 function withState<C, R, Q, A>(
   below: RequestParts<C, R, Q, A>,
-  { identity, store, state, recovered }: Loaded<C, R>,
+  { identity, state, recovered }: Loaded<C, R>,
   later: Later<C, R, Q, A>,
 ): StateParts<C, R, Q, A> {
   const { options, replica, transport, replayGuard } = below;
@@ -186,7 +187,6 @@ function withState<C, R, Q, A>(
     codec,
     log: state.log,
     durable: repairManager.log,
-    snapshots: store,
     sessions,
     stateHashes,
     mayLend: (index) => transport.copiesMessages === true && index <= replica.writes.durableIndex,
@@ -210,7 +210,6 @@ function withState<C, R, Q, A>(
   const snapshots: Snapshots = new Snapshots({
     ...below,
     applier,
-    store,
     latest: state.snapshot,
     oldestEntryAt: state.oldestEntryAt,
     onStale: () => {

@@ -1,4 +1,5 @@
 import type { DurableLog } from '../../disk/durable-log.js';
+import type { SnapshotStore } from '../../disk/snapshot-store.js';
 import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
 import type { DiskReserve } from '../limits/disk-reserve.js';
@@ -17,6 +18,7 @@ import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 export interface SharedParts {
   readonly driver: Driver;
   readonly durable: DurableLog;
+  readonly store: SnapshotStore;
   readonly calls: Calls;
   readonly conditions: Conditions;
   readonly ids: RequestIds;

@@ -1,7 +1,7 @@
 import type { Effects, LogWrite } from '../../consensus/state/effects.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import { isCorruption } from '../../disk/record.js';
-import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
+import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Applier } from '../apply/applier.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { compactionTarget, wantsSnapshot } from './policy.js';
@@ -10,12 +10,11 @@ import { SnapshotReaders } from './ref-counts.js';
 import { SnapshotSender } from './sender.js';
 import { Snapshotter } from './snapshotter.js';
 
-export interface SnapshotsParts extends ContextWith<'driver' | 'capabilities'> {
+export interface SnapshotsParts extends ContextWith<'driver' | 'store' | 'capabilities'> {
   readonly applier: Pick<
     Applier<unknown, unknown, unknown, unknown>,
     'capture' | 'holdForRestore' | 'restoreFrom' | 'replayMs'
   >;
-  readonly store: SnapshotStore;
   /** The snapshot that was found at the start. */
   readonly latest: StoredSnapshot | null;
   /** Wall-clock time of the oldest entry that was found at the start; null when there was none. */

@@ -2,8 +2,7 @@ import { crc32 } from 'node:zlib';
 import type { IncomingChunk } from '../../consensus/state/effects.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { SnapshotKey } from '../../disk/keys.js';
-import type { SnapshotStore } from '../../disk/snapshot-store.js';
-import type { NodeContext } from '../context/context.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 interface Staging {
   readonly snapshot: SnapshotMetadata;
@@ -14,8 +13,7 @@ interface Staging {
   crc: number;
 }
 
-export interface SnapshotReceiverParts extends NodeContext {
-  readonly store: SnapshotStore;
+export interface SnapshotReceiverParts extends ContextWith<'store'> {
   /** The chunk was stored or ignored: requests the next one at `offset`. */
   onStored(from: string, snapshotIndex: number, offset: number): void;
   /** All chunks are stored, and the checksum matches. */

@@ -1,7 +1,7 @@
 import type { Timer } from '../../contracts/clock.js';
 import type { SnapshotMetadata, SnapshotResponse } from '../../contracts/messages.js';
 import { isCorruption } from '../../disk/record.js';
-import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
+import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { configurationBytes } from '../../log/member-checks.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { SnapshotReaders } from './ref-counts.js';
@@ -35,8 +35,7 @@ interface SnapshotSend {
   paidAt: number;
 }
 
-export interface SnapshotSenderParts extends ContextWith<'capabilities'> {
-  readonly store: SnapshotStore;
+export interface SnapshotSenderParts extends ContextWith<'store' | 'capabilities'> {
   readonly readers: SnapshotReaders;
   /** The send was abandoned; consensus decides what follows. */
   onFailed(peer: string): void;

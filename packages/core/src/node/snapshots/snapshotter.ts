@@ -3,11 +3,11 @@ import type { SnapshotResult } from '../../api/types.js';
 import { NoLeaderError, RaftError, type RaftErrorCode, TimeoutError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { SnapshotKey } from '../../disk/keys.js';
-import type { SnapshotStore, StoredSnapshot } from '../../disk/snapshot-store.js';
+import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { chunksOf } from '../../util/chunks.js';
 import type { Applier, Capture } from '../apply/applier.js';
-import type { NodeContext } from '../context/context.js';
 import { Call } from '../loop/pending-calls.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 /**
  * Errors of a request before there is any state, or during a stop. The caller gets them, but they do not count as a
@@ -23,9 +23,8 @@ export class SnapshotCall extends Call<SnapshotResult> {
   }
 }
 
-export interface SnapshotterParts extends NodeContext {
+export interface SnapshotterParts extends ContextWith<'store'> {
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture'>;
-  readonly store: SnapshotStore;
   latest(): StoredSnapshot | null;
   /** Whether the bytes of the snapshot are still needed after it was replaced. */
   isInUse(snapshot: StoredSnapshot): boolean;
