@@ -392,7 +392,7 @@ importers:
         specifier: workspace:~
         version: link:../client
       '@raft/config':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../config
       '@raft/coordination':
         specifier: workspace:~
@@ -810,7 +810,7 @@ importers:
         specifier: workspace:~
         version: link:../client-server
       '@raft/config':
-        specifier: workspace:^
+        specifier: workspace:~
         version: link:../config
       '@raft/observability':
         specifier: workspace:^
