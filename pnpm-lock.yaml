@@ -407,25 +407,25 @@ importers:
         specifier: workspace:~
         version: link:../kv
       '@raft/middleware':
-        specifier: workspace:^
+        specifier: workspace:>=0.4.0
         version: link:../middleware
       '@raft/node':
         specifier: workspace:~
         version: link:../node
       '@raft/observability':
-        specifier: workspace:^
+        specifier: workspace:>=0.4.0
         version: link:../observability
       '@raft/security':
         specifier: workspace:>=0.3.0
         version: link:../security
       '@raft/storage-level':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../storage-level
       '@raft/storage-sqlite':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../storage-sqlite
       '@raft/transport-grpc':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../transport-grpc
       '@raft/transport-tcp':
         specifier: workspace:>=0.2.0
@@ -813,16 +813,16 @@ importers:
         specifier: workspace:~
         version: link:../config
       '@raft/observability':
-        specifier: workspace:^
+        specifier: workspace:>=0.4.0
         version: link:../observability
       '@raft/security':
         specifier: workspace:>=0.3.0
         version: link:../security
       '@raft/storage-sqlite':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../storage-sqlite
       '@raft/transport-grpc':
-        specifier: workspace:^
+        specifier: workspace:>=0.3.0
         version: link:../transport-grpc
       '@raft/wire':
         specifier: workspace:~
