@@ -15,7 +15,8 @@ const noExpiry = { ttlMs: 'a counter does not expire' };
 export const rules = {
   ...waiting.forCalls('lock', 'withLock', 'read', 'write'),
   ...holding.forCalls('tryLock', 'tryRead', 'tryWrite'),
-  ...none.forCalls('readWriteLock', 'listReadWriteLocks', 'release'),
+  ...none.forCalls('listReadWriteLocks', 'release'),
+  readWriteLock: none.with({ call: 'readWriteLock', rejects: { ttlMs: 'call read or write, which take the options' } }),
   semaphore: waiting.with({ call: 'semaphore', types: { permits: { min: 1, max: 5_000, isRequired: true } } }),
   elect: waiting.with({ call: 'elect', types: { value: 'unknown' } }),
   campaign: holding.with({ call: 'campaign', types: { value: 'unknown' } }),

@@ -90,16 +90,16 @@ it('each number is accepted at its limit, and rejected beyond it', async () => {
     [(delayMs) => job.nack({ delayMs }), 0, -1],
     [(graceMs) => ticking({ graceMs }), 1, 0],
     [(ttlMs) => ticking({ ttlMs }), 100, 99],
-    [(options) => watchLeader(kv, 'it', options).next(), {}, { timeoutMs: 1 }, { from: 1 }, 60],
-    [(options) => rateLimit(kv, 'it', options), { limit: 1, windowMs: 1 }, { limit: 1, windowMs: 1, burst: 2 }, 60],
-    [(options) => queue(kv, 'it').take(options), {}, { wait: 1 }, 60],
+    [(options) => watchLeader(kv, 'it', options).next(), {}, { signal: 1 }, 60],
+    [(options) => rateLimit(kv, 'it', options), { limit: 1, windowMs: 1 }, { limit: 1, windowMs: 1, cost: -1 }, 60],
+    [(options) => queue(kv, 'it').take(options), {}, { timeoutMs: 0 }, 60],
     [(run) => ticking({}, run), () => {}, 'job'],
     ...[
       (options) => tryLock(kv, 'it', options),
       (options) => semaphore(kv, 'other', options === 60 ? options : { permits: 1, ...options }),
       (options) => elect(kv, 'other', options),
       (options) => queue(kv, 'it', options),
-    ].map((call) => [call, {}, { delay: 1 }, 60]),
+    ].map((call) => [call, {}, 60]),
   ]) {
     await call(accepted);
     for (const value of rejected) {

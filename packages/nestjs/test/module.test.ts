@@ -157,7 +157,7 @@ it('refuses to start with what it would otherwise ignore', async () => {
     return { providers: [Work] };
   };
   await expect(start({ kv }, providerWith(RaftWorker('q'), Scope.REQUEST))).rejects.toThrow('is no singleton');
-  await expect(start({ kv }, providerWith(RaftWorker('q', { concurency: 2 })))).rejects.toThrow('concurrency');
+  await expect(start({ kv }, providerWith(RaftWorker('q', { concurrency: 0 })))).rejects.toThrow('concurrency');
   await expect(start({ kv }, providerWith(RaftCron('c', 'often')))).rejects.toThrow('often');
   await expect(start({ kv, dir: 'data' })).rejects.toThrow('either a KvClient');
   await expect(start({ folder: 'data' })).rejects.toThrow('dir');

@@ -75,7 +75,7 @@ describe.each([
 
   it('stop rejects a wrong option, and stops nothing', async () => {
     await using cluster = await joinHere(options);
-    await expect(cluster.stop({ force: true })).rejects.toThrow('graceful');
+    await expect(cluster.stop({ graceful: 'no' })).rejects.toThrow('graceful');
     await expect(cluster.stop({ timeoutMs: '5s' })).rejects.toThrow('timeoutMs');
     await expect(cluster.stop({ releaseAfterMs: '5s' })).rejects.toThrow('releaseAfterMs');
     expect(await cluster.kv.set('key', 1)).toMatchObject({ ok: true });

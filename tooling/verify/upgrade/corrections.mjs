@@ -55,6 +55,9 @@ const corrected = {
     'a queue rejects a wrong value for each option',
     '{"timeout":5}] at the call',
     'rejects a request for x with { timeout: 5 }',
+    'each number is accepted at its limit',
+    'refuses to start with what it would otherwise ignore',
+    'stop rejects a wrong option, and stops nothing',
   ],
   'An unknown field is still rejected, without a guess at what it meant.': [
     'says what belongs to rateLimit',

@@ -43,7 +43,7 @@ it('never applies an entry that was replaced while the one before it was being a
       ...machineParts(stateMachine, rawCodec),
       log,
       durable: {} as DurableLog,
-      snapshots: {} as SnapshotStore,
+      store: {} as SnapshotStore,
       sessions: new Sessions(jsonCodec<void>(), null, () => {}),
       proposals: { concerns: () => false } as unknown as Proposals<void>,
       applied: new AppliedIndex(),

@@ -27,7 +27,7 @@ async function restored() {
     contextWith({
       ...machineParts(machine, jsonCodec<Add>()),
       log,
-      snapshots: { stream },
+      store: { stream },
       sessions,
       proposals: { concerns: () => false, skipped: (index: number) => skipped.push(index) },
       applied: new AppliedIndex(),
