@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Application, Converter, IndexEvent, PageEvent, TSConfigReader } from 'typedoc';
+import { Application, Converter, IndexEvent, PageEvent, ReflectionKind, TSConfigReader } from 'typedoc';
 import { packages } from './lib/packages.mjs';
 import { stagePages } from './lib/site-pages.mjs';
 import { root } from './lib/workspace.mjs';
@@ -46,6 +46,11 @@ typedoc.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) =
   if (reflection.parent !== context.project) return;
   const file = context.getSymbolFromReflection(reflection)?.declarations?.[0]?.getSourceFile().fileName;
   reflection.name = entryPoints.get(file ?? '') ?? reflection.name;
+});
+
+// The properties of `RaftTuning` are derived from a table. TypeDoc would show each row as the property's initial value.
+typedoc.converter.on(Converter.EVENT_CREATE_DECLARATION, (_, reflection) => {
+  if (reflection.parent?.kindOf(ReflectionKind.Interface)) delete reflection.defaultValue;
 });
 
 // The search shows ten results. Without these weights, properties named `backup` hide the manual's section on backups.

@@ -8,7 +8,7 @@ import { short, whole } from '../lib/numbers.mjs';
 import { median } from '../lib/statistics.mjs';
 
 /** For the list of suites and the report. */
-export const about = `Jobs per second, and the delay from a push to its handler: three members through \`@raft/client\`, beside BullMQ ${versions.bullmq} on one Redis 7.0, at its defaults and with \`appendfsync always\`, and pg-boss ${versions['pg-boss']} on one PostgreSQL 15, whose data is in the temporary folder. Each has its producers and its worker in one further process.`;
+export const about = `Jobs per second, and the delay from a push to its handler: one member and three through \`@raft/client\`, beside BullMQ ${versions.bullmq} on one Redis 7.0, at its defaults and with \`appendfsync always\`, and pg-boss ${versions['pg-boss']} on one PostgreSQL 15, whose data is in the temporary folder. Each has its producers and its worker in one further process.`;
 
 /**
  * @typedef {{ name: string, kind: keyof typeof import('../jobs/adapters.mjs').adapters, addresses: string[], stop(): Promise<unknown> }} Server
@@ -17,9 +17,13 @@ export const about = `Jobs per second, and the delay from a push to its handler:
 
 /** @param {string} folder @returns {AsyncGenerator<Server>} */
 async function* startServers(folder) {
-  const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), { folder, settings: {} });
-  const addresses = cluster.places.map(({ adminPort }) => `127.0.0.1:${adminPort}`);
-  yield { name: '@raft, three members', kind: 'raft', addresses, stop: () => cluster.stop() };
+  // One member is what the single servers compare with. Three also survive the loss of one.
+  for (const [name, size] of Object.entries({ 'one member': 1, 'three members': 3 })) {
+    const options = { size, folder: join(folder, `raft-${size}`), settings: {} };
+    const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), options);
+    const addresses = cluster.places.map(({ adminPort }) => `127.0.0.1:${adminPort}`);
+    yield { name: `@raft, ${name}`, kind: 'raft', addresses, stop: () => cluster.stop() };
+  }
   const redisSettings = {
     'BullMQ, Redis at its defaults (not durable)': [],
     'BullMQ, Redis with appendfsync always': ['--appendonly', 'yes', '--appendfsync', 'always'],

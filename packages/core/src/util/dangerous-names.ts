@@ -10,7 +10,7 @@ import { plainName } from './spelling.js';
 export const dangerousNames = {
   ttlMs: ['ex', 'px', 'expire', 'expiresIn', 'expiresAt', 'maxAge'],
   lease: ['leaseId'],
-  expect: ['nx', 'xx', 'ifAbsent', 'version'],
+  expect: ['nx', 'xx', 'ifAbsent', 'ifNotExists', 'version'],
   prefix: [],
   revision: [],
   from: [],
