@@ -19,8 +19,8 @@ export const about = `Jobs per second, and the delay from a push to its handler:
 async function* startServers(folder) {
   // One member is what the single servers compare with. Three also survive the loss of one.
   for (const [name, size] of Object.entries({ 'one member': 1, 'three members': 3 })) {
-    const options = { size, folder: join(folder, `raft-${size}`), settings: {} };
-    const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), options);
+    const member = new URL('../service/member.mjs', import.meta.url);
+    const cluster = await Cluster.start(member, { size, folder, settings: {} });
     const addresses = cluster.places.map(({ adminPort }) => `127.0.0.1:${adminPort}`);
     yield { name: `@raft, ${name}`, kind: 'raft', addresses, stop: () => cluster.stop() };
   }
