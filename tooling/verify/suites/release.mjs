@@ -75,7 +75,10 @@ async function check(owner, site, log) {
     names.filter((name) => /storage|transport|discovery/.test(name)),
     [],
   );
-  await user.run('npm install --prefer-online @raft/node@latest @raft/coordination@latest');
+  // As the guide to upgrading says.
+  await user.run(
+    'npm uninstall @raft/node @raft/coordination && npm install --prefer-online @raft/node @raft/coordination',
+  );
   const updated = installed(user).filter((one) => !patched.includes(one));
   ok(
     updated.some((one) => one.startsWith('@raft/core@')),
