@@ -114,6 +114,8 @@ const neverPromised = {
   'That no application version or metric is added.': [
     'a cluster at version 3 processes jobs and rejects newer calls',
     'the number of series is bounded',
+    'has every metric, and no other',
+    'the dashboard shows every metric, and no other',
   ],
   'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
   'That a restart replays the log, when it could restore a snapshot.': [

@@ -13,7 +13,7 @@ const scenarios = [
   /^packages\/(storage|transport|testing)[^/]*\/(?!.*(readme|guide|options|dsn|own-store|models))/,
 ];
 /** These examine the files of their checkout. */
-const ofCheckout = /\/(generated|packages|types|sources\/events)\.test/;
+const ofCheckout = /\/(generated|packages|types|go-names\/names|sources\/(events|errors))\.test/;
 
 /**
  * @param {string} release
