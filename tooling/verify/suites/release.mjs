@@ -88,6 +88,8 @@ async function check(owner, site, log) {
     updated.filter((one) => !minor.includes(one)),
     [],
   );
+  // npm has removed the link, which its lockfile does not have.
+  if (thisNode.major === 20) linkDriver(user);
   await runQuickStart(user);
   match(await runDnsQuickStart(user), /hello/);
   log(`${minor} were published, and work with the other packages`);
