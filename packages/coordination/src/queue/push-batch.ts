@@ -125,7 +125,7 @@ class PushBatcher {
     const { api, step, resolve } = batch[0]!;
     if (batch.length === 1) return resolve(this.#write(() => this.#sendAlone(api, step)));
     try {
-      const then = batch.map((push) => ({ ...push.step, isIndependent: true }));
+      const then = batch.map((push) => ({ isIndependent: true, ...push.step }));
       const { results } = await this.#write(() => api.kv.commands.queueTxn({ then }));
       this.#acceptedBytes = Math.max(this.#acceptedBytes, bytesOf(batch));
       for (const [i, result] of (results as readonly PushResult[]).entries()) {

@@ -28,7 +28,7 @@ export function pageFromWire<V>({ entries, next }: KvPage<V>): KvPage<V> {
 
 export function txnToWire(txn: KvTxn<unknown>): TxnCommand {
   const lists = Object.entries(txn ?? {}).map(([name, list]) => [name, Array.isArray(list) ? list.map(toWire) : list]);
-  return { ...Object.fromEntries(lists), type: 'txn' };
+  return Object.fromEntries([...lists, ['type', 'txn']]);
 }
 
 export function resultsFromWire(

@@ -47,7 +47,7 @@ export async function leasedTxn(
   const { results, lease } = await (isOneCommand ? inOne(host, txn, signal) : inTwo(host, txn, call));
   if (lease === undefined) return { results, lease };
   try {
-    return { results, lease: await keepRenewed(lease, sentAt, { ...host, call }) };
+    return { results, lease: await keepRenewed(lease, sentAt, { call, ...host }) };
   } catch (error) {
     await leave(lease);
     throw error;
@@ -66,7 +66,7 @@ async function send({ node }: Host, txn: Omit<TxnCommand, 'type'>, call?: CallOp
  */
 function inOne(host: Host, { ttlMs, ...txn }: LeasedTxn, signal: AbortSignal | undefined): Promise<Sent> {
   const { client } = host;
-  const sent = send(host, { ...txn, grantMs: ttlMs }).then(({ results, lease }) => ({
+  const sent = send(host, { grantMs: ttlMs, ...txn }).then(({ results, lease }) => ({
     results,
     lease: lease === undefined ? undefined : leaseOf(client, lease, ttlMs),
   }));

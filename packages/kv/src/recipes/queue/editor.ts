@@ -114,7 +114,10 @@ export class QueueEditor {
   }
 
   setMeta(id: string, changes: Meta): void {
-    const text = JSON.stringify({ ...this.queue.jobs.get(id)?.meta, event: undefined, ...changes });
+    const meta = this.queue.jobs.get(id)?.meta ?? noMeta;
+    const update = { event: undefined, ...changes };
+    // Every push comes here, and adding fields after a leading spread is very slow on Node 20.
+    const text = JSON.stringify(meta === noMeta ? update : { ...meta, ...update });
     if (text !== '{}') this.put(`meta/${id}`, text);
   }
 

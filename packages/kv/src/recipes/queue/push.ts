@@ -18,7 +18,11 @@ export function push(
   const folder = group === undefined ? 'jobs' : 'grouped';
   editor.put(`${delayMs > 0 ? 'delayed' : folder}/${id}`, value);
   editor.setMeta(id, {
-    ...{ priority: priority || undefined, dedupeKey, group, attempts, backoff },
+    priority: priority || undefined,
+    dedupeKey,
+    group,
+    attempts,
+    backoff,
     ...(delayMs > 0 && editor.dueAfter(delayMs)),
     ...(delayMs > 0 && runAt !== undefined && { dueAt: runAt }),
     ...{ id: options.id, runTimeoutMs, maxStalls, trace, schedule, tick },
