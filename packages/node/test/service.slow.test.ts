@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { lock } from '@raft/coordination';
 import { isNotLeaderError, RaftNode } from '@raft/core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -11,6 +11,13 @@ import { listenIn } from '../src/local/address.ts';
 import { FramedSocket } from '../src/local/socket.ts';
 import { createTestCluster } from '../src/testing/index.ts';
 import { block, eventually, newFolder, quiet, recordingLogger } from './support/setting.ts';
+
+async function isListening(port) {
+  const socket = connect(port, '127.0.0.1');
+  const [{ status }] = await Promise.allSettled([once(socket, 'connect')]);
+  socket.destroy();
+  return status === 'fulfilled';
+}
 
 async function through(rule, method = 'GET') {
   const headers = new Headers();
@@ -172,8 +179,10 @@ describe("the Go package's usage examples", async () => {
     await eventually(() => b.isLeader).toBe(true);
     await c.stop();
     await post('remove-node', { node_id: 'c' });
-    const added = post('add-node', { node_id: 'c', address: '127.0.0.1', port: ports[2] });
-    [c] = await Promise.all([joinCluster({ ...options[2], dir: newFolder() }), added]);
+    const joining = joinCluster({ ...options[2], dir: newFolder() });
+    // The request waits only a few seconds for the node to be reachable, and a busy machine takes longer to start it.
+    await eventually(() => isListening(ports[2])).toBe(true);
+    [c] = await Promise.all([joining, post('add-node', { node_id: 'c', address: '127.0.0.1', port: ports[2] })]);
     expect(await c.kv.get('user:123')).toMatchObject({ value: 'Alice' });
   });
 
