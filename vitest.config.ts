@@ -27,8 +27,8 @@ function byPackage() {
 
 /**
  * Vitest starts new workers for each project, and each imports and optimizes the engine again. So the files of all packages
- * share their workers, except for the slow ones and those that replace modules, register something globally, count
- * the handles of the process or expect a warning that a process gives only once.
+ * share their workers, except for those that replace modules, register something globally, count the handles or measure
+ * the heap of the process, or expect a warning that a process gives only once.
  */
 function byIsolation() {
   const files = folders
@@ -39,9 +39,8 @@ function byIsolation() {
         .map((name) => `${folder}/test/${name.replaceAll('\\', '/')}`),
     );
   const changesWorker =
-    /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|support\/frameworks|@opentelemetry\/sdk|getActiveResourcesInfo|collectWarnings/;
-  const isIsolated = (file: string) =>
-    file.endsWith('.slow.test.ts') || changesWorker.test(readFileSync(join(root, file), 'utf8'));
+    /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|support\/frameworks|@opentelemetry\/sdk|getActiveResourcesInfo|collectWarnings|runInForm|node:v8/;
+  const isIsolated = (file: string) => changesWorker.test(readFileSync(join(root, file), 'utf8'));
   return [true, false].map((isolate) => {
     const include = files.filter((file) => isIsolated(file) === isolate);
     const name = isolate ? 'isolated' : 'shared';

@@ -7,7 +7,7 @@ import { levelSubject } from './support/subject.js';
 
 const script = childScript(new URL('./child.ts', import.meta.url));
 
-storeKit(levelSubject('leveldb', script), 'slow');
+storeKit(levelSubject('leveldb', script), 'all');
 storeKit(levelSubject('rocksdb', script), 'all');
 
 storageConformance<MemoryLevel>(

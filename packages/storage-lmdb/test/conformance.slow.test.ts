@@ -3,4 +3,4 @@ import { lmdbSubject } from './support/subject.js';
 
 const script = childScript(new URL('./child.ts', import.meta.url));
 
-storeKit(lmdbSubject(script), 'slow');
+storeKit(lmdbSubject(script), 'all');

@@ -6,7 +6,7 @@ import { tlsOf } from '../../src/node/tls.js';
 import { certificateFiles } from '../support/certificates.js';
 import { handedOn, type Observation, type Observations, readsSecret, shownBy } from './observation.js';
 
-const mutual = shownBy(['config/test/tls.test.ts', 'nodes with enable_mtls talk to each other, and to nobody']);
+const mutual = shownBy(['config/test/tls.slow.test.ts', 'nodes with enable_mtls talk to each other, and to nobody']);
 const encrypted = shownBy(['config/test/encryption.test.ts', 'hides what is stored from whoever has no key']);
 
 /** How nodes encrypt with these keys, and a certificate. */
@@ -36,11 +36,11 @@ export const security: Observations<SecurityConfig> = {
   ca_file: mutual,
   enable_mtls: mutual,
   key_passphrase: shownBy([
-    'config/test/tls.test.ts',
+    'config/test/tls.slow.test.ts',
     'key_passphrase decrypts the keys of the node and of the admin API',
   ]),
   key_passphrase_file: readsSecret,
-  peer_names: shownBy(['config/test/tls.test.ts', 'peer_names maps the names in certificates to node ids']),
+  peer_names: shownBy(['config/test/tls.slow.test.ts', 'peer_names maps the names in certificates to node ids']),
   min_tls_version: tlsOption({ min_tls_version: 'TLSv1.3' }, { minVersion: 'TLSv1.3' }),
   cipher_suites: tlsOption({ cipher_suites: ['AES', 'CHACHA20'] }, { ciphers: 'AES:CHACHA20' }),
   skip_verify: tlsOption({ skip_verify: true }, { skipVerify: true }),

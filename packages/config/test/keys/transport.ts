@@ -7,7 +7,7 @@ const effects = (title: string): TestName => ['transport-tcp/test/effects.test.t
 const compression = (title: string): TestName => ['transport-tcp/test/compression.test.ts', title];
 
 export const transport: Observations<TransportConfig> = {
-  type: shownBy(['config/test/tls.test.ts', '%s: nodes with enable_mtls talk to each other']),
+  type: shownBy(['config/test/tls.slow.test.ts', '%s: nodes with enable_mtls talk to each other']),
   max_message_size: handedOn(
     { transport: { max_message_size: '8MiB' } },
     ['transport.maxMessageBytes', 8 * 1_024 * 1_024],
