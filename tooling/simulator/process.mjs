@@ -21,11 +21,11 @@ export class Process {
     this.node = /** @type {import('@raft/kv').KvNode & { term: number }} */ (run.node);
     /** @type {KvClient} */
     this.kv = new KvClient(this.node, { clock });
-    // A claim names its worker by host name and process id, on which a seed must not depend.
+    // A worker's claims and registration name it by host name and process id, on which a seed must not depend.
     const txn = this.kv.txn.bind(this.kv);
     /** @param {import('@raft/kv').KvTxn} given @param {import('@raft/core').ApplyOptions} [options] */
     const named = (given, options) => {
-      const then = (given.then ?? []).map((step) => ('worker' in step ? { ...step, worker: host.id } : step));
+      const then = (given.then ?? []).map((step) => withProcessName(step, host.id));
       return txn({ ...given, then }, options);
     };
     Object.assign(this.kv, { txn: named });
@@ -39,6 +39,13 @@ export class Process {
   sleep(delayMs) {
     return new Promise((resolve) => this.host.post(this.run, delayMs, resolve));
   }
+}
+
+/** @param {import('@raft/kv').KvOperation} step @param {string} name */
+function withProcessName(step, name) {
+  if ('worker' in step) return { ...step, worker: name };
+  const isRegistration = step.type === 'set' && /^_coordination\/queue\/[^/]+\/workers\//.test(step.key);
+  return isRegistration ? { ...step, value: { ...Object(step.value), process: name } } : step;
 }
 
 /** Errors of the cluster are expected under faults; any other is a bug. @param {unknown} error */

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { outputOf } from '../processes/command.mjs';
+import { root } from '../scripts/lib/workspace.mjs';
+
+const simulator = ['packages/testing/dist/simulator/cli.js', '--application', 'tooling/simulator/kv.mjs'];
+
+// CI runs its seeds on the newer Node, and a failure must replay wherever it is examined.
+it('a seed of the map gives the same trace in another process, and on another version of Node', async () => {
+  const [first, second] = await Promise.all(
+    [process.execPath, process.env.RAFT_NEWER_NODE ?? process.execPath].map(async (node) => {
+      const args = [...simulator, '--seed', '500004', '--safety', '30000', '--trace'];
+      return (await outputOf(node, args, { cwd: root })).split('\n');
+    }),
+  );
+  // The trace shows the digests of the map, and so any value that differs.
+  expect(first.filter((line) => line.includes('"digests"')).length).toBeGreaterThan(10);
+  expect(second.find((line, i) => line !== first[i])).toBeUndefined();
+  expect(second).toHaveLength(first.length);
+}, 120_000);
