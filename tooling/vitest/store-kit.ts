@@ -8,6 +8,7 @@ import {
 } from '@raft/testing/storage';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type Bundle, bundle } from './bundle.mjs';
+import { rounds } from './rounds.ts';
 
 /** The groups of the storage kit that start processes or threads. */
 const slowGroups = ['other processes', 'other threads', 'census'];
@@ -28,7 +29,7 @@ export function storeKit<Place>(subject: StorageSubject<Place>, part: 'quick' | 
     part === 'all' || name.startsWith(subject.name) || slowGroups.includes(name) === (part === 'slow');
   storageConformance(subject, { it, describe: (name, define) => isWanted(name) && describe(name, define) });
   if (part === 'quick') return;
-  storageKillTest(subject, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? 8) }, { describe, it });
+  storageKillTest(subject, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? rounds(8)) }, { describe, it });
   storageSyncTest(subject, { describe, it });
   const copies = Number(process.env.RAFT_CENSUS_COPIES ?? 0);
   if (copies === 0 || subject.capabilities?.layout === undefined) return;

@@ -1,6 +1,7 @@
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { hasAllRounds } from '../../../tooling/vitest/rounds.ts';
 import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
 import { Tree } from '../../kv/src/tree/tree.ts';
 import { TreeView } from '../../kv/src/tree/view.ts';
@@ -118,7 +119,9 @@ function countTreeWork(work) {
   return steps;
 }
 
-it('the work per job is the same beside 1,000 and 1,000,000 jobs that wait, are delayed or are held up by their group', () => {
+const thousands = hasAllRounds ? 1_000 : 100;
+
+it(`the work per job is the same beside 1,000 and ${thousands * 1_000} jobs that wait, are delayed or are held up by their group`, () => {
   const machine = new KvStateMachine({ quotaBytes: 2 ** 32, history: { maxChanges: 20_000 } });
   let index = 0;
   const entry = () => ({ index: ++index, term: 1, clusterTime: index, wallTime: index, version: 4 });
@@ -142,8 +145,8 @@ it('the work per job is the same beside 1,000 and 1,000,000 jobs that wait, are 
   // The first records make the indexes of results.
   hundredJobs();
   const few = countTreeWork(hundredJobs);
-  for (let i = 1; i < 1_000; i++) run(...thousand);
-  expect(machine.queueFigures(0)).toMatchObject([{ waiting: 820_000, delayed: 180_000, active: 1 }]);
+  for (let i = 1; i < thousands; i++) run(...thousand);
+  expect(machine.queueFigures(0)).toMatchObject([{ waiting: 820 * thousands, delayed: 180 * thousands, active: 1 }]);
   expect(countTreeWork(hundredJobs)).toBe(few);
   expect(few / 100).toBeLessThan(100);
 }, 600_000);

@@ -9,7 +9,6 @@ import { loaderOf } from '../../compat/checkout.mjs';
 import { missingNames, publicNames } from '../../compat/names.mjs';
 import { pinnedReleases, readPinned, unpackPinned } from '../../compat/releases.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
-import { hasAllRounds } from '../../vitest/rounds.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
@@ -25,8 +24,8 @@ const current = await publicNames(root, loaderOf(root, 'src'));
 describe.each(pinnedReleases())('a program written against release %s', (release) => {
   const released = readPinned(release, 'names.json') as Record<string, string[]>;
 
-  // Reads the build, which `npm test` brings up to date. Each release has been compared with those before it.
-  test.runIf(hasAllRounds || release === 'b2135ef')('finds every export, member and signature', async () => {
+  // Reads the build, which `npm run test:all` brings up to date.
+  test('finds every export, member and signature', async () => {
     const withInternals = releasesWithFrozenInternals.includes(release);
     expect(breakingChanges(await declarationsOf(release), readDeclarations(root), { withInternals })).toEqual([]);
   });
@@ -42,35 +41,32 @@ describe.each(pinnedReleases())('a program written against release %s', (release
   });
 });
 
-test.runIf(hasAllRounds)(
-  'changes to the real declarations are noticed, in every package and subpath that they reach',
-  async () => {
-    const released = await declarationsOf('0a2d90c');
-    const changed = new Map(released);
-    const edit = (path: string, from: string, to: string): void => {
-      expect(changed.get(path)).toContain(from);
-      changed.set(path, changed.get(path)!.replace(from, to));
-    };
-    edit('core/dist/node/raft-node.d.ts', 'removeNode(id: string', 'removeNode(id: number');
-    edit('core/dist/node/reporting-node.d.ts', 'why()', 'explain()');
-    edit('core/dist/node/api.d.ts', 'readonly minIndex?: number;', '');
-    edit('core/dist/contracts/storage.d.ts', 'interface Storage {', 'interface Storage { flush(): void;');
-    edit('core/dist/events.d.ts', "'node.left'", "'node.gone'");
-    edit('storage-postgres/dist/options.d.ts', 'timeoutMs?:', 'timeoutMs:');
-    edit('wire/dist/transport/index.d.ts', 'hostAndPort', '');
-    edit('testing/package.json', '"./linearizability"', '"./other"');
-    const problems = breakingChanges(released, changed, { withInternals: true }).join('\n');
-    for (const expected of [
-      'removeNode(id): was string, is number',
-      'why: was removed',
-      'minIndex: was removed',
-      'flush: is new and required',
-      'node.left: was removed',
-      'timeoutMs: is now required',
-      '@raft/wire/transport hostAndPort: was removed',
-      '@raft/testing/linearizability: was removed',
-    ]) {
-      expect(problems).toContain(expected);
-    }
-  },
-);
+test('changes to the real declarations are noticed, in every package and subpath that they reach', async () => {
+  const released = await declarationsOf('0a2d90c');
+  const changed = new Map(released);
+  const edit = (path: string, from: string, to: string): void => {
+    expect(changed.get(path)).toContain(from);
+    changed.set(path, changed.get(path)!.replace(from, to));
+  };
+  edit('core/dist/node/raft-node.d.ts', 'removeNode(id: string', 'removeNode(id: number');
+  edit('core/dist/node/reporting-node.d.ts', 'why()', 'explain()');
+  edit('core/dist/node/api.d.ts', 'readonly minIndex?: number;', '');
+  edit('core/dist/contracts/storage.d.ts', 'interface Storage {', 'interface Storage { flush(): void;');
+  edit('core/dist/events.d.ts', "'node.left'", "'node.gone'");
+  edit('storage-postgres/dist/options.d.ts', 'timeoutMs?:', 'timeoutMs:');
+  edit('wire/dist/transport/index.d.ts', 'hostAndPort', '');
+  edit('testing/package.json', '"./linearizability"', '"./other"');
+  const problems = breakingChanges(released, changed, { withInternals: true }).join('\n');
+  for (const expected of [
+    'removeNode(id): was string, is number',
+    'why: was removed',
+    'minIndex: was removed',
+    'flush: is new and required',
+    'node.left: was removed',
+    'timeoutMs: is now required',
+    '@raft/wire/transport hostAndPort: was removed',
+    '@raft/testing/linearizability: was removed',
+  ]) {
+    expect(problems).toContain(expected);
+  }
+});

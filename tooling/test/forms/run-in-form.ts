@@ -4,19 +4,24 @@ import { RaftError, type RaftNode } from '@raft/core';
 import { beforeEach, describe, vi } from 'vitest';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { type Access, useForm } from '../../vitest/forms.ts';
+import { hasAllRounds } from '../../vitest/rounds.ts';
 import { clock, whileTimeStands } from '../../vitest/virtual-clock.ts';
 import { type Carrier, carriers, remoteClient } from './carriers.ts';
 import { counted, countFramesInFlight } from './in-flight.ts';
 
 /**
  * Runs the quick tests of kv and coordination that use a `KvCluster` again, with the real client, server and carrier between each
- * `KvClient` and its node.
+ * `KvClient` and its node. A sample divides the files among the carriers, so that it still has every test and every carrier.
  */
 export function runInForm(form: keyof typeof carriers): void {
   countFramesInFlight();
   useForm(() => accessThrough(carriers[form]));
   beforeEach(useVirtualTimers);
-  for (const file of ['kv', 'coordination'].flatMap(clusterTestsOf)) describe(file, () => import(join(root, file)));
+  const forms = Object.keys(carriers);
+  const files = ['kv', 'coordination']
+    .flatMap(clusterTestsOf)
+    .filter((_, i) => hasAllRounds || forms[i % forms.length] === form);
+  for (const file of files) describe(file, () => import(join(root, file)));
 }
 
 function clusterTestsOf(name: string): string[] {

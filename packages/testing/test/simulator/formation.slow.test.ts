@@ -1,9 +1,10 @@
 import * as engine from '@raft/core';
 import * as wire from '@raft/wire';
 import { expect, it } from 'vitest';
+import { rounds } from '../../../../tooling/vitest/rounds.ts';
 import { runFormation } from '../../src/simulator/index.js';
 
-const seeds = Number(process.env.RAFT_FORMATION_SEEDS ?? 8);
+const seeds = Number(process.env.RAFT_FORMATION_SEEDS ?? rounds(8));
 
 it('six nodes with an unreliable registry bootstrap one cluster', { timeout: 60_000 * seeds }, async () => {
   let [crashes, splits] = [0, 0];
