@@ -29,6 +29,7 @@ import { writeClientFrames } from './client-frames.mjs';
 import { writeFrames } from './frames.mjs';
 import { socketOf, writeLocalFrames } from './local-frames.mjs';
 import { publicNames } from './names.mjs';
+import { writeRecords } from './records.mjs';
 import { pack, releasesFolder } from './releases.mjs';
 import { storeKinds } from './stores.mjs';
 import { workloadsAt } from './workloads/index.mjs';
@@ -77,6 +78,8 @@ async function pin() {
     writeServices(checkout, join(scratch, 'services'));
     await pack(join(scratch, 'services'), join(draft, 'services.tar.gz'));
   }
+  if ('divergedKey' in (await load('core/disk/keys')))
+    write(join(draft, 'records.json'), json(await writeRecords(load)));
   cpSync(draft, target, { recursive: true });
   log(`pinned ${name} in ${target}`);
 }

@@ -5,6 +5,7 @@ import { machines } from './machines.mjs';
 import { map } from './map.mjs';
 import { schedules } from './schedules.mjs';
 import { sessions } from './sessions.mjs';
+import { suspects } from './suspects.mjs';
 
 /** @typedef {import('../checkout.mjs').Loader} Loader */
 /** @typedef {Awaited<ReturnType<typeof import('../stores.mjs').goldenNode>>} GoldenNode */
@@ -23,7 +24,7 @@ import { sessions } from './sessions.mjs';
  */
 
 /** @type {Record<string, Workload>} */
-export const workloads = { map, bank, sessions, jobs, schedules, machines };
+export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects };
 
 /** The workloads that a release can run. @param {number} version the application version of its map */
 export const workloadsAt = (version) =>

@@ -35,6 +35,19 @@ describe.each(releasesWith('services.tar.gz'))('a service with machines of relea
     }
   });
 
+  if (releasesWith('records.json').includes(release)) {
+    test('has replay records that keep changed code from rewriting its state', async () => {
+      const options = await optionsFor('killed');
+      class Shouting extends options.machines.guests {
+        apply(entry) {
+          return super.apply({ ...entry, command: entry.command.toUpperCase() });
+        }
+      }
+      const machines = { ...options.machines, guests: Shouting };
+      await expect(joinCluster({ ...options, machines })).rejects.toThrow('does not replay its log as before');
+    });
+  }
+
   test('has a member.json that keeps out a process without them', async () => {
     const options = await optionsFor('stopped');
     const record = () => readFileSync(join(options.dir, 'member.json'), 'utf8');
