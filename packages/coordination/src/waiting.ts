@@ -1,6 +1,6 @@
-import { once, setMaxListeners } from 'node:events';
+import { once } from 'node:events';
 import { type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
-import { Backoff } from '@raft/core/internal';
+import { Backoff, onAbort } from '@raft/core/internal';
 import type { KvEvent, KvWatchOptions } from '@raft/kv';
 import type { Kv } from './keys.js';
 
@@ -20,16 +20,14 @@ export function isTransient(error: unknown): boolean {
  */
 export class Scope extends AbortController implements Disposable {
   #timer: Timer | undefined;
-  readonly #parents: AbortSignal[] = [];
-  readonly #follow = (event: Event): void => this.abort((event.target as AbortSignal).reason);
+  readonly #stopFollowing: (() => void)[] = [];
 
   constructor(...parents: readonly (AbortSignal | undefined)[]) {
     super();
     for (const parent of parents) {
       if (!parent) continue;
       if (parent.aborted) this.abort(parent.reason);
-      this.#parents.push(parent);
-      follow(parent, this.#follow);
+      this.#stopFollowing.push(onAbort(parent, (reason) => this.abort(reason)));
     }
   }
 
@@ -51,14 +49,8 @@ export class Scope extends AbortController implements Disposable {
   [Symbol.dispose](): void {
     this.#timer?.cancel();
     this.#timer = undefined;
-    for (const parent of this.#parents) parent.removeEventListener('abort', this.#follow);
+    for (const stop of this.#stopFollowing) stop();
   }
-}
-
-function follow(signal: AbortSignal, listener: (event: Event) => void): void {
-  // Many waiters may share a service's shutdown signal; that is no leak.
-  setMaxListeners(0, signal);
-  signal.addEventListener('abort', listener);
 }
 
 export interface WaitOptions {
@@ -80,7 +72,6 @@ export async function persist<T>(
 ): Promise<T> {
   // Without limits of its own, the wait needs no signal of its own.
   using scope = signal || timeoutMs !== undefined ? new Scope(signal, holdings.stopping) : undefined;
-  if (scope === undefined) setMaxListeners(0, holdings.stopping);
   let cause: unknown;
   const late = (): RaftError =>
     new RaftError('RAFT_TIMEOUT', `${what} within ${timeoutMs} ms`, {

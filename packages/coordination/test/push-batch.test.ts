@@ -97,6 +97,34 @@ it.each([false, true])('pushes keep their order with other writes (after an earl
   expect(values).toEqual(times(writes.length, (i) => i));
 });
 
+it('pushes that share an entry stay in their namespaces', async () => {
+  const map = new LoneMap();
+  const queues = [map.kv.namespace('a/'), map.kv, map.kv.namespace('a/').namespace('b/')].map((kv) => queue(kv, 'q'));
+  const { index } = map;
+  await Promise.all(queues.flatMap((jobs, n) => times(5, (i) => jobs.push([n, i]))));
+  expect(map.index).toBe(index + 4);
+  expect(await Promise.all(queues.map(valuesOf))).toEqual(times(3, (n) => times(5, (i) => [n, i])));
+});
+
+it.each([
+  ['set', (kv) => kv.set('k', 'last')],
+  ['txn', (kv) => kv.txn({ then: [{ type: 'set', key: 'k', value: 'last' }] })],
+  ['setMany', (kv) => kv.setMany([{ key: 'k', value: 'last' }])],
+  ['push', (kv) => queue(kv, 'other').push('last')],
+])('a later %s does not overtake pushes that wait for an earlier batch', async (_, write) => {
+  const map = new LoneMap();
+  const apply = map.apply.bind(map);
+  map.apply = (command) => apply(command).then((result) => after(10).then(() => result));
+  const from = map.index + 1;
+  const queues = [queue(map.kv, 'a'), queue(map.kv, 'b')];
+  const pushes = times(10, (i) => queues[Math.floor(i / 5)].push(i));
+  await after(1);
+  expect([map.index, await queues[0].size(), await queues[1].size()]).toEqual([from + 1, 5, 0]);
+  await Promise.all([...pushes, write(map.kv)]);
+  const values = map.batchesFrom(from).flatMap(({ events }) => events.map(({ value }) => value));
+  expect(values).toEqual([...times(10, (i) => i), 'last']);
+});
+
 it('a graceful stop waits for the pushes that were made before it', async () => {
   await using one = await alone();
   await one.jobs.push(0);

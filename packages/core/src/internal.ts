@@ -15,3 +15,4 @@ export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/mach
 export { within } from './node/loop/with-deadline.js';
 export { queryFailure } from './sessions/rejection.js';
 export { detached } from './util/detached.js';
+export { onAbort } from './util/on-abort.js';

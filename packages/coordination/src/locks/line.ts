@@ -183,7 +183,7 @@ function hold(kv: Kv, lease: OwnLease, { key, version, sequence: token }: Append
   };
 }
 
-/** Revokes a lease, and ignores transient errors. The lease is no longer renewed, so it expires anyway. */
+/** Revokes a lease, and ignores transient errors. The revocation then continues in the background. */
 export async function revokeQuietly(lease: KvRenewedLease): Promise<void> {
   try {
     await lease.revoke();

@@ -1,4 +1,4 @@
-import type { Holdings } from '@raft/core/internal';
+import { type Holdings, onAbort } from '@raft/core/internal';
 import type { Renewal } from '@raft/kv';
 import type { Kv } from '../keys.js';
 import { leaveWithinMs } from './consumer.js';
@@ -14,6 +14,7 @@ export class Presence {
   readonly #ttlMs: number;
   readonly #users = new Set<object>();
   #lastNumber = 0;
+  #stopListening: (() => void) | undefined;
   #granting: Promise<string> | undefined;
   #held: { readonly id: string; readonly renewal: Renewal } | undefined;
 
@@ -65,7 +66,7 @@ export class Presence {
     const { id } = await kv.grant({ ttlMs });
     if (this.#users.size === 0 || kv.holdings.stopping.aborted) return id;
     this.#held = { id, renewal: renew({ id, ttlMs, ageMs: kv.clock.now() - sentAt, lost: this.#drop }) };
-    kv.holdings.stopping.addEventListener('abort', this.#stopRenewing);
+    this.#stopListening = onAbort(kv.holdings.stopping, this.#stopRenewing);
     return id;
   }
 
@@ -74,6 +75,6 @@ export class Presence {
   readonly #drop = (): void => {
     this.#stopRenewing();
     this.#held = undefined;
-    this.#kv.holdings.stopping.removeEventListener('abort', this.#stopRenewing);
+    this.#stopListening?.();
   };
 }

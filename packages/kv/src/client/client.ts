@@ -31,7 +31,7 @@ import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf, withoutTraces
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { MapCommands } from './commands.js';
 import { deleteAll, type KvDeleteAllOptions, type KvDeleted } from './delete-all.js';
-import { type KvLease, type KvRenewedLease, keepRenewed, leaseOf } from './lease.js';
+import { type KvLease, type KvRenewedLease, keepRenewed, leaseOf, managedLeaseOf } from './lease.js';
 import { withCompleteGuards } from './lock-guard.js';
 import { Mirror } from './mirror/mirror.js';
 import type { KvMirror, KvMirrorOptions } from './mirror/types.js';
@@ -341,12 +341,13 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   grant(options: KvGrantOptions): Promise<KvLease>;
   async grant(options: KvGrantOptions): Promise<KvLease> {
     const { ttlMs, renew, ...call } = rules.grant.required(options, arguments[1]);
-    if (renew !== true) return this.#grant(ttlMs, call);
+    if (renew !== true) return leaseOf(this, await this.#grant(ttlMs, call), ttlMs);
     this.holdings.stopping.throwIfAborted();
     using _granting = this.holdings.task();
     if (this.#node.renewer !== undefined) await this.#node.renewer.prepare(ttlMs);
     const sentAt = this.clock.now();
-    return await keepRenewed(await this.#grant(ttlMs, call), sentAt, { node: this.#node, client: this, call });
+    const host = { node: this.#node, client: this, call };
+    return await keepRenewed(managedLeaseOf(host, await this.#grant(ttlMs, call), ttlMs), sentAt, host);
   }
 
   /** Renews a lease, ahead of queued commands. Throws `RAFT_LEASE_EXPIRED` if the lease has ended. */
@@ -425,9 +426,8 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     await applyOnce(this.#node, { type: 'compact', revision }, rules.compact.check(options, arguments[2]));
   }
 
-  async #grant(ttlMs: number, call: ApplyOptions): Promise<KvLease> {
-    const { id } = (await applyOnce(this.#node, { type: 'grant', ttlMs }, call)).value;
-    return leaseOf(this, id, ttlMs);
+  async #grant(ttlMs: number, call: ApplyOptions): Promise<string> {
+    return (await applyOnce(this.#node, { type: 'grant', ttlMs }, call)).value.id;
   }
 
   /**

@@ -1,7 +1,7 @@
-import { type CallOptions, type Clock, RaftError } from '@raft/core';
+import { type CallOptions, RaftError } from '@raft/core';
 import type { Holding, Holdings } from '@raft/core/internal';
+import { AbandonedLeases, isUnanswered, type LeaseHost } from './abandoned-leases.js';
 import { rules } from './arguments.js';
-import type { KvNode } from './node.js';
 import { notRenewed, type Renewal, type RenewalOrder, renewLease, trustedShare } from './renewal.js';
 
 /** A lease. The keys attached to it are deleted `ttlMs` after the last `keepAlive`, or when it is revoked. */
@@ -55,11 +55,22 @@ export function leaseOf(client: LeaseClient, id: string, ttlMs: number): KvLease
   return { id, ttlMs, keepAlive, revoke, [Symbol.asyncDispose]: () => revoke() };
 }
 
+/** A lease whose revocation, if the cluster does not respond, is repeated in the background until the node stops. */
+export function managedLeaseOf(host: LeaseHost & { readonly client: LeaseClient }, id: string, ttlMs: number): KvLease {
+  const { client } = host;
+  const revoke: LeaseClient['revoke'] = (...call) =>
+    client.revoke(...call).catch((error: unknown) => {
+      if (isUnanswered(error) && !client.holdings.stopping.aborted) AbandonedLeases.add(host, id);
+      throw error;
+    });
+  return leaseOf({ keepAlive: (...call) => client.keepAlive(...call), revoke }, id, ttlMs);
+}
+
 /** Starts to renew a lease whose grant was sent at `sentAt`. */
 export async function keepRenewed(
   lease: KvLease,
   sentAt: number,
-  { node, client, call }: { node: KvNode; client: { clock: Clock; holdings: Holdings }; call: CallOptions },
+  { node, client, call }: LeaseHost & { readonly call: CallOptions },
 ): Promise<OwnLease> {
   const { clock, holdings } = client;
   let since = sentAt;

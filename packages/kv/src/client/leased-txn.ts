@@ -1,15 +1,17 @@
-import type { CallOptions, Clock } from '@raft/core';
-import type { Holdings } from '@raft/core/internal';
+import { randomUUID } from 'node:crypto';
+import { type CallOptions, isIndeterminate, RaftError } from '@raft/core';
+import { within } from '@raft/core/internal';
 import { newLease, type TxnCommand } from '../protocol.js';
 import type { KvCondition, KvOperation } from '../txn-types.js';
+import { AbandonedLeases, type LeaseHost, leaveWithinMs } from './abandoned-leases.js';
 import { resultsFromWire, txnToWire } from './bytes.js';
-import { type KvLease, keepRenewed, type LeaseClient, leaseOf, type OwnLease } from './lease.js';
-import { applyOnce, type KvNode } from './node.js';
+import { type KvLease, keepRenewed, type LeaseClient, managedLeaseOf, type OwnLease } from './lease.js';
+import { applyOnce } from './node.js';
 
-/** The timeout for revoking a lease whose caller has given up. A stop of the node waits this long for it. */
-const leaveWithinMs = 1_000;
-
-/** A transaction whose steps in `then` can name a lease that it grants, as `newLease`. */
+/**
+ * A transaction whose steps in `then` can name a lease that it grants, as `newLease`. Its first `append` must name that
+ * lease, and have an object as its value.
+ */
 export interface LeasedTxn {
   readonly ttlMs: number;
   readonly if: readonly KvCondition<never>[];
@@ -23,10 +25,7 @@ export interface LeasedTxnResult {
   readonly lease: OwnLease | undefined;
 }
 
-interface Host {
-  readonly node: KvNode;
-  readonly client: LeaseClient & { readonly clock: Clock; readonly holdings: Holdings };
-}
+type Host = LeaseHost & { readonly client: LeaseClient };
 
 type Sent = { readonly results: readonly unknown[]; readonly lease: KvLease | undefined };
 
@@ -44,7 +43,7 @@ export async function leasedTxn(
   signal?.throwIfAborted();
   const sentAt = client.clock.now();
   const call = signal === undefined ? {} : { signal };
-  const { results, lease } = await (isOneCommand ? inOne(host, txn, signal) : inTwo(host, txn, call));
+  const { results, lease } = await (isOneCommand ? inOne(host, txn, call) : inTwo(host, txn, call));
   if (lease === undefined) return { results, lease };
   try {
     return { results, lease: await keepRenewed(lease, sentAt, { call, ...host }) };
@@ -60,41 +59,33 @@ async function send({ node }: Host, txn: Omit<TxnCommand, 'type'>, call?: CallOp
 }
 
 /**
- * Grants the lease and runs the steps in one command. `signal` rejects the call but does not abort that command: it
- * could still add its key, and with the lease's id unknown the key would block others until it expires. Instead the
- * lease is revoked when the response arrives.
+ * Grants the lease and runs the steps in one command. Only the response has the lease's id. In case that is lost, the
+ * appended value gets a unique `request`, by which the key and its lease can be found.
  */
-function inOne(host: Host, { ttlMs, ...txn }: LeasedTxn, signal: AbortSignal | undefined): Promise<Sent> {
-  const { client } = host;
-  const sent = send(host, { grantMs: ttlMs, ...txn }).then(({ results, lease }) => ({
-    results,
-    lease: lease === undefined ? undefined : leaseOf(client, lease, ttlMs),
-  }));
-  if (signal === undefined) return sent;
-  return new Promise((resolve, reject) => {
-    const giveUp = (): void => {
-      const leaving = client.holdings.task();
-      const timer = client.holdings.hasEnded
-        ? undefined
-        : client.clock.setTimer(leaving[Symbol.dispose], leaveWithinMs);
-      const left = sent.then(({ lease }) => lease?.revoke()).catch(() => {});
-      void left.then(() => timer?.cancel()).then(leaving[Symbol.dispose]);
-      reject(signal.reason);
-    };
-    const settle =
-      <T>(end: (outcome: T) => void) =>
-      (outcome: T): void => {
-        signal.removeEventListener('abort', giveUp);
-        end(outcome);
-      };
-    signal.addEventListener('abort', giveUp, { once: true });
-    sent.then(settle(resolve), settle(reject));
-  });
+async function inOne(host: Host, { ttlMs, ...txn }: LeasedTxn, call: CallOptions): Promise<Sent> {
+  const id = randomUUID();
+  const append = txn.then.find((step) => step.type === 'append')!;
+  const marked = { ...append, value: { request: id, ...(append.value as object) } };
+  const then = txn.then.map((step) => (step === append ? marked : step));
+  const sent = send(host, { grantMs: ttlMs, ...txn, then }, call);
+  try {
+    const { results, lease } = await within(sent, host.client.clock, call);
+    return { results, lease: lease === undefined ? undefined : managedLeaseOf(host, lease, ttlMs) };
+  } catch (reason) {
+    const prefix = (host.node.inNamespace?.prefix ?? '') + append.prefix;
+    const handedOver = sent.then(
+      ({ lease }) => lease !== undefined && AbandonedLeases.add(host, lease),
+      (error: unknown) =>
+        isIndeterminate(error) && AbandonedLeases.add(host, { id, prefix, error: RaftError.from(error) }),
+    );
+    void handedOver.then(host.client.holdings.task()[Symbol.dispose]);
+    throw reason;
+  }
 }
 
 async function inTwo(host: Host, { ttlMs, ...txn }: LeasedTxn, call: CallOptions): Promise<Sent> {
   const { id } = (await applyOnce(host.node, { type: 'grant', ttlMs }, call)).value;
-  const lease = leaseOf(host.client, id, ttlMs);
+  const lease = managedLeaseOf(host, id, ttlMs);
   const then = txn.then.map((step) => ('lease' in step && step.lease === newLease ? { ...step, lease: id } : step));
   let isKept = false;
   try {
@@ -106,5 +97,5 @@ async function inTwo(host: Host, { ttlMs, ...txn }: LeasedTxn, call: CallOptions
   }
 }
 
-/** Revokes a lease and ignores errors, because the lease expires anyway. */
+/** Revokes a lease and ignores errors, because the revocation continues in the background. */
 export const leave = (lease: KvLease): Promise<void> => lease.revoke({ timeoutMs: leaveWithinMs }).catch(() => {});

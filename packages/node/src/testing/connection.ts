@@ -1,4 +1,5 @@
 import { type CallOptions, defaultTuning, RaftError, type WatchBatch } from '@raft/core';
+import { onAbort } from '@raft/core/internal';
 import type { KvNode } from '@raft/kv';
 import type { Member } from './member.js';
 import type { Renewals } from './renewals.js';
@@ -53,16 +54,15 @@ function call<T>(
     const endWait = (): void => {
       cancelWait?.();
       timer.cancel();
-      signal?.removeEventListener('abort', onAbort);
+      stopListening();
     };
     const giveUp = (error: unknown): void => {
       endWait();
       fail(error);
     };
-    const onAbort = (): void => giveUp(signal?.reason);
     const message = `the cluster was not reached within ${timeoutMs} ms: this process is partitioned, or was paused`;
     const timer = simulated.time.setTimer(() => giveUp(new RaftError('RAFT_CONNECTION_FAILED', message)), timeoutMs);
-    signal?.addEventListener('abort', onAbort);
+    const stopListening = onAbort(signal, giveUp);
     cancelWait = simulated.whenConnected(() => {
       endWait();
       start();
@@ -82,13 +82,12 @@ function watch<E>(
   const interrupt = (error?: unknown): void => {
     for (const end of waiting) end(error);
   };
-  const onAbort = (): void => interrupt(signal?.reason);
   const next = (): Promise<Step> =>
     new Promise((resolve, reject) => {
       if (simulated.state === 'stopped') throw stoppedError();
       const settle = (how: () => void): void => {
         if (!waiting.delete(end)) return;
-        if (waiting.size === 0) signal?.removeEventListener('abort', onAbort);
+        stopListening();
         forget();
         simulated.whenRunning(how);
       };
@@ -99,7 +98,7 @@ function watch<E>(
         void source.return(undefined);
       });
       waiting.add(end);
-      signal?.addEventListener('abort', onAbort);
+      const stopListening = onAbort(signal, end);
       source.next().then(
         (step) => (step.done ? end() : simulated.whenConnected(() => settle(() => resolve(step)))),
         (error: unknown) => end(error ?? RaftError.from(error)),

@@ -1,6 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { inspect } from 'node:util';
 import { type CallOptions, type Clock, RaftError, type Timer } from '@raft/core';
+import { onAbort } from '@raft/core/internal';
 import type { KvEvent } from '../../types.js';
 import { rules } from '../arguments.js';
 import { countOfNothing, type KvNode, query } from '../node.js';
@@ -27,7 +28,7 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
   readonly #node: KvNode;
   readonly #clock: Clock;
   readonly #staleAfterMs: number;
-  readonly #signal: AbortSignal | undefined;
+  readonly #stopListening: () => void;
   readonly #feed: Feed<V>;
   readonly #closed = new AbortController();
   readonly #waiters = new Set<Waiter>();
@@ -63,8 +64,7 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
     this.#node = node;
     this.#clock = clock;
     this.#staleAfterMs = staleAfterMs ?? defaults.staleAfterMs;
-    this.#signal = signal;
-    signal?.addEventListener('abort', this.close);
+    this.#stopListening = onAbort(signal, this.close);
     this.#feed = new Feed<V>({
       node,
       clock,
@@ -130,7 +130,7 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
     if (this.#closed.signal.aborted) return;
     const reason = new RaftError('RAFT_STOPPED', 'the mirror was closed, or its node has stopped: open a new mirror');
     this.#closed.abort(reason);
-    this.#signal?.removeEventListener('abort', this.close);
+    this.#stopListening();
     this.#staleTimer?.cancel();
     this.#checkTimer?.cancel();
     for (const waiter of this.#waiters) waiter.reject(reason);
@@ -163,10 +163,9 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
     const reached = new Promise<void>((resolve, reject) => {
       waiter = { revision: Number.POSITIVE_INFINITY, resolve, reject };
     });
-    const abort = (): void => waiter.reject(call.signal?.reason);
     let timer: Timer | undefined;
     this.#waiters.add(waiter);
-    call.signal?.addEventListener('abort', abort);
+    const stopListening = onAbort(call.signal, waiter.reject);
     query(this.#node, countOfNothing, { ...call, timeoutMs }).then(({ index }) => {
       if (index <= this.revision || !this.#waiters.has(waiter)) return waiter.resolve();
       waiter.revision = index;
@@ -182,7 +181,7 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
     } finally {
       timer?.cancel();
       this.#waiters.delete(waiter);
-      call.signal?.removeEventListener('abort', abort);
+      stopListening();
     }
   }
 

@@ -1,0 +1,27 @@
+type Listener = (reason: unknown) => void;
+
+const listenersOf = new WeakMap<AbortSignal, Set<Listener>>();
+
+function notify(this: AbortSignal): void {
+  for (const listener of listenersOf.get(this) ?? []) listener(this.reason);
+}
+
+/**
+ * Calls `listener` when the signal aborts, unless it has already. Returns the function that stops listening.
+ *
+ * Use it for a signal that many calls may share. `addEventListener` compares each new listener with all others, which
+ * takes quadratic time, so these listeners share one. They must not throw.
+ * @internal
+ */
+export function onAbort(signal: AbortSignal | undefined, listener: Listener): () => void {
+  if (!signal) return () => {};
+  const listeners = listenersOf.get(signal) ?? new Set();
+  if (listeners.size === 0) {
+    listenersOf.set(signal, listeners);
+    signal.addEventListener('abort', notify);
+  }
+  listeners.add(listener);
+  return () => {
+    if (listeners.delete(listener) && listeners.size === 0) signal.removeEventListener('abort', notify);
+  };
+}
