@@ -7,9 +7,14 @@ const positive = { min: 1 };
 /** A shorter lease would be lost before its first renewal. Such a value is usually meant as seconds. */
 const ttlMs = { min: 100, unit: 'milliseconds' };
 
+const limitWait = 'give timeoutMs, or use tryLock';
 const holding = signal.with({ types: { ttlMs } });
-const waiting = holding.with({ types: { timeoutMs: positive } });
-const noExpiry = { ttlMs: 'a counter does not expire' };
+const waiting = holding.with({
+  types: { timeoutMs: positive },
+  rejects: { ifAvailable: limitWait, attempts: limitWait },
+});
+const useUpdate = 'a counter has no bounds or conditions. Use kv.update';
+const ofCounters = { ttlMs: 'a counter does not expire', max: useUpdate, expect: useUpdate, condition: useUpdate };
 
 /** The rules for the options of each function and method. */
 export const rules = {
@@ -23,14 +28,19 @@ export const rules = {
   leaderOf: read.with({ call: 'leaderOf' }),
   watchLeader: signal.with({ call: 'watchLeader' }),
 
-  counter: none.with({ call: 'counter', rejects: noExpiry }),
-  add: apply.with({ call: 'add', rejects: noExpiry }),
+  counter: none.with({ call: 'counter', rejects: ofCounters }),
+  add: apply.with({ call: 'add', rejects: ofCounters }),
   get: read.with({ call: 'get' }),
-  reset: apply.with({ call: 'reset', isRequest: (argument) => typeof argument === 'number' }),
+  reset: apply.with({
+    call: 'reset',
+    rejects: { expect: useUpdate, condition: useUpdate },
+    isRequest: (argument) => typeof argument === 'number',
+  }),
 
   rateLimit: call.with({
     call: 'rateLimit',
     types: { limit: { min: 1, isRequired: true }, windowMs: { min: 1, isRequired: true }, cost: { min: 0 } },
+    rejects: { dryRun: 'give cost: 0', key: 'put the key into the name' },
   }),
   resetRateLimit: call.with({ call: 'rateLimit.reset' }),
 
@@ -44,6 +54,7 @@ export const rules = {
       timeoutMs: positive,
       onError: 'function',
     },
+    rejects: { paused: 'it starts at once. Call pause()', maxRuns: 'it runs from now until you call stop()' },
   }),
   ...none.forCalls('cronSchedule', 'stop', 'nodeCronCoordinator'),
   ...read.forCalls('listSchedules', 'status', 'lastRun'),

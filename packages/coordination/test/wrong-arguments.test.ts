@@ -132,11 +132,11 @@ it('a name that is not dangerous gets a warning, and the call runs without it', 
   await using cluster = await KvCluster.start(['a']);
   const [warnings, kv] = [collectWarnings(), cluster.kv()];
   const jobs = queue(kv, 'q', { visibilityTimeout: 1 });
-  await jobs.push(1, { retries: 3 });
+  await jobs.push(1, { removeOnComplete: true });
   expect(await jobs.take({ timeout: 1 })).toMatchObject({ value: 1 });
   expect(warnings).toEqual([
     'queue has no option "visibilityTimeout"',
-    'push has no option "retries"',
+    'push has no option "removeOnComplete"',
     'take has no option "timeout"',
   ]);
 });

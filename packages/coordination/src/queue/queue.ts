@@ -133,7 +133,7 @@ class JobQueue<T> implements Queue<T> {
 
   work(handler: (job: RunningJob<T>) => unknown, options?: WorkOptions<T>): QueueWorker {
     if (typeof handler !== 'function') throw rules.work.error('takes the handler first: work(handler, options)');
-    const { concurrency = 1, onError } = rules.work.check(options, arguments[2]) ?? {};
+    const { concurrency = 1, onError } = rules.work.check(options, arguments[2], this.#defaults) ?? {};
     const source = { api: this.#api, consumer: this.#newConsumer(), settings: this.#settings };
     const worker = detached(() => new Worker(source, handler, concurrency, onError ?? undefined));
     // `stop` is often used as an event listener, so only a plain object counts as options.

@@ -33,7 +33,7 @@ const apply = call.with({
     trace: 'unknown',
     requestId: 'unknown',
   },
-  rejects: { dryRun: 'it would write nevertheless' },
+  rejects: { dryRun: 'it would write nevertheless', if: 'conditions belong in the transaction: kv.txn({ if, then })' },
 });
 
 const read: OptionRules = call.with({

@@ -5,37 +5,92 @@ import { plainName } from './spelling.js';
  * permanent key. Each key is an option, and its value lists other names for it. A row applies to the calls that have
  * the option, and to those that name it in `rejects`. docs/reference/map.md has the same table.
  *
- * To add a name breaks the programs that pass it harmlessly, so it needs a major release.
+ * Add only names that plainly restrict a call: any other would break the programs that pass it harmlessly.
  */
+// biome-ignore format: one name per line would hide the rows.
 export const dangerousNames = {
-  ttlMs: ['ex', 'px', 'expire', 'expiresIn', 'expiresAt', 'maxAge'],
+  // Expiry
+  ttlMs: ['ex', 'px', 'exAt', 'pxAt', 'pttl', 'exp', 'expire', 'expireIn', 'expiresIn', 'expireAt', 'expiresAt',
+    'expireAfter', 'expiresAfter', 'expiry', 'expiration', 'expirationTtl', 'timeToLive', 'lifetime', 'validFor',
+    'validUntil', 'maxAge'],
   lease: ['leaseId'],
-  expect: ['nx', 'xx', 'ifAbsent', 'ifNotExists', 'version'],
-  prefix: [],
-  revision: [],
-  from: [],
-  delayMs: [],
-  runAt: [],
-  dedupeKey: [],
-  timeZone: ['tz'],
-  clusterId: [],
-  jobId: [],
-  olderThan: ['limit'],
+  keepTtl: ['ignoreLease'],
+  runTimeoutMs: ['jobTimeout', 'timeLimit'],
+  // Conditions
+  if: ['guard', 'onlyIf', 'unless', 'precondition', 'fence', 'fencingToken'],
+  condition: ['when', 'where', 'check', 'compare'],
+  expect: ['nx', 'xx', 'ifAbsent', 'ifNotExists', 'ifExists', 'ifPresent', 'ifMissing', 'onlyIfAbsent', 'onlyIfNew',
+    'onlyIfExists', 'onlyIfNotExists', 'createOnly', 'mustExist', 'exists', 'prevExist', 'overwrite', 'noOverwrite',
+    'replace', 'upsert', 'cas', 'expected', 'version', 'ifVersion', 'expectVersion', 'expectedVersion', 'prevVersion',
+    'versionstamp', 'ifRevision', 'expectedRevision', 'modRevision', 'prevIndex', 'etag', 'ifMatch', 'ifNoneMatch',
+    'ifEq', 'ifValue', 'expectedValue', 'prevValue', 'oldValue'],
+  ifEquals: ['value'],
+  revision: ['rev', 'atRevision', 'asOf'],
+  ifAvailable: ['noWait', 'nonBlocking', 'wait', 'block', 'blocking'],
+  max: ['min', 'maximum', 'minimum', 'limit'],
   dryRun: [],
+  // Selection
+  prefix: ['keyPrefix', 'namespace', 'startsWith', 'beginsWith'],
+  start: ['gt', 'gte', 'from', 'startKey', 'fromKey', 'startAt'],
+  end: ['lt', 'lte', 'to', 'before', 'endKey', 'toKey', 'endAt', 'rangeEnd'],
+  after: ['cursor', 'pageToken', 'startAfter', 'offset', 'skip'],
+  limit: ['take', 'first', 'maxKeys', 'maxResults'],
+  reverse: ['desc', 'descending'],
+  filter: ['match', 'pattern', 'glob', 'regex', 'regexp', 'where', 'suffix', 'endsWith', 'exclude', 'except', 'noPut',
+    'noDelete'],
+  key: [],
+  from: ['revision', 'rev', 'startRevision', 'fromRevision', 'since', 'waitIndex'],
+  group: ['groupId', 'groupKey', 'partitionKey', 'orderingKey', 'messageGroupId'],
+  state: ['status'],
+  olderThan: ['before', 'grace', 'age', 'count', 'id'],
+  // Jobs and schedules
+  dedupeKey: ['dedupe', 'dedup', 'dedupKey', 'dedupeId', 'deduplicate', 'deduplication', 'deduplicationId',
+    'deduplicationKey', 'messageDeduplicationId', 'idempotencyKey', 'singleton', 'singletonKey', 'unique',
+    'uniqueKey', 'jobKey', 'debounce', 'throttle'],
+  jobId: [],
+  attempts: ['maxAttempts', 'retry', 'retries', 'maxRetries', 'retryLimit', 'retryCount', 'tries', 'maxTries',
+    'maxDeliveries', 'noRetry', 'backoffSchedule'],
+  maxStalls: ['maxStalledCount'],
+  defaultJobOptions: ['jobOptions', 'defaults'],
+  requeue: ['discard'],
+  limiter: ['rateLimit'],
+  delayMs: ['startAfter', 'retryAfter', 'retryIn', 'runAfter'],
+  runAt: ['notBefore', 'processAt', 'scheduledAt'],
+  dependsOn: ['parent'],
+  paused: ['autorun', 'autoStart', 'scheduled', 'enabled'],
+  maxRuns: ['maxExecutions', 'limit', 'once', 'startAt', 'startDate', 'stopAt', 'endAt', 'endDate', 'until'],
+  timeZone: ['tz', 'utcOffset'],
+  // Connections
+  clusterId: [],
   crl: ['checkServerIdentity'],
 } as const;
 
 export type DangerousOption = keyof typeof dangerousNames;
 
-/** The row that lists `name`, in any case, in the plural, and with any separators or unit of time. */
-export function dangerousOptionOf(name: string): DangerousOption | undefined {
-  const options = Object.keys(dangerousNames) as DangerousOption[];
+/** The rows that list `name`, in any case, in the plural, and with any separators or unit of time. */
+export function dangerousOptionsOf(name: string): DangerousOption[] {
   const spellings = [plainName(name), plainName(name.replace(/s$/i, ''))];
-  const isName = (listed: string): boolean => spellings.includes(plainName(listed));
-  return options.find((option) => [option, ...dangerousNames[option]].some(isName));
+  return plainRows.filter(({ names }) => spellings.some((one) => names.has(one))).map(({ option }) => option);
 }
 
-/** False for `{ nx: false }` and `{ ex: 0 }`, which ask for what happens anyway. Version 0 means an absent key. */
+const plainRows = Object.entries(dangerousNames).map(([option, others]) => ({
+  option: option as DangerousOption,
+  names: new Set([option, ...others].map(plainName)),
+}));
+
+/** The values that ask for what happens anyway, by plain name. For all other names, those are the falsy values. */
+const neutralValues: readonly (readonly [RegExp, readonly unknown[]])[] = [
+  [/^(overwrite|replace|upsert|retry|requeue|wait|block|blocking|autorun|autostart|scheduled|enabled)$/, [true]],
+  [/^(if|onlyif|condition|when)$/, [true]],
+  [/value$|^(expected|ifeq|ifequals|exists|prevexist)$/, []],
+  [/version$|.revision$|tries$|attempts$|^(cas|retrylimit|retrycount|maxstall.*|m(in|ax)(imum)?)$/, [false, '']],
+  [/^(match|pattern|glob)$/, [false, '', '*']],
+  [/^keys$/, [false, true]],
+];
+
+/** False for `{ nx: false }` and `{ overwrite: true }`. True for `{ overwrite: false }` and `{ retries: 0 }`. */
 export function asksForSomething(name: string, value: unknown): boolean {
-  return Boolean(value) || (name === 'version' && value === 0);
+  const plain = plainName(name);
+  const neutral = neutralValues.find(([names]) => names.test(plain))?.[1];
+  return neutral === undefined ? Boolean(value) : !neutral.includes(value);
 }

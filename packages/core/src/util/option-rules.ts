@@ -1,5 +1,6 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { RaftError, RaftErrorCode } from '../contracts/errors.js';
-import { asksForSomething, type DangerousOption, dangerousNames, dangerousOptionOf } from './dangerous-names.js';
+import { asksForSomething, type DangerousOption, dangerousNames, dangerousOptionsOf } from './dangerous-names.js';
 import { invalidArgument } from './invalid-argument.js';
 import { isMisspelling } from './spelling.js';
 
@@ -105,9 +106,10 @@ export class OptionRules {
 
   /**
    * Returns the options without unknown properties, so that the calls below do not warn again. It allocates nothing if
-   * there are none. `surplus` is the argument that follows the options. Released packages pass a third argument.
+   * there are none. `surplus` is the argument that follows the options. `honoured` has what the call was given
+   * elsewhere, which is harmless to repeat in the options.
    */
-  check<T extends object>(options: T | undefined, surplus?: unknown, _ignored?: object): T | undefined {
+  check<T extends object>(options: T | undefined, surplus?: unknown, honoured?: object): T | undefined {
     if (surplus) {
       // `map` and `forEach` pass an index and the collection.
       if (typeof options !== 'object' && options !== undefined && /^(Array|Map|Set)$/.test(tagOf(surplus)))
@@ -120,13 +122,13 @@ export class OptionRules {
       this.#checkStray(options, `was given ${kindOf(options)}, but options must be an object`);
       return undefined;
     }
-    const known = this.#checkProperties(options);
+    const known = this.#checkProperties(options, honoured);
     return this.#ranges.length === 0 ? known : this.#checkRanges(known);
   }
 
   /** Like `check`, for an argument that cannot be left out. */
-  required<T extends object>(options: T, surplus?: unknown, _ignored?: object): T {
-    const checked = this.check(options, surplus);
+  required<T extends object>(options: T, surplus?: unknown, honoured?: object): T {
+    const checked = this.check(options, surplus, honoured);
     if (checked === undefined)
       throw this.error(`was given ${kindOf(options)}, but options must be an object. ${this.#usage()}`);
     return checked;
@@ -154,7 +156,7 @@ export class OptionRules {
     process.emitWarning(`${this.#spec.call} ${problem}`, { type: 'RaftOptionWarning' });
   }
 
-  #checkProperties<T extends object>(options: T): T {
+  #checkProperties<T extends object>(options: T, honoured: object | undefined): T {
     let copy: T | undefined;
     for (const name in options) {
       const value = options[name];
@@ -164,7 +166,7 @@ export class OptionRules {
         copy ??= this.pick(options);
         // The fields of an error, as in `.catch(job.nack)`, are no options.
         if (Object.hasOwn(options, name) && !(options instanceof Error) && (value !== null || this.#spec.isStrict))
-          this.#checkUnknown(name.slice(0, maxNameLength), options as Options);
+          this.#checkUnknown(name.slice(0, maxNameLength), options as Options, Object(honoured));
       } else if (value !== null && typeof type !== 'object') {
         const meant = this.#valueOf(name, type, options as Options);
         if (meant !== value) copy = { ...(copy ?? this.pick(options)), [name]: meant };
@@ -208,12 +210,15 @@ export class OptionRules {
     return booleans.get(value);
   }
 
-  #checkUnknown(name: string, options: Options): void {
+  #checkUnknown(name: string, options: Options, honoured: Options): void {
     const { isStrict } = this.#spec;
     const { nearest, advice } = this.#unknownNames.get(name) ?? this.#lookUp(name);
     // `{ ttl: 60, ttlMs: 60_000 }` is harmless, because the option itself is given too.
     const isMissing = nearest !== undefined && nearest in dangerousNames && (options[nearest] ?? null) === null;
-    const isDangerous = (isMissing || advice !== undefined) && asksForSomething(name, options[name]);
+    const isDangerous =
+      (isMissing || advice !== undefined) &&
+      asksForSomething(name, options[name]) &&
+      !isDeepStrictEqual(options[name], honoured[name]);
     if (isStrict || isDangerous) {
       const problem = `has no ${isStrict ? 'field' : 'option'} '${name}'`;
       if (nearest !== undefined) throw this.error(`${problem}: did you mean '${nearest}'?`, { option: name, nearest });
@@ -225,9 +230,10 @@ export class OptionRules {
   }
 
   #lookUp(name: string): UnknownName {
-    const listed = dangerousOptionOf(name);
-    const nearest = [...this.#types.keys()].find((option) => option === listed || isMisspelling(name, option));
-    const found = { nearest, advice: listed && this.#spec.rejects?.[listed] };
+    const rows = dangerousOptionsOf(name);
+    const listed = rows.find((row) => this.#types.has(row));
+    const advice = listed ? undefined : rows.map((row) => this.#spec.rejects?.[row]).find((text) => text !== undefined);
+    const found = { nearest: listed ?? [...this.#types.keys()].find((option) => isMisspelling(name, option)), advice };
     if (this.#unknownNames.size < maxWarnings) this.#unknownNames.set(name, found);
     return found;
   }

@@ -29,9 +29,25 @@ it.each(rows)('the names of %s throw only in a call that has or rejects it', (op
     expect(() => has.check({ [name]: 1 })).toThrow(`did you mean '${option}'?`);
     expect(() => rejects.check({ [name]: 1 })).toThrow('use another call');
     expect(has.check({ [name]: 1, [option]: 2 })).toEqual({ [option]: 2 });
-    expect(rejects.check({ [name]: false })).toEqual({});
     expect(callRules.none.check({ [name]: 1 })).toEqual({});
   }
+});
+
+it.each([
+  ['nx', false, true],
+  ['ex', 0, 60],
+  ['overwrite', true, false],
+  ['version', '', 0],
+  ['expected_version', false, 0],
+  ['prevValue', undefined, ''],
+  ['maxRetries', null, 0],
+  ['retry', true, false],
+  ['MATCH', '*', 'a*'],
+])('%s is ignored with the value %j, and throws with %j', (name, neutral, restricting) => {
+  spyOnWarnings();
+  const rules = callRules.none.with({ rejects: { ttlMs: 'no', expect: 'no', attempts: 'no', filter: 'no' } });
+  expect(rules.check({ [name]: neutral })).toEqual({});
+  expect(() => rules.check({ [name]: restricting })).toThrow(name);
 });
 
 it('any other unknown name is dropped with one warning, which suggests a spelling', () => {

@@ -3,6 +3,7 @@
  * warning.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import { type ApplyOptions, callRules } from '@raft/core';
 import { limitRanges } from '../store/limits.js';
 import type { KvExpiry, KvOperation, KvTxn } from '../txn-types.js';
@@ -32,17 +33,37 @@ const selector = { ...keys, type: 'unknown' } as const;
 const page = { ...selector, after: 'string', limit: 'number', reverse: 'boolean' } as const;
 const expiry = { ttlMs: 'number', lease: 'string' } as const;
 
-const writeOfKeys = write.with({ isRequest });
-const cas = writeOfKeys.with({ types: { ttlMs: 'number', lease: 'unknown' } });
-const set = cas.with({ rejects: { expect: 'for a conditional write, use cas' } });
+const useTxn = 'conditions belong in the transaction: kv.txn({ if, then })';
+const useCas = 'for a conditional write, use cas';
+const useExpect = 'give expect: { version } or { value }';
+const useBounds = 'select keys by prefix, start and end, and filter the results';
+const useFirst = 'the first argument selects the keys';
+const misplacedKeys = { prefix: useFirst, start: useFirst, end: useFirst, filter: useBounds };
+
+const writeOfKeys = write.with({ isRequest, rejects: { condition: useTxn } });
+const cas = writeOfKeys.with({
+  types: { ttlMs: 'number', lease: 'unknown' },
+  rejects: { keepTtl: 'use update, which keeps the expiry' },
+});
+const set = cas.with({ rejects: { expect: useCas, revision: useCas } });
 const readAtRevision = read.with({ types: { revision: 'number' } });
-const selection = none.with({ types: { revision: 'number' } });
-const watch = callRules.signal.with({ code, types: { key: 'string', ...keys, from: 'number', initial: 'boolean' } });
+const readOfKeys = readAtRevision.with({ isRequest, rejects: misplacedKeys });
+const readOfPages = readOfKeys.with({ rejects: { after: useFirst, reverse: useFirst } });
+const selection = none.with({ types: { revision: 'number' }, rejects: { filter: useBounds, key: useBounds } });
+const watch = callRules.signal.with({
+  code,
+  types: { key: 'string', ...keys, from: 'number', initial: 'boolean' },
+  rejects: { filter: useBounds },
+});
 
 /** A misplaced expiry throws only if ignoring it would make a permanent key, so `txn` and entries have two forms. */
-const expiringTxn = writeOfKeys.with({ call: 'txn' });
+const expiringTxn = writeOfKeys.with({ call: 'txn', rejects: { expect: useTxn } });
 const permanentTxn = expiringTxn.with({ rejects: { ttlMs: 'give it to each step', lease: 'give it to each step' } });
-const entry = none.with({ call: 'an entry of setMany', types: { key: 'unknown', value: 'unknown' } });
+const entry = none.with({
+  call: 'an entry of setMany',
+  types: { key: 'unknown', value: 'unknown' },
+  rejects: { if: useTxn, expect: useCas },
+});
 const oneExpiry = 'give one expiry for all entries in the second argument, or use txn';
 const permanentEntry = entry.with({ rejects: { ttlMs: oneExpiry, lease: oneExpiry } });
 
@@ -59,7 +80,9 @@ export const rules = {
   read,
   ...write.forCalls('keepAlive', 'revoke', 'timeToLive', 'limitHistory', 'setLimits', 'compact'),
   ...read.forCalls('revision', 'leases', 'history', 'usage'),
-  ...readAtRevision.with({ isRequest }).forCalls('range', 'scan', 'count'),
+  range: readOfPages.with({ call: 'range', rejects: { limit: useFirst } }),
+  scan: readOfPages.with({ call: 'scan' }),
+  count: readOfKeys.with({ call: 'count' }),
   ...set.forCalls('set', 'setMany'),
   ...watch.forCalls('watch', 'watchBatches'),
   ...strictCall.forCalls('transact', 'sync'),
@@ -72,8 +95,15 @@ export const rules = {
   namespace: strict.with({ call: 'namespace' }),
   get: readAtRevision.with({ call: 'get', isRequest: (argument) => ['number', 'function'].includes(typeof argument) }),
   cas: cas.with({ call: 'cas' }),
-  delete: writeOfKeys.with({ call: 'delete', types: { expect: 'unknown' } }),
-  deleteRange: writeOfKeys.with({ call: 'deleteRange', rejects: { olderThan: 'the first argument selects the keys' } }),
+  delete: writeOfKeys.with({
+    call: 'delete',
+    types: { expect: 'unknown' },
+    rejects: { ifEquals: useExpect, revision: useExpect },
+  }),
+  deleteRange: writeOfKeys.with({
+    call: 'deleteRange',
+    rejects: { ...misplacedKeys, after: useFirst, limit: useFirst, olderThan: useFirst, expect: useTxn },
+  }),
   deletedKeys: strict.with({ call: 'the range of deleteRange', types: selector }),
   deleteAll: strictCall.with({ call: 'deleteAll', types: { onProgress: 'function' } }),
   allDeletedKeys: strict.with({ call: 'the range of deleteAll', types: keys }),
@@ -123,10 +153,14 @@ export function entriesOf<V>(
   if (!Array.isArray(entries)) throw rules.setMany.error('takes an array of { key, value }');
   const entryRules = (expiry?.ttlMs ?? expiry?.lease) === undefined ? permanentEntry : entry;
   return Array.from(entries, (given, i) => {
-    // An entry from a read carries its old lease. That is no request to attach the key, so it only causes a warning.
+    // An entry from a read carries its old lease and version. Those ask for nothing, so they only cause a warning.
     const wasRead = given?.version !== undefined && given.lease !== undefined;
     if (wasRead) entry.check({ lease: given.lease });
-    const { key, value } = entryRules.required(wasRead ? { ...given, lease: undefined } : given);
+    const { key, value } = entryRules.required(
+      wasRead ? { ...given, lease: undefined } : given,
+      undefined,
+      given?.version > 0 ? { version: given.version } : undefined,
+    );
     return { key, value: plainValue(value, `entries[${i}].value`) };
   });
 }
@@ -140,7 +174,9 @@ export function txnOptionsOf<V>(
   const isPermanent = (step: ({ readonly type: string } & KvExpiry) | undefined): boolean =>
     ['set', 'append', 'increment'].includes(step?.type ?? '') && (step?.ttlMs ?? step?.lease) === undefined;
   const makesPermanentKey = options !== undefined && [txn.then, txn.else].flat().some(isPermanent);
-  return (makesPermanentKey ? permanentTxn : expiringTxn).check(options, surplus);
+  // A held lock may be passed as the options for its signal, if its guard is among the conditions.
+  const guard = options && [txn.if].flat().find((condition) => isDeepStrictEqual(condition, Object(options).guard));
+  return (makesPermanentKey ? permanentTxn : expiringTxn).check(options, surplus, options && { if: txn.if, guard });
 }
 
 /** Validates an expectation. An entry from a read is accepted too, and means "still has this version". */

@@ -231,7 +231,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     keys: KvKeys,
     options?: ApplyOptions,
   ): Promise<{ readonly deleted: number; readonly index: number }> {
-    const call = rules.deleteRange.check(options, arguments[2]);
+    const call = rules.deleteRange.check(options, arguments[2], keys);
     const step = { ...rules.deletedKeys.check(keys), type: 'deleteRange' } as const;
     const { results, index } = await this.txn({ then: [step] }, call);
     return { deleted: results[0].deleted, index };
@@ -290,20 +290,20 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /** One page of the keys with a prefix, or in a range. */
   async range(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): Promise<KvPage<V>> {
-    const call = rules.range.check(options, arguments[2]);
+    const call = rules.range.check(options, arguments[2], range);
     return pageFromWire(await this.#readAt<KvPage<V>>({ ...rules.rangeKeys.check(range), type: 'range' }, call));
   }
 
   /** Counts the keys with a prefix, or in a range. */
   async count(keys: string | KvKeys = '', options?: KvReadOptions): Promise<number> {
-    const call = rules.count.check(options, arguments[2]);
     const range = typeof keys === 'string' ? { prefix: keys } : rules.countKeys.required(keys);
+    const call = rules.count.check(options, arguments[2], range);
     return this.#readAt<number>({ ...range, type: 'count' }, call);
   }
 
   /** Iterates over all entries with a prefix. Without a `revision`, different pages may see different states. */
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
-    const call = rules.scan.check(options, arguments[2]);
+    const call = rules.scan.check(options, arguments[2], range);
     const keys = rules.scanKeys.check(range) ?? {};
     const read = (rest: typeof range): Promise<KvPage<V>> => this.#readAt({ ...rest, type: 'range' }, call);
     for await (const page of pagesOf(keys, read)) yield* pageFromWire(page).entries;
