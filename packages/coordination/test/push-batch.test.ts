@@ -125,6 +125,14 @@ it.each([
   expect(values).toEqual([...times(10, (i) => i), 'last']);
 });
 
+it('pushes keep their order with other writes while those of another connection are held too', async () => {
+  const maps = [new LoneMap(), new LoneMap()];
+  const pushed = Promise.all(maps.flatMap(({ kv }) => times(3, (i) => queue(kv, 'q').push(i))));
+  const { index } = await maps[0].kv.set('k', 1);
+  await pushed;
+  expect(maps[0].index).toBe(index);
+});
+
 it('a graceful stop waits for the pushes that were made before it', async () => {
   await using one = await alone();
   await one.jobs.push(0);
