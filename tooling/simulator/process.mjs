@@ -29,6 +29,11 @@ export class Process {
       return txn({ ...given, then }, options);
     };
     Object.assign(this.kv, { txn: named });
+    // Nor must it depend on the random id of a request for a lock.
+    const leasedTxn = this.kv.commands.leasedTxn.bind(this.kv.commands);
+    let requests = 0;
+    this.kv.commands.leasedTxn = (given, signal) =>
+      leasedTxn({ id: `${host.id}/${clock.wallNow()}/${++requests}`, ...given }, signal);
   }
 
   get isRunning() {

@@ -127,7 +127,7 @@ it.each([
 
 it('pushes keep their order with other writes while those of another connection are held too', async () => {
   const maps = [new LoneMap(), new LoneMap()];
-  const pushed = Promise.all(maps.flatMap(({ kv }) => times(3, (i) => queue(kv, 'q').push(i))));
+  const pushed = Promise.all(times(4, (i) => queue(maps[i % 2].kv, 'q').push(i)));
   const { index } = await maps[0].kv.set('k', 1);
   await pushed;
   expect(maps[0].index).toBe(index);

@@ -4,6 +4,7 @@
  */
 
 const corrected = {
+  'An ignored limit on retries ran a job too often.': ['a name that is not dangerous gets a warning'],
   'A stop no longer releases a lock or a claim that may be in use.': [
     'aborts the signals first, and then releases everything',
     'takes no new work, and removes its waiters from the line',

@@ -14,6 +14,8 @@ import { applyOnce } from './node.js';
  */
 export interface LeasedTxn {
   readonly ttlMs: number;
+  /** Unique in the cluster. Default: random. */
+  readonly id?: string;
   readonly if: readonly KvCondition<never>[];
   readonly then: readonly KvOperation[];
   readonly else?: readonly KvOperation[];
@@ -62,8 +64,7 @@ async function send({ node }: Host, txn: Omit<TxnCommand, 'type'>, call?: CallOp
  * Grants the lease and runs the steps in one command. Only the response has the lease's id. In case that is lost, the
  * appended value gets a unique `request`, by which the key and its lease can be found.
  */
-async function inOne(host: Host, { ttlMs, ...txn }: LeasedTxn, call: CallOptions): Promise<Sent> {
-  const id = randomUUID();
+async function inOne(host: Host, { ttlMs, id = randomUUID(), ...txn }: LeasedTxn, call: CallOptions): Promise<Sent> {
   const append = txn.then.find((step) => step.type === 'append')!;
   const marked = { ...append, value: { request: id, ...(append.value as object) } };
   const then = txn.then.map((step) => (step === append ? marked : step));
@@ -83,7 +84,7 @@ async function inOne(host: Host, { ttlMs, ...txn }: LeasedTxn, call: CallOptions
   }
 }
 
-async function inTwo(host: Host, { ttlMs, ...txn }: LeasedTxn, call: CallOptions): Promise<Sent> {
+async function inTwo(host: Host, { ttlMs, id: _, ...txn }: LeasedTxn, call: CallOptions): Promise<Sent> {
   const { id } = (await applyOnce(host.node, { type: 'grant', ttlMs }, call)).value;
   const lease = managedLeaseOf(host, id, ttlMs);
   const then = txn.then.map((step) => ('lease' in step && step.lease === newLease ? { ...step, lease: id } : step));
