@@ -72,5 +72,5 @@ export const rules = {
  * options is checked, because the method must work whatever else it is called with.
  */
 export function checkCallback(method: OptionRules, argument: unknown): void {
-  if (argument?.constructor === Object) method.check(argument);
+  if (argument?.constructor?.name === 'Object') method.check(argument);
 }

@@ -77,7 +77,7 @@ async function join(options: ReturnType<typeof checkJoinOptions>): Promise<Joine
   const { client, renewer } = membership;
   // `stop` is often passed to `process.once`, which calls it with the name and number of a signal.
   const stop = async (how?: StopOptions): Promise<void> =>
-    membership.stop((how?.constructor === Object && stopRules.check(how)) || {});
+    membership.stop((how?.constructor?.name === 'Object' && stopRules.check(how)) || {});
   const joined = { stop, closed: membership.closed, [Symbol.asyncDispose]: () => stop() };
   const node = {
     apply: client.apply.bind(client),

@@ -39,7 +39,7 @@ export function isTableIntact(table: Buffer): boolean {
     for (const index of [blockAt(table, footer), blockAt(table, footer)]) verifyBlocksOf(table, index);
     return true;
   } catch (error) {
-    if (error instanceof RangeError) return false;
+    if ((error as Error).name === 'RangeError') return false;
     throw error;
   }
 }

@@ -1,3 +1,4 @@
+import { isNativeError } from 'node:util/types';
 import type { Trouble } from '@raft/core/storage';
 
 /** `ENOSPC`. */
@@ -15,5 +16,5 @@ const troubles: Readonly<Record<number, Trouble>> = {
 };
 
 export function diagnose(error: unknown): Trouble | undefined {
-  return error instanceof Error && 'code' in error ? troubles[Number(error.code)] : undefined;
+  return isNativeError(error) && 'code' in error ? troubles[Number(error.code)] : undefined;
 }

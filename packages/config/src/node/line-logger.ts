@@ -1,4 +1,5 @@
 import { EventEmitter } from 'node:events';
+import { isPromise } from 'node:util/types';
 import type { Logger } from '@raft/core';
 import type { LoggerOptions } from 'pino';
 import { loadPino, loadPinoPretty } from '../on-demand.cjs';
@@ -23,7 +24,7 @@ function writerTo(sink: LineSink): (line: string) => void {
   return (line) => {
     try {
       const result = sink.write(line);
-      if (result instanceof Promise) result.catch(ignore);
+      if (isPromise(result)) result.catch(ignore);
     } catch {
       // There is no other place to report it.
     }

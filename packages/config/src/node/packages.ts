@@ -1,3 +1,4 @@
+import { isNativeError } from 'node:util/types';
 import { RaftError } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Part } from './part.js';
@@ -145,7 +146,7 @@ function notInstalled(missing: readonly PackageName[]): RaftError {
 
 /** A missing dependency of the package is a different error. */
 const isMissing = (name: PackageName, error: unknown): boolean =>
-  error instanceof Error &&
+  isNativeError(error) &&
   'code' in error &&
   error.code === 'ERR_MODULE_NOT_FOUND' &&
   error.message.includes(`'${name}'`);

@@ -138,7 +138,7 @@ class JobQueue<T> implements Queue<T> {
     const worker = detached(() => new Worker(source, handler, concurrency, onError ?? undefined));
     // `stop` is often used as an event listener, so only a plain object counts as options.
     const stop = async (given?: { readonly timeoutMs?: number }): Promise<void> => {
-      const { timeoutMs = 30_000 } = (given?.constructor === Object && rules.stop.check(given)) || {};
+      const { timeoutMs = 30_000 } = (given?.constructor?.name === 'Object' && rules.stop.check(given)) || {};
       await worker.stop(timeoutMs);
     };
     return {

@@ -1,4 +1,5 @@
 import { inspect } from 'node:util';
+import { isNativeError } from 'node:util/types';
 
 /** Logs one line: structured fields first, then the message. */
 export type LogMethod = (fields: Readonly<Record<string, unknown>>, message: string) => void;
@@ -88,7 +89,9 @@ function forWinston(...[fields, message]: Parameters<LogMethod>): unknown[] {
   const { err } = fields;
   return [
     message,
-    err instanceof Error ? { ...fields, err: { ...err, message: err.message, stack: err.stack } } : fields,
+    err instanceof Error || isNativeError(err)
+      ? { ...fields, err: { ...err, message: err.message, stack: err.stack } }
+      : fields,
   ];
 }
 

@@ -1,3 +1,5 @@
+import { isPromise } from 'node:util/types';
+
 /** The result of a synchronous or an asynchronous library. */
 export type MaybePromise<T> = T | Promise<T>;
 
@@ -6,7 +8,7 @@ export type MaybePromise<T> = T | Promise<T>;
  * @internal
  */
 export function chainResult<T, U>(result: MaybePromise<T>, next: (value: T) => MaybePromise<U>): MaybePromise<U> {
-  return result instanceof Promise ? result.then(next) : next(result);
+  return isPromise(result) ? result.then(next) : next(result);
 }
 
 /**
@@ -19,7 +21,7 @@ export function translateErrors<T>(
 ): MaybePromise<T> {
   try {
     const result = task();
-    return result instanceof Promise ? result.catch((error: unknown) => Promise.reject(translate(error))) : result;
+    return isPromise(result) ? result.catch((error: unknown) => Promise.reject(translate(error))) : result;
   } catch (error) {
     throw translate(error);
   }

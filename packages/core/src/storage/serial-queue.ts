@@ -1,3 +1,4 @@
+import { isPromise } from 'node:util/types';
 import type { MaybePromise } from './maybe-promise.js';
 
 /**
@@ -12,7 +13,7 @@ export class SerialQueue {
     if (this.#last !== undefined) return this.#follow(this.#last.then(task));
     try {
       const result = task();
-      return result instanceof Promise ? this.#follow(result) : Promise.resolve(result);
+      return isPromise(result) ? this.#follow(result) : Promise.resolve(result);
     } catch (error) {
       return Promise.reject(error);
     }

@@ -1,4 +1,5 @@
 import { writeSync } from 'node:fs';
+import { isNativeError } from 'node:util/types';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { LoggerLike, LogMethod } from '@raft/core';
 import type { LogLevel, Telemetry, ThreadData, ToHost } from './protocol.js';
@@ -40,7 +41,8 @@ function textOf(fields: Readonly<Record<string, unknown>>): string {
     return JSON.stringify(fields, function (this: Readonly<Record<string, unknown>>, key, value: unknown) {
       // `value` is the result of `toJSON`, which has no stack.
       const given = this[key];
-      if (given instanceof Error) return { ...given, type: given.name, message: given.message, stack: given.stack };
+      if (given instanceof Error || isNativeError(given))
+        return { ...given, type: given.name, message: given.message, stack: given.stack };
       return typeof value === 'bigint' ? String(value) : value;
     });
   } catch {

@@ -1,3 +1,5 @@
+import { isDate } from 'node:util/types';
+
 const dayMs = 24 * 60 * 60 * 1000;
 const clockDifferenceMs = 60 * 60 * 1000;
 
@@ -18,7 +20,7 @@ export function* validityProblems({ days, notBefore }: ValidityOptions): Generat
   if (days !== undefined && !(days > 0 && days <= 36_500)) {
     yield `days: must be more than 0 and at most 36500, not ${String(days)}`;
   }
-  if (notBefore !== undefined && !(notBefore instanceof Date && Number.isFinite(notBefore.getTime()))) {
+  if (notBefore !== undefined && !(isDate(notBefore) && Number.isFinite(notBefore.getTime()))) {
     yield 'notBefore: must be a valid Date';
   }
 }

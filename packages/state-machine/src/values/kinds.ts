@@ -10,14 +10,29 @@ export function isObject(value: unknown): value is object {
   return typeof value === 'object' && value !== null;
 }
 
+/** Under Jest, `structuredClone` makes objects of another realm. Elsewhere these are this realm's prototypes. */
+const cloned = {
+  object: prototypeOfClone({}),
+  array: prototypeOfClone([]),
+  map: prototypeOfClone(new Map()),
+  set: prototypeOfClone(new Set()),
+  date: prototypeOfClone(new Date(0)),
+};
+
+function prototypeOfClone(value: object): object {
+  return Object.getPrototypeOf(globalThis.structuredClone?.(value) ?? value);
+}
+
 /** Undefined for an object that cannot be stored. */
 export function kindOf(value: object): Kind | undefined {
   const prototype = Object.getPrototypeOf(value);
-  if (prototype === Object.prototype || prototype === null) return 'object';
-  if (prototype === Array.prototype) return Array.isArray(value) ? 'array' : undefined;
-  if (prototype === Map.prototype) return types.isMap(value) || types.isProxy(value) ? 'map' : undefined;
-  if (prototype === Set.prototype) return types.isSet(value) || types.isProxy(value) ? 'set' : undefined;
-  if (value instanceof Date) return types.isDate(value) ? 'leaf' : undefined;
+  if (prototype === Object.prototype || prototype === cloned.object || prototype === null) return 'object';
+  if (prototype === Array.prototype || prototype === cloned.array) return Array.isArray(value) ? 'array' : undefined;
+  if (prototype === Map.prototype || prototype === cloned.map)
+    return types.isMap(value) || types.isProxy(value) ? 'map' : undefined;
+  if (prototype === Set.prototype || prototype === cloned.set)
+    return types.isSet(value) || types.isProxy(value) ? 'set' : undefined;
+  if (value instanceof Date || prototype === cloned.date) return types.isDate(value) ? 'leaf' : undefined;
   return value instanceof Uint8Array && types.isUint8Array(value) ? 'leaf' : undefined;
 }
 
@@ -29,7 +44,7 @@ export function classOf(value: object): string {
 
 /** Bytes get their own memory: a `Buffer` from Node's pool would expose its neighbours through `buffer`. */
 export function copyLeaf(leaf: Leaf): Leaf {
-  if (leaf instanceof Date) return new Date(leaf.getTime());
+  if (types.isDate(leaf)) return new Date(leaf.getTime());
   const bytes = new Uint8Array(leaf);
   return Buffer.isBuffer(leaf) ? Buffer.from(bytes.buffer) : bytes;
 }
@@ -59,9 +74,9 @@ export function lossOf(value: object, kind: Kind): string | undefined {
 
 function lossOfLeaf(leaf: Leaf): string | undefined {
   const prototype = Object.getPrototypeOf(leaf);
-  if (![Date.prototype, Uint8Array.prototype, Buffer.prototype].includes(prototype)) return classOf(leaf);
+  if (![Date.prototype, cloned.date, Uint8Array.prototype, Buffer.prototype].includes(prototype)) return classOf(leaf);
   // Listing the keys of bytes would make a string for each of them.
-  const isBare = leaf instanceof Date ? Reflect.ownKeys(leaf).length === 0 : isDeepStrictEqual(leaf, copyLeaf(leaf));
+  const isBare = types.isDate(leaf) ? Reflect.ownKeys(leaf).length === 0 : isDeepStrictEqual(leaf, copyLeaf(leaf));
   return isBare ? undefined : 'has an extra property';
 }
 
