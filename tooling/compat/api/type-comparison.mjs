@@ -147,7 +147,8 @@ export class TypeComparison {
   #structured(old, now, direction, path) {
     const [source, target] = direction === 'in' ? [old, now] : [now, old];
     const [was, is] = [this.#foreign(old), this.#foreign(now)];
-    if (was === undefined && is === undefined) return this.#objects(old, now, direction, path);
+    if (was === undefined && is === undefined)
+      return this.#withDefault(old, now, direction, path) ?? this.#objects(old, now, direction, path);
     if (was !== undefined && was.generic === is?.generic) {
       return was.args.flatMap((arg, i) => this.compare(arg, is.args[i] ?? arg, direction, path));
     }
@@ -168,6 +169,19 @@ export class TypeComparison {
     const widens =
       from !== undefined && to?.generic.getProperties().every(({ name }) => from.generic.getProperty(name));
     return widens && was?.args[0] && is?.args[0] ? this.compare(was.args[0], is.args[0], direction, path) : undefined;
+  }
+
+  /**
+   * Where `C<X>` has become `C<V>` with a new type parameter, a released program gets the default of `V`. `C` itself is
+   * compared as an export. Undefined for any other pair.
+   * @type {(old: ts.Type, now: ts.Type, direction: Direction, path: string) => string[] | undefined}
+   */
+  #withDefault(old, now, direction, path) {
+    if (!this.#exported.has(old.symbol) || old.symbol.name !== now.symbol?.name) return undefined;
+    if (!isClass(old.symbol) || typeParametersOf(old.symbol).length !== 1) return undefined;
+    const [was, is] = [old, now].map((type) => /** @type {ts.TypeReference} */ (type).typeArguments?.[0]);
+    const fallback = is?.isTypeParameter() && !was?.isTypeParameter() ? is.getDefault() : undefined;
+    return was && fallback && this.compare(was, fallback, direction, path);
   }
 
   /**

@@ -45,6 +45,8 @@ const changes: readonly Change[] = [
   ['a callback that gets less', 'function f(listener: (e: { «a: 1→» }) => void): void;', 'a: was removed'],
   ['a new method to implement', 'interface S { «→b(): void» } function f(s: S): void;', 'is new and required'],
   ['a new required type parameter', 'interface S<A«→, B»> { a: A }', 'has other type parameters'],
+  ['a new type parameter with a default', 'class C<T> { a: T } interface S«→<V = 1>» { c: C<«1→V»> }'],
+  ['a default that is another type', 'class C<T> { a: T } interface S«→<V = 2>» { c: C<«1→V»> }', 'was 1, is 2'],
   ['swapped type parameters', 'interface S<«A, B→B, A»> { a: A; b: B }', 'was A, is A'],
 ];
 
