@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { drawBelow, seededRandom } from '../../core/test/consensus/harness/random.ts';
@@ -8,6 +8,14 @@ const alone = () => KvCluster.start(['a']);
 const valueAt = async (kv, key) => (await kv.get(key))?.value;
 const fill = (kv, keys) => kv.setMany(keys.map((key) => ({ key, value: 0 })));
 const entriesOf = (cluster) => cluster.nodes.get(cluster.leader).stats().lastLogIndex;
+
+const numbered = (length) => Array.from({ length }, (_, i) => `p/${1_000 + i}`);
+
+async function keysIn(entries) {
+  const keys = [];
+  for await (const { key } of entries) keys.push(key);
+  return keys;
+}
 
 /** How often a function runs that reads, is disturbed once, and writes. */
 async function runsOf(kv, read, disturb) {
@@ -112,6 +120,21 @@ describe.each([4, 5])('at application version %i', (version) => {
     ).toBe(2);
   });
 
+  it.each(['p/', { start: 'p/2', end: 'p/6' }])('a count of %j conflicts with a new key', async (keys) => {
+    await using cluster = await start();
+    const kv = cluster.inTeam;
+    const count = (tx) => tx.count(keys);
+    expect(await runsOf(kv, count, () => kv.set('p/4', 0))).toBe(2);
+    expect(await runsOf(kv, count, () => kv.set('q', 1))).toBe(1);
+  });
+
+  it('a scan conflicts with a key that enters any of its pages', async () => {
+    await using cluster = await start();
+    const kv = cluster.inTeam;
+    const scan = (tx) => keysIn(tx.scan({ prefix: 'p/', limit: 2 }));
+    for (const key of ['p/0', 'p/4', 'p/9']) expect(await runsOf(kv, scan, () => kv.set(key, 0))).toBe(2);
+  });
+
   it('a key outside the page is a conflict only while the map cannot count within bounds', async () => {
     await using cluster = await start();
     const kv = cluster.inTeam;
@@ -121,7 +144,7 @@ describe.each([4, 5])('at application version %i', (version) => {
   });
 });
 
-it('shows its own writes in pages, as the map does after the commit', async () => {
+it('shows its own writes in pages, scans and counts, as the map does after the commit', async () => {
   await using cluster = await alone();
   const random = seededRandom(1);
   const key = () => `k${drawBelow(random, 12)}`;
@@ -136,12 +159,63 @@ it('shows its own writes in pages, as the map does after the commit', async () =
     const kv = cluster.kv().namespace(`${round}/`);
     await fill(kv, Array.from({ length: 8 }, key));
     const range = { limit: 1 + drawBelow(random, 5), reverse: random() < 0.5, ...(random() < 0.5 && { after: key() }) };
+    const read = async (map) => [
+      plain(await map.range(range)),
+      await keysIn(map.scan(range)),
+      await map.count(),
+      await map.count('k1'),
+    ];
     const seen = await kv.transact((tx) => {
       for (let i = 0; i < 4; i++) tx.add(steps[drawBelow(random, steps.length)]());
-      return tx.range(range);
+      return read(tx);
     });
-    expect(plain(seen)).toEqual(plain(await kv.range(range)));
+    expect(seen).toEqual(await read(kv));
   }
+});
+
+it('scans beyond a page without meeting the keys that the loop adds, and counts more keys than it may read', async () => {
+  await using cluster = await alone();
+  const kv = cluster.kv();
+  await fill(kv, numbered(1_100));
+  const count = await kv.transact(async (tx) => {
+    for await (const { key } of tx.scan({ start: 'p/1980' })) tx.set(`p/copy/${key}`, 0);
+    return tx.count('p/');
+  });
+  expect([count, await kv.count('p/')]).toEqual([1_220, 1_220]);
+});
+
+it.each([false, true])(
+  'warns once of a write after a page that the default limit cut (reverse: %s)',
+  async (reverse) => {
+    await using cluster = await alone();
+    using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+    const kv = cluster.kv();
+    await fill(kv, numbered(120));
+    const range = { prefix: 'p/', reverse };
+    const writeAfter = (read) => runsOf(kv, read, () => {});
+    expect((await kv.transact((tx) => tx.range(range))).entries).toHaveLength(100);
+    await writeAfter((tx) => tx.range({ ...range, limit: 100 }));
+    await writeAfter(async (tx) => tx.range({ ...range, after: (await tx.range(range)).next }));
+    await writeAfter((tx) => tx.scan(range).next());
+    expect(warn).not.toHaveBeenCalled();
+    for (let i = 0; i < 2; i++) await writeAfter((tx) => tx.range(range));
+    expect(warn.mock.calls).toEqual([[expect.stringContaining('tx.scan'), 'RaftWarning']]);
+  },
+);
+
+it.each([
+  (value) => void value.items.push(2),
+  (value) => ({ ...value, note: undefined, zero: -0 }),
+  () =>
+    new (class Row {
+      id = 1;
+    })(),
+  () => Uint8Array.of(1),
+])('update resolves to what is stored (%#)', async (change) => {
+  await using cluster = await alone();
+  const kv = cluster.kv();
+  await kv.set('a', { items: [1] });
+  expect(await kv.update('a', change)).toStrictEqual(await valueAt(kv, 'a'));
 });
 
 it('agrees with txn on every condition that it requires', async () => {
@@ -199,6 +273,10 @@ it.each([
   [(tx) => void tx.get('a'), "without awaiting tx.get('a')"],
   [async (tx) => [tx.get('a'), await tx.get('b'), await after(10)], "without awaiting tx.get('a')"],
   [(tx) => void tx.range({ limit: -1 }), 'without awaiting tx.range()'],
+  [(tx) => void tx.count(), 'without awaiting tx.count()'],
+  [(tx) => void tx.scan().next(), 'without awaiting tx.scan()'],
+  [(tx) => tx.scan({ match: 'a' }), 'match'],
+  [(tx) => tx.count({ limit: 1 }), 'limit'],
   [(tx) => tx.set('a', new Date()), 'is a Date'],
   [(tx) => tx.set('a', 1, { ttl: 5 }), 'ttlMs'],
   [(tx) => tx.get('a', { revision: 1 }), 'revision'],

@@ -24,6 +24,11 @@ export interface Source {
   readonly settings: DeliverySettings;
 }
 
+export interface RunDeadline {
+  readonly at: number;
+  error(): RaftError;
+}
+
 /** The callbacks of the worker, loop or `take` call that holds a job. */
 export interface Holder {
   /** For how many jobs the consumer is to wait once the delivery has ended. */
@@ -31,6 +36,8 @@ export interface Holder {
   /** The delivery is over. `isInLine` says whether the consumer now waits. */
   ended(isInLine: boolean): void;
   extended?(): void;
+  /** Set if the run has a `runTimeoutMs`. */
+  deadline?(): RunDeadline | undefined;
   /** Gets a problem that does not fail the job. */
   report(error: unknown): void;
 }
@@ -159,10 +166,14 @@ export class Delivery<T> {
 
   #transact<V, R>(work: (tx: KvTransaction<V>) => R | PromiseLike<R>, given?: KvTransactOptions): Promise<R> {
     const { api } = this.#source;
+    const deadline = this.#holder.deadline?.();
     return api.kv.commands.transact(work, given, {
+      deadline,
       isAlwaysNeeded: true,
       reserved: ownSteps,
       commit: async ({ conditions, steps }, result, options) => {
+        if (this.progress !== undefined) await this.progress.flush();
+        if (deadline !== undefined && api.kv.clock.now() >= deadline.at) throw deadline.error();
         const ending = this.lenientAckStep(result);
         const { isValid, isConflict, index = 0 } = await this.#finish({ ending, conditions, steps }, options);
         if (isValid) return isConflict === true ? null : index;
@@ -203,7 +214,7 @@ export class Delivery<T> {
     const problem = progressProblem(value);
     if (problem !== undefined) throw invalidArgument(problem);
     this.progress ??= new ProgressWriter(this.#source.api.kv.clock, (latest) => this.#writeProgress(latest));
-    return this.progress.set(structuredClone(value));
+    return this.progress.set(JSON.parse(JSON.stringify(value)));
   }
 
   async #writeProgress(value: unknown): Promise<boolean> {

@@ -17,7 +17,7 @@ export function isUnrecoverable(error: unknown): boolean {
 /** Whether a handler has failed because the cluster is unavailable or full, which is not the fault of its job. */
 export function isClusterTrouble(error: unknown, depth = 0): boolean {
   if (fieldOf(error, 'name') === undefined || depth > maxCauses || isUnrecoverable(error)) return false;
-  // A timeout with `waitedMs` comes from waiting for a lock or another job, which also happens in a healthy cluster.
+  // A timeout with `waitedMs` comes from a lock, a transaction or another job, and also happens in a healthy cluster.
   if (!(error instanceof RaftError) || error.details.waitedMs !== undefined)
     return isClusterTrouble(fieldOf(error, 'cause'), depth + 1);
   return ['RAFT_QUOTA_EXCEEDED', 'RAFT_TIMEOUT'].includes(error.code) || isRetryable(error) || isIndeterminate(error);

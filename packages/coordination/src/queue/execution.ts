@@ -2,7 +2,7 @@ import { RaftError, type Timer } from '@raft/core';
 import type { KvClaimedJob } from '@raft/kv';
 import { inOwnContext } from '../background.js';
 import type { Claim, Ending } from './consumer.js';
-import { Delivery, type Source } from './delivery.js';
+import { Delivery, type RunDeadline, type Source } from './delivery.js';
 import { isClusterTrouble } from './errors.js';
 import { rules } from './rules.js';
 import { spanOf } from './tracing.js';
@@ -41,6 +41,7 @@ export class JobExecution<T> {
   /** Set while `run` waits. It ends that wait with an error. */
   #cutOff: ((reason: RaftError) => void) | undefined;
   #hasStarted = false;
+  #deadline: RunDeadline | undefined;
 
   constructor(source: Source, claimed: KvClaimedJob, { token, lease }: Claim, owner: ExecutionOwner<T>) {
     this.#source = source;
@@ -48,6 +49,7 @@ export class JobExecution<T> {
     this.#timeoutMs = claimed.runTimeoutMs;
     this.delivery = new Delivery(source, claimed, token, {
       wants: owner.wants,
+      deadline: () => this.#deadline,
       ended: () => this.end(),
       report: (error) => owner.report(error, this.job),
     });
@@ -132,15 +134,25 @@ export class JobExecution<T> {
   async #call(): Promise<Ending | undefined> {
     const { handler } = this.#owner;
     const result = await this.#unlessCutOff(() => {
-      const message = `the job did not end within its runTimeoutMs of ${this.#timeoutMs}`;
-      if (this.#timeoutMs !== undefined)
-        this.#after(this.#timeoutMs, () => this.abort(new RaftError('RAFT_TIMEOUT', message), 'timeout'));
+      if (this.#timeoutMs !== undefined) this.#limitTo(this.#timeoutMs);
       return handler(this.job);
     });
     if (this.#calls.length > 0 || this.delivery.progress !== undefined) await this.#settleCalls();
     if (this.isOver) return undefined;
     if (this.#abort?.cause === 'timeout') throw this.#abort.reason;
     return this.delivery.lenientAckStep(result);
+  }
+
+  #limitTo(timeoutMs: number): void {
+    const message = `the job did not end within its runTimeoutMs of ${timeoutMs}`;
+    // A transaction can notice the deadline before the timer fires, as after a blocked event loop.
+    const error = (): RaftError => {
+      const reason = new RaftError('RAFT_TIMEOUT', message);
+      this.abort(reason, 'timeout');
+      return reason;
+    };
+    this.#deadline = { at: this.#source.api.kv.clock.now() + timeoutMs, error };
+    this.#after(timeoutMs, error);
   }
 
   #unlessCutOff(work: () => unknown): Promise<unknown> {

@@ -95,7 +95,7 @@ export interface Job<T> {
   ack(options?: AckOptions): Promise<boolean>;
   /**
    * Like `kv.transact`, and completes the job in the same commit, so its writes happen exactly once. Its result is the job's.
-   * Rejects with `RAFT_LEASE_EXPIRED` where `ack` would give false.
+   * Rejects with `RAFT_LEASE_EXPIRED` where `ack` would give false, and with `RAFT_TIMEOUT` after `runTimeoutMs`.
    */
   transact<R, V = JsonValue>(
     work: (tx: KvTransaction<V>) => R | PromiseLike<R>,

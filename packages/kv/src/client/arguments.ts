@@ -114,6 +114,8 @@ export const rules = {
   update: strictCall.with({ call: 'update', types: expiry }),
   txRead: strict.with({ call: 'a read of a transaction' }),
   txRange: strict.with({ call: 'tx.range', types: page }),
+  txScan: strict.with({ call: 'tx.scan', types: page }),
+  txCount: strict.with({ call: 'tx.count', types: selector }),
   txExpiry: strict.with({ call: 'a write of a transaction', types: expiry }),
   txDelete: strict.with({ call: 'tx.delete' }),
   rangeKeys: selection.with({ call: 'the first argument of range', types: page }),

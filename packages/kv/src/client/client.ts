@@ -148,7 +148,10 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return new KvClient<W>(node, { clock: this.clock });
   }
 
-  /** Reads `key`; returns null if it is absent. Linearizable by default. */
+  /** Reads `key`; returns null if it is absent. Linearizable by default. `T` narrows the value's type, unchecked. */
+  get<T extends KvStepInput<V> = V>(key: string, options?: KvReadOptions): Promise<KvEntry<NoInfer<T>> | null>;
+  // The signatures without `T` let a subclass or a mock have a method that is not generic.
+  get(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null>;
   async get(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null> {
     const call = rules.get.check(options, arguments[2]);
     if (typeof key !== 'string') throw rules.get.error('is not valid: a key must be a string');
@@ -275,20 +278,35 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   }
 
   /**
-   * Replaces the value of a key by what `change` makes of it, as a transaction, and resolves to the new value. `change` gets
+   * Replaces the value of a key by what `change` makes of it, as a transaction, and resolves to the stored value. `change` gets
    * undefined for an absent key. If it returns undefined, nothing is written. The key keeps its expiry unless one is given.
    */
-  async update<T extends V | undefined = V>(
+  update<T extends KvStepInput<V> | undefined = V>(
     key: string,
     change: (value: NoInfer<T> | undefined) => T | PromiseLike<T>,
     options?: KvTransactOptions & KvExpiry,
-  ): Promise<T> {
+  ): Promise<T>;
+  update<T extends KvStepInput<V> | undefined = V>(
+    key: string,
+    change: (value: NoInfer<T> | undefined) => T | undefined | PromiseLike<T | undefined>,
+    options?: KvTransactOptions & KvExpiry,
+  ): Promise<T | undefined>;
+  async update(
+    key: string,
+    change: (value: never) => unknown,
+    options?: KvTransactOptions & KvExpiry,
+  ): Promise<unknown> {
     const call = rules.update.check(options, arguments[3]) ?? {};
     if (typeof change !== 'function') throw rules.update.error('takes a function. To write a value, use set');
-    return (await update(this.commands, key, change, call)) as T;
+    return update(this.commands, key, change, call);
   }
 
-  /** One page of the keys with a prefix, or in a range. */
+  /** One page of the keys with a prefix, or in a range: at most 100, unless `limit` is given. `scan` gives all. */
+  range<T extends KvStepInput<V> = V>(
+    range?: Omit<KvRange, 'type'>,
+    options?: KvReadOptions,
+  ): Promise<KvPage<NoInfer<T>>>;
+  range(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): Promise<KvPage<V>>;
   async range(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): Promise<KvPage<V>> {
     const call = rules.range.check(options, arguments[2], range);
     return pageFromWire(await this.#readAt<KvPage<V>>({ ...rules.rangeKeys.check(range), type: 'range' }, call));
@@ -302,6 +320,11 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   }
 
   /** Iterates over all entries with a prefix. Without a `revision`, different pages may see different states. */
+  scan<T extends KvStepInput<V> = V>(
+    range?: Omit<KvRange, 'type'>,
+    options?: KvReadOptions,
+  ): AsyncGenerator<KvEntry<NoInfer<T>>, void>;
+  scan(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void>;
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
     const call = rules.scan.check(options, arguments[2], range);
     const keys = rules.scanKeys.check(range) ?? {};

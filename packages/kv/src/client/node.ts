@@ -1,6 +1,7 @@
 import {
   type ApplyOptions,
   type ApplyResult,
+  type Clock,
   type MachineHooks,
   RaftError,
   type RaftNode,
@@ -31,6 +32,8 @@ export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> &
     readonly holdings?: Holdings;
     /** @internal */
     readonly renewer?: Renewer;
+    /** @internal Only in a test cluster: timers that also fire in real time, for waits that a test cannot know of. */
+    readonly testTimers?: Pick<Clock, 'setTimer'>;
     /** @internal Present on a connection that encodes commands for the log itself. */
     readonly commandHooks?: MachineHooks;
     /** @internal Present on a namespace wrapper, which adds `prefix` to the keys and forwards calls to `of`. */

@@ -17,6 +17,15 @@ export function plainValue<V>(value: V, path: string): V {
   return copyOf(value, path, []) as V;
 }
 
+/**
+ * What a read would give after a write of `value`. It shares nothing with that. `structuredClone` would not do: under
+ * Jest, its copies belong to another realm.
+ */
+export function storedCopy<V>(value: V): V {
+  if (value === undefined) return value;
+  return isUint8Array(value) ? (Buffer.from(value) as V) : JSON.parse(JSON.stringify(plainValue(value, 'value')));
+}
+
 /** Applies `plainValue` to the conditions and steps. Whatever is malformed is left to the check of the command. */
 export function plainTxn<V>(txn: KvTxn<V>): KvTxn<V> {
   const lists = Object.entries(txn).map(([name, list]: [string, unknown]) => {

@@ -1,6 +1,6 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
-import type { JsonValue, KvClient } from '@raft/kv';
+import type { JsonFields, JsonValue, KvClient } from '@raft/kv';
 import { type MachineNode, type MachineSources, machineNode, type WithMachines } from '../machines/client.js';
 import { MapWithMachines } from '../machines/map-with-machines.js';
 import { instantiate, loadMachine, type MachineSource, type Machines, mapMachines } from '../machines/source.js';
@@ -13,9 +13,11 @@ import { testService } from './service.js';
 import { VirtualTime } from './virtual-time.js';
 
 /** A cluster in memory and in virtual time. Its functions can be destructured, and `await using` stops it. */
-export interface TestCluster extends AsyncDisposable, ClusterService {
+export interface TestCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>
+  extends AsyncDisposable,
+    ClusterService {
   /** The map, as the test's own process sees it. Calls complete without `advance`. */
-  readonly kv: KvClient<JsonValue>;
+  readonly kv: KvClient<V>;
   /**
    * Lets this many milliseconds pass. Resolves once the keys, leases, jobs and cron ticks that fell due are dealt with.
    */
@@ -23,7 +25,7 @@ export interface TestCluster extends AsyncDisposable, ClusterService {
   /** The virtual date. */
   now(): Date;
   /** Starts another process of the application, which can be paused, partitioned, crashed and stopped. */
-  addProcess(): TestProcess;
+  addProcess(): TestProcess<V>;
   /** Stops all processes, without waiting for their handlers. Idempotent. */
   stop(): Promise<void>;
 }
@@ -35,9 +37,17 @@ export interface TestCluster extends AsyncDisposable, ClusterService {
 export function createTestCluster<M extends MachineSources>(
   options: TestClusterOptions & { readonly machines: M } & Pick<Machines<MachineSource>, 'stateMachine'>,
 ): Promise<{ addProcess(): TestProcess & WithMachines<M> } & TestCluster & WithMachines<M>>;
-export function createTestCluster(
+/** With typed values in the map, and typed machines: `createTestCluster<V, typeof machines>(…)`. */
+export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<V>, M extends MachineSources>(
+  options: TestClusterOptions & { readonly machines: M } & Pick<Machines<MachineSource>, 'stateMachine'>,
+): Promise<{ addProcess(): TestProcess<V> & WithMachines<M> } & TestCluster<V> & WithMachines<M>>;
+export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>(
   options: TestClusterOptions & { readonly stateMachine: MachineSource } & Machines<MachineSource>,
-): Promise<TestCluster & MachineNode>;
+): Promise<TestCluster<V> & MachineNode>;
+export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>(
+  options?: TestClusterOptions & Machines<MachineSource>,
+): Promise<TestCluster<V>>;
+// `ReturnType` reads the last signature, and would replace `V` by its constraint.
 export function createTestCluster(options?: TestClusterOptions & Machines<MachineSource>): Promise<TestCluster>;
 export async function createTestCluster(options?: TestClusterOptions & Machines<MachineSource>): Promise<TestCluster> {
   const { now, handlerWaitMs } = rules.create.check(options, arguments[1]) ?? {};

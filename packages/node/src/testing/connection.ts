@@ -21,6 +21,7 @@ export function connect(simulated: SimulatedProcess, member: Member, renewals: R
   };
   const node: KvNode = {
     holdings: simulated.holdings,
+    testTimers: { setTimer: (callback, ms) => simulated.time.setDualTimer(() => simulated.whenRunning(callback), ms) },
     apply,
     applyMany: (commands, options) =>
       simulated.isConnected || options?.session !== undefined

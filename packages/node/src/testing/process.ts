@@ -1,7 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import { OptionRules, RaftError, type StopOptions } from '@raft/core';
-import { type JsonValue, KvClient } from '@raft/kv';
+import { type JsonFields, type JsonValue, KvClient } from '@raft/kv';
 import { stopRules } from '../join-options.js';
 import { type MachineNode, machineClients } from '../machines/client.js';
 import type { LoadedMachine, Machines } from '../machines/source.js';
@@ -12,9 +12,9 @@ import { SimulatedProcess, stoppedError } from './simulated-process.js';
 import type { VirtualTime } from './virtual-time.js';
 
 /** Another process of the application, with its own locks, leases and jobs. */
-export interface TestProcess {
+export interface TestProcess<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue> {
   /** The map, as this process sees it. `restart` replaces it. */
-  readonly kv: KvClient<JsonValue>;
+  readonly kv: KvClient<V>;
   /** Freezes the process, as a long garbage collection or SIGSTOP does: its timers, calls and watches wait. */
   pause(): void;
   /** Ends a pause. Resolves once the process has noticed what it missed. */
@@ -33,7 +33,7 @@ export interface TestProcess {
    * Starts the process again after `crash` or `stop`, and returns its new `kv`. Start the application's jobs again on
    * that.
    */
-  restart(): KvClient<JsonValue>;
+  restart(): KvClient<V>;
 }
 
 export interface ProcessControl {

@@ -1,6 +1,6 @@
 import { type Clock, RaftError, type Timer } from '@raft/core';
 import { Handlers } from './handlers.js';
-import { Turns } from './real-time.js';
+import { afterRealDelay, Turns } from './real-time.js';
 import { TimerQueue } from './timer-queue.js';
 
 /** A pending call of `advance` or `through`. Time advances only while there is one. */
@@ -23,6 +23,8 @@ export class VirtualTime implements Clock {
   readonly #timers = new TimerQueue();
   readonly #turns = new Turns(() => this.#turn());
   readonly #goals = new Set<Goal>();
+  /** They keep the process alive. */
+  readonly #dualTimers = new Set<Timer>();
   #deferred: (() => void)[] = [];
   #now = 0;
   #wallOffset: number;
@@ -50,6 +52,25 @@ export class VirtualTime implements Clock {
     const isDue = !(delayMs > 0);
     if (isDue) this.#wake();
     return this.#timers.add(this.#now + (isDue ? 0 : delayMs), callback);
+  }
+
+  /** Fires after the delay in virtual or in real time, whichever passes first. */
+  setDualTimer(callback: () => void, delayMs: number): Timer {
+    const cancel = (): void => {
+      virtual.cancel();
+      cancelReal();
+      this.#dualTimers.delete(virtual);
+      this.#wake();
+    };
+    const fire = (): void => {
+      cancel();
+      callback();
+    };
+    const virtual = this.setTimer(fire, delayMs);
+    const cancelReal = afterRealDelay(delayMs, fire);
+    this.#dualTimers.add(virtual);
+    this.#wake();
+    return { cancel };
   }
 
   defer(callback: () => void): void {
@@ -95,8 +116,8 @@ export class VirtualTime implements Clock {
   #turn(): void {
     if (this.#isClosed) return;
     if (this.#deferred.length > 0 || this.#timers.nextAt <= this.#now) this.#work();
-    else if (this.#goals.size === 0) this.#turns.rest();
-    else if (!this.handlers.holdTime()) this.#moveOn();
+    else if (this.#goals.size === 0 && this.#dualTimers.size === 0) this.#turns.rest();
+    else if (this.#goals.size > 0 && !this.handlers.holdTime()) this.#moveOn();
   }
 
   #work(): void {

@@ -5,109 +5,80 @@
  * contender. Between processes, one that commits many times in a row pauses briefly. If another process commits during
  * that gap, the first backs off for about as long as its streak has lasted.
  */
-import type { Clock } from '@raft/core';
 
-/** A function that runs for longer loses its turn, because it may hang, or wait for another transaction. */
-const turnMs = 1_000;
 const maxPauseMs = 250;
-/** A process leaves a gap after this many commits without one, and then after twice as many, up to the last number. */
-const commitsPerGap = { first: 16, last: 1_024 };
-/** A gap lasts this share of the time since the one before. */
-const gapShare = 1 / 6;
+/** A streak has a gap after each of these numbers of commits, and after every multiple of the last. */
+const gapsAfter = [16, 32, 64, 128, 256, 512, 1_024];
+/** A gap lasts this share of the streak so far. */
+const gapShare = 1 / 12;
 const rememberedKeys = 1_000;
 
-/** What this process knows of one key. */
-interface KeyState {
-  /** Resolves when every call that has joined the line so far has finished its turn. */
-  last: Promise<void> | undefined;
-  /** The revision of this process's last commit that wrote the key. */
-  revision: number;
-  /**
-   * The current run of consecutive commits: their number, when the run began and ended, and when it last left a gap and
-   * will leave the next.
-   */
-  streak: { count: number; readonly since: number; until: number; gapAt: number; gapAfter: number } | undefined;
+/** This process's consecutive commits on a key: their number, their span of time, and the revision of the last. */
+interface Streak {
+  readonly count: number;
+  readonly since: number;
+  readonly until: number;
+  readonly revision: number;
 }
 
-/** By node and complete key. */
-const states = new WeakMap<object, Map<string, KeyState>>();
-
-function stateOf(node: object, key: string): KeyState {
-  const known = states.get(node) ?? new Map<string, KeyState>();
-  states.set(node, known);
-  const state = known.get(key) ?? { last: undefined, revision: 0, streak: undefined };
-  // A Map keeps its order, so the first key is the one that was used longest ago.
-  known.delete(key);
-  known.set(key, state);
-  if (known.size > rememberedKeys) known.delete(known.keys().next().value!);
-  return state;
-}
-
-/** One call's place in the lines of some keys. It joins all of them at once, so no two calls wait for each other. */
-export class Turn {
+export interface Turn {
   /** Resolves when those ahead have finished. */
   readonly ready: Promise<unknown>;
-  readonly #states: readonly KeyState[];
-  readonly #clock: Clock;
-  #release = (): void => {};
-  #conflicts = 0;
+  end(): void;
+}
 
-  constructor(node: object, keys: readonly string[], clock: Clock) {
-    this.#clock = clock;
-    this.#states = keys.map((key) => stateOf(node, key));
-    this.ready = Promise.all(this.#states.map(({ last }) => last));
-    const released = new Promise<void>((resolve) => {
-      this.#release = resolve;
+/** What the transactions of one node share. Keys include their namespace, and a prefix stands for a range. */
+export class Contention {
+  /** Each resolves when every call that has joined the key's line so far has ended its turn. */
+  readonly #lines = new Map<string, Promise<void>>();
+  readonly #streaks = new Map<string, Streak>();
+
+  /** Joins the lines of all keys at once, so that no two calls wait for each other. */
+  join(keys: readonly string[]): Turn {
+    let end = (): void => {};
+    const ended = new Promise<void>((resolve) => {
+      end = resolve;
     });
-    // A call that gives up while it waits must not let the next one overtake those ahead.
-    const finished = this.ready.then(() => released);
-    for (const state of this.#states) state.last = finished;
+    const ready = Promise.all(keys.map((key) => this.#lines.get(key)));
+    for (const key of keys) {
+      // A call that gives up while it waits must not let the next one overtake those ahead.
+      const last: Promise<void> = Promise.all([this.#lines.get(key), ended]).then(() => {
+        if (this.#lines.get(key) === last) this.#lines.delete(key);
+      });
+      this.#lines.set(key, last);
+    }
+    return { ready, end };
   }
 
-  /** Whether this process has written one of the keys since `revision`, so that a commit would fail. */
-  isStale(revision: number): boolean {
-    return this.#states.some((state) => state.revision > revision);
-  }
-
-  /** Keeps the turn while the function runs again. */
-  async during<T>(work: Promise<T>): Promise<T> {
-    const timer = this.#clock.setTimer(this.#release, turnMs);
-    return work.finally(() => timer.cancel());
+  wasWrittenAfter(key: string, revision: number): boolean {
+    return (this.#streaks.get(key)?.revision ?? 0) > revision;
   }
 
   /** How long to wait before a commit. The reads are done, so the commit fails if another process uses the gap. */
-  gapMs(startedAt: number): number {
-    const [state, now] = [this.#states[0], this.#clock.now()];
-    if (state?.streak === undefined) return 0;
-    const { streak } = state;
-    // The key has been idle for longer than a run takes.
-    if (startedAt - streak.until > (streak.until - streak.since) / streak.count) state.streak = undefined;
-    if (state.streak === undefined || streak.count < streak.gapAfter) return 0;
-    const ms = Math.min(maxPauseMs, gapShare * (now - streak.gapAt));
-    streak.gapAt = now + ms;
-    streak.gapAfter += Math.min(streak.gapAfter, commitsPerGap.last);
-    return ms;
+  gapMs(key: string, startedAt: number): number {
+    const streak = this.#streakAt(key, startedAt);
+    if (streak === undefined || !(gapsAfter.includes(streak.count) || streak.count % gapsAfter.at(-1)! === 0)) return 0;
+    return Math.min(maxPauseMs, gapShare * (streak.until - streak.since));
   }
 
-  committed(revision: number, startedAt: number): void {
-    for (const state of this.#states) state.revision = revision;
-    const [state] = this.#states;
-    if (state === undefined) return;
-    state.streak ??= { count: 0, since: startedAt, until: 0, gapAt: startedAt, gapAfter: commitsPerGap.first };
-    state.streak.count++;
-    state.streak.until = this.#clock.now();
+  committed(key: string, revision: number, startedAt: number, until: number): void {
+    const { count = 0, since = startedAt } = this.#streakAt(key, startedAt) ?? {};
+    // A Map keeps its order, so the first key is the one that was written longest ago.
+    this.#streaks.delete(key);
+    this.#streaks.set(key, { count: count + 1, since, until, revision });
+    if (this.#streaks.size > rememberedKeys) this.#streaks.delete(this.#streaks.keys().next().value!);
   }
 
-  /** Returns how long to wait after a conflict. In virtual time a commit takes none, and so nothing waits. */
-  conflictMs(commitMs: number): number {
-    const [state] = this.#states;
-    const hadMs = state?.streak === undefined ? 0 : state.streak.until - state.streak.since;
-    if (state !== undefined) state.streak = undefined;
-    const backoffMs = Math.random() * commitMs * Math.min(2 ** ++this.#conflicts, 16);
-    return commitMs === 0 ? 0 : Math.min(maxPauseMs, hadMs + backoffMs);
+  /** Ends the streak, and returns how long a call waits that has lost this many commits. */
+  lost(key: string, losses: number, commitMs: number): number {
+    const { since = 0, until = 0 } = this.#streaks.get(key) ?? {};
+    this.#streaks.delete(key);
+    return Math.min(maxPauseMs, until - since + Math.random() * commitMs * Math.min(2 ** losses, 16));
   }
 
-  end(): void {
-    this.#release();
+  /** A streak is over once its key has been idle for longer than a run takes. */
+  #streakAt(key: string, time: number): Streak | undefined {
+    const streak = this.#streaks.get(key);
+    return streak && time - streak.until <= (streak.until - streak.since) / streak.count ? streak : undefined;
   }
 }

@@ -3,20 +3,25 @@ import { maxRangeLimit } from '../../checks/fields.js';
 import { defaultLimit, pageKeysOf } from '../../native/compile.js';
 import { contains, type KeyRange, overlapOf, rangeOf } from '../../store/key-range.js';
 import type { KvOperation } from '../../txn-types.js';
-import type { KvEntry, KvPage } from '../../types.js';
+import type { KvEntry, KvKeys, KvPage } from '../../types.js';
 import { notProposed } from '../node.js';
+import { pagesOf } from '../parts.js';
+import { storedCopy } from '../plain-value.js';
 import type { PageQuery, Snapshot } from './snapshot.js';
 
 type Steps = readonly KvOperation<unknown>[];
 type Entry = KvEntry<unknown> | null;
 
-/** A copy that shares nothing with the caller's value. Bytes become a `Buffer`, as a read gives them. */
-export const copyOf = <T>(value: T): T =>
-  value instanceof Uint8Array ? (Buffer.from(value) as T) : structuredClone(value);
-
 /** The keys that a step may write. A push writes only reserved ones. */
 function writtenBy(step: KvOperation<unknown>): KeyRange {
   return step.type === 'push' || step.type === 'timeToLive' ? { start: '', end: '' } : rangeOf(step);
+}
+
+export function writesIn(steps: Steps, keys: KeyRange): Steps {
+  return steps.filter((step) => {
+    const { start, end } = overlapOf(keys, writtenBy(step));
+    return end === null || start < end;
+  });
 }
 
 export async function getWith(snapshot: Snapshot, steps: Steps, key: string): Promise<Entry> {
@@ -27,11 +32,7 @@ export async function getWith(snapshot: Snapshot, steps: Steps, key: string): Pr
 }
 
 export async function pageWith(snapshot: Snapshot, steps: Steps, asked: PageQuery): Promise<KvPage<unknown>> {
-  const keys = pageKeysOf(asked);
-  const own = steps.filter((step) => {
-    const { start, end } = overlapOf(keys, writtenBy(step));
-    return end === null || start < end;
-  });
+  const own = writesIn(steps, pageKeysOf(asked));
   if (own.length === 0) return snapshot.page(asked);
   if (own.some(({ type }) => type === 'append'))
     throw notProposed(
@@ -54,12 +55,25 @@ export async function pageWith(snapshot: Snapshot, steps: Steps, asked: PageQuer
   }
 }
 
+export async function countWith(snapshot: Snapshot, steps: Steps, keys: KvKeys): Promise<number> {
+  const own = writesIn(steps, rangeOf(keys));
+  let count = 0;
+  if (!own.every((step) => 'key' in step)) {
+    for await (const page of pagesOf(keys, (rest) => pageWith(snapshot, own, rest))) count += page.entries.length;
+    return count;
+  }
+  // The last write of each key decides whether it exists.
+  for (const [key, exists] of new Map(own.map((step) => [step.key, step.type !== 'delete'])))
+    count += Number(exists) - Number((await snapshot.get(key)) !== null);
+  return count + (await snapshot.count(keys));
+}
+
 function entryAfter(steps: Steps, key: string, stored: Entry, version: number): Entry {
   let entry = stored;
   for (const step of steps.filter((one) => contains(writtenBy(one), key))) {
     if (step.type === 'set' || step.type === 'increment') {
       const lease = step.type === 'increment' && entry !== null ? entry.lease : step.lease;
-      const value = step.type === 'set' ? copyOf(step.value) : incremented(entry, step.by ?? 1);
+      const value = step.type === 'set' ? storedCopy(step.value) : incremented(entry, step.by ?? 1);
       entry = { key, value, version, ...(lease !== undefined && { lease }) };
     } else entry = null;
   }

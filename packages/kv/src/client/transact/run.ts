@@ -1,11 +1,15 @@
+import { pageKeysOf } from '../../native/compile.js';
+import { keyAfter } from '../../store/key-range.js';
 import type { KvCondition, KvOperation } from '../../txn-types.js';
+import type { KvEntry, KvKeys, KvPage } from '../../types.js';
 import { rules } from '../arguments.js';
 import { txnToWire } from '../bytes.js';
 import { withCompleteGuards } from '../lock-guard.js';
 import { checked, notProposed } from '../node.js';
-import { plainValue } from '../plain-value.js';
-import { copyOf, getWith, pageWith } from './own-writes.js';
-import type { Snapshot } from './snapshot.js';
+import { pagesOf } from '../parts.js';
+import { storedCopy } from '../plain-value.js';
+import { countWith, getWith, pageWith } from './own-writes.js';
+import type { PageQuery, Snapshot } from './snapshot.js';
 import type { KvTransaction } from './types.js';
 
 const readSteps: readonly unknown[] = ['get', 'range', 'count', 'timeToLive'];
@@ -29,6 +33,8 @@ export class Run {
   readonly steps: KvOperation<unknown>[] = [];
   readonly required: KvCondition<unknown>[] = [];
   readonly #reads: { readonly call: string; readonly read: Read<unknown>; isPending: boolean }[] = [];
+  /** The last keys of the pages that the default limit has cut, and that the function has not continued. */
+  readonly #cuts = new Set<string>();
   #isOver = false;
 
   /** Its methods work without `this`, so that a function can destructure them. */
@@ -42,7 +48,17 @@ export class Run {
     range: (range: object = {}, options: undefined) =>
       this.#read('range()', (steps) => {
         rules.txRead.check(options);
-        return pageWith(this.snapshot, steps, { ...rules.txRange.check(range) });
+        return this.#page(steps, { ...rules.txRange.check(range) });
+      }),
+    scan: (range: object = {}, options: undefined) => {
+      rules.txRead.check(options);
+      return this.#scan([...this.steps], { ...rules.txScan.check(range) });
+    },
+    count: (keys: string | KvKeys = '', options: undefined) =>
+      this.#read('count()', (steps) => {
+        rules.txRead.check(options);
+        const range = typeof keys === 'string' ? { prefix: keys } : { ...rules.txCount.required(keys) };
+        return countWith(this.snapshot, steps, range);
       }),
     set: (key: string, value: unknown, expiry: object) =>
       this.#write('set', { ...rules.txExpiry.check(expiry), type: 'set', key, value }),
@@ -84,6 +100,24 @@ export class Run {
     this.#isOver = true;
   }
 
+  get hasCutPage(): boolean {
+    return this.#cuts.size > 0;
+  }
+
+  async #page(steps: readonly KvOperation<unknown>[], asked: PageQuery): Promise<KvPage<unknown>> {
+    const page = await pageWith(this.snapshot, steps, asked);
+    const { start, end } = pageKeysOf(asked);
+    for (const cut of this.#cuts) if (start <= keyAfter(cut) && (end === null || cut <= end)) this.#cuts.delete(cut);
+    if (asked.limit === undefined && page.next !== null) this.#cuts.add(page.next);
+    return page;
+  }
+
+  /** Every page shows the same `steps`, so that a loop never meets the keys that it adds. */
+  async *#scan(steps: readonly KvOperation<unknown>[], range: PageQuery): AsyncGenerator<KvEntry<unknown>, void> {
+    for await (const page of pagesOf(range, (rest) => this.#read('scan()', () => this.#page(steps, rest))))
+      yield* page.entries;
+  }
+
   #read<T>(call: string, start: (steps: readonly KvOperation<unknown>[]) => Promise<T>): Promise<T> {
     const reading = (async () => {
       this.#checkOpen(call);
@@ -117,5 +151,5 @@ export class Run {
 /** The caller may change its objects before the commit. */
 function withOwnValue<T extends object>(item: T): T {
   if (typeof item !== 'object' || item === null) return item;
-  return 'value' in item ? { ...item, value: copyOf(plainValue(item.value, 'value')) } : { ...item };
+  return 'value' in item ? { ...item, value: storedCopy(item.value) } : { ...item };
 }

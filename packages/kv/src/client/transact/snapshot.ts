@@ -1,4 +1,5 @@
-import { type CallOptions, RaftError } from '@raft/core';
+import { isUint8Array } from 'node:util/types';
+import { type CallOptions, type Clock, RaftError, type ReadOptions, type ReadResult } from '@raft/core';
 import { maxOperations } from '../../checks/fields.js';
 import { compare } from '../../engine/conditions.js';
 import { type JsonValue, jsonEqual } from '../../json.js';
@@ -6,7 +7,7 @@ import { pageKeysOf } from '../../native/compile.js';
 import type { MapQuery } from '../../protocol.js';
 import { endingAt, type KeyRange, keyAfter, rangeOf, sharedPrefix } from '../../store/key-range.js';
 import type { KvCondition } from '../../txn-types.js';
-import type { KvEntry, KvPage, KvRange } from '../../types.js';
+import type { KvEntry, KvKeys, KvPage, KvRange } from '../../types.js';
 import { fromWire, pageFromWire } from '../bytes.js';
 import { isCompleteGuard } from '../lock-guard.js';
 import { type KvNode, query } from '../node.js';
@@ -29,17 +30,35 @@ export class Snapshot {
   readonly versions = new Map<string, number>();
   /** By their JSON, so that a repeated read adds none. */
   readonly counts = new Map<string, Count>();
+  /** The ranges that were paged through or counted. */
+  readonly ranges: KeyRange[] = [];
+  readonly #pending = new Set<{ readonly sentAt: number }>();
   #first: Promise<unknown> | undefined;
   readonly #node: KvNode;
+  readonly #clock: Clock;
   readonly #options: () => CallOptions;
 
-  constructor(node: KvNode, options: () => CallOptions) {
+  constructor(node: KvNode, clock: Clock, options: () => CallOptions) {
     this.#node = node;
+    this.#clock = clock;
     this.#options = options;
   }
 
   get conditions(): KvCondition<never>[] {
     return [...[...this.versions].map(([key, version]) => ({ key, version })), ...this.counts.values()];
+  }
+
+  /** The age of the oldest read that has no response. */
+  get unansweredMs(): number {
+    const [oldest] = this.#pending;
+    return oldest === undefined ? 0 : this.#clock.now() - oldest.sentAt;
+  }
+
+  async count(keys: KvKeys): Promise<number> {
+    const count = await this.#read<number>({ ...keys, type: 'count' });
+    this.ranges.push(rangeOf(keys));
+    this.#count(keys.prefix, rangeOf(keys), { count });
+    return count;
   }
 
   async get(key: string): Promise<KvEntry<unknown> | null> {
@@ -50,7 +69,9 @@ export class Snapshot {
 
   async page(asked: PageQuery): Promise<KvPage<unknown>> {
     const page = pageFromWire(await this.#read<KvPage<unknown>>({ ...asked, type: 'range' }));
-    const [{ entries, next }, keys] = [page, pageKeysOf(asked)];
+    const { entries, next } = page;
+    const keys = pageKeysOf(asked);
+    this.ranges.push(rangeOf(asked));
     for (const { key, version } of entries) this.versions.set(key, version);
     if (next === null) {
       this.#count(asked.prefix, keys, { count: entries.length });
@@ -108,7 +129,7 @@ export class Snapshot {
     // If the first read fails, the next one takes its place.
     while (this.revision === 0 && this.#first !== undefined) await this.#first;
     if (this.revision > 0) return this.#readAt(node, asked);
-    const first = query<A>(node, asked, this.#options()).then(({ value, index }) => {
+    const first = this.#query<A>(node, asked, this.#options()).then(({ value, index }) => {
       this.revision = index;
       return value;
     });
@@ -122,15 +143,21 @@ export class Snapshot {
   async #readAt<A>(node: KvNode, asked: MapQuery): Promise<A> {
     try {
       const at = { ...asked, revision: this.revision } as MapQuery;
-      return (await query<A>(node, at, { ...this.#options(), consistency: 'local' })).value;
+      return (await this.#query<A>(node, at, { ...this.#options(), consistency: 'local' })).value;
     } catch (error) {
       this.isTooOld ||= error instanceof RaftError && error.code === 'RAFT_COMPACTED';
       throw error;
     }
   }
+
+  #query<A>(node: KvNode, asked: MapQuery, options: ReadOptions): Promise<ReadResult<A>> {
+    const request = { sentAt: this.#clock.now() };
+    this.#pending.add(request);
+    return query<A>(node, asked, options).finally(() => this.#pending.delete(request));
+  }
 }
 
 function isEqual(a: unknown, b: unknown): boolean {
-  if (!(a instanceof Uint8Array || b instanceof Uint8Array)) return jsonEqual(a as JsonValue, b as JsonValue);
-  return a instanceof Uint8Array && b instanceof Uint8Array && Buffer.compare(a, b) === 0;
+  if (!(isUint8Array(a) || isUint8Array(b))) return jsonEqual(a as JsonValue, b as JsonValue);
+  return isUint8Array(a) && isUint8Array(b) && Buffer.compare(a, b) === 0;
 }

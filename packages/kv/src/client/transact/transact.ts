@@ -1,16 +1,24 @@
 import { setMaxListeners } from 'node:events';
-import { type CallOptions, type Clock, RaftError, TimeoutError } from '@raft/core';
+import { type CallOptions, type Clock, RaftError, TimeoutError, type Timer } from '@raft/core';
 import { maxOperations } from '../../checks/fields.js';
+import { defaultLimit } from '../../native/compile.js';
+import { contains, sharedPrefix } from '../../store/key-range.js';
 import { rules } from '../arguments.js';
 import type { KvNode } from '../node.js';
-import { Turn } from './contention.js';
+import { Contention, type Turn } from './contention.js';
+import { writesIn } from './own-writes.js';
 import { Run } from './run.js';
 import { Snapshot } from './snapshot.js';
 import type { Committer, KvTransaction, KvTransactOptions, Plan } from './types.js';
 
 const defaultTimeoutMs = 30_000;
-/** After a conflict, the last commit may take this long, so that its outcome is known. */
-const lastCommitMs = 1_000;
+/** A healthy cluster responds within this time. A read, or a commit after a conflict, gets it even at the deadline. */
+const responseMs = 1_000;
+/** A turn ends after this time, because its function may hang, keep losing, or wait for another transaction. */
+const turnMs = 1_000;
+
+const contentions = new WeakMap<KvNode, Contention>();
+const warnedOfCutPage = new WeakSet<KvNode>();
 
 export interface TransactHost {
   readonly node: KvNode;
@@ -27,9 +35,15 @@ export class Transact<V, R> {
   readonly #root: KvNode;
   readonly #committer: Committer<R>;
   readonly #signal: AbortSignal | undefined;
+  readonly #timeoutMs: number;
   readonly #deadline: number;
+  readonly #contention: Contention;
   #conflicts = 0;
+  #lostCommits = 0;
+  #snapshot: Snapshot | undefined;
   #turn: Turn | undefined;
+  #turnTimer: Timer | undefined;
+  #joinedAt = 0;
 
   constructor(host: TransactHost, committer: Committer<R>, options: KvTransactOptions = {}) {
     const { signal, timeoutMs = defaultTimeoutMs } = options;
@@ -38,7 +52,10 @@ export class Transact<V, R> {
     this.#root = host.node.inNamespace?.of ?? host.node;
     this.#committer = committer;
     this.#signal = signal;
+    this.#timeoutMs = timeoutMs;
     this.#deadline = host.clock.now() + timeoutMs;
+    this.#contention = contentions.get(this.#root) ?? new Contention();
+    contentions.set(this.#root, this.#contention);
   }
 
   async run(work: (tx: KvTransaction<V>) => R | PromiseLike<R>): Promise<R> {
@@ -46,10 +63,10 @@ export class Transact<V, R> {
     try {
       for (; ; this.#conflicts++) {
         const startedAt = this.#host.clock.now();
-        const run = new Run(new Snapshot(this.#host.node, () => this.#options(1)));
+        this.#snapshot = new Snapshot(this.#host.node, this.#host.clock, () => this.#options(responseMs));
+        const run = new Run(this.#snapshot);
         try {
-          const planning = (): Promise<{ result: R; plan: Plan | null }> => this.#plan(run, work);
-          const { result, plan } = await this.#inTime(() => this.#turn?.during(planning()) ?? planning());
+          const { result, plan } = await this.#inTime(() => this.#plan(run, work));
           if (run.snapshot.isTooOld) continue;
           if (plan === null || (await this.#commit(run, plan, result, startedAt))) return result;
         } catch (error) {
@@ -60,6 +77,7 @@ export class Transact<V, R> {
       }
     } finally {
       this.#turn?.end();
+      this.#turnTimer?.cancel();
     }
   }
 
@@ -71,6 +89,7 @@ export class Transact<V, R> {
     // holds here and fails at the commit, that is a conflict, and the function runs again.
     for (const condition of required) if (!(await snapshot.holds(condition))) throw notMet(condition);
     if (steps.length === 0 && !this.#committer.isAlwaysNeeded) return { result, plan: null };
+    if (run.hasCutPage) warnOfCutPage(this.#root);
     if (snapshot.hasBounds && !(await this.#host.countsWithinBounds(this.#options(1)))) await snapshot.widen();
     const plan = { conditions: [...required, ...snapshot.conditions], steps };
     const max = maxOperations - this.#committer.reserved;
@@ -82,46 +101,59 @@ export class Transact<V, R> {
   /** False after a conflict. */
   async #commit(run: Run, plan: Plan, result: R, startedAt: number): Promise<boolean> {
     const { clock } = this.#host;
-    if (this.#turn === undefined && !(await this.#takeTurn(run, updatedKeys(run)))) return false;
-    await this.#pause(this.#turn?.gapMs(startedAt) ?? 0);
+    const { read, updated, guarded } = keysOf(run, this.#host.node.inNamespace?.prefix ?? '');
+    const [hot] = updated;
+    if (this.#turn === undefined && updated.length > 0) {
+      const runMs = clock.now() - startedAt;
+      const turn = await this.#takeTurn(guarded);
+      if (guarded.some((key) => this.#contention.wasWrittenAfter(key, run.snapshot.revision))) {
+        // Under overload, every turn would otherwise go to a call that times out during it.
+        if (this.#leftMs <= runMs) turn.end();
+        return false;
+      }
+    }
+    if (hot !== undefined) await this.#pause(this.#contention.gapMs(hot, startedAt));
     this.#checkTime();
     const sentAt = clock.now();
-    const revision = await this.#committer.commit(plan, result, this.#options(this.#conflicts > 0 ? lastCommitMs : 1));
+    const revision = await this.#committer.commit(plan, result, this.#options(this.#conflicts > 0 ? responseMs : 1));
+    const now = clock.now();
     if (revision !== null) {
-      this.#turn?.committed(revision, startedAt);
+      for (const key of updated) this.#contention.committed(key, revision, startedAt, now);
       return true;
     }
-    const commitMs = clock.now() - sentAt;
-    // A run that writes none of the keys that it reads has not taken a turn. This conflict shows that those keys are
-    // contended, so it takes one now.
-    const { versions, counts } = run.snapshot;
-    const read = [...[...counts.values()].map(({ prefix }) => prefix), ...versions.keys()];
-    if (this.#turn === undefined) await this.#takeTurn(run, read);
-    else await this.#pause(this.#turn.conflictMs(commitMs));
+    // A run that writes nothing of what it reads has not taken a turn. This conflict shows that it needs one.
+    if (this.#turn === undefined) await this.#takeTurn(read);
+    else {
+      // If it loses even so, its wait counts as part of its turn. Otherwise the turns of many such readers would add up.
+      if (updated.length === 0 && now - this.#joinedAt >= turnMs) this.#turn.end();
+      await this.#pause(this.#contention.lost(hot ?? read[0] ?? '', ++this.#lostCommits, now - sentAt));
+    }
     return false;
   }
 
-  /** Waits for the turn, and returns whether the run may still be current. */
-  async #takeTurn({ snapshot }: Run, keys: readonly string[]): Promise<boolean> {
-    if (keys.length === 0) return true;
-    const prefix = this.#host.node.inNamespace?.prefix ?? '';
-    const complete = [...new Set(keys)].map((key) => prefix + key);
-    const turn = new Turn(this.#root, complete, this.#host.clock);
+  async #takeTurn(keys: readonly string[]): Promise<Turn> {
+    const turn = this.#contention.join(keys);
     this.#turn = turn;
+    this.#joinedAt = this.#host.clock.now();
     await this.#inTime(() => turn.ready);
-    return !turn.isStale(snapshot.revision);
+    this.#turnTimer = (this.#root.testTimers ?? this.#host.clock).setTimer(turn.end, turnMs);
+    return turn;
   }
 
+  /** Pauses make up for unequal latencies, which a test cluster does not have. */
   async #pause(ms: number): Promise<void> {
-    if (ms >= 1) await this.#inTime(() => new Promise<void>((resolve) => this.#host.clock.setTimer(resolve, ms)));
+    if (ms < 1 || this.#root.testTimers !== undefined) return;
+    await this.#inTime(() => new Promise<void>((resolve) => this.#host.clock.setTimer(resolve, ms)));
   }
 
   get #leftMs(): number {
-    return this.#deadline - this.#host.clock.now();
+    return Math.min(this.#deadline, this.#committer.deadline?.at ?? this.#deadline) - this.#host.clock.now();
   }
 
+  /** The committer's deadline does not cut a request short, so that the outcome of a commit is known. */
   #options(leastMs: number): CallOptions {
-    return { timeoutMs: Math.max(leastMs, this.#leftMs), ...(this.#signal && { signal: this.#signal }) };
+    const timeoutMs = Math.max(leastMs, this.#deadline - this.#host.clock.now());
+    return { timeoutMs, ...(this.#signal && { signal: this.#signal }) };
   }
 
   #checkTime(): void {
@@ -154,17 +186,45 @@ export class Transact<V, R> {
   }
 
   #late(): RaftError {
+    const { deadline } = this.#committer;
+    if (deadline !== undefined && deadline.at <= this.#deadline) return deadline.error();
     const conflicts = this.#conflicts;
     const next =
       conflicts > 0 ? 'Read fewer keys that others write, or use increment' : 'Try again, or raise timeoutMs';
     const message = `the transaction did not finish in time, after ${conflicts} conflicts; nothing was changed. ${next}`;
-    return new TimeoutError(message, { retryable: true, details: { conflicts } });
+    // As with locks, `waitedMs` marks a timeout that is not the cluster's fault. It costs a job an attempt.
+    const isUnanswered = (this.#snapshot?.unansweredMs ?? 0) > Math.min(responseMs, this.#timeoutMs / 2);
+    const details = { conflicts, ...(!isUnanswered && { waitedMs: this.#timeoutMs }) };
+    return new TimeoutError(message, { retryable: true, details });
   }
 }
 
-/** The keys that a run both reads and writes: two such runs are sure to conflict. */
-function updatedKeys({ steps, snapshot }: Run): string[] {
-  return steps.flatMap((step) => ('key' in step && snapshot.versions.has(step.key) ? [step.key] : []));
+/**
+ * The keys and ranges of a run, as `Contention` names them. It both reads and writes the `updated` ones, so two such
+ * runs conflict. `guarded` adds the keys that it has read in those ranges.
+ */
+function keysOf({ steps, snapshot }: Run, namespace: string): Record<'read' | 'updated' | 'guarded', string[]> {
+  const complete = (keys: string[]): string[] => [...new Set(keys)].map((key) => namespace + key);
+  const keys = [...snapshot.versions.keys()];
+  const ranges = snapshot.ranges.filter((range) => writesIn(steps, range).length > 0);
+  const updated = [
+    ...ranges.map(sharedPrefix),
+    ...steps.flatMap((step) => ('key' in step && snapshot.versions.has(step.key) ? [step.key] : [])),
+  ];
+  return {
+    read: complete([...snapshot.ranges.map(sharedPrefix), ...keys]),
+    updated: complete(updated),
+    guarded: complete([...updated, ...keys.filter((key) => ranges.some((range) => contains(range, key)))]),
+  };
+}
+
+function warnOfCutPage(node: KvNode): void {
+  if (warnedOfCutPage.has(node)) return;
+  warnedOfCutPage.add(node);
+  process.emitWarning(
+    `a transaction writes after tx.range gave it only a part of the keys: a page has at most ${defaultLimit} by default. Use tx.scan or tx.count for all keys, or give tx.range a limit`,
+    'RaftWarning',
+  );
 }
 
 function notMet(condition: object): RaftError {

@@ -1,7 +1,7 @@
-import type { CallOptions } from '@raft/core';
+import type { CallOptions, RaftError } from '@raft/core';
 import type { JsonValue, KvInput, KvStepInput } from '../../json.js';
 import type { KvCondition, KvExpiry, KvOperation } from '../../txn-types.js';
-import type { KvEntry, KvPage, KvRange } from '../../types.js';
+import type { KvEntry, KvKeys, KvPage, KvRange } from '../../types.js';
 
 /**
  * What the function of `transact` works with. Reads see one revision, and the writes that the function has made so far.
@@ -9,9 +9,21 @@ import type { KvEntry, KvPage, KvRange } from '../../types.js';
  */
 export interface KvTransaction<V = JsonValue> {
   /** `T` narrows the type of this key's value. A key that the function has written has a provisional `version`. */
-  get<T extends V = V>(key: string): Promise<KvEntry<NoInfer<T>> | null>;
-  /** One page of keys. A key that enters or leaves the part of the range that the page covers is a conflict. */
-  range<T extends V = V>(range?: Omit<KvRange, 'type' | 'revision'>): Promise<KvPage<NoInfer<T>>>;
+  get<T extends KvStepInput<V> = V>(key: string): Promise<KvEntry<NoInfer<T>> | null>;
+  get(key: string): Promise<KvEntry<V> | null>;
+  /**
+   * One page of keys: at most 100, unless `limit` is given. A key that enters or leaves the part of the range that the page
+   * covers is a conflict.
+   */
+  range<T extends KvStepInput<V> = V>(range?: Omit<KvRange, 'type' | 'revision'>): Promise<KvPage<NoInfer<T>>>;
+  range(range?: Omit<KvRange, 'type' | 'revision'>): Promise<KvPage<V>>;
+  /** Iterates over all entries of a range, with the writes made before this call. `limit` is the size of a page. */
+  scan<T extends KvStepInput<V> = V>(
+    range?: Omit<KvRange, 'type' | 'revision'>,
+  ): AsyncGenerator<KvEntry<NoInfer<T>>, void>;
+  scan(range?: Omit<KvRange, 'type' | 'revision'>): AsyncGenerator<KvEntry<V>, void>;
+  /** Counts the keys with a prefix, or in a range. A change of their number is a conflict. */
+  count(keys?: string | KvKeys): Promise<number>;
   /** Without `lease` or `ttlMs`, the key no longer expires. */
   set<T = V>(key: string, value: KvInput<V, T>, expiry?: KvExpiry): void;
   delete(key: string): void;
@@ -43,6 +55,8 @@ export interface Committer<R> {
   readonly isAlwaysNeeded: boolean;
   /** How many conditions, and how many steps, it adds at most. */
   readonly reserved: number;
+  /** A time of the client's clock after which no commit starts, and the error of the call then. */
+  readonly deadline?: { readonly at: number; error(): RaftError } | undefined;
   /** Resolves to the revision of the commit, or to null after a conflict. */
   commit(plan: Plan, result: R, options: CallOptions): Promise<number | null>;
 }

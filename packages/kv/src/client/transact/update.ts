@@ -1,6 +1,7 @@
 import { RaftError } from '@raft/core';
 import type { KvExpiry } from '../../txn-types.js';
 import type { MapCommands } from '../commands.js';
+import { storedCopy } from '../plain-value.js';
 import type { KvTransaction, KvTransactOptions } from './types.js';
 
 /** See `KvClient.update`. */
@@ -15,7 +16,8 @@ export async function update(
   async function work(tx: KvTransaction<unknown>): Promise<unknown> {
     const read = await tx.get(key);
     const entry = read?.lease !== undefined && read.lease === endedLease ? null : read;
-    const value = await change(entry?.value as never);
+    // `change` may modify its argument, and then return undefined.
+    const value = storedCopy(await change(storedCopy(entry?.value) as never));
     if (value === undefined) return entry?.value;
     tx.set(key, value, (hasExpiry ? { ttlMs, lease } : { lease: entry?.lease }) as KvExpiry);
     kept = hasExpiry ? undefined : entry?.lease;

@@ -1,0 +1,142 @@
+import { queue } from '@raft/coordination';
+import { createTestCluster } from '@raft/node/testing';
+import { describe, expect, it } from 'vitest';
+import { seededRandom } from '../../core/test/consensus/harness/random.ts';
+
+const wait = (kv, ms) => new Promise((resolve) => kv.clock.setTimer(resolve, ms));
+const times = (length, make) => Array.from({ length }, (_, i) => make(i));
+const add = (kv, key) => kv.update(key, (value = 0) => value + 1);
+
+describe('a slow report on busy accounts', () => {
+  const report = (kv, key) =>
+    kv
+      .transact(async (tx) => {
+        const { entries } = await tx.range({ prefix: 'accounts/' });
+        await wait(kv, 50);
+        tx.set(key, entries.length);
+      })
+      .catch(() => {});
+
+  it.each([
+    [1, 'sum'],
+    [8, 'sum'],
+    [1, 'accounts/sum'],
+  ])('holds up its process briefly if it keeps losing (%i of %s)', async (count, key) => {
+    await using cluster = await createTestCluster();
+    const { kv } = cluster;
+    const other = cluster.addProcess().kv;
+    await add(kv, 'accounts/ann');
+    times(count, () => report(kv, key));
+    const waits = [];
+    for (let i = 0; i < 100; i++) {
+      const since = kv.clock.now();
+      waits.push(add(kv, 'accounts/ann').then(() => kv.clock.now() - since));
+      await add(other, 'accounts/bob');
+      await cluster.advance(40);
+    }
+    await cluster.advance(1_000);
+    expect(Math.max(...(await Promise.all(waits)))).toBeLessThan(2_000);
+  });
+
+  it.each(['sum', 'accounts/sum'])('commits %s among the payments of its own process', async (key) => {
+    await using cluster = await createTestCluster();
+    await add(cluster.kv, 'accounts/ann');
+    void report(cluster.kv, key);
+    for (let i = 0; i < 10; i++) {
+      void add(cluster.kv, 'accounts/ann');
+      await cluster.advance(40);
+    }
+    expect(await cluster.kv.get(key)).not.toBeNull();
+  });
+});
+
+it.each([0, 80])('a key keeps committing at four times its capacity, if runs vary by %i ms', async (spreadMs) => {
+  await using cluster = await createTestCluster();
+  const { kv } = cluster;
+  const random = seededRandom(1);
+  const change = (sold = 0) => wait(kv, 50 + Math.round((random() - 0.5) * spreadMs)).then(() => sold + 1);
+  const order = () => kv.update('sold', change, { timeoutMs: 1_000 }).catch(() => {});
+  times(640, () => kv.clock.setTimer(order, Math.round(random() * 8_000)));
+  await cluster.advance(3_000);
+  const before = (await kv.get('sold')).value;
+  await cluster.advance(5_000);
+  expect((await kv.get('sold')).value - before).toBeGreaterThan(50);
+});
+
+it.each([
+  (tx) => tx.count('seats/'),
+  async (tx) => (await tx.range({ prefix: 'seats/' })).entries.length,
+  async (tx) => (await tx.range({ start: 'seats/1', end: 'seats/2' })).entries.length,
+])('callers that conflict through a range take turns, with one entry each (%#)', async (count) => {
+  await using cluster = await createTestCluster();
+  const kv = cluster.kv.namespace('hall/');
+  const before = await kv.revision();
+  await Promise.all(times(40, (i) => kv.transact(async (tx) => tx.set(`seats/${100 + i}`, await count(tx)))));
+  expect((await kv.revision()) - before).toBeLessThan(44);
+  expect((await kv.range()).entries.map(({ value }) => value)).toEqual(times(40, (i) => i));
+});
+
+describe('a transaction needs no advance', () => {
+  it('after a streak of commits that took time', async () => {
+    await using cluster = await createTestCluster();
+    const { kv } = cluster;
+    await Promise.all([kv.update('a', () => wait(kv, 500).then(() => 0)), cluster.advance(500)]);
+    for (let i = 1; i < 40; i++) expect(await add(kv, 'a')).toBe(i);
+  });
+
+  it('behind one that waits for it', async () => {
+    await using cluster = await createTestCluster();
+    const disturbed = async (value = 0) => {
+      if (value < 2) await add(cluster.kv, 'a');
+      return value + 10;
+    };
+    expect(await cluster.kv.update('a', disturbed)).toBe(12);
+  });
+});
+
+describe("a job's transaction", () => {
+  /** Runs a job with two attempts for two minutes. */
+  async function outcomeOf(handler, options = {}) {
+    await using cluster = await createTestCluster({ handlerWaitMs: 0 });
+    const worker = cluster.addProcess();
+    const jobs = queue(cluster.kv, 'jobs');
+    let runs = 0;
+    queue(worker.kv, 'jobs').work((job) => handler(job, worker, ++runs), { onError() {} });
+    const id = await jobs.push(1, { attempts: 2, ...options });
+    await cluster.advance(120_000);
+    return { runs, isDead: (await jobs.get(id))?.state === 'dead', isWritten: (await cluster.kv.get('out')) !== null };
+  }
+  const writeAfter = (work) => async (tx) => {
+    await work(tx);
+    tx.set('out', 1);
+  };
+  const failed = { runs: 2, isDead: true, isWritten: false };
+
+  it.each([
+    (kv) => () => wait(kv, 31_000),
+    (kv) => (tx) => tx.get('a').then(() => wait(kv, 31_000)),
+    (kv) => (tx) => tx.get('a').then(() => Promise.all([kv.set('a', 1), wait(kv, 5_000)])),
+  ])('uses an attempt when it times out (%#)', async (slow) => {
+    expect(await outcomeOf((job, { kv }) => job.transact(writeAfter(slow(kv))))).toEqual(failed);
+  });
+
+  it('uses none if the cluster leaves a read unanswered', async () => {
+    const handler = (job, worker, run) => {
+      const read = async (tx) => {
+        await tx.get('a');
+        if (run < 4) worker.partition();
+        await tx.get('b');
+      };
+      return job.transact(writeAfter(read), { timeoutMs: 500 }).finally(() => void worker.heal());
+    };
+    expect(await outcomeOf(handler)).toEqual({ runs: 4, isDead: false, isWritten: true });
+  });
+
+  it.each([
+    (job, { kv }) => job.transact(writeAfter(() => wait(kv, 1_500))),
+    (job, { kv }) => void job.transact(writeAfter(() => wait(kv, 1_500))),
+    (job, { kv }) => wait(kv, 1_500).then(() => job.transact((tx) => tx.set('out', 1))),
+  ])('starts no commit after runTimeoutMs (%#)', async (handler) => {
+    expect(await outcomeOf(handler, { runTimeoutMs: 1_000 })).toEqual(failed);
+  });
+});
