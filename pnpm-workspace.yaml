@@ -15,6 +15,8 @@ allowBuilds:
   protobufjs: true
   better-sqlite3: false
   sqlite3: false
+  # Jest's file watcher comes prebuilt.
+  "@parcel/watcher": false
 
 # Keyv's conformance suite imports neither, and its SQLite driver would be compiled with ours.
 overrides:

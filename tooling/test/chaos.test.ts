@@ -37,9 +37,9 @@ describe('the judge of a chaos run', () => {
   });
 
   it('allows for the time that processes waited for a CPU when asked to, and for no more', () => {
-    const after = (healMs) => judge({ ...good, rounds: [{ ...round, healMs }] }, { ...limits, allowCpuWait: true });
-    expect(after(4_500)).toEqual([]);
-    expect(after(4_501)).toEqual([expect.stringContaining('4501 ms after the heal')]);
+    const healedIn = (healMs) => judge({ ...good, rounds: [{ ...round, healMs }] }, { ...limits, allowCpuWait: true });
+    expect(healedIn(4_500)).toEqual([]);
+    expect(healedIn(4_501)).toEqual([expect.stringContaining('4501 ms after the heal')]);
   });
 
   it('finds acknowledged writes that are absent, changed or applied again', () => {

@@ -1,7 +1,9 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { outputOf } from '../../processes/command.mjs';
+import { readPage } from '../../scripts/lib/code-blocks.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { testingExamples } from '../../verify/install/manual.mjs';
 import { allPassed } from '../../verify/install/test-runners.mjs';
@@ -16,14 +18,33 @@ function folderWith(program: string): string {
   return folder;
 }
 
-// Jest is not a dependency of the workspace: `npm run verify -- install testing` runs it.
+const jest = [
+  '--experimental-vm-modules',
+  createRequire(import.meta.url).resolve('jest/bin/jest'),
+  '--config={"rootDir":".","transform":{},"watchman":false,"testTimeout":60000}',
+];
+
 it.each([
+  ['Jest', jest],
   ['Vitest', [join(root, 'node_modules/vitest/vitest.mjs'), 'run']],
   ['Node', ['--test', 'service.test.mjs']],
 ])('the example of docs/guides/testing.md passes under %s', async (runner, args) => {
   const { program } = testingExamples().runners.find(({ name }) => name === runner);
   const output = await outputOf(process.execPath, args, { cwd: folderWith(program), env: { NO_COLOR: '1' } });
   expect(output).toMatch(allPassed);
+});
+
+it("the tutorial's shop passes its tests under Jest", async () => {
+  const programOf = (page: string): string =>
+    readPage(root, `docs/tutorial/${page}.md`).blocks.find(({ language }) => language === 'js').code;
+  const cwd = folderWith(programOf('a-test').replace("'node:test'", "'@jest/globals'"));
+  writeFileSync(join(cwd, 'shop.mjs'), programOf('one-process'));
+  expect(await outputOf(process.execPath, jest, { cwd, env: { NO_COLOR: '1' } })).toContain('2 passed, 2 total');
+});
+
+it("values cross Jest's realms", async () => {
+  const cwd = folderWith(readFileSync(join(root, 'tooling/test/fixtures/under-jest.mjs'), 'utf8'));
+  expect(await outputOf(process.execPath, jest, { cwd, env: { NO_COLOR: '1' } })).toContain('3 passed, 3 total');
 });
 
 const start = `
