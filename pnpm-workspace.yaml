@@ -12,6 +12,7 @@ allowBuilds:
   classic-level: true
   lmdb: true
   msgpackr-extract: true
+  pnpm: true
   protobufjs: true
   better-sqlite3: false
   sqlite3: false

@@ -1,12 +1,8 @@
-/**
- * Builds what has changed. The arguments are those of `tsc -b`.
- *
- *   node tooling/scripts/build.mjs [--force]
- */
-import { build } from './lib/build.mjs';
+/** The `build` script of each package: builds the one in the working directory. */
+import { buildPackage } from './lib/build-package.mjs';
 
 try {
-  await build(process.argv.slice(2));
+  await buildPackage(process.cwd());
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   process.exitCode = 1;

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCaptured } from '../processes/command.mjs';
 import { readArguments, rejectArguments } from './lib/arguments.mjs';
-import { localTool } from './lib/targets.mjs';
+import { localTool } from './lib/local-tools.mjs';
 import { root } from './lib/workspace.mjs';
 
 const usage = 'usage: npm run package:new -- NAME "description"';

@@ -1,27 +1,31 @@
 /**
- * The `prepare` script, which npm and pnpm run in their clone when this repository is installed from a git URL. It builds all
- * packages into `dist/`, where the root manifest exports `@raft/NAME` as `raft/NAME`.
+ * The `prepare` and `prepack` scripts, which npm and pnpm run in their clone when this repository is installed from a git URL.
+ * It builds all packages into `dist/`, where the root manifest exports `@raft/NAME` as `raft/NAME`.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, sep } from 'node:path';
-import { build } from './lib/build.mjs';
+import { buildPackage } from './lib/build-package.mjs';
 import { requireNode } from './lib/node-version.mjs';
 import { copyPackage, exportedFile, packages } from './lib/packages.mjs';
+import { inPublishingOrder } from './lib/publishing.mjs';
 import { root } from './lib/workspace.mjs';
 
 const dist = join(root, 'dist');
 
-if (process.env.WORKSPACE_SETUP === undefined) {
+const isPnpmWorkspace = existsSync(join(root, 'node_modules', '.pnpm'));
+
+// npm runs only `prepare`. pnpm runs that after a contributor's install too, which needs none of this.
+if (process.argv[2] === (isPnpmWorkspace ? 'prepack' : 'prepare')) {
   requireNode();
-  linkPackages();
+  if (!isPnpmWorkspace) linkPackages();
+  // Without Turbo, which needs pnpm's workspace.
   // Without checks: npm has installed the root's dependencies only, not the types that each package is developed with.
-  await build(['--noCheck', ...[...packages.values()].map(({ path }) => path)]);
+  for (const { path } of inPublishingOrder()) await buildPackage(path, ['--noCheck']);
   assemble();
 }
 
 /** npm does not know pnpm's workspace, so the packages cannot find each other until they are linked. */
 function linkPackages() {
-  if (existsSync(join(root, 'node_modules', '.pnpm'))) return;
   for (const [name, { path }] of packages) {
     const link = join(root, 'node_modules', name);
     mkdirSync(dirname(link), { recursive: true });

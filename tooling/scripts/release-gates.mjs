@@ -5,9 +5,9 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { runCaptured } from '../processes/command.mjs';
+import { localTool } from './lib/local-tools.mjs';
 import { packages } from './lib/packages.mjs';
 import { stage } from './lib/publishing.mjs';
-import { localTool } from './lib/targets.mjs';
 import { root } from './lib/workspace.mjs';
 
 const packs = join(root, '.cache/packs');

@@ -40,7 +40,7 @@ async function release() {
   if (values['dry-run']) return;
 
   requireCommittedSources();
-  // The compiler leaves the output of deleted sources behind.
+  // A build that is restored from the cache leaves the output of other sources behind.
   for (const { path } of missing) rmSync(join(path, 'dist'), { recursive: true, force: true });
   await build();
   await applyVersions(plan);

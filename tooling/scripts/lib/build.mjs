@@ -1,14 +1,27 @@
-import { runInherited } from '../../processes/command.mjs';
-import { bundleChanged } from './bundles.mjs';
-import { generateChanged, referenceGenerators, sourceGenerators } from './generated.mjs';
-import { compiler } from './targets.mjs';
+import { availableParallelism } from 'node:os';
+import { delimiter, dirname, join } from 'node:path';
+import { runCaptured } from '../../processes/command.mjs';
+import { localTool } from './local-tools.mjs';
+import { root } from './workspace.mjs';
 
-/** Generates, compiles and bundles what has changed since the last time. @param {string[]} args Those of `tsc -b`. */
-export async function build(args = []) {
-  const force = args.includes('--force');
-  await generateChanged(sourceGenerators, { force });
-  const code = await runInherited(compiler(args));
-  if (code !== 0) throw new Error('The build failed.');
-  await bundleChanged({ force });
-  await generateChanged(referenceGenerators, { force });
+/**
+ * @param {string[]} args Those of `turbo run`, such as `--filter` and `--force`.
+ * @returns {import('../../processes/command.mjs').Command}
+ */
+export function buildCommand(args) {
+  const env = {
+    // Turbo runs each package's script through pnpm, which need not be installed globally.
+    PATH: [join(root, 'node_modules', '.bin'), dirname(process.execPath), process.env.PATH].join(delimiter),
+    // The build starts Node many times and connects to nothing. Loading certificates triples the time of a start.
+    NODE_EXTRA_CA_CERTS: '',
+    TURBO_TELEMETRY_DISABLED: '1',
+    TURBO_CONCURRENCY: String(availableParallelism()),
+  };
+  return { ...localTool('turbo/bin/turbo', ['run', 'build', ...args]), env };
+}
+
+/** Builds what has changed. It prints nothing, because the output of the command that follows may be parsed. */
+export async function build() {
+  const { code, output } = await runCaptured(buildCommand([]));
+  if (code !== 0) throw new Error(`${output}The build failed.`);
 }

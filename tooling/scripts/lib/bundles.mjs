@@ -3,32 +3,17 @@
  * whose tsconfig.json extends `bundled.json` gets its declarations from the compiler, and its JavaScript from here: a file
  * for each entry point, and chunks for what they share.
  */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, isAbsolute, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { isEmbeddedLibrary } from './embedded.mjs';
-import { filesIn, fingerprintOf } from './fingerprint.mjs';
-import { packages } from './packages.mjs';
-import { root } from './workspace.mjs';
+import { filesIn } from './files.mjs';
 
-/** @typedef {import('./packages.mjs').Package} Package */
+/** @param {string} path of a package */
+export const isBundled = (path) => readFileSync(join(path, 'tsconfig.json'), 'utf8').includes('/bundled.json');
 
-const bundledPackages = [...packages.values()].filter(({ path }) =>
-  readFileSync(join(path, 'tsconfig.json'), 'utf8').includes('/bundled.json'),
-);
-
-/** Bundles the packages whose sources have changed since the last time. */
-export async function bundleChanged({ force = false } = {}) {
-  for (const source of bundledPackages) {
-    const mark = `// Sources: ${fingerprint(source)}`;
-    const main = join(source.path, 'dist', 'index.js');
-    if (force || !existsSync(main) || !readFileSync(main, 'utf8').startsWith(mark)) await bundle(source, mark);
-  }
-}
-
-/** @param {Package} source @param {string} mark The first line of each file. */
-async function bundle({ path, manifest }, mark) {
+/** @param {string} path @param {import('./packages.mjs').Manifest} manifest */
+export async function bundle(path, manifest) {
   const { build } = await import('rolldown');
   const dist = join(path, 'dist');
   const entries = Object.values(manifest.publishConfig.exports).flatMap((target) =>
@@ -48,8 +33,9 @@ async function bundle({ path, manifest }, mark) {
     write: false,
     output: {
       dir: dist,
-      chunkFileNames: 'shared-[hash].js',
-      postBanner: ({ moduleIds }) => [mark, ...licences(moduleIds)].join('\n'),
+      // Without a hash, so that a build that is restored from the cache overwrites the chunks of another.
+      chunkFileNames: 'shared-[name].js',
+      postBanner: ({ moduleIds }) => licences(moduleIds).join('\n'),
       comments: { annotation: true, jsdoc: false, legal: false },
       keepNames: true,
       minifyInternalExports: false,
@@ -66,9 +52,7 @@ async function bundle({ path, manifest }, mark) {
     }
     files.set(name, loader);
   }
-  for (const name of filesIn(dist, /\.c?js(\.map)?$/)) rmSync(join(dist, name));
-  // The main file is written last, because its mark says that the others are current.
-  for (const [name, content] of [...files].sort(([a], [b]) => Number(a === 'index.js') - Number(b === 'index.js'))) {
+  for (const [name, content] of files) {
     mkdirSync(dirname(join(dist, name)), { recursive: true });
     writeFileSync(join(dist, name), content);
   }
@@ -101,11 +85,4 @@ function licences(modules) {
     const text = file === undefined ? license : readFileSync(join(folder, file), 'utf8');
     return `/*! This file contains parts of ${name} ${version}.\n\n${text}*/`;
   });
-}
-
-/** A hash over everything that a bundle depends on. @param {Package} source */
-function fingerprint({ path }) {
-  const sources = filesIn(join(path, 'src'), /\.c?[jt]s$/).map((name) => join(path, 'src', name));
-  const settings = [join(path, 'package.json'), join(root, 'pnpm-lock.yaml'), fileURLToPath(import.meta.url)];
-  return fingerprintOf([...sources, ...settings]);
 }

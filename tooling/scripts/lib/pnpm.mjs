@@ -36,8 +36,6 @@ function environment() {
     pnpm_config_pm_on_fail: 'ignore',
     pnpm_config_runtime_on_fail: 'ignore',
     COREPACK_ENABLE_STRICT: '0',
-    // Tells prepare.mjs that this is the workspace's own installation.
-    WORKSPACE_SETUP: '1',
     // Native modules compile against the headers of this Node, where it brings them along, without a download.
     ...(process.env.npm_config_nodedir === undefined &&
       existsSync(join(headers, 'include', 'node', 'node.h')) && { npm_config_nodedir: headers }),

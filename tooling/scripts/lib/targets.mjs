@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { buildCommand } from './build.mjs';
+import { compiler, localTool } from './local-tools.mjs';
 import { root } from './workspace.mjs';
 
 /** @typedef {import('../../processes/command.mjs').Command} Command */
@@ -27,14 +29,19 @@ export const targets = {
   verify: { ...script('tooling/verify/run.mjs'), drivers: allDrivers },
   pin: { ...script('tooling/compat/pin.mjs'), needsBuild: false, drivers: allDrivers },
   test: { needsBuild: true, drivers: oneDriver, command: (args) => vitest('quick', args) },
+  'test:package': {
+    needsBuild: true,
+    drivers: oneDriver,
+    command: (args) => ({ ...vitest('quick', args), cwd: process.cwd() }),
+  },
   'test:all': { needsBuild: true, drivers: allDrivers, command: (args) => vitest('all', args) },
   lint: { needsBuild: false, command: (args) => biome(['--error-on-warnings', ...args]) },
   'lint:fix': { needsBuild: false, command: (args) => biome(['--write', ...args]) },
   typecheck: {
     needsBuild: true,
-    command: (args) => compiler(['tsconfig.json', 'tsconfig.check.json', ...args]),
+    command: (args) => compiler(['-b', 'tsconfig.json', 'tsconfig.check.json', ...args]),
   },
-  build: { ...script('tooling/scripts/build.mjs'), needsBuild: false },
+  build: { needsBuild: false, command: buildCommand },
   services: { ...script('tooling/services/run.mjs'), needsBuild: false },
   gates: script('tooling/scripts/release-gates.mjs'),
   docs: script('tooling/scripts/api-docs.mjs'),
@@ -63,14 +70,6 @@ function script(path) {
   return { needsBuild: true, command: (args) => ({ file: process.execPath, args: [path, ...args] }) };
 }
 
-/**
- * The native compiler, which takes a quarter of the time. The JavaScript one is installed for its API.
- * @param {string[]} args
- */
-export function compiler(args) {
-  return localTool('typescript-native/bin/tsc', ['-b', ...args]);
-}
-
 /** @param {'quick' | 'all'} set @param {string[]} args */
 function vitest(set, args) {
   return { ...localTool('vitest/vitest.mjs', ['run', ...args]), env: { RAFT_TESTS: set } };
@@ -79,14 +78,4 @@ function vitest(set, args) {
 /** @param {string[]} args */
 function biome(args) {
   return localTool('@biomejs/biome/bin/biome', ['check', ...args]);
-}
-
-/**
- * A tool that the workspace has installed, run by this very Node.
- * @param {string} path
- * @param {string[]} args
- * @returns {Command}
- */
-export function localTool(path, args) {
-  return { file: process.execPath, args: [`node_modules/${path}`, ...args] };
 }

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { readDeclarations } from '../../compat/api/declarations.mjs';
 import { internalExports } from '../../compat/api/internals.mjs';
 import { unpackPinned } from '../../compat/releases.mjs';
-import { filesIn } from '../../scripts/lib/fingerprint.mjs';
+import { filesIn } from '../../scripts/lib/files.mjs';
 import { packages } from '../../scripts/lib/packages.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 

@@ -1,0 +1,5 @@
+/** The `build` script of the tooling: writes the pages of the manual that are made from the built packages. */
+import { runGenerator } from './lib/generated.mjs';
+
+await runGenerator('tooling/scripts/lib/configuration-page.mjs');
+await runGenerator('tooling/scripts/lib/embedded-list.mjs');
