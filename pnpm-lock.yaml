@@ -348,11 +348,14 @@ importers:
       '@raft/client-server':
         specifier: workspace:~
         version: link:../client-server
+      '@raft/core':
+        specifier: workspace:~
+        version: link:../core
       '@raft/middleware':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../middleware
       '@raft/security':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../security
       '@raft/wire':
         specifier: workspace:~
@@ -361,9 +364,6 @@ importers:
         specifier: ^8.23.2
         version: 8.23.2
     devDependencies:
-      '@raft/core':
-        specifier: workspace:*
-        version: link:../core
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
@@ -400,38 +400,41 @@ importers:
       '@raft/coordination':
         specifier: workspace:~
         version: link:../coordination
+      '@raft/core':
+        specifier: workspace:~
+        version: link:../core
       '@raft/discovery-etcd':
         specifier: workspace:~
         version: link:../discovery-etcd
       '@raft/etcd-api':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../etcd-api
       '@raft/kv':
         specifier: workspace:~
         version: link:../kv
       '@raft/middleware':
-        specifier: workspace:>=0.4.0
+        specifier: workspace:~
         version: link:../middleware
       '@raft/node':
         specifier: workspace:~
         version: link:../node
       '@raft/observability':
-        specifier: workspace:>=0.4.0
+        specifier: workspace:~
         version: link:../observability
       '@raft/security':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../security
       '@raft/storage-level':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../storage-level
       '@raft/storage-sqlite':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../storage-sqlite
       '@raft/transport-grpc':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../transport-grpc
       '@raft/transport-tcp':
-        specifier: workspace:>=0.2.0
+        specifier: workspace:~
         version: link:../transport-tcp
       commander:
         specifier: ^14.0.3
@@ -446,9 +449,6 @@ importers:
         specifier: ^2.9.0
         version: 2.9.1
     devDependencies:
-      '@raft/core':
-        specifier: workspace:*
-        version: link:../core
       better-sqlite3:
         specifier: ^12.11.1
         version: 12.11.1
@@ -480,19 +480,22 @@ importers:
 
   packages/client-server:
     dependencies:
+      '@raft/core':
+        specifier: workspace:~
+        version: link:../core
       '@raft/wire':
         specifier: workspace:~
         version: link:../wire
     devDependencies:
-      '@raft/core':
-        specifier: workspace:*
-        version: link:../core
       '@raft/kv':
         specifier: workspace:*
         version: link:../kv
 
   packages/config:
     dependencies:
+      '@raft/core':
+        specifier: workspace:~
+        version: link:../core
       pino:
         specifier: ^10.0.0
         version: 10.4.0
@@ -512,9 +515,6 @@ importers:
       '@raft/client':
         specifier: workspace:*
         version: link:../client
-      '@raft/core':
-        specifier: workspace:*
-        version: link:../core
       '@raft/discovery-consul':
         specifier: workspace:*
         version: link:../discovery-consul
@@ -590,13 +590,13 @@ importers:
       '@opentelemetry/api':
         specifier: ~1.9.0
         version: 1.9.1
-    devDependencies:
       '@raft/core':
-        specifier: workspace:*
+        specifier: workspace:~
         version: link:../core
       '@raft/kv':
-        specifier: workspace:*
+        specifier: workspace:~
         version: link:../kv
+    devDependencies:
       cron-parser:
         specifier: ^5.10.7
         version: 5.10.7
@@ -715,10 +715,11 @@ importers:
         version: 1.1.2
 
   packages/kv:
-    devDependencies:
+    dependencies:
       '@raft/core':
-        specifier: workspace:*
+        specifier: workspace:~
         version: link:../core
+    devDependencies:
       fast-check:
         specifier: ^4.10.2
         version: 4.10.2
@@ -815,17 +816,23 @@ importers:
       '@raft/config':
         specifier: workspace:~
         version: link:../config
+      '@raft/core':
+        specifier: workspace:~
+        version: link:../core
+      '@raft/kv':
+        specifier: workspace:~
+        version: link:../kv
       '@raft/observability':
-        specifier: workspace:>=0.4.0
+        specifier: workspace:~
         version: link:../observability
       '@raft/security':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../security
       '@raft/storage-sqlite':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../storage-sqlite
       '@raft/transport-grpc':
-        specifier: workspace:>=0.3.0
+        specifier: workspace:~
         version: link:../transport-grpc
       '@raft/wire':
         specifier: workspace:~
@@ -834,12 +841,6 @@ importers:
       '@raft/coordination':
         specifier: workspace:*
         version: link:../coordination
-      '@raft/core':
-        specifier: workspace:*
-        version: link:../core
-      '@raft/kv':
-        specifier: workspace:*
-        version: link:../kv
       '@raft/state-machine':
         specifier: workspace:*
         version: link:../state-machine

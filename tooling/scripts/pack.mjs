@@ -1,6 +1,6 @@
 /** `npm run pack`: installs packages into a project, or writes a tarball of each package. */
-import { readdirSync } from 'node:fs';
-import { join, resolve, sep } from 'node:path';
+import { existsSync, readdirSync } from 'node:fs';
+import { delimiter, join, resolve, sep } from 'node:path';
 import { runInherited } from '../processes/command.mjs';
 import { inspectProject, installArguments, withPeers } from './lib/project-install.mjs';
 import { tarballName, writeTarballs } from './lib/tarballs.mjs';
@@ -25,12 +25,23 @@ async function install(project) {
   if (project === resolve(root)) throw new Error(`Name your own project, not this checkout.\n${usage}`);
   const { manager, installed } = inspectProject(project);
   const sources = withPeers([...names, ...installed]);
-  const files = await writeTarballs(join(project, 'vendor'), sources);
-  const args = [...installArguments(manager, sources), ...files.map((file) => `./vendor/${file}`)];
+  const args = [...installArguments(manager, sources), ...sources.map((source) => `./vendor/${tarballName(source)}`)];
+  if (manager === 'pnpm' && existsSync(join(project, 'pnpm-workspace.yaml'))) args.push('--workspace-root');
+  await writeTarballs(join(project, 'vendor'), sources);
   process.stdout.write(`In ${project}:\n${manager} ${args.join(' ')}\n`);
-  // `npm run` exports the settings of this checkout, which must not apply to the project.
-  const env = { npm_config_local_prefix: undefined, npm_config_loglevel: undefined };
-  if ((await runInherited({ file: manager, args, env, cwd: project })) !== 0)
+  const ownTools = join(root, 'node_modules', '.bin');
+  const env = {
+    // `npm run` exports the settings and the pnpm of this checkout. Those of the project come first.
+    npm_config_local_prefix: undefined,
+    npm_config_loglevel: undefined,
+    PATH: [...(process.env.PATH ?? '').split(delimiter).filter((folder) => folder !== ownTools), ownTools].join(
+      delimiter,
+    ),
+  };
+  const code = await runInherited({ file: manager, args, env, cwd: project }).catch((error) => {
+    process.stderr.write(`${manager} cannot be started: ${error.message}\n`);
+  });
+  if (code !== 0)
     throw new Error('The tarballs are written, but not installed. Fix the cause, and run that line in the project.');
   const usesSqlite = sources.some(({ folder }) => folder === 'node' || folder === 'storage-sqlite');
   if (usesSqlite && process.getBuiltinModule('node:sqlite') === undefined) {

@@ -1,6 +1,9 @@
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import getReleasePlan from '@changesets/get-release-plan';
+import { KvStateMachine } from '@raft/kv';
 import { describe, expect, test } from 'vitest';
+import { FeatureLevel } from '../../packages/core/src/log/feature-level.ts';
 import { toldOnce } from '../scripts/lib/changelogs.mjs';
 import { isEmbeddedLibrary } from '../scripts/lib/embedded.mjs';
 import { embeddedPage } from '../scripts/lib/embedded-list.mjs';
@@ -8,8 +11,10 @@ import { exportedFile, packages, publishedRange } from '../scripts/lib/packages.
 import { inspectProject, installArguments, withPeers } from '../scripts/lib/project-install.mjs';
 import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
 import { tarballFields } from '../scripts/lib/tarballs.mjs';
+import { followMinorVersions } from '../scripts/lib/versions.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { readmeOf } from '../verify/install/readmes.mjs';
+import { newFolder } from '../vitest/folders.ts';
 import { blocksIn } from './manual/pages.ts';
 
 const all = [...packages.values()];
@@ -98,6 +103,31 @@ describe('installing into a project', () => {
     expect(installArguments('pnpm', sources)).toEqual(['add', '--allow-build=protobufjs']);
   });
 
+  test.each([
+    ['npm', {}],
+    ['pnpm', { 'apps/shop/pnpm-lock.yaml': '' }],
+    ['pnpm', { 'pnpm-workspace.yaml': '' }],
+    ['pnpm', { 'apps/shop/package.json': { devEngines: { packageManager: { name: 'pnpm' } } } }],
+    ['yarn', { 'package.json': { workspaces: ['apps/*'] }, 'yarn.lock': '' }],
+    ['yarn', { 'package.json': { workspaces: ['apps/*'], packageManager: 'yarn@4.1.0' } }],
+    ['bun', { 'apps/shop/bun.lock': '' }],
+    ['npm', { 'apps/shop/package.json': { packageManager: 'npm@11.0.0' }, 'apps/shop/pnpm-lock.yaml': '' }],
+    ['npm', { 'pnpm-workspace.yaml': '', 'apps/shop/package-lock.json': '' }],
+    ['npm', { 'package.json': {}, 'yarn.lock': '' }],
+  ])('finds %s from %j', (manager, files) => {
+    const folder = newFolder();
+    for (const [name, content] of Object.entries({ 'apps/shop/package.json': {}, ...files })) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), JSON.stringify(content));
+    }
+    expect(inspectProject(join(folder, 'apps/shop')).manager).toBe(manager);
+  });
+
+  test('declines Yarn where it would ask a registry for our packages', () => {
+    expect(() => installArguments('yarn', withPeers(['transport-tcp']))).toThrow('Use npm or pnpm');
+    expect(installArguments('yarn', withPeers(['kv']))).toEqual(['add']);
+  });
+
   test('rejects an unknown package, and a directory that is no project', () => {
     expect(() => withPeers(['locks'])).toThrow('Choose from: adapters');
     expect(() => inspectProject(join(root, 'docs'))).toThrow('npm init -y');
@@ -123,6 +153,26 @@ describe('a release', () => {
       const needed = Object.keys({ ...dependencies, ...peerDependencies }).filter(isOurs);
       expect(order.slice(0, index).map(({ name }) => name)).toEqual(expect.arrayContaining(needed));
     }
+  });
+
+  test('of a minor version is a minor one of each package that brings it along', () => {
+    const releases = [
+      { name: '@raft/storage-sqlite', type: 'minor' },
+      { name: '@raft/node', type: 'patch' },
+    ];
+    followMinorVersions(releases);
+    const typeOf = (folder) => releases.find(({ name }) => name === `@raft/${folder}`)?.type;
+    expect(['node', 'cli', 'core', 'storage-lmdb'].map(typeOf)).toEqual(['minor', 'minor', undefined, undefined]);
+  });
+
+  // For each format, the minor version that introduces it. A new format needs a new entry, and a `minor` changeset.
+  test.each([
+    ['@raft/kv', new KvStateMachine().version, { 4: '0.3', 5: '0.4', 6: '0.5' }],
+    ['@raft/core', Math.max(...Object.values(FeatureLevel)), { 4: '0.2', 5: '0.5' }],
+  ])('of a patch of %s brings no new format', async (name, format, introduced) => {
+    const planned = (await getReleasePlan(root)).releases.find((release) => release.name === name);
+    const version = planned?.newVersion ?? packages.get(name).manifest.version;
+    expect(version.localeCompare(introduced[format], 'en', { numeric: true })).toBe(1);
   });
 
   test('under another scope renames modules, and nothing that two builds must agree on', () => {

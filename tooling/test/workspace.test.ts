@@ -42,8 +42,13 @@ describe.each(packages)('%s', (folder) => {
     expect(manifest.publishConfig?.exports).toEqual(published);
   });
 
-  test('takes the engine as a peer, so that a program has it once', () => {
-    expect(manifest.dependencies ?? {}).not.toHaveProperty('@raft/core');
+  test('has no bounded range on a peer, which npm could not update', () => {
+    expect(Object.values(manifest.peerDependencies ?? {})).not.toContain('workspace:~');
+  });
+
+  test('takes the engine as a peer, or else only patches of all our packages that it depends on', () => {
+    const ours = Object.entries(manifest.dependencies ?? {}).filter(([name]) => name.startsWith('@raft/'));
+    if (manifest.dependencies?.['@raft/core']) expect(ours.filter(([, range]) => range !== 'workspace:~')).toEqual([]);
     if (manifest.name === '@raft/core') expect(manifest.dependencies ?? {}).toEqual({});
   });
 });

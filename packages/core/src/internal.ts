@@ -16,3 +16,4 @@ export { within } from './node/loop/with-deadline.js';
 export { queryFailure } from './sessions/rejection.js';
 export { detached } from './util/detached.js';
 export { onAbort } from './util/on-abort.js';
+export { checkPackageVersions } from './util/package-versions.js';

@@ -69,7 +69,7 @@ function filesOf(path, entry) {
 /**
  * A range as users get it. One for a package of ours names the lowest version that works, and has no upper limit, because
  * no release removes anything public. `workspace:^` asks for that package as it is in this checkout, or later.
- * `workspace:~` admits only its patches, for a package that uses its internal exports.
+ * `workspace:~` admits only its patches, and is never the range of a peer: npm could not update past it.
  * @param {string} name
  * @param {string} range
  */

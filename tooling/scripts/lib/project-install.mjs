@@ -1,7 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { packageManagerOf, readManifest } from './package-manager.mjs';
 import { packages } from './packages.mjs';
-import { tarballFields } from './tarballs.mjs';
+import { forTarball, tarballFields } from './tarballs.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
 
@@ -20,7 +19,7 @@ export function withPeers(names) {
     const source = packages.get(name) ?? packages.get(`@raft/${name}`);
     const known = [...packages.values()].map(({ folder }) => folder);
     if (source === undefined) throw new Error(`There is no package "${name}". Choose from: ${known.join(' ')}`);
-    const { peerDependencies = {}, peerDependenciesMeta = {} } = source.manifest;
+    const { peerDependencies, peerDependenciesMeta } = forTarball(source.manifest);
     const peers = Object.keys(peerDependencies).filter(
       (peer) => packages.has(peer) && !peerDependenciesMeta[peer]?.optional,
     );
@@ -31,27 +30,22 @@ export function withPeers(names) {
 
 /** A project's package manager, and the packages of ours that it has. @param {string} project */
 export function inspectProject(project) {
-  const file = join(project, 'package.json');
-  if (!existsSync(file))
+  const manifest = readManifest(project);
+  if (manifest === undefined)
     throw new Error(`${project} has no package.json. Run "npm init -y" there, or name another directory.`);
-  let manifest;
-  try {
-    manifest = JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, ''));
-  } catch (cause) {
-    throw new Error(`${file} cannot be read (${cause}). Correct it, and repeat the command.`);
-  }
-  /** @type {(name: string, lockfile: string) => boolean} */
-  const uses = (name, lockfile) =>
-    String(manifest?.packageManager).startsWith(`${name}@`) || existsSync(join(project, lockfile));
-  const other = uses('yarn', 'yarn.lock') ? 'yarn' : 'npm';
   const installed = Object.keys({ ...manifest?.dependencies, ...manifest?.devDependencies }).filter((name) =>
     packages.has(name),
   );
-  return { manager: uses('pnpm', 'pnpm-lock.yaml') ? 'pnpm' : other, installed };
+  return { manager: packageManagerOf(project), installed };
 }
 
 /** The words of the install command before the tarballs. @param {string} manager @param {Package[]} sources */
 export function installArguments(manager, sources) {
+  if (manager === 'yarn' && sources.some((source) => tarballFields(source).bundleDependencies.length > 0)) {
+    throw new Error(
+      'Nothing was installed: this project uses Yarn, which asks a registry even for the packages inside a tarball, and the @raft names there are not ours. Use npm or pnpm, or publish to a registry of your own: see docs/guides/install.md#from-your-own-registry',
+    );
+  }
   if (manager !== 'pnpm') return [manager === 'npm' ? 'install' : 'add'];
   const used = sources.flatMap((source) => Object.keys(tarballFields(source).dependencies));
   const built = Object.entries(builds).flatMap(([name, names]) => (used.includes(name) ? names : []));

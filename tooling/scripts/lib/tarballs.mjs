@@ -37,6 +37,18 @@ export function tarballName({ folder, manifest }) {
 }
 
 /**
+ * A manifest in which the core and the map are peers, so that a project has one tarball of each, and not a copy inside every other.
+ * The command keeps its own map, because it is installed with the core alone.
+ * @param {Package['manifest']} manifest
+ */
+export function forTarball({ name, dependencies = {}, peerDependencies = {}, peerDependenciesMeta = {} }) {
+  const shared = name === '@raft/cli' ? [core] : [core, '@raft/kv'];
+  const part = (/** @type {boolean} */ isShared) =>
+    Object.fromEntries(Object.entries(dependencies).filter(([one]) => shared.includes(one) === isShared));
+  return { dependencies: part(false), peerDependencies: { ...part(true), ...peerDependencies }, peerDependenciesMeta };
+}
+
+/**
  * The dependency fields of a tarball. No registry has our packages, so nothing here may make a package manager look for one:
  *
  * - Those that it depends on are inside the tarball, and their own dependencies become its dependencies.
@@ -47,14 +59,14 @@ export function tarballName({ folder, manifest }) {
  */
 export function tarballFields(source) {
   const bundled = bundledIn(source).map(({ manifest }) => manifest);
-  const manifests = [source.manifest, ...bundled];
+  const manifests = [source.manifest, ...bundled].map(forTarball);
   const dependencies = Object.fromEntries(
     manifests
-      .flatMap((manifest) => Object.entries(manifest.dependencies ?? {}))
+      .flatMap((manifest) => Object.entries(manifest.dependencies))
       .map(([name, range]) => [name, packages.get(name)?.manifest.version ?? range]),
   );
   const peers = manifests
-    .flatMap(({ peerDependencies = {}, peerDependenciesMeta = {} }) =>
+    .flatMap(({ peerDependencies, peerDependenciesMeta }) =>
       Object.entries(peerDependencies).map(([name, range]) => {
         const own = packages.get(name)?.manifest;
         const optional = own !== undefined || peerDependenciesMeta[name]?.optional === true;
@@ -87,6 +99,6 @@ export function tarballFields(source) {
  * @returns {Package[]}
  */
 function bundledIn({ manifest }) {
-  const direct = Object.keys(manifest.dependencies ?? {}).flatMap((name) => packages.get(name) ?? []);
+  const direct = Object.keys(forTarball(manifest).dependencies).flatMap((name) => packages.get(name) ?? []);
   return [...new Set(direct.flatMap((inner) => [inner, ...bundledIn(inner)]))];
 }

@@ -6,6 +6,7 @@ import getReleasePlan from '@changesets/get-release-plan';
 import { getPackages } from '@manypkg/get-packages';
 import { toldOnce } from './changelogs.mjs';
 import { packages, publishedRange } from './packages.mjs';
+import { inPublishingOrder } from './publishing.mjs';
 import { root } from './workspace.mjs';
 
 /**
@@ -16,15 +17,41 @@ export async function planVersions() {
   const plan = await getReleasePlan(root);
   const requested = plan.changesets.flatMap(({ releases }) => releases);
   for (const release of plan.releases) {
-    const [major, minor] = release.oldVersion.split('.').map(Number);
     const isRequested = requested.some(({ name, type }) => name === release.name && type === 'major');
-    if (release.type === 'major' && major === 0 && !isRequested) {
-      Object.assign(release, { type: 'minor', newVersion: `0.${Number(minor) + 1}.0` });
-    }
+    if (release.type === 'major' && release.oldVersion.startsWith('0.') && !isRequested)
+      Object.assign(release, minorAfter(release.oldVersion));
+  }
+  followMinorVersions(plan.releases);
+  for (const release of plan.releases) {
     const source = packages.get(release.name);
     if (source !== undefined) source.manifest.version = release.newVersion;
   }
   return plan;
+}
+
+/**
+ * A package that needs the next minor version of another gets a minor version too. Changesets would make it a patch, and a
+ * plain `npm update` would then bring new formats.
+ * @param {Awaited<ReturnType<typeof getReleasePlan>>['releases']} releases
+ */
+export function followMinorVersions(releases) {
+  const releaseOf = (/** @type {string} */ name) => releases.find((release) => release.name === name);
+  const isBeyondPatch = (/** @type {string} */ name) => ['minor', 'major'].includes(releaseOf(name)?.type ?? '');
+  for (const { manifest } of inPublishingOrder()) {
+    const { name, version } = manifest;
+    const ranges = Object.entries({ ...manifest.dependencies, ...manifest.peerDependencies });
+    const follows = ranges.some(([needed, range]) => /^workspace:[~^]$/.test(range) && isBeyondPatch(needed));
+    if (!follows || isBeyondPatch(name)) continue;
+    const release = releaseOf(name);
+    if (release === undefined) releases.push({ name, oldVersion: version, changesets: [], ...minorAfter(version) });
+    else Object.assign(release, minorAfter(version));
+  }
+}
+
+/** @param {string} version */
+function minorAfter(version) {
+  const [major, minor] = version.split('.');
+  return { type: /** @type {const} */ ('minor'), newVersion: `${major}.${Number(minor) + 1}.0` };
 }
 
 /**

@@ -39,7 +39,12 @@ function boundedBy(source) {
 test.each([...packages])('%s has the range workspace:~ exactly where it relies on unstable exports', (_, source) => {
   const ranges = Object.entries({ ...source.manifest.dependencies, ...source.manifest.peerDependencies });
   const bounded = ranges.filter(([, range]) => range === 'workspace:~').map(([name]) => name);
-  expect(bounded.sort()).toEqual(boundedBy(source).sort());
+  // A package that brings its own core bounds its other parts too: later ones could need another core.
+  const parts = Object.keys(source.manifest.dependencies ?? {}).filter((name) => packages.has(name));
+  const needed = boundedBy(source);
+  expect(new Set(bounded)).toEqual(
+    new Set(needed.length > 0 && parts.includes('@raft/core') ? [...needed, ...parts] : needed),
+  );
 });
 
 test('no store, transport or discovery relies on unstable exports', () => {

@@ -1,7 +1,7 @@
 import { cpSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { packages } from '../../scripts/lib/packages.mjs';
-import { tarballName } from '../../scripts/lib/tarballs.mjs';
+import { forTarball, tarballName } from '../../scripts/lib/tarballs.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { checkBundles, programText } from './bundles.mjs';
 import { runGettingStarted } from './getting-started.mjs';
@@ -130,7 +130,7 @@ export async function gitUrl({ site, node, manager }) {
  */
 export async function alone({ site, node, manager }, source) {
   const project = new Project(site, `alone-${source.folder}-${manager}`, node);
-  const { peerDependencies = {}, peerDependenciesMeta = {} } = source.manifest;
+  const { peerDependencies, peerDependenciesMeta } = forTarball(source.manifest);
   const isPeer = (/** @type {string} */ name) => name in peerDependencies && !peerDependenciesMeta[name]?.optional;
   const tarballs = [...packages.values()].filter((one) => one === source || isPeer(one.manifest.name));
   const files = tarballs.map((one) => join(site.vendor, tarballName(one)));

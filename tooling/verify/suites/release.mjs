@@ -1,12 +1,13 @@
 /**
- * Releases a copy of the checkout to a Verdaccio on loopback, and installs from there: everything, then a patch of one
- * package, then a minor version of the core, then everything under another scope. Before that, it mixes today's packages
- * with those of a release: b2135ef, or the commit or built checkout that is given.
+ * Publishes a release to a Verdaccio on loopback: c138d68, or the commit or built checkout that is given. Then it releases a copy of this
+ * checkout, a patch of one package, a minor version of the core, and everything under another scope, and installs and updates from
+ * there. Before that, it mixes today's packages with those of the release.
  */
 
 import { deepStrictEqual, match, ok } from 'node:assert/strict';
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { builtCheckout } from '../../compat/checkout.mjs';
 import { freePorts } from '../../processes/ports.mjs';
 import { packages } from '../../scripts/lib/packages.mjs';
@@ -16,33 +17,37 @@ import { runQuickStart } from '../install/quick-start.mjs';
 import { linkDriver } from '../install/routes.mjs';
 import { commit, openSite, thisNode } from '../install/site.mjs';
 import { checkLowestVersions, runReleasedBackends } from '../upgrade/mixed-versions.mjs';
+import { checkUpdates, installProjects } from '../upgrade/registry-updates.mjs';
 
 /** @typedef {import('../install/site.mjs').OpenSite} Site */
 
 /** The last version that runs on Node 20. */
 const verdaccio = 'verdaccio@6.8.0';
+const quickStart = ['node', 'coordination'];
 
 /** @param {{ args: string[], log: (line: string) => void }} context */
 export async function run({ args, log }) {
-  const released = await builtCheckout(args[0] ?? 'b2135ef', log);
+  const released = await builtCheckout(args[0] ?? 'c138d68', log);
   await checkLowestVersions(released);
   const [port] = await freePorts(1);
   const site = { ...(await openSite([verdaccio, 'tsx@4'])), registry: `http://127.0.0.1:${port}/` };
   const owner = new Project(site, 'owner', thisNode);
   const registry = await startRegistry(owner, site);
   return runReleasedBackends(site, released, log)
-    .then(() => check(owner, site, log))
+    .then(() => check(owner, site, released, log))
     .finally(() => registry.kill());
 }
 
-/** @param {Project} owner @param {Site} site @param {(line: string) => void} log */
-async function check(owner, site, log) {
+/** @param {Project} owner @param {Site} site @param {string} released @param {(line: string) => void} log */
+async function check(owner, site, released, log) {
+  await publishCheckout(owner, site, released);
+  const earlier = await installProjects(site, 'released', [quickStart]);
   const first = await release(owner, site, '@raft');
-  deepStrictEqual(first.length, packages.size);
-  for (const { folder, manifest } of packages.values()) {
-    if (first.includes(`${manifest.name}@${manifest.version}`)) continue;
-    match(readFileSync(join(site.repository, 'packages', folder, 'CHANGELOG.md'), 'utf8'), /^## \d/m);
+  for (const one of first) {
+    const [, folder = '', version] = one.split(/(?<=.)[/@]/);
+    ok(readFileSync(join(site.repository, 'packages', folder, 'CHANGELOG.md'), 'utf8').includes(`## ${version}`), one);
   }
+  if (first.some((one) => /^@raft\/kv@.*\.0$/.test(one))) await checkUpdates(site, earlier, log);
   log(`published ${first.join(' ')}`);
   const user = await runsQuickStart(site, '@raft');
   log("the README's programs run");
@@ -63,6 +68,13 @@ async function check(owner, site, log) {
   log(`${patch} alone was published, and works with the other packages`);
 
   const patched = installed(user);
+  const current = await installProjects(site, 'current', [quickStart, [...quickStart, 'core', 'kv', 'adapters']]);
+  // The next recipes do not load with this core.
+  appendFileSync(join(site.repository, 'packages/core/src/internal.ts'), 'export const next = 1;\n');
+  appendFileSync(
+    join(site.repository, 'packages/coordination/src/index.ts'),
+    "export { next } from '@raft/core/internal';\n",
+  );
   writeFileSync(join(site.repository, '.changeset/minor.md'), "---\n'@raft/core': minor\n---\n\nA feature.\n");
   const minor = await release(owner, site, '@raft');
   // The packages that use its internal exports follow the core. No store, transport or discovery does.
@@ -75,10 +87,13 @@ async function check(owner, site, log) {
     names.filter((name) => /storage|transport|discovery/.test(name)),
     [],
   );
-  // As the guide to upgrading says.
-  await user.run(
-    'npm uninstall @raft/node @raft/coordination && npm install --prefer-online @raft/node @raft/coordination',
+  deepStrictEqual(
+    minor.filter((one) => !one.endsWith('.0')),
+    [],
+    'a patch must not bring a new core',
   );
+  await checkUpdates(site, current, log);
+  await user.run('npm install --prefer-online @raft/node@latest @raft/coordination@latest');
   const updated = installed(user).filter((one) => !patched.includes(one));
   ok(
     updated.some((one) => one.startsWith('@raft/core@')),
@@ -120,17 +135,34 @@ async function startRegistry(owner, site) {
   return server;
 }
 
+/** The start of a command that has none of this machine's npm settings or logins. @param {Project} owner */
+function withoutSettings({ env, folder }) {
+  const settings = Object.keys(env).filter((name) => /^npm_config_/i.test(name));
+  const files = `npm_config_userconfig=${folder}/user.npmrc npm_config_globalconfig=${folder}/none`;
+  return `env ${settings.map((name) => `-u '${name}'`).join(' ')} ${files}`;
+}
+
+/** Publishes the packages of a built checkout, as its own scripts make them. @param {Project} owner @param {Site} site @param {string} checkout */
+async function publishCheckout(owner, { registry }, checkout) {
+  /** @type {typeof import('../../scripts/lib/publishing.mjs')} */
+  const { inPublishingOrder, stage } = await import(
+    pathToFileURL(join(checkout, 'tooling/scripts/lib/publishing.mjs')).href
+  );
+  for (const source of inPublishingOrder()) {
+    stage(source, join(owner.folder, 'staged', source.folder), '@raft');
+    await owner.run(`${withoutSettings(owner)} npm publish ./staged/${source.folder} --@raft:registry=${registry}`);
+  }
+}
+
 /**
- * Commits the copy and releases it, with none of this machine's npm settings or logins. Resolves with what was published.
+ * Commits the copy and releases it. Resolves with what was published.
  * @param {Project} owner
  * @param {Site} site
  * @param {string} scope
  */
 async function release(owner, { repository, registry }, scope) {
   await owner.run(`${commit} && npm run build`, repository);
-  const settings = Object.keys(owner.env).filter((name) => /^npm_config_/i.test(name));
-  const files = `npm_config_userconfig=${owner.folder}/user.npmrc npm_config_globalconfig=${owner.folder}/none`;
-  const command = `env ${settings.map((name) => `-u '${name}'`).join(' ')} ${files} npm run release -- --scope ${scope}`;
+  const command = `${withoutSettings(owner)} npm run release -- --scope ${scope}`;
   const target = /^registry: (.*)/m.exec(await owner.run(`${command} --dry-run`, repository))?.[1];
   if (target !== registry) throw new Error(`npm would publish to ${target}, not to ${registry}. Remove .npmrc.`);
   return [...((await owner.run(command, repository)).match(/(?<=^\+ )\S+/gm) ?? [])];

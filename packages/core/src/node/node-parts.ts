@@ -1,3 +1,4 @@
+import { checkPackageVersions } from '../util/package-versions.js';
 import { LiveOptions } from './config/live-options.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import { HealthMonitor } from './health/monitor.js';
@@ -14,6 +15,7 @@ export interface NodeParts<C = unknown, R = unknown, Q = unknown, A = unknown> {
 }
 
 export function makeParts<C, R, Q, A>(given: RaftNodeOptions<C, R, Q, A>): NodeParts<C, R, Q, A> {
+  checkPackageVersions();
   const live = new LiveOptions(given);
   const options = live.current;
   const { nodeId, clusterId, clock, logger, observers } = options;

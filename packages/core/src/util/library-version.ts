@@ -1,4 +1,5 @@
 import { RaftError } from '../contracts/errors.js';
+import { installedManifest } from './manifests.js';
 
 /** The major versions of an optional library that we support. */
 export interface Majors {
@@ -17,7 +18,7 @@ const warned = new Set<string>();
  * @throws {RaftError} `RAFT_INVALID_CONFIG`
  */
 export function checkLibrary(name: string, { from, to, refusedBelow = 0 }: Majors, importer: string): void {
-  const version = installedVersion(name, importer);
+  const version = installedManifest(name, importer)?.version;
   if (version === undefined) return;
   const major = Number.parseInt(version, 10);
   if (major >= from && major <= to) return;
@@ -30,16 +31,4 @@ export function checkLibrary(name: string, { from, to, refusedBelow = 0 }: Major
   if (warned.has(name)) return;
   warned.add(name);
   process.emitWarning(`@raft is not tested with ${name} ${version}. If it fails, run ${next}`, 'RaftVersionWarning');
-}
-
-/** Undefined if it cannot be told, as in a bundle. Reads the file, because a package need not export its manifest. */
-function installedVersion(name: string, importer: string): string | undefined {
-  const { existsSync, readFileSync } = process.getBuiltinModule('node:fs');
-  try {
-    const folders = process.getBuiltinModule('node:module').createRequire(importer).resolve.paths(name) ?? [];
-    const file = folders.map((folder) => `${folder}/${name}/package.json`).find((one) => existsSync(one));
-    return file && JSON.parse(readFileSync(file, 'utf8')).version;
-  } catch {
-    return undefined;
-  }
 }

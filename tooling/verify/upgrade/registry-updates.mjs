@@ -1,0 +1,88 @@
+/** Updates projects from a registry, as people and update bots do. */
+import { deepStrictEqual, match, ok } from 'node:assert/strict';
+import { cpSync, existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { Project } from '../install/project.mjs';
+import { linkDriver } from '../install/routes.mjs';
+import { thisNode } from '../install/site.mjs';
+
+/** @typedef {import('../install/site.mjs').OpenSite} Site */
+/** @typedef {{ manager: string, names: string[], project: Project }} Installed */
+
+const program = `import { queue, withLock } from '@raft/coordination';
+import { joinCluster } from '@raft/node';
+import { createRequire } from 'node:module';
+const cluster = await joinCluster({ dir: 'data' });
+await withLock(cluster.kv, 'a', () => queue(cluster.kv, 'q').push(1));
+await (await queue(cluster.kv, 'q').take()).ack();
+await cluster.stop();
+console.log('map', createRequire(import.meta.resolve('@raft/node'))('@raft/kv/package.json').version);
+`;
+
+/** @param {string} manager @param {string[]} names */
+function add(manager, names) {
+  const latest = names.map((name) => `@raft/${name}@latest`).join(' ');
+  return manager === 'npm' ? `npm install --prefer-online ${latest}` : `pnpm add --allow-build=protobufjs ${latest}`;
+}
+
+/** Resolves with the version of the map that the member has. @param {Project} project */
+async function start(project) {
+  if (thisNode.major === 20 && !existsSync(join(project.folder, 'node_modules/better-sqlite3'))) linkDriver(project);
+  return /^map (.*)/m.exec(await project.run('node main.mjs'))?.[1];
+}
+
+/**
+ * Projects with what the registry has now, with each package manager.
+ * @param {Site} site
+ * @param {string} label
+ * @param {string[][]} sets the packages that each names
+ * @returns {Promise<Installed[]>}
+ */
+export async function installProjects(site, label, sets) {
+  const projects = [];
+  for (const manager of ['npm', 'pnpm']) {
+    for (const names of sets) {
+      const project = new Project(site, `${label}-${manager}-${names.length}`, thisNode);
+      project.write('main.mjs', program);
+      // pnpm would wait a day before it takes a new version.
+      if (manager === 'pnpm') project.write('pnpm-workspace.yaml', 'minimumReleaseAge: 0\n');
+      await project.run(add(manager, names));
+      projects.push({ manager, names, project });
+    }
+  }
+  return projects;
+}
+
+/**
+ * After the next minor release: a plain update keeps the map, an update of all packages runs, and after an update of one the
+ * start names the others.
+ * @param {Site} site
+ * @param {Installed[]} projects
+ * @param {(line: string) => void} log
+ */
+export async function checkUpdates(site, projects, log) {
+  for (const { manager, names, project } of projects) {
+    const before = await start(project);
+    /** @param {string} command */
+    const updated = async (command) => {
+      const copy = new Project(site, `update-${crypto.randomUUID()}`, thisNode);
+      cpSync(project.folder, copy.folder, { recursive: true, verbatimSymlinks: true });
+      await copy.run(`rm -f node_modules/better-sqlite3 && ${command}`);
+      return copy;
+    };
+    deepStrictEqual(
+      await start(await updated(manager === 'npm' ? 'npm update --prefer-online' : 'pnpm update')),
+      before,
+    );
+    const after = await start(await updated(add(manager, names)));
+    ok(after !== before, `the map is still ${before}`);
+    for (const name of names.includes('core') ? ['core'] : names) {
+      const copy = await updated(add(manager, [name]));
+      const refusal = String(await start(copy).catch(String));
+      match(refusal, /is too old for @raft/);
+      await copy.run(add(manager, [...new Set(refusal.match(/[\w-]+(?=@latest)/g))]));
+      deepStrictEqual(await start(copy), after);
+    }
+    log(`${manager} updates a project with ${names.join(', ')} from the map ${before} to ${after}`);
+  }
+}
