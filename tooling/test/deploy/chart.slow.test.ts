@@ -70,6 +70,10 @@ describe.skipIf(missing !== undefined)('the Helm chart', () => {
     ['of chart 0.2.0, without its values', sized('512Mi'), {}, undefined],
     ['of chart 0.3.0', sized('1Gi', '1Gi'), sized('1Gi'), '1Gi'],
     ['of chart 0.3.0, with a larger request', sized('1Gi', '1Gi'), sized('4Gi'), '4Gi'],
+    ['of chart 0.3.0, in another unit', sized('1536Mi', '1536Mi'), sized('1.5Gi'), '1.5Gi'],
+    ['of chart 0.3.0, in bytes', sized('2G', '2G'), sized(2e9), 2e9],
+    ['whose request is lowered', sized('4Gi', '4Gi'), sized('512Mi'), undefined],
+    ['whose request is lowered by its unit', sized('4Gi', '4Gi'), sized('4G'), undefined],
     ['with a limit of their own', sized('1Gi', '1Gi'), sized('1Gi', '2Gi'), '2Gi'],
     ['that it cannot see', undefined, sized('512Mi'), undefined],
   ])('adds no memory limit, which would lower the quota, to pods %s', async (_, running, resources, limit) => {

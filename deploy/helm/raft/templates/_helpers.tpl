@@ -60,9 +60,16 @@ metadata:
 {{ $wanted }}
 {{- end }}
 
+{{/* A Kubernetes quantity, such as 512Mi, as a number. */}}
+{{- define "raft.quantity" -}}
+{{- $units := dict "" 1 "m" 1e-3 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 0x1p10 "Mi" 0x1p20 "Gi" 0x1p30 "Ti" 0x1p40 -}}
+{{- $unit := regexFind "[A-Za-z]+$" (toString .) -}}
+{{ mulf (trimSuffix $unit (toString .)) (get $units $unit) }}
+{{- end }}
+
 {{/*
-A member sizes its map by its memory limit, so an upgrade never adds one. Version 0.3.0 of the chart took the request as the
-limit, and pods that run that way keep it.
+A member sizes its map by its memory limit, so an upgrade never adds or lowers one. Version 0.3.0 of the chart took the request
+as the limit, and pods that run that way continue to, until the request is lowered.
 */}}
 {{- define "raft.resources" -}}
 {{- $resources := deepCopy (.Values.resources | default dict) -}}
@@ -70,7 +77,9 @@ limit, and pods that run that way keep it.
 {{- range lookup "apps/v1" "StatefulSet" .Release.Namespace .Release.Name | dig "spec" "template" "spec" "containers" list -}}
 {{- $limit := dig "resources" "limits" "memory" "" . -}}
 {{- if and $request $limit (eq .name "node") (eq $limit (dig "resources" "requests" "memory" "" .)) -}}
+{{- if ge (include "raft.quantity" $request | float64) (include "raft.quantity" $limit | float64) -}}
 {{- $resources = merge $resources (dict "limits" (dict "memory" $request)) -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 {{ toJson $resources }}
