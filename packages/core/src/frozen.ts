@@ -18,7 +18,6 @@ export { applyOneByOne, type CommandBatch } from './node/writes/command-batch.js
 export { clusterUuidOfBackup } from './offline/backup-format.js';
 export { isGeneratedId, openingNumbers } from './sessions/session-table.js';
 export { Backoff } from './util/backoff.js';
-export { boundedLogger } from './util/bounded-logger.js';
 export { type ByteAccount, ByteBudget, type ByteLimits, heapSizeOf } from './util/byte-budget.js';
 export { callRules } from './util/call-rules.js';
 export { heapBytes } from './util/heap-limit.js';

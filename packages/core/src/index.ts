@@ -161,7 +161,6 @@ export {
   ByteBudget,
   type ByteLimits,
   birthOf,
-  boundedLogger,
   type ClockContext,
   callRules,
   clusterUuidOfBackup,
@@ -204,4 +203,5 @@ export type { ReadStoredLogOptions, StoredEntry, StoredNode } from './offline/in
 export type { RecoverOptions, RecoveryReport } from './offline/recover.js';
 export type { BackupInfo, RestoreOptions, RestoreResult } from './offline/restore.js';
 export { diskSpaceAt } from './storage/disk-space.js';
+export { boundedLogger } from './util/bounded-logger.js';
 export { systemClock, systemRandom } from './util/system-clock.js';

@@ -19,6 +19,8 @@ export interface DiscoveryDescription {
   readonly where: string;
   /** What to check: `check the service name`. */
   readonly advice: string;
+  /** How to remove the entry of a node that is gone: `delete its file`. */
+  readonly removal?: string;
   /** Why the registry has nodes that are not listed, with the next step. While it is set, no cluster is bootstrapped. */
   readonly incomplete?: string;
 }
@@ -43,21 +45,40 @@ export type DiscoveryChange =
 /**
  * Finds the addresses of nodes. It never decides membership: only the replicated configuration does. An unavailable
  * registry is reported with `RAFT_DISCOVERY_UNAVAILABLE` and retried with backoff; the cluster is not affected.
+ *
+ * `discoveryConformance` of `@raft/testing/discovery` checks the rules below. If the registry is maintained externally,
+ * like a DNS zone, `register` only tells the instance which entry is its own, and nothing is written or removed.
  */
 export interface Discovery {
+  /** Called before any other method but `stop`. Several instances can use one registry, also in one process. */
   start(): Promise<void>;
+  /**
+   * Unregisters, and ends every watch. A second call does nothing. Afterwards, `register` and `getNodes` reject with an
+   * error whose `code` is `RAFT_DISCOVERY_UNAVAILABLE`.
+   */
   stop(): Promise<void>;
-  /** Registers this node, and keeps the registration alive until `unregister` or `stop`. */
+  /**
+   * Registers this node, and keeps the registration alive until `unregister` or `stop`. It replaces an earlier
+   * registration of the id, by this instance or another. Once it resolves, `getNodes` of other instances has the node.
+   */
   register(self: DiscoveredNode): Promise<void>;
+  /** Once it resolves, `getNodes` of other instances lacks the node. Without a registration, it does nothing. */
   unregister(): Promise<void>;
   /**
-   * The registered nodes, healthy or not, except this instance's own registration. Another process registered under the
-   * same id is included.
+   * The registered nodes, healthy or not, except this instance's own registration; `[]` for an empty registry. Another
+   * process registered under the same id is included.
+   *
+   * Each id appears once, in any order, even if two share an address. A healthy node is a plain object with exactly the
+   * fields that were registered: none is added, not even as `undefined` or as empty `metadata`. A registry that cannot
+   * store `metadata` omits it.
    */
   getNodes(): Promise<DiscoveredNode[]>;
   /**
-   * Yields changes as they happen, starting with an `added` for every registered node. Ends on `stop` or when `signal`
-   * aborts.
+   * Yields the changes of what `getNodes` returns, in order, starting with an `added` for every node in it. A changed
+   * registration is an `updated` with the new fields, and one that is gone is a `removed`.
+   *
+   * A watch ends without an error on `stop` or when `signal` aborts, even while it waits for a change. Several can run
+   * at once, and a signal ends only its own. As with an async generator, a second iterator continues the same watch.
    */
   watch(options?: { readonly signal?: AbortSignal }): AsyncIterable<DiscoveryChange>;
   /** As of the latest response of the registry. */

@@ -1,6 +1,5 @@
 /**
- * What the discovery packages share. For another registry, implement `Discovery` of `@raft/core`.
- * @internal
+ * The kit for a discovery backend: implement `RegistryBackend`, and pass it to `registryDiscovery`.
  * @module
  */
 

@@ -14,6 +14,7 @@ import { unlessAborted } from './unless-aborted.js';
 /** The registered nodes at a position in the registry's history. Of several entries with one id, the last counts. */
 export interface RegistryView {
   readonly nodes: readonly DiscoveredNode[];
+  /** Passed to the next `view` of a watch as `after`. A backend that polls can use any constant. */
   readonly position: string;
   /** What to check if nodes are missing from this view: `the name does not exist: check its spelling`. */
   readonly advice?: string;
@@ -42,11 +43,14 @@ export interface RegistryBackend {
   };
 }
 
+/** How `registryDiscovery` names the registry and times its calls. */
 export interface RegistryOptions {
   /** For messages: `Consul at 127.0.0.1:8500`. */
   readonly name: string;
   /** Completes "found 1 of 3 nodes in …". Default: `name`. */
   readonly where?: string;
+  /** See `DiscoveryDescription.removal`. */
+  readonly removal?: string;
   /** How long a call may take. Default 10,000. */
   readonly timeoutMs?: number;
   /** Extra time allowed for a long poll. Default 30,000. */
@@ -61,7 +65,7 @@ export interface RegistryOptions {
 const firstPauseMs = 200;
 const lastPauseMs = 10_000;
 
-/** Implements `Discovery` on top of a registry backend. */
+/** Implements `Discovery` on top of a registry backend. It adds timeouts and retries, and turns views into changes. */
 export function registryDiscovery(backend: RegistryBackend, options: RegistryOptions): Discovery {
   return new RegistryDiscovery(backend, options);
 }
@@ -89,9 +93,14 @@ class RegistryDiscovery implements Discovery {
   }
 
   describe(): DiscoveryDescription {
-    const { name, where = name } = this.#options;
+    const { name, where = name, removal } = this.#options;
     const advice = this.#advice ?? 'check that the other nodes are running and use the same registry';
-    return { where, advice, ...(this.#incomplete !== undefined && { incomplete: this.#incomplete }) };
+    return {
+      where,
+      advice,
+      ...(removal !== undefined && { removal }),
+      ...(this.#incomplete !== undefined && { incomplete: this.#incomplete }),
+    };
   }
 
   /** Checks that the registry responds. */
@@ -243,6 +252,7 @@ function* changesTo(
 
 /** Resolves after the delay, or as soon as `signal` aborts. For backends that wait between polls. */
 export function pause(delayMs: number, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return Promise.resolve();
   return new Promise((resolve) => {
     const done = (): void => {
       clearTimeout(timer);

@@ -42,7 +42,6 @@ type Budgets = Readonly<Record<'info' | 'warn' | 'error', Budget>>;
  * A logger that cannot harm the node: what `logger` throws is ignored, and from `info` up it gets a bounded number of lines,
  * whatever others send to the node (in 10 s and on each level, 20 with one message and 200 in all). The
  * next line after a flood has `droppedLines`.
- * @internal
  */
 export function boundedLogger(logger: Logger, clock: Pick<Clock, 'now'> = systemClock): Logger {
   if (logger === silentLogger) return logger;

@@ -2,6 +2,7 @@ import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, type TLSSocket, type Server as TlsServer } from 'node:tls';
 import { RaftError, type Timer, type TransportContext } from '@raft/core';
 import { hostAndPort } from './address.js';
+import { LogThrottle } from './log-throttle.js';
 import { OpenSockets } from './open-sockets.js';
 import type { TransportSettings } from './options.js';
 import { acceptorContextOptions, onCredentialsChange, serverOptions } from './tls.js';
@@ -32,6 +33,7 @@ export class Entrance {
   private readonly sockets = new OpenSockets();
   private readonly server: Server;
   private readonly stopListening: () => void;
+  private readonly throttle: LogThrottle;
   private crowded = false;
   private watch: Timer | undefined;
 
@@ -46,6 +48,7 @@ export class Entrance {
     onSocket: (socket: Socket) => void,
     private readonly options: EntranceOptions = {},
   ) {
+    this.throttle = new LogThrottle(context.clock, context.logger);
     const { tls, connectionTimeoutMs } = settings;
     // Small frames must not wait for the acknowledgement of earlier ones.
     const noDelay = true;
@@ -151,7 +154,9 @@ export class Entrance {
     const raw = (socket as { readonly _parent?: Socket | null })._parent;
     // The health check of a load balancer connects, and closes or resets the connection without sending anything.
     const isProbe = error.code === 'ECONNRESET' && raw?.bytesRead === 0;
-    if (!isProbe) this.log('warn', `a connection was rejected: TLS: ${String(reason)}`, remoteOf(raw ?? socket));
+    const message = `a connection was rejected: TLS: ${String(reason)}`;
+    const from = raw ?? socket;
+    if (!isProbe) this.throttle.log('warn', `${from.remoteAddress} ${message}`, { remote: remoteOf(from) }, message);
     socket.destroy();
   }
 

@@ -67,10 +67,9 @@ export class Inbound implements ConnectionEvents {
     if (this.sender === undefined) this.connection.end();
     else this.connection.destroy();
     const message = `a connection was rejected: ${reason}`;
-    const peer = this.sender?.id;
-    // Throttled: a peer resends a rejected message on every new connection.
-    if (peer === undefined) this.log('warn', message);
-    else this.environment.throttle.log('warn', `${peer} ${reason.replace(/\d+/g, '')}`, this.fields, message);
+    const source = this.sender?.id ?? this.connection.remoteAddress;
+    // Throttled: a peer repeats a rejected handshake or message on every new connection.
+    this.environment.throttle.log('warn', `${source} ${reason.replace(/\d+/g, '')}`, this.fields, message);
   }
 
   /** A newer connection replaced this one. Keeps reading as long as data arrives. */
@@ -216,7 +215,7 @@ export class Inbound implements ConnectionEvents {
     return true;
   }
 
-  private log(level: 'debug' | 'info' | 'warn', message: string): void {
+  private log(level: 'debug' | 'info', message: string): void {
     this.environment.context.logger[level](this.fields, message);
   }
 

@@ -5,6 +5,7 @@ import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Probes } from '../identity/probes.js';
 import { isSamePlace } from './discovered-peers.js';
+import { removalAdvice } from './search.js';
 
 export interface PeerAgreementParts extends NodeContext {
   readonly probes: Pick<Probes, 'of'>;
@@ -54,8 +55,21 @@ export class PeerAgreement {
     const listed = new Map([...discovered(), ...options.peers].map((peer) => [peer.id, peer]));
     const ids = new Set([...listed.keys(), ...replica.configuration.members.map(({ id }) => id)]);
     return [...ids].flatMap(
-      (id) => this.ofOtherCluster(id) ?? (replica.hasCluster ? this.ofMembership(id) : null) ?? [],
+      (id) =>
+        this.ofLeftover(id) ?? this.ofOtherCluster(id) ?? (replica.hasCluster ? this.ofMembership(id) : null) ?? [],
     );
+  }
+
+  /** Registries outlive machines, and addresses are reused. An entry without a node does not affect the cluster. */
+  private ofLeftover(peer: string): ClusterWarning | null {
+    const { replica, options, probes } = this.parts;
+    const isExpected = [...replica.configuration.members, ...options.peers].some(({ id }) => id === peer);
+    const { hasResponded, loss } = probes.of(peer);
+    if (!replica.hasCluster || isExpected || hasResponded) return null;
+    const state = otherClusterId.test(loss ?? '') ? 'has a different cluster id' : 'does not respond';
+    const message = `${peer} is listed in the registry, but is not a member and ${state}`;
+    const nextStep = `unless it is meant to join, ${removalAdvice(options.discovery, 'it')}`;
+    return { kind: 'notMember', peer, level: 'notice', message, nextStep };
   }
 
   private ofOtherCluster(peer: string): ClusterWarning | null {

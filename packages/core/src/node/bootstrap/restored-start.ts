@@ -5,6 +5,7 @@ import { sourceOf } from '../../log/origin.js';
 import { isAfter } from '../../log/terms.js';
 import type { PeerReport, Probes } from '../identity/probes.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { removalAdvice } from './search.js';
 
 export interface RestoredStartParts extends ContextWith<'driver'> {
   readonly probes: Pick<Probes, 'of'>;
@@ -136,7 +137,11 @@ export class RestoredStart {
       (id) => id < replica.id && (same.includes(id) || !(probes.of(id).hasResponded || this.isChosen)),
     );
     if (first === undefined) return null;
-    const next = `start ${first}; or, to continue from this node alone, run addNode() here for the other members`;
+    const { peers: configured, discovery } = this.parts.options;
+    const orRemove = configured.some(({ id }) => id === first)
+      ? ''
+      : `; if it is gone for good, ${removalAdvice(discovery, 'it')}`;
+    const next = `start ${first}${orRemove}; or, to continue from this node alone, run addNode() here for the other members`;
     return {
       reason: `is waiting for ${first}, which starts the cluster if it was restored too: ${next}`,
       isConflict: false,

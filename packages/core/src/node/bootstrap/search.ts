@@ -1,4 +1,4 @@
-import type { DiscoveryDescription } from '../../contracts/discovery.js';
+import type { Discovery, DiscoveryDescription } from '../../contracts/discovery.js';
 import { isLoopback, isRemote } from '../../util/loopback.js';
 import type { NodeContext } from '../context/context.js';
 import type { Place } from '../identity/probes.js';
@@ -17,6 +17,13 @@ const undescribed: DiscoveryDescription = {
   where: 'the registry',
   advice: 'check that the other nodes are running and registered',
 };
+
+/** The next step for the entries of nodes that are gone. */
+export function removalAdvice(discovery: Discovery | undefined, what: 'it' | 'them'): string {
+  const described = discovery?.describe?.();
+  const details = described?.removal ?? described?.where;
+  return `remove ${what} from the registry${details === undefined ? '' : ` (${details})`}`;
+}
 
 /** Explains and logs why a node with a registry has no cluster yet. */
 export class Search {

@@ -4,6 +4,7 @@ import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
 import type { RaftError } from '../../contracts/errors.js';
 import { recoverAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
+import { removalAdvice } from '../bootstrap/search.js';
 import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../loop/failure-detector.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -49,6 +50,9 @@ export function why({ nodeId, state, failure, replay, runtime }: WhyParts): stri
   ].join(' ');
 }
 
+const usesRegistry = ({ options }: RunningParts): boolean =>
+  options.discovery !== undefined && options.peers.length === 0;
+
 /** The ids with the addresses that are dialled. */
 function located({ bootstrapper }: RunningParts, ids: readonly string[], separator: string): string {
   return ids
@@ -69,7 +73,7 @@ function missingQuorum(running: RunningParts): string | null {
   const lack = quorumLack(replica.configuration, isThere);
   if (lack === null) return null;
   const reached = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
-  const moved = 'if their addresses changed, correct peers and restart';
+  const moved = `if their addresses changed, correct ${usesRegistry(running) ? 'the registry' : 'peers and restart'}`;
   return `${reached}: bring back ${located(running, lack.missing, ' or ')}, or the network to them; ${moved}; ${recoverAdvice}`;
 }
 
@@ -99,20 +103,21 @@ const notFormed: Explanation = (running) => {
     const wiped = `if it is a member that has lost its data, run replaceNode('${replica.id}') instead; without a quorum there, see why() on ${existing}`;
     return `belongs to no cluster yet, but found an existing cluster on ${existing}: ${add} on one of its members; ${wiped}`;
   }
+  const remedy = usesRegistry(running)
+    ? `if they are gone for good, ${removalAdvice(running.options.discovery, 'them')}`
+    : 'correct peers';
   if (missing.length === 0 && uncleared.length > 0) {
-    const next = 'start them, or remove them from the registry';
-    return `cannot bootstrap a cluster, because ${located(running, uncleared, ', ')} may already belong to one and must respond first: ${next}`;
+    return `cannot bootstrap a cluster, because ${located(running, uncleared, ', ')} may already belong to one and must respond first: start them, or ${remedy}`;
   }
   if (missing.length === 0) {
     return 'is bootstrapping the cluster with the other initial members; if this persists, check that all can reach each other and list the same peers';
   }
   const names = located(running, missing, ', ');
   if (formation.isBound) {
-    const next =
-      'start them, or correct their addresses in peers; if their data are lost, move the data directories of all waiting nodes aside';
+    const next = `start them, or correct their addresses in ${usesRegistry(running) ? 'the registry' : 'peers'}; if their data are lost, move the data directories of all waiting nodes aside`;
     return `has agreed to bootstrap a cluster with ${names}, but cannot reach them: ${next}`;
   }
-  return `is waiting for all initial members to start, and cannot reach ${names}: start them, or correct peers`;
+  return `is waiting for all initial members to start, and cannot reach ${names}: start them, or ${remedy}`;
 };
 
 const diskLow: Explanation = ({ disk }) => disk.why;
