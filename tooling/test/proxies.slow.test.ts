@@ -25,7 +25,11 @@ async function rejecting() {
 async function callAll(names: readonly string[], more: Record<string, string> = {}) {
   const [target, proxy] = [await rejecting(), await rejecting()];
   const env = { ...Object.fromEntries(names.map((name) => [name, `http://127.0.0.1:${proxy.port}`])), ...more };
-  const { stdout } = await promisify(execFile)(process.execPath, [fixture, String(target.port), newFolder()], { env });
+  const { stdout } = await promisify(execFile)(
+    process.execPath,
+    [fixture, `http://127.0.0.1:${target.port}`, newFolder()],
+    { env },
+  );
   const errors = Object.entries<string>(JSON.parse(stdout));
   const naming = errors.filter(([, message]) => message.includes(`the proxy 127.0.0.1:${proxy.port}`));
   return { target, proxy, errors, naming };

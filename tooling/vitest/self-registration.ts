@@ -1,6 +1,7 @@
-import type { Discovery } from '@raft/core';
-import { expect, it } from 'vitest';
+import type { Discovery, Logger } from '@raft/core';
+import { expect, it, onTestFinished } from 'vitest';
 import type { Service } from '../services/index.mjs';
+import { idleWatchTest } from './idle-watch.ts';
 import { outageGoesUnnoticed } from './registry-outage.ts';
 import { watchLatency } from './watch-latency.ts';
 
@@ -10,7 +11,7 @@ interface Registry {
   /** The TTL of a registration. */
   readonly ttlMs: number;
   /** An empty part of the registry, and a factory of discoveries for it. */
-  setup(): { create(): Discovery };
+  setup(options?: { readonly logger: Logger; readonly ttlMs: number }): { create(): Discovery };
 }
 
 const self = { id: 'a', address: '127.0.0.1', port: 7_000 };
@@ -29,6 +30,16 @@ export function selfRegistrationTests({ name, service, ttlMs, setup }: Registry)
     const register = () => a.register(self).then(() => undefined);
     expect(await watchLatency(name, b, register)).toBeLessThan(2_000);
     await Promise.all([a.stop(), b.stop()]);
+  });
+
+  idleWatchTest(async (logger) => {
+    // The spell outlasts the TTL, so the registration must be renewed too.
+    const { create } = setup({ logger, ttlMs: 30_000 });
+    const registered = create();
+    onTestFinished(() => registered.stop());
+    await registered.start();
+    await registered.register(self);
+    return { watcher: create(), leave: () => registered.unregister() };
   });
 
   it('a cluster keeps working while the registry is down, and registers again when it is back', async () => {

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
-import type { Socket } from 'node:net';
+import { isIP, type Socket } from 'node:net';
+import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { RaftError, type RaftErrorJson } from '@raft/core';
 import { agentFor, proxyFor } from '@raft/core/extensions';
 import { clientProtocol } from '@raft/wire/client';
@@ -40,7 +41,7 @@ export function dial(url: string, settings: Settings, events: WireEvents): Wire 
 
 function handshake(url: string, { tls = {}, token, codec }: Settings): WebSocket {
   const { ca, cert, key, ...others } = 'current' in tls ? tls.current : tls;
-  const servername = 'servername' in others ? { servername: others.servername } : {};
+  const servername = 'servername' in others ? expecting(others.servername) : {};
   return new WebSocket(`${url}/client${codec?.encodesAnyValue === true ? '?results=codec' : ''}`, clientProtocol, {
     ...(url.startsWith('https:') && { ca, cert, key, ...servername }),
     headers: { ...authorizationOf(typeof token === 'function' ? token() : token) },
@@ -50,6 +51,12 @@ function handshake(url: string, { tls = {}, token, codec }: Settings): WebSocket
     maxPayload: 0,
     finishRequest: (request) => void request.on('socket', (socket) => socket.unref()).end(),
   });
+}
+
+/** TLS options that check the certificate for this name. Node 26 does not send an IP address as the server name. */
+function expecting(servername: string | undefined): object {
+  if (servername === undefined || isIP(servername) === 0) return { servername };
+  return { checkServerIdentity: (_host: string, cert: PeerCertificate) => checkServerIdentity(servername, cert) };
 }
 
 /** The error for an HTTP response in place of the upgrade. */

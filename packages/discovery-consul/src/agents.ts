@@ -91,7 +91,9 @@ function clientFor(url: string, { token, datacenter, ca, cert, key }: AgentOptio
   const { hostname, port, protocol } = new URL(url);
   const secure = protocol === 'https:';
   const defaults = { ...(token !== undefined && { token }), ...(datacenter !== undefined && { dc: datacenter }) };
-  // An idle connection is closed after `timeout`, as by Node's default agent.
-  const agent = agentFor(url, { keepAlive: true, ...(secure ? { ca, cert, key } : { timeout: 5_000 }) });
+  // The library would look up an IPv6 address with its brackets. The agent's `host` takes precedence.
+  const host = hostname.replace(/^\[|\]$/g, '');
+  // The sockets have no `timeout`: it would also end a blocking query, which is silent while nothing changes.
+  const agent = agentFor(url, { host, keepAlive: true, ...(secure && { ca, cert, key }) });
   return new Consul({ host: hostname, port: Number(port || (secure ? 443 : 80)), secure, defaults, agent });
 }

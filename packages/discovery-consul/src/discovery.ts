@@ -41,8 +41,17 @@ export function consulDiscovery(options: ConsulDiscoveryOptions = {}): Discovery
   const urls = [url].flat();
   const name = `Consul at ${urls.map((one) => new URL(one).host).join(', ')}${viaProxy(...urls)}`;
   const where = `the service '${serviceName}' of ${name}`;
+  const removal =
+    `run \`consul services deregister -id ${serviceName}-NODE\` on the node's machine, ` +
+    'or `consul force-leave -prune MACHINE` if its agent is gone too';
   const backend = new ConsulBackend(urls, options);
-  return registryDiscovery(backend, { ...options, name, where, refreshIntervalMs: withJitter(refreshIntervalMs) });
+  return registryDiscovery(backend, {
+    ...options,
+    name,
+    where,
+    removal,
+    refreshIntervalMs: withJitter(refreshIntervalMs),
+  });
 }
 
 /** Consul adds up to a sixteenth to the wait of a blocking query. */

@@ -5,7 +5,7 @@ import type { Discovery } from '@raft/core';
 import { discoveryConformance } from '@raft/testing/discovery';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { runProgram, type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
 import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
 import { type ConsulDiscoveryOptions, consulDiscovery } from '../src/index.js';
 
@@ -34,9 +34,9 @@ describe.skipIf(missing !== undefined)('with a real Consul', () => {
   }, 120_000);
   afterAll(() => consul.stop());
 
-  const setup = () => {
+  const setup = (options = {}) => {
     const serviceName = `raft-${randomUUID()}`;
-    return { create: () => consulDiscovery({ url: consul.url, serviceName, ttlMs }) };
+    return { create: () => consulDiscovery({ url: consul.url, serviceName, ttlMs, ...options }) };
   };
   discoveryConformance({ name: 'Consul', setup }, { describe, it });
 
@@ -56,6 +56,34 @@ describe.skipIf(missing !== undefined)('with a real Consul', () => {
     },
     60_000,
   );
+
+  it('the commands in its description remove a crashed node, and one whose agent is gone too', async () => {
+    const discovery = await started({ url: consul.url, serviceName: 'left' });
+    const put = (path: string, body: object) =>
+      fetch(`${consul.url}/v1/${path}`, { method: 'PUT', body: JSON.stringify(body) });
+    await put('agent/service/register', {
+      ID: 'left-crashed',
+      Name: 'left',
+      Port: 7_001,
+      Meta: { 'node-id': 'crashed' },
+    });
+    const args = () => [
+      '-server=false',
+      '-bootstrap-expect=0',
+      '-node=lost',
+      `-retry-join=127.0.0.1:${consul.ports[2]}`,
+    ];
+    await using lost = await startService('consul', { args });
+    await (await started({ url: lost.url, serviceName: 'left' })).register(self);
+    const listed = () => expect.poll(() => discovery.getNodes(), { timeout: 60_000 });
+    await listed().toHaveLength(2);
+    await lost.kill();
+    await listed().toContainEqual({ ...self, isSuspected: true });
+    const removal = discovery.describe!().removal!.replace('NODE', 'crashed').replace('MACHINE', 'lost');
+    for (const [, line] of removal.matchAll(/`consul (.*?)`/g))
+      await runProgram('consul', line!.replace(' -', ` -http-addr=${consul.url} -`).split(' '));
+    await listed().toEqual([]);
+  }, 240_000);
 
   it('the next agent is used when one refuses connections or is silent', async () => {
     const serviceName = `raft-${randomUUID()}`;

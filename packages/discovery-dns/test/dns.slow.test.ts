@@ -5,6 +5,7 @@ import type { DiscoveredNode, DiscoveryChange } from '@raft/core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { type Service, serveRecords, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { idleWatchTest } from '../../../tooling/vitest/idle-watch.ts';
 import { clusterPorts, outageGoesUnnoticed } from '../../../tooling/vitest/registry-outage.ts';
 import { watchLatency } from '../../../tooling/vitest/watch-latency.ts';
 import { type DnsDiscoveryOptions, dnsDiscovery } from '../src/index.js';
@@ -53,6 +54,11 @@ describe.skipIf(missing !== undefined)('with a real DNS server', () => {
   });
 
   const one = ['_raft._tcp SRV 0 0 7001 node-1', 'node-1 A 127.0.0.1'];
+
+  idleWatchTest(async (logger) => {
+    await serveRecords(dns, one);
+    return { watcher: dnsDiscovery({ name, servers: [dns.url], logger }), leave: () => serveRecords(dns, []) };
+  });
 
   it('a name may end with a dot, or be completed by the search list', async () => {
     await serveRecords(dns, [...one, '_raft._tcp.raft.test.sub SRV 0 0 7002 node-1']);

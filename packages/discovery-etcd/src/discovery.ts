@@ -36,10 +36,11 @@ export function etcdDiscovery(options: EtcdDiscoveryOptions = {}): Discovery {
   const { endpoints = ['http://127.0.0.1:2379'] } = options;
   const name = `etcd at ${endpoints.join(', ')}${viaProxy(...endpoints.map(etcdUrl))}`;
   const where = `the prefix ${options.prefix ?? defaultPrefix} of ${name}`;
-  return registryDiscovery(new EtcdBackend(endpoints, options), { ...options, name, where });
+  return registryDiscovery(new EtcdBackend(endpoints, options), { ...options, name, where, removal });
 }
 
 const defaultPrefix = '/raft/default/';
+const removal = 'a key in etcd expires with its lease, or at once with `etcdctl del`';
 const advice = 'check that the other nodes are running, and use the same prefix and etcd cluster';
 
 /** The errors after which etcd's own client authenticates again. The library does so only for an invalid token. */

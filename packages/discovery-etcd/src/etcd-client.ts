@@ -1,9 +1,14 @@
-/** Makes clients of the `etcd3` library follow `proxyFor`. Its gRPC library would read proxy variables by its own rules. */
+/**
+ * Makes clients of the `etcd3` library follow `proxyFor`, and reach an IP address over TLS. Its gRPC library would read
+ * proxy variables by its own rules.
+ */
 import { proxyFor } from '@raft/core/extensions';
+import { type Certificates, type PooledHost, verifyByAddress } from './tls-by-address.js';
 
 interface Options {
   readonly hosts: string | string[];
   readonly grpcOptions?: object;
+  readonly credentials?: Certificates;
 }
 
 interface Client {
@@ -18,13 +23,17 @@ export function etcdClient<O extends Options, C extends Client>(
   importer: string,
 ): C {
   const options = { ...given, grpcOptions: { ...given.grpcOptions, ...routing([given.hosts].flat(), importer) } };
-  const client = new Etcd3(options);
+  const create = (own: O): C => {
+    const created = new Etcd3(own);
+    for (const host of poolOf(created).hosts) verifyByAddress(host, own.credentials);
+    return created;
+  };
+  const client = create(options);
   // The library authenticates on a channel without `grpcOptions`, and has no option for that.
-  const { authenticator } = Reflect.get(client, 'pool') as { readonly authenticator: object };
-  Object.assign(authenticator, {
+  Object.assign(poolOf(client).authenticator, {
     async getCredentialsFromHost(address: string, name: string, password: string, call: never): Promise<string> {
       const hosts = [given.hosts].flat().find((host) => addressOf(host) === address);
-      const anonymous = new Etcd3({ ...options, hosts, auth: undefined });
+      const anonymous = create({ ...options, hosts, auth: undefined });
       try {
         return (await anonymous.auth.authenticate({ name, password }, call)).token;
       } finally {
@@ -34,6 +43,9 @@ export function etcdClient<O extends Options, C extends Client>(
   });
   return client;
 }
+
+const poolOf = (client: Client): { readonly authenticator: object; readonly hosts: readonly PooledHost[] } =>
+  Reflect.get(client, 'pool');
 
 const addressOf = (host: string): string => host.replace(/^https?:\/\//, '');
 

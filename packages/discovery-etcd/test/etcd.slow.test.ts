@@ -17,9 +17,9 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
   }, 120_000);
   afterAll(() => etcd.stop());
 
-  const setup = () => {
+  const setup = (options = {}) => {
     const prefix = `/raft/${randomUUID()}/`;
-    return { create: () => etcdDiscovery({ endpoints: [etcd.url], prefix, ttlMs }) };
+    return { create: () => etcdDiscovery({ endpoints: [etcd.url], prefix, ttlMs, ...options }) };
   };
   discoveryConformance({ name: 'etcd', setup }, { describe, it });
 

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import type { Discovery, DiscoveryChange } from '@raft/core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type Kubernetes, startKubernetes, whyNoKubernetes } from '../../../tooling/services/kubernetes.mjs';
+import { idleWatchTest } from '../../../tooling/vitest/idle-watch.ts';
 import { watchLatency } from '../../../tooling/vitest/watch-latency.ts';
 import { type K8sDiscoveryOptions, k8sDiscovery } from '../src/index.js';
 
@@ -61,6 +62,11 @@ describe.skipIf(missing !== undefined)('with a real API server', () => {
     expect(await next()).toMatchObject({ type: 'removed', node: { id: 'raft-0' } });
     await discovery.stop();
     expect(await next()).toBe(undefined);
+  });
+
+  idleWatchTest(async (logger) => {
+    await api.serve('calm', [{ name: 'calm-0', ip: '10.0.0.1' }]);
+    return { watcher: k8sDiscovery({ kubeconfig, serviceName: 'calm', logger }), leave: () => api.serve('calm', []) };
   });
 
   it('a watch reports a new pod long before the next refresh', async () => {
