@@ -7,8 +7,8 @@
  * gracefully, and it also stops when its parent process ends.
  */
 
-import { messageOf, type NodeProgram, runNodeProcess } from '@raft/cli/launcher';
-import { boundedLogger } from '@raft/core';
+import { type NodeProgram, runNodeProcess } from '@raft/cli';
+import { boundedLogger, RaftError } from '@raft/core';
 import { httpConfigOf, urlOf } from './config.js';
 import { createApp } from './http/app.js';
 import { authentication } from './http/authentication.js';
@@ -72,5 +72,5 @@ function describeListenError(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException;
   if (code === 'EADDRINUSE') return 'the port is in use by another process';
   if (code === 'EACCES') return 'this user may not use the port';
-  return messageOf(error);
+  return RaftError.from(error).message;
 }

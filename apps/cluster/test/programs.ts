@@ -17,8 +17,8 @@ function programPath(name: string): string {
 
 const running = new Set<Program>();
 
-export function run(name: string, args: readonly string[]): Program {
-  return launch(process.execPath, [programPath(name), ...args]);
+export function run(name: string, args: readonly string[], env?: NodeJS.ProcessEnv): Program {
+  return launch(process.execPath, [programPath(name), ...args], env);
 }
 
 /** As npm runs a script: a shell in between, which a signal ends without passing it on. */

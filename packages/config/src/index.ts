@@ -18,7 +18,7 @@ export type { StorageConfig } from './groups/storage.js';
 export type { TransportConfig } from './groups/transport.js';
 export { configJsonSchema, type JsonSchema } from './json-schema.js';
 export { type ConfigSource, type LoadedConfig, type LoadOptions, loadConfig } from './load.js';
-export type { ReloadResult } from './node/companion.js';
+export type { Admission, ReloadResult } from './node/companion.js';
 export { ConfiguredNode } from './node/configured-node.js';
 export { type CreateNodeOptions, createNode } from './node/create-node.js';
 export { type ConfiguredStorage, type CreateStorageOptions, createStorage } from './node/create-storage.js';

@@ -1,3 +1,4 @@
+export { createGuardedNode, type GuardedNode } from './guarded-node.js';
 export { type JoinedCluster, type JoinedStateMachine, joinCluster } from './join.js';
 export type { JoinAsClient, JoinAsMember, JoinOptions, WithStateMachine } from './join-options.js';
 export type { MachineNode, WithMachines } from './machines/client.js';

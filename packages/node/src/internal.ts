@@ -1,5 +1,5 @@
 /**
- * What the CLI and the example application need of this package beyond its public API.
+ * What the CLI needs of this package beyond its public API.
  * @internal
  * @module
  */

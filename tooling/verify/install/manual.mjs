@@ -15,10 +15,10 @@ export function printedLines(name, pageName = 'install.md', mark = 'install') {
   return lines;
 }
 
-/** The program of docs/guides/embedding.md. */
+/** The program of docs/guides/composing.md. */
 export function gettingStartedProgram() {
-  const program = /```ts\n(\/\/ node\.mts.*?)```/s.exec(page('embedding.md'))?.[1];
-  if (program === undefined) throw new Error('docs/guides/embedding.md has no block that begins with "// node.mts"');
+  const program = /```ts\n(\/\/ node\.mts.*?)```/s.exec(page('composing.md'))?.[1];
+  if (program === undefined) throw new Error('docs/guides/composing.md has no block that begins with "// node.mts"');
   return program;
 }
 

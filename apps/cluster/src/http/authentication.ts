@@ -1,4 +1,4 @@
-import type { ConfiguredNode } from '@raft/config';
+import type { Admission } from '@raft/config';
 import { KvClient, type KvNode } from '@raft/kv';
 import { type Response, Router } from 'express';
 
@@ -6,7 +6,7 @@ import { type Response, Router } from 'express';
 const keyRoutes = ['/kv', '/watch', '/leases'];
 
 /** Requires the credentials of the admin API for every route but `/healthz`, and gives the request a client with their permissions. */
-export function authentication({ admit }: NonNullable<ConfiguredNode['admission']>): Router {
+export function authentication({ admit }: Admission): Router {
   return Router().use(async (request, response, next) => {
     const { method, path } = request;
     if (path === '/healthz') return next();

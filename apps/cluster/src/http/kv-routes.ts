@@ -1,4 +1,3 @@
-import { isObject } from '@raft/cli/launcher';
 import type { CallOptions, ReadOptions } from '@raft/core';
 import type { JsonValue, KvClient, KvExpectation, KvRange, KvSetOptions, KvWritten } from '@raft/kv';
 import { type Request, type Response, Router } from 'express';
@@ -136,7 +135,7 @@ function rowsOf(body: unknown): readonly Row[] {
   if (body.length > maxBulkRows) {
     throw new HttpProblem('BAD_REQUEST', `a list may have at most ${maxBulkRows} rows, not ${body.length}`);
   }
-  const wrong = body.findIndex((row) => !isObject(row) || typeof row.key !== 'string' || !('value' in row));
+  const wrong = body.findIndex((row) => typeof row?.key !== 'string' || !('value' in row));
   if (wrong === -1) return body as readonly Row[];
   throw new HttpProblem('BAD_REQUEST', `row ${wrong} must be an object with a key and a value`);
 }

@@ -7,14 +7,19 @@ const stopDeadlineMs = 10_000;
 /** The time for each step of a stop, such as the transfer of leadership. */
 const stepTimeoutMs = stopDeadlineMs / 4;
 
+/** A node and what serves requests beside it, for `runNodeProcess`. */
 export interface NodeProgram {
   readonly node: Pick<RaftNode, 'nodeId' | 'closed'>;
   /** Resolves when the program serves requests. */
   start(): Promise<void>;
+  /** `timeoutMs` is for each step of the stop. */
   stop(options: StopOptions & { readonly timeoutMs: number }): Promise<void>;
 }
 
-/** Runs a program until SIGTERM, SIGINT, the end of its launcher or a failure, and then ends the process. */
+/**
+ * Runs a program until SIGTERM, SIGINT or the end of the process that forked it, then stops it and exits with 0. It exits
+ * with 1 after a failure, which goes to `logger`, or if the stop takes more than 10 s.
+ */
 export async function runNodeProcess(create: () => Promise<NodeProgram>, logger: Logger = silentLogger): Promise<void> {
   let isStopping = false;
 

@@ -16,11 +16,15 @@ export interface MetricsPage {
   readonly body: string;
 }
 
-/** @internal The authentication of the admin API, for another port of the process. */
+/** The authentication of the admin API, for another port of the process. */
 export interface Admission {
   /** The certificates of the admin API; null without TLS. */
   readonly tls: TlsSource | null;
-  /** See `admitter` of the optional `@raft/admin-http`, whose types this package's must not need. */
+  /**
+   * Rejects unless the request's credentials have `role`. Resolves with a stand-in for the node that has the caller's
+   * permissions, for a `KvClient`. `action` names the request in the audit log, and `allowsUsers` also admits users, who
+   * are confined to some keys.
+   */
   admit(
     message: IncomingMessage,
     need: { readonly action: string; readonly role: 'read' | 'write'; readonly allowsUsers: boolean },

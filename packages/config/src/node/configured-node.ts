@@ -74,7 +74,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     return withDerived(this.#config);
   }
 
-  /** @internal Undefined before the start, and unless the admin API runs with `enable_auth`. */
+  /** Authenticates requests to a port of your own. Undefined before the start, and without `admin_api.enable_auth`. */
   get admission(): Admission | undefined {
     return this.#companions.find(({ admission }) => admission !== undefined)?.admission;
   }

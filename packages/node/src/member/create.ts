@@ -1,16 +1,14 @@
-/** The one way to assemble a member: for `joinCluster`, `startNode`, `raft start`, `raft dev` and the example. */
-import { type ConfigSource, type ConfiguredNode, type CreateNodeOptions, createNode } from '@raft/config';
+/** The one way to assemble a member: for `joinCluster`, `startNode`, `raft start`, `raft dev` and `createGuardedNode`. */
+import { type ConfigSource, type CreateNodeOptions, createNode } from '@raft/config';
 import { toLogger } from '@raft/core';
 import { DirectoryGuard } from '../directory/guard.js';
+import type { GuardedNode } from '../guarded-node.js';
 import type { MemberSettings } from './sources.js';
 
-export interface GuardedMember<C = unknown, R = unknown, Q = unknown, A = unknown> {
-  readonly node: ConfiguredNode<C, R, Q, A>;
+export interface GuardedMember<C = unknown, R = unknown, Q = unknown, A = unknown> extends GuardedNode<C, R, Q, A> {
   readonly guard: DirectoryGuard;
   /** Logs a warning. It never throws. */
   warn(message: string): void;
-  /** Use it instead of `node.start`, which skips the guard. On failure, it closes everything before it rejects. */
-  start(): Promise<void>;
 }
 
 /**
