@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { chainResult, translateErrors } from '../src/storage/maybe-promise.ts';
 import { SerialQueue } from '../src/storage/serial-queue.ts';
 
@@ -14,4 +14,20 @@ it('a store waits for a promise of another realm', async () => {
   const order = [];
   await Promise.all([queue.run(() => Foreign.resolve().then(() => order.push(1))), queue.run(() => order.push(2))]);
   expect(order).toEqual([1, 2]);
+});
+
+it('a store waits for a promise of a library that has replaced the global one', () => {
+  class Replacement {
+    then = vi.fn();
+  }
+  const pending = new Replacement();
+  const next = vi.fn();
+  vi.stubGlobal('Promise', Replacement);
+  try {
+    void chainResult(pending, next);
+  } finally {
+    vi.unstubAllGlobals();
+  }
+  expect(next).not.toHaveBeenCalled();
+  expect(pending.then).toHaveBeenCalledWith(next);
 });

@@ -10,7 +10,7 @@ export type Steps = Generator<unknown, void, void>;
 /** Runs the steps: inside this call as long as they yield plain values, later once one yields a promise. */
 export function perform(steps: Steps, first = steps.next()): MaybePromise<void> {
   for (let result = first; result.done !== true; result = steps.next()) {
-    if (isPromise(result.value)) {
+    if (result.value instanceof Promise || isPromise(result.value)) {
       return result.value.then(
         () => perform(steps),
         (error: unknown) => perform(steps, steps.throw(error)),

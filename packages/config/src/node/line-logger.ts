@@ -24,7 +24,7 @@ function writerTo(sink: LineSink): (line: string) => void {
   return (line) => {
     try {
       const result = sink.write(line);
-      if (isPromise(result)) result.catch(ignore);
+      if (result instanceof Promise || isPromise(result)) result.catch(ignore);
     } catch {
       // There is no other place to report it.
     }

@@ -1,7 +1,12 @@
-import { isPromise } from 'node:util/types';
+import { types } from 'node:util';
 
 /** The result of a synchronous or an asynchronous library. */
 export type MaybePromise<T> = T | Promise<T>;
+
+/** Jest has promises of another realm, and Bluebird or Zone.js may have replaced the global `Promise`. */
+export function isPromise<T>(result: MaybePromise<T>): result is Promise<T> {
+  return result instanceof Promise || types.isPromise(result);
+}
 
 /**
  * Passes a result to `next`: synchronously, unless it is a promise.

@@ -1,5 +1,4 @@
-import { isPromise } from 'node:util/types';
-import type { MaybePromise } from './maybe-promise.js';
+import { isPromise, type MaybePromise } from './maybe-promise.js';
 
 /**
  * Runs tasks one at a time, in order. When idle it starts a task inside the call, so with a synchronous driver a write
