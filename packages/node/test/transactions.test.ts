@@ -76,6 +76,32 @@ it.each([
   expect((await kv.range()).entries.map(({ value }) => value)).toEqual(times(40, (i) => i));
 });
 
+it.each([
+  (i) => ({ start: `nights/${100 + 2 * i}`, end: `nights/${102 + 2 * i}` }),
+  (i) => ({ prefix: 'nights/', after: `nights/${100 + 2 * i}`, end: `nights/${102 + 2 * i}` }),
+  () => ({ prefix: 'nights/', limit: 1 }),
+])('callers that write outside the pages of the others run once (%#)', async (rangeOf) => {
+  await using cluster = await createTestCluster();
+  await cluster.kv.setMany(times(2, (i) => ({ key: `nights/0${i}`, value: i })));
+  let runs = 0;
+  const book = (i) => async (tx) => {
+    runs++;
+    await tx.range(rangeOf(i));
+    tx.set(`nights/${101 + 2 * i}`, i);
+  };
+  await Promise.all(times(20, (i) => cluster.kv.transact(book(i))));
+  expect(runs).toBe(20);
+});
+
+it('callers on overlapping ranges take turns after one conflict', async () => {
+  await using cluster = await createTestCluster();
+  const { kv } = cluster;
+  const before = await kv.revision();
+  const book = (i) => async (tx) => tx.set(`seats/5${i}`, await tx.count({ start: `seats/1${i}`, end: 'seats/9' }));
+  await Promise.all(times(40, (i) => kv.transact(book(i))));
+  expect((await kv.revision()) - before).toBeLessThan(84);
+});
+
 describe('a transaction needs no advance', () => {
   it('after a streak of commits that took time', async () => {
     await using cluster = await createTestCluster();

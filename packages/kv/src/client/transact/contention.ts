@@ -27,7 +27,7 @@ export interface Turn {
   end(): void;
 }
 
-/** What the transactions of one node share. Keys include their namespace, and a prefix stands for a range. */
+/** What the transactions of one node share. Keys include their namespace, and a range has a name like a key. */
 export class Contention {
   /** Each resolves when every call that has joined the key's line so far has ended its turn. */
   readonly #lines = new Map<string, Promise<void>>();

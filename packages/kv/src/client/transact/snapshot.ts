@@ -30,8 +30,8 @@ export class Snapshot {
   readonly versions = new Map<string, number>();
   /** By their JSON, so that a repeated read adds none. */
   readonly counts = new Map<string, Count>();
-  /** The ranges that were paged through or counted. */
-  readonly ranges: KeyRange[] = [];
+  /** The ranges that were paged through or counted, each with the part that the result covers. */
+  readonly ranges: { readonly asked: KeyRange; readonly covered: KeyRange }[] = [];
   readonly #pending = new Set<{ readonly sentAt: number }>();
   #first: Promise<unknown> | undefined;
   readonly #node: KvNode;
@@ -56,7 +56,7 @@ export class Snapshot {
 
   async count(keys: KvKeys): Promise<number> {
     const count = await this.#read<number>({ ...keys, type: 'count' });
-    this.ranges.push(rangeOf(keys));
+    this.ranges.push({ asked: rangeOf(keys), covered: rangeOf(keys) });
     this.#count(keys.prefix, rangeOf(keys), { count });
     return count;
   }
@@ -71,15 +71,17 @@ export class Snapshot {
     const page = pageFromWire(await this.#read<KvPage<unknown>>({ ...asked, type: 'range' }));
     const { entries, next } = page;
     const keys = pageKeysOf(asked);
-    this.ranges.push(rangeOf(asked));
     for (const { key, version } of entries) this.versions.set(key, version);
     if (next === null) {
+      this.ranges.push({ asked: keys, covered: keys });
       this.#count(asked.prefix, keys, { count: entries.length });
       return page;
     }
     const border = asked.reverse === true ? next : keyAfter(next);
     const [below, above] = [endingAt(keys, border), { start: border, end: keys.end }];
-    this.#count(asked.prefix, asked.reverse === true ? above : below, { count: entries.length });
+    const covered = asked.reverse === true ? above : below;
+    this.ranges.push({ asked: keys, covered });
+    this.#count(asked.prefix, covered, { count: entries.length });
     // The page also says that more keys follow.
     this.#count(asked.prefix, asked.reverse === true ? below : above, { count: 0, op: '>' });
     return page;

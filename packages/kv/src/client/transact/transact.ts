@@ -2,7 +2,7 @@ import { setMaxListeners } from 'node:events';
 import { type CallOptions, type Clock, RaftError, TimeoutError, type Timer } from '@raft/core';
 import { maxOperations } from '../../checks/fields.js';
 import { defaultLimit } from '../../native/compile.js';
-import { contains, sharedPrefix } from '../../store/key-range.js';
+import { contains, type KeyRange, prefixEnd, sharedPrefix } from '../../store/key-range.js';
 import { rules } from '../arguments.js';
 import type { KvNode } from '../node.js';
 import { Contention, type Turn } from './contention.js';
@@ -76,8 +76,7 @@ export class Transact<V, R> {
         }
       }
     } finally {
-      this.#turn?.end();
-      this.#turnTimer?.cancel();
+      this.#endTurn();
     }
   }
 
@@ -101,7 +100,7 @@ export class Transact<V, R> {
   /** False after a conflict. */
   async #commit(run: Run, plan: Plan, result: R, startedAt: number): Promise<boolean> {
     const { clock } = this.#host;
-    const { read, updated, guarded } = keysOf(run, this.#host.node.inNamespace?.prefix ?? '');
+    const { read, updated, guarded, around } = keysOf(run, this.#host.node.inNamespace?.prefix ?? '');
     const [hot] = updated;
     if (this.#turn === undefined && updated.length > 0) {
       const runMs = clock.now() - startedAt;
@@ -123,7 +122,12 @@ export class Transact<V, R> {
     }
     // A run that writes nothing of what it reads has not taken a turn. This conflict shows that it needs one.
     if (this.#turn === undefined) await this.#takeTurn(read);
-    else {
+    else if (around.length > 0 && this.#lostCommits === 0) {
+      // The winner may have read an overlapping range, which has another line. Such callers meet in that of the prefix.
+      this.#lostCommits++;
+      this.#endTurn();
+      await this.#takeTurn([...guarded, ...around]);
+    } else {
       // If it loses even so, its wait counts as part of its turn. Otherwise the turns of many such readers would add up.
       if (updated.length === 0 && now - this.#joinedAt >= turnMs) this.#turn.end();
       await this.#pause(this.#contention.lost(hot ?? read[0] ?? '', ++this.#lostCommits, now - sentAt));
@@ -138,6 +142,11 @@ export class Transact<V, R> {
     await this.#inTime(() => turn.ready);
     this.#turnTimer = (this.#root.testTimers ?? this.#host.clock).setTimer(turn.end, turnMs);
     return turn;
+  }
+
+  #endTurn(): void {
+    this.#turn?.end();
+    this.#turnTimer?.cancel();
   }
 
   /** Pauses make up for unequal latencies, which a test cluster does not have. */
@@ -201,21 +210,30 @@ export class Transact<V, R> {
 
 /**
  * The keys and ranges of a run, as `Contention` names them. It both reads and writes the `updated` ones, so two such
- * runs conflict. `guarded` adds the keys that it has read in those ranges.
+ * runs conflict. `guarded` adds the keys that it has read in those ranges. `around` has the prefixes of which they are a part.
  */
-function keysOf({ steps, snapshot }: Run, namespace: string): Record<'read' | 'updated' | 'guarded', string[]> {
+function keysOf(
+  { steps, snapshot }: Run,
+  namespace: string,
+): Record<'read' | 'updated' | 'guarded' | 'around', string[]> {
   const complete = (keys: string[]): string[] => [...new Set(keys)].map((key) => namespace + key);
   const keys = [...snapshot.versions.keys()];
-  const ranges = snapshot.ranges.filter((range) => writesIn(steps, range).length > 0);
+  const ranges = snapshot.ranges.filter(({ covered }) => writesIn(steps, covered).length > 0).map(({ asked }) => asked);
   const updated = [
-    ...ranges.map(sharedPrefix),
+    ...ranges.map(nameOf),
     ...steps.flatMap((step) => ('key' in step && snapshot.versions.has(step.key) ? [step.key] : [])),
   ];
   return {
-    read: complete([...snapshot.ranges.map(sharedPrefix), ...keys]),
+    read: complete([...snapshot.ranges.map(({ asked }) => sharedPrefix(asked)), ...keys]),
     updated: complete(updated),
     guarded: complete([...updated, ...keys.filter((key) => ranges.some((range) => contains(range, key)))]),
+    around: complete(ranges.map(sharedPrefix).filter((prefix) => !updated.includes(prefix))),
   };
+}
+
+/** A part of a prefix is named by its bounds, so that it does not wait for its neighbours. */
+function nameOf({ start, end }: KeyRange): string {
+  return end === prefixEnd(start) ? start : `${start}\0${end}`;
 }
 
 function warnOfCutPage(node: KvNode): void {
