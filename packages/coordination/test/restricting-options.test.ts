@@ -63,6 +63,6 @@ it('a restriction that the call honours elsewhere may be repeated in its options
   expect(await kv.deleteRange(keys, keys)).toMatchObject({ deleted: 1 });
   const options = { attempts: 1, concurrency: 2 };
   const jobs = queue(kv, 'q', options);
-  await using _worker = jobs.work(() => 'done', options);
+  await using _worker = jobs.work((job) => kv.delete('k', job).then(() => 'done'), options);
   expect(await jobs.finished(await jobs.push(1, options))).toBe('done');
 });

@@ -27,7 +27,7 @@ import type {
   KvResult,
 } from '../types.js';
 import { nativeAttachments } from '../values.js';
-import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf, withoutTraces } from './arguments.js';
+import { checkNode, entriesOf, expectationOf, payloadOf, rules, txnOptionsOf, withoutTraces } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { MapCommands } from './commands.js';
 import { deleteAll, type KvDeleteAllOptions, type KvDeleted } from './delete-all.js';
@@ -150,8 +150,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /** Reads `key`; returns null if it is absent. Linearizable by default. `T` narrows the value's type, unchecked. */
   get<T extends KvStepInput<V> = V>(key: string, options?: KvReadOptions): Promise<KvEntry<NoInfer<T>> | null>;
-  // The signatures without `T` let a subclass or a mock have a method that is not generic.
-  get(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null>;
+  // The signatures with `_T` let a subclass or a mock have a method that is not generic. TypeScript infers a mock's
+  // parameters only if all signatures have the same type parameters.
+  get<_T extends KvStepInput<V> = V>(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null>;
   async get(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null> {
     const call = rules.get.check(options, arguments[2]);
     if (typeof key !== 'string') throw rules.get.error('is not valid: a key must be a string');
@@ -222,7 +223,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /** Removes a key; `existed` tells whether it was there. */
   async delete<E = V>(key: string, options?: KvDeleteOptions<KvInput<V, E>>): Promise<KvWritten<V>> {
-    const { expect, ...call } = rules.delete.check(options, arguments[2]) ?? {};
+    const { expect, ...call } = rules.delete.check(options, arguments[2], payloadOf(options)) ?? {};
     if (expect === undefined) return this.#change({ type: 'delete', key }, call);
     const expected = expectationOf(key, expect as KvExpectation<V>);
     if (needsCondition(expected)) return this.#changeIf(key, { ...expected, key }, { type: 'delete', key }, call);
@@ -306,7 +307,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     range?: Omit<KvRange, 'type'>,
     options?: KvReadOptions,
   ): Promise<KvPage<NoInfer<T>>>;
-  range(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): Promise<KvPage<V>>;
+  range<_T extends KvStepInput<V> = V>(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): Promise<KvPage<V>>;
   async range(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): Promise<KvPage<V>> {
     const call = rules.range.check(options, arguments[2], range);
     return pageFromWire(await this.#readAt<KvPage<V>>({ ...rules.rangeKeys.check(range), type: 'range' }, call));
@@ -324,7 +325,10 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     range?: Omit<KvRange, 'type'>,
     options?: KvReadOptions,
   ): AsyncGenerator<KvEntry<NoInfer<T>>, void>;
-  scan(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void>;
+  scan<_T extends KvStepInput<V> = V>(
+    range?: Omit<KvRange, 'type'>,
+    options?: KvReadOptions,
+  ): AsyncGenerator<KvEntry<V>, void>;
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
     const call = rules.scan.check(options, arguments[2], range);
     const keys = rules.scanKeys.check(range) ?? {};
