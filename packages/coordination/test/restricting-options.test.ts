@@ -66,3 +66,16 @@ it('a restriction that the call honours elsewhere may be repeated in its options
   await using _worker = jobs.work((job) => kv.delete('k', job).then(() => 'done'), options);
   expect(await jobs.finished(await jobs.push(1, options))).toBe('done');
 });
+
+it('a held lock or a job may be passed as the options, for its signal', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  collectWarnings();
+  const kv = cluster.kv();
+  const held = await lock(kv, 'l');
+  await kv.set('k', 1, held);
+  await held.release();
+  await expect(kv.set('k', 2, held)).rejects.toBe(held.signal.reason);
+  const jobs = queue(kv, 'q');
+  await using _worker = jobs.work(async (job) => (await jobs.counts(job)).active);
+  expect(await jobs.finished(await jobs.push(1, { group: 'g' }))).toBe(1);
+});

@@ -217,6 +217,7 @@ export class OptionRules {
     const isMissing = nearest !== undefined && nearest in dangerousNames && (options[nearest] ?? null) === null;
     const isDangerous =
       (isMissing || advice !== undefined) &&
+      !isHandle(options) &&
       asksForSomething(name, options[name]) &&
       !isDeepStrictEqual(options[name], honoured[name]);
     if (isStrict || isDangerous) {
@@ -241,6 +242,11 @@ export class OptionRules {
   #usage(): string {
     return this.#types.size === 0 ? 'It takes no options' : `It takes { ${[...this.#types.keys()].join(', ')} }`;
   }
+}
+
+/** A job or a held lock may be passed as the options for its `signal`. Its other fields ask for nothing. */
+function isHandle({ signal, ack, release }: Options): boolean {
+  return signal !== undefined && typeof (ack ?? release) === 'function';
 }
 
 function tagOf(value: unknown): string {

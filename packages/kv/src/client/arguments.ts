@@ -181,12 +181,6 @@ export function txnOptionsOf<V>(
   return (makesPermanentKey ? permanentTxn : expiringTxn).check(options, surplus, options && { if: txn.if, guard });
 }
 
-/** A job may be passed as the options for its signal. Its `value` is then no condition. */
-export function payloadOf(options: object | undefined): object | undefined {
-  const { ack, value } = Object(options);
-  return typeof ack === 'function' ? { value } : undefined;
-}
-
 /** Validates an expectation. An entry from a read is accepted too, and means "still has this version". */
 export function expectationOf<V>(key: string, given: KvExpectation<V>): KvExpectation<V> {
   const all: Partial<Record<'key' | 'version' | 'value' | 'lease', unknown>> = given ?? {};

@@ -27,7 +27,7 @@ import type {
   KvResult,
 } from '../types.js';
 import { nativeAttachments } from '../values.js';
-import { checkNode, entriesOf, expectationOf, payloadOf, rules, txnOptionsOf, withoutTraces } from './arguments.js';
+import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf, withoutTraces } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { MapCommands } from './commands.js';
 import { deleteAll, type KvDeleteAllOptions, type KvDeleted } from './delete-all.js';
@@ -223,7 +223,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /** Removes a key; `existed` tells whether it was there. */
   async delete<E = V>(key: string, options?: KvDeleteOptions<KvInput<V, E>>): Promise<KvWritten<V>> {
-    const { expect, ...call } = rules.delete.check(options, arguments[2], payloadOf(options)) ?? {};
+    const { expect, ...call } = rules.delete.check(options, arguments[2]) ?? {};
     if (expect === undefined) return this.#change({ type: 'delete', key }, call);
     const expected = expectationOf(key, expect as KvExpectation<V>);
     if (needsCondition(expected)) return this.#changeIf(key, { ...expected, key }, { type: 'delete', key }, call);

@@ -1,5 +1,5 @@
-import { setMaxListeners } from 'node:events';
 import { type CallOptions, type Clock, RaftError, TimeoutError, type Timer } from '@raft/core';
+import { onAbort } from '@raft/core/internal';
 import { maxOperations } from '../../checks/fields.js';
 import { defaultLimit } from '../../native/compile.js';
 import { contains, type KeyRange, prefixEnd, sharedPrefix } from '../../store/key-range.js';
@@ -180,16 +180,14 @@ export class Transact<V, R> {
     return new Promise<T>((resolve, reject) => {
       const release = (): void => {
         timer.cancel();
-        signal?.removeEventListener('abort', end);
+        stopListening();
       };
       const end = (): void => {
         release();
         reject(signal?.aborted === true ? signal.reason : this.#late());
       };
       const timer = this.#host.clock.setTimer(end, this.#leftMs);
-      // Many calls may share a service's shutdown signal; that is no leak.
-      if (signal !== undefined) setMaxListeners(0, signal);
-      signal?.addEventListener('abort', end);
+      const stopListening = onAbort(signal, end);
       work().then(resolve, reject).finally(release);
     });
   }
