@@ -1,5 +1,5 @@
 /**
- * The `prepare` and `prepack` scripts, which npm and pnpm run in their clone when this repository is installed from a git URL.
+ * The `prepare` and `prepublish` scripts, which npm and pnpm run in their clone when this repository is installed from a git URL.
  * It builds all packages into `dist/`, where the root manifest exports `@raft/NAME` as `raft/NAME`.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -15,7 +15,8 @@ const dist = join(root, 'dist');
 const isPnpmWorkspace = existsSync(join(root, 'node_modules', '.pnpm'));
 
 // npm runs only `prepare`. pnpm runs that after a contributor's install too, which needs none of this.
-if (process.argv[2] === (isPnpmWorkspace ? 'prepack' : 'prepare')) {
+// `prepack` cannot serve instead: it would also run before every `npm run pack`.
+if (process.argv[2] === (isPnpmWorkspace ? 'prepublish' : 'prepare')) {
   requireNode();
   if (!isPnpmWorkspace) linkPackages();
   // Without Turbo, which needs pnpm's workspace.

@@ -36,3 +36,8 @@ test('Turbo runs the pinned pnpm', () => {
   const { version } = JSON.parse(readFileSync(join(root, 'node_modules/pnpm/package.json'), 'utf8'));
   expect(`pnpm@${version}`).toBe(manifest.packageManager);
 });
+
+test('npm runs no script as the hook of another, as it would `prepack` before `npm run pack`', () => {
+  const hooks = Object.keys(manifest.scripts).flatMap((name) => [`pre${name}`, `post${name}`]);
+  expect(hooks.filter((hook) => hook in manifest.scripts)).toEqual([]);
+});
