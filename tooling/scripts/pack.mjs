@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join, resolve, sep } from 'node:path';
 import { runInherited } from '../processes/command.mjs';
-import { inspectProject, installArguments, withPeers } from './lib/project-install.mjs';
+import { inspectProject, installArguments, rejectSecondTarball, withPeers } from './lib/project-install.mjs';
 import { tarballName, writeTarballs } from './lib/tarballs.mjs';
 import { root } from './lib/workspace.mjs';
 
@@ -25,6 +25,7 @@ async function install(project) {
   if (project === resolve(root)) throw new Error(`Name your own project, not this checkout.\n${usage}`);
   const { manager, installed } = inspectProject(project);
   const sources = withPeers([...names, ...installed]);
+  if (manager === 'npm') rejectSecondTarball(project, sources);
   const args = [...installArguments(manager, sources), ...sources.map((source) => `./vendor/${tarballName(source)}`)];
   if (manager === 'pnpm' && existsSync(join(project, 'pnpm-workspace.yaml'))) args.push('--workspace-root');
   await writeTarballs(join(project, 'vendor'), sources);

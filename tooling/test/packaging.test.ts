@@ -8,7 +8,7 @@ import { toldOnce } from '../scripts/lib/changelogs.mjs';
 import { isEmbeddedLibrary } from '../scripts/lib/embedded.mjs';
 import { embeddedPage } from '../scripts/lib/embedded-list.mjs';
 import { exportedFile, packages, publishedRange } from '../scripts/lib/packages.mjs';
-import { inspectProject, installArguments, withPeers } from '../scripts/lib/project-install.mjs';
+import { inspectProject, installArguments, rejectSecondTarball, withPeers } from '../scripts/lib/project-install.mjs';
 import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
 import { tarballFields } from '../scripts/lib/tarballs.mjs';
 import { followMinorVersions } from '../scripts/lib/versions.mjs';
@@ -123,9 +123,22 @@ describe('installing into a project', () => {
     expect(inspectProject(join(folder, 'apps/shop')).manager).toBe(manager);
   });
 
-  test('declines Yarn where it would ask a registry for our packages', () => {
-    expect(() => installArguments('yarn', withPeers(['transport-tcp']))).toThrow('Use npm or pnpm');
-    expect(installArguments('yarn', withPeers(['kv']))).toEqual(['add']);
+  test.each(['yarn', 'bun'])('declines %s where it would ask a registry for our packages', (manager) => {
+    expect(() => installArguments(manager, withPeers(['transport-tcp']))).toThrow('Use npm or pnpm');
+    expect(installArguments(manager, withPeers(['kv']))).toEqual(['add']);
+  });
+
+  test('declines a second tarball of a package in an npm workspace, and updates the first', () => {
+    const folder = newFolder();
+    const write = (name, content) => writeFileSync(join(folder, name), JSON.stringify(content));
+    mkdirSync(join(folder, 'shop'));
+    write('package.json', { workspaces: ['*'] });
+    write('package-lock.json', { packages: { '': {}, shop: {}, deleted: {} } });
+    write('shop/package.json', { dependencies: { '@raft/node': 'file:vendor/raft-node-0.4.0.tgz' } });
+    const install = (member) => () => rejectSecondTarball(join(folder, member), withPeers(['node']));
+    expect(install('mail')).toThrow('shop has @raft/node already');
+    expect(install('.')).toThrow('shop has @raft/node already');
+    expect(install('shop')).not.toThrow();
   });
 
   test('rejects an unknown package, and a directory that is no project', () => {

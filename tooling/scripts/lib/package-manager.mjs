@@ -15,8 +15,8 @@ const signs = {
 };
 
 /** Undefined if the folder has none. @param {string} folder */
-export function readManifest(folder) {
-  const file = join(folder, 'package.json');
+export function readManifest(folder, name = 'package.json') {
+  const file = join(folder, name);
   try {
     return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8').replace(/^\uFEFF/, '')) : undefined;
   } catch (cause) {
@@ -37,4 +37,13 @@ export function packageManagerOf(project) {
     }
     if (dirname(folder) === folder) return 'npm';
   }
+}
+
+/** The root and the members of the installed npm workspace around a folder. @param {string} folder @returns {string[]} */
+export function npmWorkspaceFolders(folder) {
+  if (!existsSync(join(folder, 'package-lock.json')))
+    return dirname(folder) === folder ? [] : npmWorkspaceFolders(dirname(folder));
+  if (readManifest(folder)?.workspaces === undefined) return [];
+  const paths = Object.keys(readManifest(folder, 'package-lock.json').packages ?? {});
+  return paths.filter((path) => !path.includes('node_modules/')).map((path) => join(folder, path));
 }

@@ -1,4 +1,4 @@
-import { packageManagerOf, readManifest } from './package-manager.mjs';
+import { npmWorkspaceFolders, packageManagerOf, readManifest } from './package-manager.mjs';
 import { packages } from './packages.mjs';
 import { forTarball, tarballFields } from './tarballs.mjs';
 
@@ -39,11 +39,29 @@ export function inspectProject(project) {
   return { manager: packageManagerOf(project), installed };
 }
 
+/**
+ * npm does not unpack a second tarball of a package in one workspace, and asks a registry for the packages inside it.
+ * @param {string} project
+ * @param {Package[]} sources
+ */
+export function rejectSecondTarball(project, sources) {
+  const bundling = sources.filter((source) => tarballFields(source).bundleDependencies.length > 0);
+  for (const other of npmWorkspaceFolders(project).filter((folder) => folder !== project)) {
+    const { dependencies, devDependencies } = readManifest(other) ?? {};
+    const repeated = bundling.find(({ manifest }) => manifest.name in { ...dependencies, ...devDependencies });
+    if (repeated === undefined) continue;
+    throw new Error(
+      `Nothing was installed: ${other} has ${repeated.manifest.name} already, and for a second tarball npm asks a registry for @raft names that are not ours. Keep the @raft packages in one package.json of the workspace: every member can import those of the root.`,
+    );
+  }
+}
+
 /** The words of the install command before the tarballs. @param {string} manager @param {Package[]} sources */
 export function installArguments(manager, sources) {
-  if (manager === 'yarn' && sources.some((source) => tarballFields(source).bundleDependencies.length > 0)) {
+  const declined = { yarn: 'Yarn', bun: 'Bun' }[manager];
+  if (declined && sources.some((source) => tarballFields(source).bundleDependencies.length > 0)) {
     throw new Error(
-      'Nothing was installed: this project uses Yarn, which asks a registry even for the packages inside a tarball, and the @raft names there are not ours. Use npm or pnpm, or publish to a registry of your own: see docs/guides/install.md#from-your-own-registry',
+      `Nothing was installed: this project uses ${declined}, which asks a registry even for the packages inside a tarball, and the @raft names there are not ours. Use npm or pnpm, or publish to a registry of your own: see docs/guides/install.md#from-your-own-registry`,
     );
   }
   if (manager !== 'pnpm') return [manager === 'npm' ? 'install' : 'add'];
