@@ -3,13 +3,12 @@ import { useEffect } from 'preact/hooks';
 import { messageOf, Rejection } from './api.js';
 import { useConsole, useSession } from './context.js';
 import { consoleUrl, counted, duration, number, time } from './format.js';
-import { type Finding, loadFindings } from './overview/findings.js';
+import { type Finding, loadFindings, namedCases } from './overview/findings.js';
 import { Prose } from './parts.js';
 import { runbookTitle } from './runbook.js';
 import { type Polled, usePoll } from './use-poll.js';
 
 const clusterIsHealthy = 'The cluster is healthy';
-const namedCases = 3;
 
 interface BannerProps {
   readonly title: string;
@@ -60,16 +59,21 @@ export function Headline({ isOverview, hasMap, polled }: HeadlineProps): VNode {
     );
   }
   const findings = jobs.value ?? [];
-  const isChecked = hasMap === false || (jobs.value !== undefined && jobs.error === undefined);
-  let [title, tone] = [view.headline, view.level];
-  if (isHealthy && !isChecked) title = clusterIsHealthy;
-  if (isHealthy && findings.length > 0) [title, tone] = [`${clusterIsHealthy}, but jobs need attention`, 'degraded'];
+  const banner = isHealthy ? healthyBanner(findings) : { title: view.headline, tone: view.level };
   return (
-    <Banner title={title} tone={tone}>
+    <Banner {...banner}>
       <Problems findings={findings} hasMap={hasMap === true} />
       {jobs.error !== undefined && <p>The queues and schedules could not be checked: {messageOf(jobs.error)}.</p>}
     </Banner>
   );
+}
+
+/** Never says that the jobs are well: only their owner knows how long they may take, and how often they may fail. */
+function healthyBanner(findings: readonly Finding[]): BannerProps {
+  if (findings.length === 0) return { title: clusterIsHealthy, tone: 'healthy' };
+  if (findings.every(({ mayBeNormal }) => mayBeNormal))
+    return { title: `${clusterIsHealthy}, and some jobs are unfinished`, tone: 'plain' };
+  return { title: `${clusterIsHealthy}, but jobs need attention`, tone: 'degraded' };
 }
 
 /** The cluster's problems with their next steps, and then those of the jobs. */

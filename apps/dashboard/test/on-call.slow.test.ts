@@ -1,5 +1,5 @@
 import { adminServer } from '@raft/admin-http';
-import { lock, queue } from '@raft/coordination';
+import { cron, lock, queue } from '@raft/coordination';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import type { Page } from 'playwright-core';
@@ -85,7 +85,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('on call, in Chr
     await shows('nav [aria-current]', 'dead letters');
   });
 
-  it('the overview says that all is well only if it has read the queues, and they are', async () => {
+  async function openHealthyOverview(): Promise<void> {
     await open('runbook');
     // A busy machine gives the cluster warnings of its own, which would decide the headline.
     const view = await (await fetch(new URL('/consensus/cluster', server.url))).json();
@@ -93,7 +93,46 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('on call, in Chr
     await page.route('**/cluster', (route) => route.fulfill({ json }));
     await shows('h1', /^The cluster is healthy$/);
     await follow('Overview');
-    await shows('h1', 'All is well');
+  }
+
+  it('the overview states retries and backlogs without a warning, and warns of a failing schedule', async () => {
+    const fail = () => Promise.reject(new Error(JSON.stringify([{ message: 'wrong password' }], null, 2)));
+    const silent = { onError() {} };
+    const mails = queue(kv, 'mails');
+    await mails.push(0, { attempts: 2, backoff: 600_000 });
+    for (const _ of range(3)) await (await mails.take()).snooze(0);
+    await mails.pushMany(range(29), { attempts: 2, backoff: 3_600_000 });
+    await using _worker = mails.work(fail, { concurrency: 30, ...silent });
+    const videos = queue(kv, 'videos', { ackWithinMs: 600_000 });
+    await videos.pushMany(range(3));
+    await (await videos.take()).ack();
+    await videos.take();
+    // A failure in the past does not make a retry of a job that was pushed with a delay.
+    const reminders = queue(kv, 'reminders');
+    await reminders.push(1, { attempts: 2 });
+    await (await reminders.take()).nack();
+    await (await reminders.take()).ack();
+    await reminders.push(2, { delayMs: 3_600_000 });
+    const hung = { tick: 0, running: 'host', last: { startedAt: new Date(Date.now() - 600_000).toISOString() } };
+    for (const [part, value] of Object.entries(hung)) await kv.set(`_coordination/cron/backup/${part}`, value);
+    await openHealthyOverview();
+    await shows(
+      '.headline li',
+      /retry: mails \(at least 20 of 30 delayed jobs; no success on record; Error: wrong password\) $/,
+    );
+    await shows('.headline li', /running jobs: videos \(1 job, waiting for .*; last success .* ago\) $/);
+    await shows('.headline li', /^Still running: backup \(for \d+\smin/);
+    await shows('.headline.plain h1', 'The cluster is healthy, and some jobs are unfinished');
+    expect(await violationsOn(page)).toEqual([]);
+    await using _billing = cron(kv, 'billing', '* * * * * *', fail, silent);
+    await shows('.headline.degraded li', 'Last run failed: billing (wrong password)');
+    await follow('mails');
+    await shows('tr', /1 of 2 \(4 deliveries\).*Error: wrong password/);
+  });
+
+  it('the overview calls only the cluster healthy, and says if it could not read the queues', async () => {
+    await openHealthyOverview();
+    await shows('.headline', /^The cluster is healthy. is the leader/);
     await page.route('**/read', (route) => route.fulfill({ contentType: 'application/json', body: '{' }));
     await shows('.headline', /^The cluster is healthy.*The queues and schedules could not be checked/);
     await page.unroute('**/read');

@@ -17,4 +17,5 @@ export type { MapSizes, SizePart } from './native/sizes.js';
 export { newLease } from './protocol.js';
 export { recipesPrefix } from './recipes/layout.js';
 export type { QueueActivity } from './recipes/queue/activity.js';
+export { attemptsText, errorLine } from './recipes/queue/display.js';
 export type { KvEvictions, PushResult } from './recipes/queue/types.js';

@@ -35,6 +35,15 @@ export function ticksOf({ parts }: Schedule): number[] {
     );
 }
 
+/** The error of the latest run that has ended, if that is known to have failed. */
+export function lastErrorOf({ parts }: Schedule): string | undefined {
+  const { state } = fieldsOf(parts.last);
+  const { error } = fieldsOf(parts.failure);
+  // A run in progress has replaced the record of the one before, but the counts show whether all have failed.
+  const hasFailed = state === 'running' ? parts.failures === Number(parts.runs) - 1 : state === 'failed';
+  return hasFailed && typeof error === 'string' ? error : undefined;
+}
+
 /** For how long a run has been due without starting; 0 unless the schedule is overdue. */
 export function overdueMsOf(schedule: Schedule): number {
   if (isPaused(schedule) || 'running' in schedule.parts) return 0;

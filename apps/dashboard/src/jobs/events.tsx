@@ -1,6 +1,7 @@
 import type { QueueEvent } from '@raft/coordination';
 import { queueEventsIn } from '@raft/coordination/internal';
 import type { KvEvent } from '@raft/kv';
+import { errorLine } from '@raft/kv/internal';
 import type { VNode } from 'preact';
 import { useWatch } from '../data/use-watch.js';
 import { time } from '../format.js';
@@ -12,7 +13,7 @@ function detailOf(event: QueueEvent): string {
   if (event.type === 'active') return `attempt ${event.attempt}`;
   if (event.type === 'progress') return JSON.stringify(event.progress ?? null);
   if (event.type === 'completed') return String(event.result ?? '');
-  return 'error' in event ? String(event.error).split('\n')[0]! : '';
+  return 'error' in event ? errorLine(String(event.error)) : '';
 }
 
 export function Events({ queue }: { readonly queue: QueueRef }): VNode {

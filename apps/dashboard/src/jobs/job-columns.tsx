@@ -1,3 +1,4 @@
+import { errorLine } from '@raft/kv/internal';
 import type { ComponentChildren } from 'preact';
 import { preview } from '../data/map.js';
 import { time, unknown } from '../format.js';
@@ -22,7 +23,7 @@ export const cells = {
   ),
   Result: ({ result }) => <span class="clip">{result?.slice(0, 120) ?? unknown}</span>,
   'Last error': ({ error }) =>
-    error === undefined ? unknown : <div class="wrap failure">{error.split('\n')[0]!.slice(0, 200)}</div>,
+    error === undefined ? unknown : <div class="wrap failure">{errorLine(error).slice(0, 200)}</div>,
 } satisfies Record<string, (job: Job) => ComponentChildren>;
 
 /** The most telling column of each state comes first. */

@@ -1,3 +1,4 @@
+import { attemptsText } from '@raft/kv/internal';
 import type { VNode } from 'preact';
 import { messageOf } from '../api.js';
 import type { Changes } from '../changes.js';
@@ -8,8 +9,7 @@ import { checkJson, FormDialog, numberIn } from './form.js';
 import { actionsOf } from './job-actions.js';
 import { completedOf, type Job, nameOf, type QueueRef, sendWithValue } from './requests.js';
 
-export const attemptsOf = ({ attempt, attempts }: Job): string =>
-  attempts === undefined ? String(attempt ?? unknown) : `${attempt} of ${attempts}`;
+export const attemptsOf = (job: Job): string => attemptsText(job, ' of ') ?? unknown;
 
 const textOf = (job: Job | null): string => JSON.stringify(job === null ? {} : job.value, null, 2);
 

@@ -1,3 +1,4 @@
+import { errorLine } from '@raft/kv/internal';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { messageOf } from '../api.js';
@@ -150,9 +151,9 @@ function LastRun({ parts }: Pick<Schedule, 'parts'>): VNode {
         {tookMs >= 0 && `${duration(tookMs)} `}on {String(instance)}
       </small>
       {failure.state !== undefined && (
-        <small class={state === 'failed' ? 'failure' : undefined}>
+        <small class={state === 'failed' ? 'failure' : undefined} title={String(failure.error ?? '')}>
           {state !== 'failed' && `last failure ${time(String(failure.startedAt))}: `}
-          {String(failure.error ?? failure.state).slice(0, 200)}
+          {errorLine(String(failure.error ?? failure.state)).slice(0, 200)}
         </small>
       )}
     </td>

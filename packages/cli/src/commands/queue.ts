@@ -1,5 +1,5 @@
 import type { CompletedJob, JobInfo, JobPage, JobState, QueueStatus } from '@raft/coordination';
-import { isJobId, mayBeTooOld } from '@raft/kv/internal';
+import { attemptsText, errorLine, isJobId, mayBeTooOld } from '@raft/kv/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { type MapUse, untilInterrupted, withMap } from '../map.js';
@@ -57,10 +57,10 @@ const queueView: View<QueueStatus> = {
 const jobView: View<JobInfo<unknown>> = {
   columns: {
     id: ({ id }) => id,
-    attempts: ({ attempt, attempts }) => (attempts === undefined ? attempt : `${attempt}/${attempts}`),
+    attempts: (job) => attemptsText(job, '/'),
     pushed: ({ pushedAt }) => date(pushedAt),
     value: ({ value }) => clipped(JSON.stringify(value)),
-    error: ({ error }) => clipped(error?.split('\n')[0]),
+    error: ({ error }) => clipped(error && errorLine(error)),
   },
   wide: {
     priority: ({ priority }) => priority,
