@@ -26,6 +26,7 @@ tests:
       - { eval_time: 14m, alertname: RaftFrequentElections, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftQuorumAtRisk, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftReplicationLag, exp_alerts: [] }
+      - { eval_time: 14m, alertname: RaftMembersDiffer, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftSlowSync, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftSnapshotFailing, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftHighErrorRate, exp_alerts: [] }
@@ -130,6 +131,19 @@ tests:
               runbook_url: "docs/guides/operations.md#writes-are-rejected"
               summary: "More than one write in twenty fails in cluster c"
               next: "The label reason of raft_proposals_rejected_total says why"
+  - name: RaftMembersDiffer fires
+    interval: 15s
+    input_series:
+      - { series: 'raft_health_status{cluster="c",node="a",check="state"}', values: "1x60" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftMembersDiffer
+        exp_alerts:
+          - exp_labels: { cluster: c, severity: critical }
+            exp_annotations:
+              runbook_url: "docs/guides/operations.md#members-differ"
+              summary: "Members of cluster c have different states"
+              next: "Pause any deploy. raft status names the members and the state machine"
   - name: RaftDiskNearlyFull fires
     interval: 15s
     input_series:

@@ -61,6 +61,13 @@ groups:
           runbook_url: "docs/guides/operations.md#writes-are-rejected"
           summary: "More than one write in twenty fails in cluster {{ $labels.cluster }}"
           next: "The label reason of raft_proposals_rejected_total says why"
+      - alert: RaftMembersDiffer
+        expr: max by (cluster) (raft_health_status{check="state"}) > 0
+        labels: { severity: critical }
+        annotations:
+          runbook_url: "docs/guides/operations.md#members-differ"
+          summary: "Members of cluster {{ $labels.cluster }} have different states"
+          next: "Pause any deploy. raft status names the members and the state machine"
       - alert: RaftDiskNearlyFull
         expr: raft_health_status{check="disk-space"} > 0
         for: 1m

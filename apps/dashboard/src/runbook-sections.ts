@@ -19,6 +19,14 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
         'Do not restart another voter until this one is back.',
       ],
     },
+    'members-differ': {
+      title: 'Members differ',
+      steps: [
+        'Pause any deploy, and stop sending commands to the state machine that is named.',
+        'If a member has stopped, start it with the code of the others. It takes their state.',
+        'If all still run, choose one state for all: follow "Members that differ" in the guide to state machines.',
+      ],
+    },
     addresses: {
       title: 'Addresses',
       steps: [

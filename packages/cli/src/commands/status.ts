@@ -29,15 +29,18 @@ const memberView = {
   },
 };
 
-/** Whether the cluster rejects writes, or its map is so full that it may. */
-function endangersWrites({ level, problems }: Pick<Survey, 'level' | 'problems'>): boolean {
-  return level === 'critical' || problems.some(({ runbook }) => runbook === 'the-map-is-full');
+/** Whether the cluster rejects writes, its map is so full that it may, or its members give different answers. */
+function affectsRequests({ level, problems }: Pick<Survey, 'level' | 'problems'>): boolean {
+  return (
+    level === 'critical' ||
+    problems.some(({ runbook }) => runbook === 'the-map-is-full' || runbook === 'members-differ')
+  );
 }
 
 function codeOf(cluster: Survey): ExitCode {
   const { hasQuorum, rows, voters, availableVoters } = cluster;
   if (!hasQuorum) return ExitCode.noQuorum;
-  if (endangersWrites(cluster)) return ExitCode.degraded;
+  if (affectsRequests(cluster)) return ExitCode.degraded;
   const isWarned = ({ own }: MemberRow) => own?.cluster.warnings?.some(({ level }) => level === 'degraded');
   const isMissing = ({ state, status, own }: MemberRow): boolean =>
     state === 'unreachable' || (own === null && status !== 'active' && status !== null);
@@ -170,7 +173,7 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
         if (view !== null) io.noteLine(`cluster ${view.clusterId}: ${view.headline}`);
         for (const problem of view?.problems ?? []) io.noteLine(lineOf(problem));
         if (!(view ?? node.cluster).hasQuorum) return ExitCode.noQuorum;
-        if (view !== null && endangersWrites(view)) return ExitCode.degraded;
+        if (view !== null && affectsRequests(view)) return ExitCode.degraded;
         return status === 'healthy' ? ExitCode.healthy : ExitCode.degraded;
       }),
     );

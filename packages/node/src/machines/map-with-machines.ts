@@ -132,6 +132,7 @@ export class MapWithMachines implements StateMachine {
    * computed.
    */
   digest(): string {
+    if (this.#active.some(({ machine }) => machine.digest === undefined)) return '';
     const digests = this.#active.map(({ machine }) => machine.digest?.());
     return digests.includes(undefined) ? '' : [this.map.digest(), ...digests].join(' ');
   }

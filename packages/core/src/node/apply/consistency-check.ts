@@ -3,6 +3,7 @@ import { RaftError } from '../../contracts/errors.js';
 import { replaceAdvice } from '../../util/advice.js';
 import { wholeMachine } from '../config/machine-code.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import type { DifferingMembers } from './differing-members.js';
 import { agreeing, type DivergenceParts, divergenceManual, stopDiverged } from './divergence.js';
 import type { StateHash, StateHashes } from './state-hashes.js';
 
@@ -27,6 +28,7 @@ interface Finding {
 
 export interface ConsistencyCheckParts extends DivergenceParts, ContextWith<'peerRpc' | 'applied'> {
   readonly stateHashes: StateHashes;
+  readonly differingMembers: Pick<DifferingMembers, 'compared'>;
   /** The applied index; null while the state is changing. */
   idleAt(): number | null;
 }
@@ -49,9 +51,10 @@ export class ConsistencyCheck {
 
   constructor(private readonly parts: ConsistencyCheckParts) {
     const { peerRpc } = parts;
-    peerRpc.on('compare', (_, theirs: StateHash) => {
+    peerRpc.on('compare', (from, theirs: StateHash) => {
       const ours = this.hashAt(theirs.index);
       const part = ours === undefined ? null : differenceOf(ours, theirs);
+      if (ours !== undefined) parts.differingMembers.compared(from.id, this.machinesThatDiffer(ours, theirs));
       if (part !== null) this.findOut(theirs.index, part);
       return { isBehind: ours === undefined && theirs.index > parts.applied.current };
     });
@@ -143,6 +146,16 @@ export class ConsistencyCheck {
     const next = replaceAdvice(replica.id);
     const code = part === 'log' ? 'RAFT_LOG_INCONSISTENT' : 'RAFT_STATE_MACHINE_FAILED';
     onFailure(new RaftError(code, `${what}: ${why}. To use it again: ${next}`, { details: { index, part, right } }));
+  }
+
+  private machinesThatDiffer(ours: StateHash, theirs: StateHash): readonly string[] {
+    if (ours.state === '' || theirs.state === '') {
+      const digests = Object.entries(ours.parts ?? {});
+      return digests.filter(([name, digest]) => (theirs.parts?.[name] ?? digest) !== digest).map(([name]) => name);
+    }
+    if (ours.state === theirs.state) return [];
+    const machines = this.differing(ours.state, theirs.state);
+    return machines.length > 0 ? machines : [wholeMachine];
   }
 
   /** The parts with the application's code in which the digests differ. */

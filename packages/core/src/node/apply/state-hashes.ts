@@ -14,6 +14,8 @@ export interface StateHash {
   readonly log: string;
   /** The result of `StateMachine.digest`; empty without one. */
   readonly state: string;
+  /** Set if `state` is empty because some state machine has no digest: the digests of the others. */
+  readonly parts?: Readonly<Record<string, string>>;
   /** A checksum of this entry's result. */
   readonly result: number;
 }
@@ -31,6 +33,7 @@ export class StateHashes {
   constructor(
     private readonly stateMachine: Pick<StateMachine, 'digest'>,
     private readonly reached: (stateHash: StateHash) => void,
+    private readonly partDigests: () => StateHash['parts'] = () => undefined,
   ) {}
 
   /** The index of the next hash. A batch of applies must not cross it. */
@@ -55,7 +58,7 @@ export class StateHashes {
    */
   current(index: number): StateHash | undefined {
     if (index % spacing !== 0 && !this.partial.has(index) && this.stateMachine.digest !== undefined) {
-      this.partial.set(index, { index, log: '', state: String(this.stateMachine.digest()), result: 0 });
+      this.partial.set(index, { index, log: '', ...this.digests(), result: 0 });
       if (this.partial.size > remembered) this.partial.delete(this.partial.keys().next().value!);
     }
     return this.at(index);
@@ -73,11 +76,17 @@ export class StateHashes {
     this.startAt(last.index);
   }
 
+  private digests(): Pick<StateHash, 'state' | 'parts'> {
+    const state = String(this.stateMachine.digest?.() ?? '');
+    const parts = state === '' ? this.partDigests() : undefined;
+    return parts === undefined ? { state } : { state, parts };
+  }
+
   private remember({ index, term, type }: LogEntry, result: unknown): void {
     const stateHash = {
       index,
       log: `${term}/${this.checksum}`,
-      state: String(this.stateMachine.digest?.() ?? ''),
+      ...this.digests(),
       result: type === EntryType.normal ? checksumOf(result) : 0,
     };
     this.recent.set(index, stateHash);

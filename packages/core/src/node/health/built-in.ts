@@ -1,4 +1,5 @@
 import type { HealthFinding, HealthProbe } from '../../api/health.js';
+import type { DifferingMembers } from '../apply/differing-members.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -15,6 +16,7 @@ import { transportCheck } from './checks/transport.js';
 
 export interface BuiltInChecksParts extends ContextWith<'applied'>, QuorumCheckParts {
   readonly nodeMonitor: NodeMonitor;
+  readonly differingMembers: Pick<DifferingMembers, 'finding'>;
   readonly bootstrapper: Pick<Bootstrapper, 'agreement'>;
 }
 
@@ -25,6 +27,7 @@ export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string
     'raft-node': () => raftNode(parts),
     quorum: quorumCheck(parts),
     membership: membershipCheck(bootstrapper.agreement),
+    state: () => parts.differingMembers.finding(),
     storage: storageCheck(parts),
     transport: transportCheck(parts, nodeMonitor.peers),
     'replication-lag': replicationLagCheck({

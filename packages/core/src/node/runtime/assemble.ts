@@ -9,6 +9,7 @@ import { CatchUpCheck } from '../apply/catch-up-check.js';
 import { ClockProposer } from '../apply/clock-proposer.js';
 import { ConsistencyCheck } from '../apply/consistency-check.js';
 import { ControlProposer } from '../apply/control-proposer.js';
+import { DifferingMembers } from '../apply/differing-members.js';
 import { OutcomeCheck } from '../apply/outcome-check.js';
 import { StateHashes } from '../apply/state-hashes.js';
 import { Bootstrapper } from '../bootstrap/manager.js';
@@ -162,9 +163,14 @@ function withState<C, R, Q, A>(
   const { stateMachine, codec } = options;
   const { sessions } = recovered;
   const repairManager = new RepairManager({ ...below, snapshots: (): Snapshots => snapshots });
-  const stateHashes = new StateHashes(stateMachine, (stateHash) => consistencyCheck.reached(stateHash));
+  const stateHashes = new StateHashes(
+    stateMachine,
+    (stateHash) => consistencyCheck.reached(stateHash),
+    () => options.hooks.parts?.digests?.(),
+  );
+  const differingMembers = new DifferingMembers(below);
   const idleAt = (): number | null => (applier.isIdle ? below.applied.current : null);
-  const consistencyCheck = new ConsistencyCheck({ ...below, stateHashes, idleAt });
+  const consistencyCheck = new ConsistencyCheck({ ...below, stateHashes, differingMembers, idleAt });
   const catchUpCheck = new CatchUpCheck(below);
   const outcomeCheck = new OutcomeCheck({ ...below, outcomes: below.runner.outcomes });
   const clockProposer = new ClockProposer({
@@ -221,6 +227,7 @@ function withState<C, R, Q, A>(
   const indexJump = new IndexJump({ ...below, applier, snapshotter: snapshots.snapshotter });
   const applyTasks = [
     consistencyCheck,
+    differingMembers,
     outcomeCheck,
     controls,
     clockProposer,
@@ -235,6 +242,7 @@ function withState<C, R, Q, A>(
     repairManager,
     applier,
     catchUpCheck,
+    differingMembers,
     applyTasks,
     clockProposer,
     stickiness,

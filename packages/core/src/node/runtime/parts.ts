@@ -3,6 +3,7 @@ import type { ScopedClock } from '../../util/scoped-clock.js';
 import type { Applier } from '../apply/applier.js';
 import type { CatchUpCheck } from '../apply/catch-up-check.js';
 import type { ClockProposer } from '../apply/clock-proposer.js';
+import type { DifferingMembers } from '../apply/differing-members.js';
 import type { MachineRunner } from '../apply/machine-runner.js';
 import type { ReplayGuard } from '../apply/replay-guard.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
@@ -45,6 +46,7 @@ export interface StateParts<C, R, Q, A> extends RequestParts<C, R, Q, A> {
   readonly repairManager: RepairManager;
   readonly applier: Applier<C, R, Q, A>;
   readonly catchUpCheck: CatchUpCheck;
+  readonly differingMembers: DifferingMembers;
   /** Polled on every tick. */
   readonly applyTasks: readonly { poll(now: number): void }[];
   readonly clockProposer: ClockProposer;

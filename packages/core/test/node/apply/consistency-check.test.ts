@@ -91,6 +91,7 @@ function stoppedAmong(states: Readonly<Record<string, string | null>>): readonly
         options: { electionTimeoutMinMs: 1, code: { isApplications: false }, hooks: {} },
         stateHashes: { at: () => stateHash } as unknown as StateHashes,
         applied: { current: 0 },
+        differingMembers: { compared: () => {} },
         idleAt: () => null,
         onFailure: () => void stopped.push(id),
       }),

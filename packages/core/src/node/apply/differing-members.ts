@@ -1,0 +1,81 @@
+import type { HealthFinding } from '../../api/health.js';
+import type { ContextWith } from '../shared/shared-parts.js';
+
+/** A member whose state differed from the leader's at their last comparison, and in which state machines. */
+interface Difference {
+  readonly member: string;
+  readonly leader: string;
+  readonly machines: readonly string[];
+}
+
+export interface DifferingMembersParts extends ContextWith<'peerRpc'> {
+  onHealthChanged(): void;
+}
+
+const sendEveryMs = 1_000;
+
+/**
+ * Keeps what `ConsistencyCheck` has found, for the health check `state`. The leader has the list. While a member's
+ * copy is not empty, a leader keeps sending it and a follower keeps requesting it, so restarts and lost messages do no harm.
+ */
+export class DifferingMembers {
+  readonly #parts: DifferingMembersParts;
+  #found: readonly Difference[] = [];
+  #sendAt = Number.NEGATIVE_INFINITY;
+
+  constructor(parts: DifferingMembersParts) {
+    this.#parts = parts;
+    parts.peerRpc.on('differing', (from, theirs: readonly Difference[]) => {
+      if (from.id === parts.replica.leader) this.#set(theirs);
+      return this.#found;
+    });
+  }
+
+  /** This leader has compared its state with the member's. With no `machines`, they are equal. */
+  compared(member: string, machines: readonly string[]): void {
+    const others = this.#found.filter((one) => one.member !== member);
+    this.#set(machines.length === 0 ? others : [...others, { member, leader: this.#parts.replica.id, machines }]);
+  }
+
+  poll(now: number): void {
+    const { replica, peerRpc } = this.#parts;
+    const { leader } = replica;
+    if (this.#found.length === 0 || leader === null || now < this.#sendAt) return;
+    this.#sendAt = now + sendEveryMs;
+    if (leader !== replica.id) {
+      // A leader of 0.4.0 does not have the method.
+      peerRpc.ask<Difference[]>(
+        leader,
+        'differing',
+        [],
+        (theirs) => this.#set(theirs),
+        () => this.#set([]),
+      );
+      return;
+    }
+    // If this node differed from the former leader, that one now differs from the leader.
+    const current = this.#found.map((one) => (one.member === leader ? { ...one, member: one.leader, leader } : one));
+    this.#set(current.filter(({ member }) => replica.others().includes(member)));
+    for (const id of replica.others()) peerRpc.ask(id, 'differing', this.#found, () => {});
+  }
+
+  /** Null while no members differ. It is never `unhealthy`: a probe would take the intact map out of service too. */
+  finding(): HealthFinding | null {
+    if (this.#found.length === 0) return null;
+    const { code } = this.#parts.options;
+    const lines = this.#found.map(
+      ({ member, leader, machines }) =>
+        `${[member, leader].sort().join(' and ')} differ in ${machines.map((name) => code.describe(name)).join(' and ')}`,
+    );
+    return {
+      level: 'degraded',
+      message: `${lines.sort().join('; ')}, so reads may give different answers`,
+      nextStep: "pause any deploy, and choose one member's state for all",
+    };
+  }
+
+  #set(found: readonly Difference[]): void {
+    if (found.length !== this.#found.length) this.#parts.onHealthChanged();
+    this.#found = found;
+  }
+}
