@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../src/index.ts';
-import { alone, mortalKv, never, quiet, times, untilAborted } from './queues.ts';
+import { alone, mortalKv, never, quiet, reportUncaught, times, untilAborted } from './queues.ts';
 
 const names = ['mails', 'images'];
 const [concurrency, jobMs, restartMs, loadMs] = [4, 2_000, 1_000, 80_000];
@@ -28,8 +28,11 @@ it('a fleet stays near its capacity through kills, hangs, poison jobs and deploy
       start(place);
     };
     const perform = async (job) => {
-      if (job.value === 'kills' || job.value === 'stops')
-        void after(100).then(() => process.exit(job.value.slice(0, -1)));
+      if (job.value === 'kills') void after(100).then(() => process.exit('kill'));
+      if (job.value === 'stops')
+        void after(100)
+          .then(reportUncaught)
+          .then(() => process.exit('stop'));
       await Promise.race([after(jobMs), untilAborted(job)]);
       await job.ack({ then: [{ type: 'increment', key: 'done' }] });
     };
@@ -86,4 +89,47 @@ it('a fleet stays near its capacity through kills, hangs, poison jobs and deploy
   ]);
   expect(await Promise.all(queues.map((jobs) => jobs.size()))).toEqual([0, 0]);
   expect((await one.kv.get('done')).value).toBe(2 * pushed - 4);
+});
+
+/** Starts eight processes, and returns a function that replaces them one by one. */
+function deployable(one, handler) {
+  const start = () => {
+    const process = mortalKv(one);
+    queue(process.kv, 'q').work((job) => handler(job, process.kv), { concurrency, ...quiet });
+    return process;
+  };
+  const fleet = times(8, start);
+  return async () => {
+    for (const _ of fleet.keys()) {
+      fleet.push(start());
+      await after(50);
+      await fleet.shift().stop(500);
+      await after(2_000);
+    }
+  };
+}
+
+it('the long job of a quiet queue loses nothing by rolling deploys', async () => {
+  await using one = await alone({ attempts: 1 });
+  const deploy = deployable(one, (job) => Promise.race([after(120_000), untilAborted(job)]));
+  const id = await one.jobs.push('export');
+  for (let i = 0; i < 4; i++) await after(61_000).then(deploy);
+  expect(await one.jobs.get(id)).toMatchObject({ failures: 0, stalls: 0 });
+  await one.jobs.finished(id);
+});
+
+it('handlers that write drain a nearly full map through an outage and a deploy', async () => {
+  await using one = await alone();
+  await one.jobs.pushMany(times(400, String));
+  await one.kv.setLimits({ quotaBytes: Math.ceil((await one.kv.usage()).bytes / 0.95) });
+  const upAt = clock.now() + 3_000;
+  let sent = 0;
+  const deploy = deployable(one, async ({ id }, kv) => {
+    await after(100);
+    if (clock.now() < upAt) throw new Error('the mail server is down');
+    sent++;
+    await kv.set(`sent/${id}`, true);
+  });
+  await deploy();
+  expect([sent, await one.kv.count('sent/'), await one.jobs.size()]).toEqual([400, 400, 0]);
 });

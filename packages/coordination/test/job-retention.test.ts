@@ -71,6 +71,32 @@ describe('a retention', () => {
     expect(await quiet.finished(id)).toBe('kept');
   });
 
+  it('that fills the map leaves the node healthy', async () => {
+    await using one = await alone();
+    await one.kv.setLimits({ quotaBytes: MiB });
+    await one.jobs.setRetention(week);
+    await complete(one.jobs, 12, 100_000);
+    const node = one.cluster.nodes.get('a');
+    expect((await one.kv.usage()).bytes).toBeGreaterThan(0.9 * MiB);
+    expect(node.stats().stateBytes).toBeLessThan(0.1 * MiB);
+    expect((await node.healthCheck()).checks.find(({ name }) => name === 'quota').level).toBe('healthy');
+  });
+
+  it.each([{ completed: null }, week])(
+    'that fills the map takes no results from a small queue with %j',
+    async (retention) => {
+      const { kv } = await mapWith(300_000);
+      const payments = queue(kv, 'payments');
+      const reports = queue(kv, 'reports');
+      await payments.setRetention(week);
+      await reports.setRetention(retention);
+      await complete(reports, 10, 1_000);
+      await complete(payments, 450);
+      expect(await isKept(payments, '0')).toBe(false);
+      expect(await reports.finished('0')).toHaveLength(1_000);
+    },
+  );
+
   it('that falls short is reported by the workers, once, and repeats no event', async () => {
     await using one = await alone();
     await one.kv.setLimits({ quotaBytes: 100_000 });

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, until } from '../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../src/index.ts';
-import { alone, mortalKv, never, quiet, times, untilAborted } from './queues.ts';
+import { alone, mortalKv, never, quiet, reportUncaught, times, untilAborted } from './queues.ts';
 
 /** Lets the claims of the first `count` jobs expire so often. */
 async function stall(kv, count, stalls, name = 'q') {
@@ -131,16 +131,19 @@ describe('a suspect', () => {
 describe.each([
   ['gives up', untilAborted],
   ['ignores its signal', never],
-])('a job that makes its process stop gracefully, and then %s,', (_, wait) => {
-  const poison = (job, exit) => after(20).then(() => void exit('stop')) && wait(job);
+])('a job whose uncaught exception makes its process stop, and then %s,', (_, wait) => {
+  const poison = (job, exit) =>
+    after(20)
+      .then(reportUncaught)
+      .then(() => void exit('stop')) && wait(job);
 
   it('is passed by the next job, and dies', async () => {
     await using one = await alone({ attempts: 2, maxStalls: 1 });
     const [id] = await one.jobs.pushMany([true, false]);
     const state = supervised(one, (job, exit) => (job.value ? poison(job, exit) : state.exits));
     await untilEmpty(one.jobs);
-    const error = expect.stringContaining('interrupted too often');
-    expect(await one.jobs.get(id)).toMatchObject({ state: 'dead', attempt: 7, failures: 0, error });
+    const error = expect.stringContaining('uncaught exception');
+    expect(await one.jobs.get(id)).toMatchObject({ state: 'dead', attempt: 3, failures: 0, error });
     expect((await one.jobs.list('completed')).jobs[0].result).toBeLessThanOrEqual(2);
   });
 
@@ -154,18 +157,39 @@ describe.each([
   });
 });
 
-it('a long job survives 25 deploys at no cost, but not any number', async () => {
-  await using one = await alone({ attempts: 1 });
-  const id = await one.jobs.push(1);
-  for (let deploys = 0; deploys < 26; deploys++) {
-    expect(await one.jobs.get(id)).toMatchObject({ state: 'waiting', attempt: deploys, stalls: 0 });
-    const { kv, stop } = mortalKv(one);
-    queue(kv, 'q').work(untilAborted, quiet);
-    await after(11_000);
-    await stop();
-  }
-  expect(await one.jobs.get(id)).toMatchObject({ state: 'dead' });
-});
+it.each([1, 3])(
+  'a job that stops its process without an exception backs off, at a concurrency of %i',
+  async (concurrency) => {
+    await using one = await alone({ attempts: 1 });
+    const [id] = await one.jobs.pushMany([true, false, false]);
+    const handler = (job, exit) => {
+      if (job.value) void after(20).then(() => exit('stop'));
+      return Promise.race([after(2_000), untilAborted(job)]);
+    };
+    const state = supervised(one, handler, { concurrency });
+    await after(120_000);
+    expect(await one.jobs.counts()).toMatchObject({ dead: 0, completed: 2 });
+    expect(await one.jobs.get(id)).toMatchObject({ stalls: 0 });
+    expect(state.exits).toBeLessThan(11);
+  },
+);
+
+it.each([100, 11_000])(
+  'a long job survives any number of stops after %i ms, and exceptions before its run',
+  async (runMs) => {
+    await using one = await alone({ attempts: 1 });
+    const id = await one.jobs.push(1);
+    for (let stops = 1; stops <= 30; stops++) {
+      reportUncaught();
+      const { kv, stop } = mortalKv(one);
+      queue(kv, 'q').work(untilAborted, quiet);
+      await after(runMs);
+      await stop();
+      await after(60_100);
+      expect(await one.jobs.get(id)).toMatchObject({ state: 'waiting', attempt: stops, stalls: 0, failures: 0 });
+    }
+  },
+);
 
 it('a job that is given back before it has started is never charged', async () => {
   await using one = await alone({ attempts: 1 });

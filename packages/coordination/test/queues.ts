@@ -52,3 +52,6 @@ export function mortalKv({ cluster }) {
   };
   return { kv, kill, stop };
 }
+
+/** Tells the monitors of an uncaught exception, as Node.js does before it calls a service's own listener. */
+export const reportUncaught = () => process.emit('uncaughtExceptionMonitor', new Error('crash'));

@@ -23,7 +23,7 @@ import { type ReadableStore, Store, type StoreObserver } from './store/store.js'
 export interface ReadableMap extends Readonly<Pick<MapState, 'access' | 'dateOffsetMs' | 'isFull' | 'queryMeter'>> {
   readonly store: ReadableStore;
   readonly settings: Readonly<Pick<Settings, 'limits' | 'workLimits'>>;
-  readonly quota: Pick<Quota, 'bytes'>;
+  readonly quota: Pick<Quota, 'bytes' | 'countedBytes'>;
   readonly queues: Pick<Queues, 'byPrefix' | 'dates'>;
   readonly directories: Pick<RecipeDirectories, 'entries'>;
 }
@@ -75,7 +75,7 @@ export class MapState implements StoreObserver {
   get isFull(): boolean {
     const { lastRefusal, account } = this;
     const { quotaBytes } = this.settings;
-    if (this.quota.bytes - account.results >= quotaBytes) return true;
+    if (this.quota.countedBytes >= quotaBytes) return true;
     return lastRefusal?.dataBytes === account.data && lastRefusal.quotaBytes === quotaBytes;
   }
 
@@ -144,7 +144,7 @@ export class MapState implements StoreObserver {
       store.sequence = sequence;
       const { quotaBytes } = this.settings;
       this.lastRefusal = { dataBytes: account.data, quotaBytes };
-      return { rejection: quotaRejection(quota.bytes - account.results, quotaBytes) };
+      return { rejection: quotaRejection(quota.countedBytes, quotaBytes) };
     }
   }
 

@@ -102,8 +102,13 @@ export interface CommandResults {
 export interface KvUsage {
   readonly keys: number;
   readonly leases: number;
-  /** What the quota limits: the keys, the values, and the memory that each key and lease needs besides. */
+  /** The keys, the values, and the memory that each key and lease needs besides. */
   readonly bytes: number;
+  /**
+   * The part of `bytes` that the quota limits: all but the results, claims and failure records of jobs. Absent if the
+   * member is older than 0.5.
+   */
+  readonly countedBytes?: number;
   /** What the history of changes takes on this member, beside the quota. Absent if the member is older than 0.3. */
   readonly historyBytes?: number;
   readonly limits: KvLimits;
@@ -178,7 +183,7 @@ function versionOfList(list: unknown): number {
   let version = 2;
   for (const item of Array.isArray(list) ? list : []) {
     if (item?.queue !== undefined) version = Math.max(version, queueVersionOf(item));
-    else if (hasBounds(item)) version = 5;
+    else if (hasBounds(item)) version = Math.max(version, 5);
     else if (item?.encoding === 'json') version = Math.max(version, 3);
   }
   return version;

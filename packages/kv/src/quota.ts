@@ -24,6 +24,10 @@ const resultBudget = { share: 1 / 8, leastBytes: 2 * 1024 * 1024 };
  * Long errors and worker names are truncated once the map exceeds this share of its quota, so that they never fill it.
  */
 const detailsShare = 3 / 4;
+/** From application version 6: the budget beside the quota for `Account.longErrors`. */
+const longErrorBudget = { share: 1 / 8, leastBytes: 1024 * 1024 };
+/** No backlog within the quota has more `Account.deliveries` than this share of it. Only hand-written keys do. */
+const maxDeliveriesShare = 5 / 4;
 /** A full map truncates a job's error to this length once `Account.deliveries` exceeds `reserve`. */
 const briefErrorBytes = 32;
 /** The budget for the claims of all queues while the map is full, and about what one claim takes. */
@@ -66,11 +70,16 @@ export class Account {
   retained = 0;
   /**
    * From application version 5: what claims and failure records take beyond the part that their pushes have paid. It is
-   * never rejected. `keptOf` and `claimsLeft` bound it.
+   * never rejected. `keptOf` and `claimsLeft` bound it. From version 6 it does not count towards the quota.
    */
   deliveries = 0;
   /** From application version 5: the number of jobs that workers hold. */
   activeJobs = 0;
+  /** From application version 6: the part of `data` that errors take beyond what their pushes have paid. */
+  longErrors = 0;
+  /** From application version 6: the rest of what jobs take in `data`, and about how much of it is in running jobs. */
+  jobs = 0;
+  running = 0;
 }
 
 /**
@@ -90,6 +99,10 @@ export interface QuotaParts {
 export interface Quota {
   /** The size of the map. */
   readonly bytes: number;
+  /** The part of `bytes` that can make the map reject a write. */
+  readonly countedBytes: number;
+  /** Whether `countedBytes` and the results together exceed the quota. */
+  readonly isOverfull: boolean;
   /** Call before a command's first write. */
   begin(): void;
   /** Call after a command's last write. Throws a `Refusal` if the writes do not fit. */
@@ -123,32 +136,41 @@ export class MapQuota implements Quota {
   }
 
   get bytes(): number {
-    return this.#keptBytes() + this.#parts.account.results;
+    return this.#unevictableBytes() + this.#parts.account.results;
+  }
+
+  get countedBytes(): number {
+    return this.#dataBytes() + this.#parts.account.recipes + this.#countedDeliveries() + this.#lockBytes();
+  }
+
+  get isOverfull(): boolean {
+    return this.countedBytes + this.#parts.account.results > this.#parts.settings.quotaBytes;
   }
 
   begin(): void {
     const { account } = this.#parts;
     this.#jobReserveBytes = 0;
-    this.#before.data = account.data;
+    this.#before.data = this.#dataBytes();
+    this.#before.jobs = account.jobs;
     this.#before.locks = this.#lockBytes();
     this.#before.recipes = account.recipes;
     this.#before.results = account.results;
-    this.#before.deliveries = account.deliveries;
+    this.#before.deliveries = this.#countedDeliveries();
     if (this.#parts.store.level >= 5) this.#mark();
   }
 
   admit(): void {
     const { account, settings } = this.#parts;
     const { data, locks, recipes, deliveries } = this.#before;
-    const bytes = this.#keptBefore();
-    if (this.#keptBytes() <= settings.quotaBytes + this.#jobReserveBytes) return;
+    const bytes = this.#countedBefore();
+    if (this.countedBytes <= settings.quotaBytes + this.#jobReserveBytes) return;
     // Admit a command that does not grow the map. Bytes that `deliveries` frees do not count: new jobs could fill them,
     // fail in turn, and so grow the map without a bound.
-    if (this.#keptBytes() - account.deliveries <= bytes - deliveries) return;
-    const locksFit = this.#lockBytes() <= locks || this.#fitsReserve(this.#lockBytes(), this.#reserveBytes());
+    if (this.countedBytes - this.#countedDeliveries() <= bytes - deliveries) return;
+    const locksFit = this.#lockBytes() <= locks || this.#fitsReserve(this.#lockBytes(), this.#budget(reserve));
     const othersFit =
-      account.data <= data &&
-      (account.recipes <= recipes || this.#fitsReserve(account.recipes, this.#reserveBytes() / 2));
+      this.#dataBytes() <= data &&
+      (account.recipes <= recipes || this.#fitsReserve(account.recipes, this.#budget(reserve) / 2));
     const fits = locksFit && (othersFit || this.#fitsJobReserve());
     if (!fits) throw new Refusal({ kind: 'quotaExceeded', bytes, quotaBytes: settings.quotaBytes });
   }
@@ -161,49 +183,51 @@ export class MapQuota implements Quota {
   }
 
   openJobReserve(share: number): void {
-    const bytes = Math.max(jobReserve.leastBytes, this.#parts.settings.quotaBytes * jobReserve.share);
+    const bytes = this.#budget(jobReserve);
     this.#jobReserveBytes = Math.max(this.#jobReserveBytes, share * bytes);
   }
 
   hasRoomForData(bytes: number): boolean {
-    return this.#keptBytes() + bytes <= this.#parts.settings.quotaBytes;
+    return this.countedBytes + bytes <= this.#parts.settings.quotaBytes;
   }
 
   /** A command that shrinks a full map evicts nothing, so the caller that waits for a job can still read its result. */
   get needsEviction(): boolean {
-    const { account, settings } = this.#parts;
+    const { account } = this.#parts;
     if (account.results === 0) return false;
     if (this.exceedsResultBudget) return true;
-    return this.bytes > Math.max(settings.quotaBytes, this.#keptBefore() + this.#before.results);
+    return this.isOverfull && this.countedBytes + account.results > this.#countedBefore() + this.#before.results;
   }
 
   get exceedsResultBudget(): boolean {
     const { account, store } = this.#parts;
-    return account.results - (store.level >= 5 ? account.retained : 0) > this.#resultBudget();
+    return account.results - (store.level >= 5 ? account.retained : 0) > this.#budget(resultBudget);
   }
 
   hasRoomForResult(_value: string, bytes: number): boolean {
-    const fits = this.#keptBytes() + bytes <= Math.max(this.#parts.settings.quotaBytes, this.#keptBefore());
-    return fits && bytes <= this.#resultBudget() / 2;
+    const fits = this.countedBytes + bytes <= Math.max(this.#parts.settings.quotaBytes, this.#countedBefore());
+    return fits && bytes <= this.#budget(resultBudget) / 2;
   }
 
   hasRoomForWaiter(bytes: number): boolean {
-    return this.#fitsReserve(this.#parts.account.recipes, this.#reserveBytes() / 2 - bytes);
+    return this.#fitsReserve(this.#parts.account.recipes, this.#budget(reserve) / 2 - bytes);
   }
 
   get claimsLeft(): number {
     const { account, settings, store } = this.#parts;
-    if (store.level < 5 || this.#keptBytes() <= settings.quotaBytes) return Number.POSITIVE_INFINITY;
-    const bytes = Math.max(claimBudget.leastBytes, settings.quotaBytes * claimBudget.share);
+    if (store.level < 5 || this.#unevictableBytes() <= settings.quotaBytes) return Number.POSITIVE_INFINITY;
+    const bytes = this.#budget(claimBudget);
     return Math.max(0, Math.floor(bytes / claimBudget.bytesEach) - account.activeJobs);
   }
 
   keptOf(what: string, text: string, paidBytes: number, copies = 1): string {
+    const { account, settings, store } = this.#parts;
+    const mapBytes = this.#unevictableBytes();
     // As JSON, a character takes up to six bytes.
-    if (this.#keptBytes() + 6 * text.length * copies <= this.#parts.settings.quotaBytes * detailsShare) return text;
-    const { account, settings } = this.#parts;
-    const isBrief =
-      what === 'error' && account.deliveries > this.#reserveBytes() && this.#keptBytes() > settings.quotaBytes;
+    const textBytes = 6 * text.length * copies;
+    const fitsBudget = store.level < 6 || account.longErrors + textBytes <= this.#budget(longErrorBudget);
+    if (fitsBudget && mapBytes + textBytes <= settings.quotaBytes * detailsShare) return text;
+    const isBrief = what === 'error' && account.deliveries > this.#budget(reserve) && mapBytes > settings.quotaBytes;
     const maxBytes = isBrief ? briefErrorBytes : paidBytes;
     let kept = text.slice(0, maxBytes);
     while (Buffer.byteLength(JSON.stringify(kept)) > maxBytes + 2 || /\p{Surrogate}$/u.test(kept))
@@ -218,28 +242,49 @@ export class MapQuota implements Quota {
   #mark(): void {
     const parts = this.#parts;
     const { quotaBytes } = parts.settings;
-    const room = quotaBytes - this.#keptBytes();
+    const room = quotaBytes - this.countedBytes;
     if (room === Number.POSITIVE_INFINITY) parts.fullMark = undefined;
     else if (room >= 0 || parts.fullMark?.[0] !== quotaBytes)
-      parts.fullMark = [quotaBytes, parts.account.data + Math.max(0, room), parts.account.recipes];
+      parts.fullMark = [quotaBytes, this.#dataBytes() + Math.max(0, room), parts.account.recipes];
   }
 
   /** Lets jobs finish in a map that is far above its quota, as after an upgrade or after the quota was lowered. */
   #fitsJobReserve(): boolean {
     const { account, fullMark } = this.#parts;
-    if (fullMark === undefined || this.#jobReserveBytes === 0) return false;
+    const reserveBytes = Math.max(this.#jobReserveBytes, this.#roomOfRunningJobs());
+    if (fullMark === undefined || reserveBytes === 0) return false;
     const [, data, recipes] = fullMark;
-    const beyondOwnReserve = Math.max(0, account.recipes - recipes - this.#reserveBytes() / 2);
-    return account.data - data + beyondOwnReserve <= this.#jobReserveBytes;
+    const beyondOwnReserve = Math.max(0, account.recipes - recipes - this.#budget(reserve) / 2);
+    return this.#dataBytes() - data + beyondOwnReserve <= reserveBytes;
   }
 
-  /** The size of everything that cannot be evicted. */
-  #keptBytes(): number {
+  /**
+   * A write that pushes nothing may use the room that the running jobs are about to free. Otherwise a backlog that has
+   * filled the map could never drain if its handlers write.
+   */
+  #roomOfRunningJobs(): number {
+    const { account, settings } = this.#parts;
+    if (account.jobs > this.#before.jobs || this.countedBytes - account.jobs > settings.quotaBytes) return 0;
+    return Math.min(account.running, this.#budget(jobReserve) / 2);
+  }
+
+  #dataBytes(): number {
+    const { data, longErrors } = this.#parts.account;
+    return data - Math.min(longErrors, Math.ceil(this.#budget(longErrorBudget)));
+  }
+
+  #countedDeliveries(): number {
+    const { account, settings, store } = this.#parts;
+    if (store.level < 6) return account.deliveries;
+    return Math.max(0, account.deliveries - Math.ceil(settings.quotaBytes * maxDeliveriesShare));
+  }
+
+  #unevictableBytes(): number {
     const { data, recipes, deliveries } = this.#parts.account;
     return data + recipes + deliveries + this.#lockBytes();
   }
 
-  #keptBefore(): number {
+  #countedBefore(): number {
     const { data, locks, recipes, deliveries } = this.#before;
     return data + locks + recipes + deliveries;
   }
@@ -248,16 +293,12 @@ export class MapQuota implements Quota {
     return this.#parts.account.locks + this.#parts.store.leases.granted * leaseOverheadBytes;
   }
 
-  #resultBudget(): number {
-    return Math.max(resultBudget.leastBytes, this.#parts.settings.quotaBytes * resultBudget.share);
-  }
-
-  #reserveBytes(): number {
-    return Math.max(reserve.leastBytes, this.#parts.settings.quotaBytes * reserve.share);
+  #budget({ share, leastBytes }: typeof reserve): number {
+    return Math.max(leastBytes, this.#parts.settings.quotaBytes * share);
   }
 
   /** A reserve stays available even if the map is far above its quota, as after the quota was lowered. */
   #fitsReserve(usedBytes: number, reserveBytes: number): boolean {
-    return Math.min(usedBytes, this.#keptBytes() - this.#parts.settings.quotaBytes) <= reserveBytes;
+    return Math.min(usedBytes, this.countedBytes - this.#parts.settings.quotaBytes) <= reserveBytes;
   }
 }

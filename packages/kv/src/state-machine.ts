@@ -58,7 +58,8 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
    * Version 2 adds transactions, leases, byte values, and history in snapshots. Version 3 adds the limits, the quota,
    * queues and users. Version 4 counts downtime, and makes a push pay for its job's failure. Version 5 adds suspect
    * jobs, bounds a job's interruptions, lets a retention use the whole quota, lets jobs finish far above the quota,
-   * and lets an import raise the sequence number.
+   * and lets an import raise the sequence number. Version 6 keeps failure records out of the quota, makes graceful stops
+   * free, and parks the jobs that a full map has rejected.
    */
   readonly version: number = latestVersion;
   #map = this.#watched(new MapState());
@@ -163,7 +164,7 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
   }
 
   quotaUsage(): { readonly bytes: number; readonly quotaBytes: number } {
-    return { bytes: this.#map.quota.bytes, quotaBytes: this.#map.settings.limits.quotaBytes };
+    return { bytes: this.#map.quota.countedBytes, quotaBytes: this.#map.settings.limits.quotaBytes };
   }
 
   nextWakeTime(): number | undefined {

@@ -161,7 +161,7 @@ it.each([
   [5, { job: 909, jobWithOptions: 1_366 }],
 ])('at version %i, the quota counts fixed sizes for the parts of a queue', async (version, jobs) => {
   const map = new QueueMap({ version });
-  const bytes = () => map.machine.quotaUsage().bytes;
+  const bytes = () => map.machine.query({ type: 'usage' }).bytes;
   async function growthBy(write) {
     const before = bytes();
     await write();

@@ -3,7 +3,7 @@ import { LoneMap, set, times } from './lone-map.ts';
 
 const MiB = 1024 * 1024;
 const overQuota = { code: 'RAFT_QUOTA_EXCEEDED' };
-const bytesOf = (map) => map.machine.quotaUsage().bytes;
+const bytesOf = (map) => map.machine.query({ type: 'usage' }).bytes;
 const step = (action, fields = {}, queue = 'q') => ({ type: 'queue', queue, action, ...fields });
 
 async function mapWith(quotaBytes: number, version?: number) {
@@ -39,6 +39,7 @@ async function takeLock(map) {
 describe.each([
   { version: 4, maxGrowth: 0 },
   { version: 5, maxGrowth: 1.11 },
+  { version: 6, maxGrowth: 1.11 },
 ])('at version $version, failures are bounded', ({ version, maxGrowth }) => {
   const backoff = { delayMs: 10, factor: 1.234_567_891_234_5, maxDelayMs: 1e12, jitter: 0.123_456_789_123_456 };
   const kinds = {

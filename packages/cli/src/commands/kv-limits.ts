@@ -79,11 +79,12 @@ async function change(use: MapUse, given: readonly (readonly [Limit, number | 'd
   const before = await usageOf(use);
   if (await use.isDryWrite(what)) return false;
   const quotaBytes = changes.quotaBytes ?? before.limits.quotaBytes;
+  const bytes = before.countedBytes ?? before.bytes;
   const risk =
     quotaBytes > before.limits.quotaBytes
       ? `every member then needs a heap of about ${sizeText(4 * quotaBytes)}`
-      : quotaBytes < Math.min(before.bytes, before.limits.quotaBytes) &&
-        `the map takes ${sizeText(before.bytes)}, so writes that grow it will be rejected`;
+      : quotaBytes < Math.min(bytes, before.limits.quotaBytes) &&
+        `the map takes ${sizeText(bytes)}, so writes that grow it will be rejected`;
   if (risk !== false && !(await invocation.confirms(`${what} (${risk})`))) return false;
   await kv.setLimits(changes, call);
   return true;
@@ -98,7 +99,9 @@ async function run(use: MapUse, flags: Flags): Promise<undefined> {
   const usage = await usageOf(use);
   const { print, io } = use.invocation;
   if (print.data('limits', usage)) return;
-  io.out(`the map has ${keys(usage.keys)} and takes ${quotaText(usage.bytes, usage.limits.quotaBytes)}\n`);
+  io.out(
+    `the map has ${keys(usage.keys)} and takes ${quotaText(usage.countedBytes ?? usage.bytes, usage.limits.quotaBytes)}\n`,
+  );
   print.rows('limits', limits, {
     columns: { limit: ({ flag }) => flag, value: ({ name, kind }) => kinds[kind].show(usage.limits[name]) },
     wide: { meaning: ({ about }) => about },

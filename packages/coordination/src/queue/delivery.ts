@@ -5,6 +5,7 @@ import { progressProblem, type QueueTxnStep } from '@raft/kv/internal';
 import { errorText } from '../error-text.js';
 import { type QueueApi, tooOld } from './api.js';
 import type { Consumer, Ending, Finish, FinishResult } from './consumer.js';
+import { watchForCrash } from './crashes.js';
 import { isUnrecoverable, resultDropped } from './errors.js';
 import { ProgressWriter } from './progress.js';
 import { perWrite, sizeOf } from './push.js';
@@ -46,9 +47,7 @@ const maxResultBytes = 256 * 1024;
 /** How many of a command's steps are reserved for the acknowledgement itself. */
 const ownSteps = 3;
 const leastSnoozeMs = 50;
-/**
- * A shutdown this soon after the start of a run may have been caused by the job, so the map tolerates fewer of them.
- */
+/** Application version 5 tolerates fewer shutdowns this soon after the start of a run. */
 const earlyMs = 10_000;
 
 /** One delivery of a job, for its worker. */
@@ -60,6 +59,9 @@ export class Delivery<T> {
   readonly #source: Source;
   readonly #holder: Holder;
   readonly #beganAt: number;
+  readonly #hasCrashed = watchForCrash();
+  /** Decided when the stop begins, because a handler may give up much later. */
+  #isCrash: boolean | undefined;
   #excusing: Promise<unknown> | undefined;
 
   constructor(source: Source, claimed: KvClaimedJob, token: number, holder: Holder) {
@@ -136,8 +138,12 @@ export class Delivery<T> {
     return this.requeueStep('release', undefined, 0);
   }
 
-  shutdownStep<A extends 'release' | 'excuse'>(action: A): { action: A; id: string; token: number; isEarly?: true } {
+  shutdownStep<A extends 'release' | 'excuse'>(
+    action: A,
+  ): { action: A; id: string; token: number; isEarly?: true; isCrash?: true } {
     const { version, kv } = this.#source.api;
+    this.#isCrash ??= this.#hasCrashed();
+    if (version >= 6) return { action, ...this.ids, ...(this.#isCrash && { isCrash: true }) };
     return { action, ...this.ids, ...(version >= 5 && kv.clock.now() - this.#beganAt < earlyMs && { isEarly: true }) };
   }
 

@@ -193,7 +193,7 @@ export interface JobInfo<T = JsonValue> {
   readonly attempt: number;
   /** The attempts that are used up. */
   readonly failures: number;
-  /** The claims that have expired, and the interruptions beyond the free ones. */
+  /** The claims that have expired, and the stops after an uncaught exception that counted against the job. */
   readonly stalls?: number;
   readonly maxStalls?: number;
   readonly runTimeoutMs?: number;

@@ -13,6 +13,7 @@ const recipeKey = /^(?!rate\/)(queue\/[^/]*\/(?:jobs|grouped|delayed|dead|meta|r
 /** The quota of application version 3, with its own account. Its exceptions have no bound on their total. */
 export class Version3Quota implements Quota {
   readonly needsEviction = false;
+  readonly isOverfull = false;
   readonly exceedsResultBudget = false;
   readonly claimsLeft = Number.POSITIVE_INFINITY;
   readonly #parts: QuotaParts;
@@ -27,6 +28,10 @@ export class Version3Quota implements Quota {
 
   get bytes(): number {
     return this.#data + this.#recipes + this.#parts.store.leases.granted * leaseOverheadBytes;
+  }
+
+  get countedBytes(): number {
+    return this.bytes;
   }
 
   replaced(key: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {

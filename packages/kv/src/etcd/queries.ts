@@ -50,7 +50,11 @@ function* resultOf(
   const meter = map.queryMeter(streams);
   switch (request.op) {
     case 'status':
-      return { bytes: guard === undefined ? map.quota.bytes : 0, compacted: store.compactedNumber, isFull: map.isFull };
+      return {
+        bytes: guard === undefined ? map.quota.countedBytes : 0,
+        compacted: store.compactedNumber,
+        isFull: map.isFull,
+      };
     case 'watches':
       return streams ? { watches: new EtcdWatches(watches, principal) } : {};
     case 'leases':

@@ -62,6 +62,7 @@ function* resultOf(map: ReadableMap, query: NativeQuery, guard: Guard | undefine
         keys: tree.size,
         leases: leases.size,
         bytes: map.quota.bytes,
+        countedBytes: map.quota.countedBytes,
         historyBytes: history.heapBytes,
         limits: map.settings.limits,
       } satisfies KvUsage;

@@ -16,7 +16,7 @@ export function quotaAdviceOf(map: MapState, nodeId: string): Advice {
 
 function upgradedBytesOf({ queues, settings, store }: MapState): number {
   const account = queues.accountAt(latestVersion);
-  return new MapQuota({ account, settings, store }).bytes - account.results;
+  return new MapQuota({ account, settings, store: { level: latestVersion, leases: store.leases } }).countedBytes;
 }
 
 function originOf(settings: Settings, nodeId: string): Advice {

@@ -16,7 +16,7 @@ import {
 import { listedKinds } from '../directories.js';
 import { namespaceProblem } from '../layout.js';
 import { scheduleRuleProblem } from './schedule-rule.js';
-import { isJobId, queueVersionOf } from './version.js';
+import { isJobId, pushVersionOf, queueVersionOf } from './version.js';
 
 export const maxPriority = 1_000_000_000;
 export const maxErrorLength = 2_000;
@@ -43,7 +43,7 @@ const fieldsOfPush = {
 
 export function pushProblem(step: Fields): Problem {
   return (
-    unknownFieldProblem('push', step, fieldsOfPush[queueVersionOf(step)]) ??
+    unknownFieldProblem('push', step, fieldsOfPush[pushVersionOf(step)]) ??
     queueProblem(step) ??
     wireValueProblem(step) ??
     jobOptionsProblem(step)
@@ -122,7 +122,7 @@ export function queueStepProblem(step: Fields): Problem {
     unknownFieldProblem('this step', step, ['type', 'queue', 'namespace', 'action', ...known]) ?? queueProblem(step);
   const version = queueVersionOf(step);
   const newer = (...names: string[]): string[] => (version >= 4 ? names : []);
-  const early = version >= 5 ? ['isEarly'] : [];
+  const ofStop = version >= 6 ? ['isCrash'] : version === 5 ? ['isEarly'] : [];
   switch (step.action) {
     case 'claim':
       return (
@@ -140,7 +140,7 @@ export function queueStepProblem(step: Fields): Problem {
     case 'nack':
     case 'release':
       return (
-        only('id', 'token', 'delayMs', 'error', ...newer('isFinal'), ...early) ??
+        only('id', 'token', 'delayMs', 'error', ...newer('isFinal'), ...ofStop) ??
         choiceProblem('isFinal', step.isFinal, [true, false]) ??
         deliveryProblem(step) ??
         optionalIntegerProblem('delayMs', step.delayMs, 0, 10 * maxDelayMs) ??
@@ -154,7 +154,7 @@ export function queueStepProblem(step: Fields): Problem {
     case 'unschedule':
       return only('id') ?? ownIdProblem(step.id);
     case 'excuse':
-      return only('id', 'token', ...early) ?? deliveryProblem(step);
+      return only('id', 'token', ...ofStop) ?? deliveryProblem(step);
     case 'progress':
       return only('id', 'token', 'value') ?? deliveryProblem(step) ?? progressProblem(step.value);
     case 'schedule':

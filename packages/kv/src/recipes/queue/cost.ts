@@ -94,6 +94,11 @@ function errorCostOf(error: string | undefined): number {
   return Buffer.byteLength(json) <= paidBytes.error + 2 ? paidBytes.error : 2 * sizeOfText(json);
 }
 
+/** The part of a job's full cost that only its long error causes. */
+export function longErrorCostOf({ folders, meta }: JobSize): number {
+  return folders === 0 || meta.error === undefined ? 0 : errorCostOf(meta.error) - paidBytes.error;
+}
+
 /** The cost of an idle worker's key, including the lease that the key gets when the worker is woken. */
 export const waiterCostOf = (keyCost: number, name: string): number =>
   keyCost + leaseOverheadBytes + indexBytes.waiter + 2 * sizeOfText(name);

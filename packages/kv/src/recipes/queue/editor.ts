@@ -1,7 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { type Moment, newLeaseId } from '../../engine/lease-times.js';
 import { Meter } from '../../engine/meter.js';
-import type { Quota } from '../../quota.js';
+import type { Account, Quota } from '../../quota.js';
 import type { KvRecord } from '../../store/record.js';
 import type { Settings } from '../../store/settings.js';
 import type { Store } from '../../store/store.js';
@@ -43,6 +43,7 @@ export interface JobRules {
 export interface QueueHost {
   readonly store: Store;
   readonly queues: Queues;
+  readonly account: Readonly<Account>;
   readonly quota: Quota;
   readonly rules: { readonly jobs: JobRules };
   readonly settings: Pick<Settings, 'quotaBytes' | 'workLimits'>;

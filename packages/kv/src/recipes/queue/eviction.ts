@@ -2,7 +2,7 @@
  * Chooses the results to evict when the map is full. A caller-chosen id keeps its job from being pushed twice, so
  * results are evicted before such ids.
  *
- * All of it decides the results of commands, so it must be equal in every release that has application version 5.
+ * All of it decides the results of commands, so it must be equal in every release that has application version 5 or later.
  */
 import type { Moment } from '../../engine/lease-times.js';
 import type { KvRecord } from '../../store/record.js';
@@ -23,6 +23,11 @@ export const maxEvictions = 20_000;
  * others.
  */
 const sparedShare = 1 / 256;
+/**
+ * From application version 6. While all retentions together keep more than the share `total` of the quota, only they
+ * give way, and each keeps about as many results as a queue without one.
+ */
+const retainedShares = { total: 1 / 8, spared: 1 / 16 };
 const evictedResult = 'it was evicted to make room';
 
 export function shrinkResults(editor: QueueEditor): void {
@@ -46,12 +51,17 @@ export function evictResults(host: QueueHost, moment: Moment): void {
 }
 
 /** Evicts from the largest queue first, so that a busy queue cannot displace a quiet one's results. */
-function nextQueue({ queues, quota, settings }: QueueHost, index: number): QueueIndex | undefined {
+function nextQueue({ account, queues, quota, settings, store }: QueueHost, index: number): QueueIndex | undefined {
   const hasAny = (queue: QueueIndex): boolean => nextEntry(queue, index) !== undefined;
   const overBudget = quota.exceedsResultBudget ? queues.byUnretained.find(hasAny) : undefined;
-  if (quota.exceedsResultBudget && (overBudget !== undefined || quota.bytes <= settings.quotaBytes)) return overBudget;
+  if (quota.exceedsResultBudget && (overBudget !== undefined || !quota.isOverfull)) return overBudget;
   const hasExpendable = ({ results }: QueueIndex): boolean => results.oldestExpendable!.version < index;
-  return queues.byExpendable.find(hasExpendable, settings.quotaBytes * sparedShare) ?? queues.byResults.find(hasAny);
+  const largest = (share: number, matches: (queue: QueueIndex) => boolean): QueueIndex | undefined =>
+    queues.byExpendable.find((queue) => matches(queue) && hasExpendable(queue), settings.quotaBytes * share) ??
+    queues.byResults.find((queue) => matches(queue) && hasAny(queue));
+  const retainsMuch = store.level >= 6 && account.retained > settings.quotaBytes * retainedShares.total;
+  const retaining = retainsMuch && largest(retainedShares.spared, ({ retention }) => retention.completed !== null);
+  return retaining || largest(sparedShare, () => true);
 }
 
 /** Results of the current entry are spared, because waiting callers must see them. */

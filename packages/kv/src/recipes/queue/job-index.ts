@@ -2,9 +2,9 @@ import { keyAfter } from '../../store/key-range.js';
 import type { KvRecord } from '../../store/record.js';
 import { flatCopy, flatKey } from '../../tree/flat-key.js';
 import { maxPriority } from './checks.js';
-import { deferredCostOf, jobCostOf, sideCostOf, usedCostOf, valueCostOf } from './cost.js';
+import { deferredCostOf, jobCostOf, longErrorCostOf, sideCostOf, usedCostOf, valueCostOf } from './cost.js';
 import { sortable, type ValueFolder, valueFolders } from './layout.js';
-import { type Meta, metaOf, noMeta } from './records.js';
+import { isCount, type Meta, metaOf, noMeta } from './records.js';
 import { Sorted } from './sorted.js';
 import type { KvJobState } from './types.js';
 
@@ -30,6 +30,11 @@ export class Job {
     return valueFolders[31 - Math.clz32(this.folders & -this.folders)];
   }
 
+  /** Whether the job waits for room in the map: see `parking.ts`. */
+  get isParked(): boolean {
+    return this.folder === 'delayed' && isCount(this.meta.parkedAt);
+  }
+
   /** Whether the job was removed while its handler ran. It blocks its group until that delivery ends. */
   get isAborting(): boolean {
     return this.folders === 0 && this.claim === 'held' && this.meta.event === 'removed';
@@ -42,7 +47,7 @@ function stateOf({ folder, claim }: Job): KvJobState | undefined {
   return claim === 'held' ? 'active' : 'delayed';
 }
 
-/** The sort key of a job that a version 2 worker has delayed with a lease. It sorts after every due time. */
+/** The sort key of a parked job, or one that a version 2 worker has delayed. It sorts after every due time. */
 const noDueTime = '~';
 
 /**
@@ -74,6 +79,8 @@ export class JobIndex {
   /** The keys of these two indexes begin with a JSON-quoted name, so a prefix search never matches a longer name. */
   readonly #byDedupeKey = new Sorted<Job>();
   readonly #byOwnId = new Sorted<Job>();
+  /** The delayed jobs that are parked, the one that has waited longest first. */
+  readonly parked = new Sorted<Job>();
   /** Dead letters, the oldest first. */
   readonly byDeath = new Sorted<Job>();
 
@@ -81,11 +88,21 @@ export class JobIndex {
   bytes = 0;
   deferredBytes = 0;
   usedBytes = 0;
+  longErrorBytes = 0;
 
   constructor(readonly keyCost: number) {}
 
   get(id: string): Job | undefined {
     return this.#byId.get(id);
+  }
+
+  get size(): number {
+    return this.#byId.size;
+  }
+
+  /** The elapsed time at which the first parked job is retried. */
+  get nextProbe(): number {
+    return this.parked.size === 0 ? Number.POSITIVE_INFINITY : (this.parked.first()![1].meta.due ?? 0);
   }
 
   /** The elapsed time at which the next delayed job is due. */
@@ -173,6 +190,8 @@ export class JobIndex {
       return;
     }
     this.byState[state].toggle(stateKey(job, state), job, isPresent);
+    this.longErrorBytes += (isPresent ? 1 : -1) * longErrorCostOf(job);
+    if (job.isParked) this.parked.toggle(flatKey(sortable(meta.parkedAt!), id), job, isPresent);
     if (meta.id !== undefined) this.#byOwnId.toggle(flatKey(JSON.stringify(meta.id), id), job, isPresent);
     if (state === 'dead') {
       this.byDeath.toggle(flatKey(sortable(meta.diedAt ?? 0), id), job, isPresent);
@@ -209,7 +228,8 @@ const hasLeftovers = ({ token, meta, hasProgress }: Job): boolean => token > 0 |
 
 function stateKey(job: Job, state: KvJobState): string {
   const { id, meta } = job;
-  if (state === 'delayed') return flatKey(job.folder === 'delayed' ? sortable(meta.due ?? 0) : noDueTime, id);
+  if (state === 'delayed')
+    return flatKey(job.folder === 'delayed' && !job.isParked ? sortable(meta.due ?? 0) : noDueTime, id);
   return state === 'waiting' && meta.since !== undefined ? flatKey(sortable(meta.since), id) : id;
 }
 

@@ -2,6 +2,7 @@
 import { maxOperations } from '../../checks/fields.js';
 import type { Moment } from '../../engine/lease-times.js';
 import { QueueEditor, type QueueHost } from './editor.js';
+import { probe } from './parking.js';
 import type { QueueIndex, Waiter } from './queue-index.js';
 import type { Lapse } from './queues.js';
 import { noRetention, waiterOf, workerOf } from './records.js';
@@ -68,6 +69,7 @@ class Maintenance {
     for (; jobs.nextDue <= now && this.hasTime; this.#steps++) {
       this.#bytes += editor.makeDue(jobs.byState.delayed.first()![1]);
     }
+    if (jobs.nextProbe <= now) this.#bytes += probe(editor);
     while (queue.nextTick <= now && this.hasTime) {
       const { steps, bytes } = runSchedule(editor, queue.schedules.first()![1].id);
       this.#steps += stepsPerTick + steps;

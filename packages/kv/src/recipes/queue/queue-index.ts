@@ -96,6 +96,13 @@ export class QueueIndex {
       account.deliveries += sign * this.jobs.usedBytes;
       account.activeJobs += sign * this.jobs.byState.active.size;
     }
+    if (version >= 6 && this.jobs.size > 0) {
+      const { bytes, deferredBytes, longErrorBytes, byState, size } = this.jobs;
+      const pushedBytes = bytes - deferredBytes - longErrorBytes;
+      account.longErrors += sign * longErrorBytes;
+      account.jobs += sign * pushedBytes;
+      account.running += sign * byState.active.size * Math.floor(pushedBytes / size);
+    }
     account.recipes += sign * (waiters + unknown);
     const resultBytes = sign * (results + 2 * this.results.ownIdLength);
     account.results += resultBytes;
@@ -138,7 +145,8 @@ export class QueueIndex {
     if (this.jobs.orphans.size > 0 || (this.asleep.size > 0 && this.available > this.promised)) return 0;
     if (this.waiterForSuspect !== undefined) return 0;
     const { nextTick, windowOpens, completedExpiry, deadExpiry, noticeExpiry } = this;
-    return Math.min(this.jobs.nextDue, nextTick, windowOpens, completedExpiry, deadExpiry, noticeExpiry);
+    const { nextDue, nextProbe } = this.jobs;
+    return Math.min(nextDue, nextProbe, nextTick, windowOpens, completedExpiry, deadExpiry, noticeExpiry);
   }
 
   get nextTick(): number {

@@ -26,15 +26,18 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   readonly hasStalled?: true | undefined;
   /** The job is a *suspect*: it has stalled or been interrupted so often that it may be what crashes its workers. */
   readonly isSuspect?: true | undefined;
-  /** The points for its interrupted runs: see `transitions.ts`. */
+  /** The number of its interrupted runs. Application version 5 counts an early one as five. */
   readonly interruptions?: number | undefined;
   /** The job has lost its place in the queue, and is delivered after the job with this sequence number. */
   readonly behind?: number | undefined;
   /** The number of deliveries in a row that have ended by `nack`. */
   readonly nacks?: number | undefined;
-  /** The token of a delivery whose worker is shutting down, and whether that began early in the run. */
+  /** The token of a delivery whose worker is shutting down, and the flags of its `excuse` step. */
   readonly excused?: number | undefined;
   readonly isEarly?: boolean | undefined;
+  readonly isCrash?: boolean | undefined;
+  /** The elapsed time at which the job was parked. It stays until the next run has ended. */
+  readonly parkedAt?: number | undefined;
   /** The elapsed time at which the job became a dead letter. */
   readonly diedAt?: number | undefined;
   /** The transition that wrote this value, for watchers. */

@@ -79,7 +79,11 @@ function runOnDelivery(
       break;
     }
     case 'excuse':
-      editor.setMeta(job.id, { excused: step.token, isEarly: step.isEarly });
+      editor.setMeta(job.id, {
+        excused: step.token,
+        isEarly: step.isEarly,
+        ...(editor.store.level >= 6 && { isCrash: step.isCrash }),
+      });
       break;
     case 'progress':
       quota.openJobReserve(1 / 2);

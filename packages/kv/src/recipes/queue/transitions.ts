@@ -1,14 +1,15 @@
 /**
- * The job lifecycle: docs/internals/queue.md has the diagram. Only the job's own failure counts against it. A throw
- * uses an attempt, an expired claim is a stall, and a shutdown costs nothing unless it keeps recurring.
+ * The job lifecycle: docs/internals/queue.md has the diagram. A throw uses an attempt, a crash is a stall, and a
+ * graceful stop costs neither.
  *
- * All of it decides the results of commands, so it must be equal in every release that has application version 5.
- * Version 4 shares the parts that `compat/version-4-jobs.ts` does not replace.
+ * All of it decides the results of commands, so it must be equal in every release that has application version 6.
+ * Versions 4 and 5 share the parts that their files in `compat/` do not replace.
  */
 import { backoffOf, defaultAttempts, defaultBackoff, type JobRules, type QueueEditor } from './editor.js';
 import { evictResults, shrinkResults } from './eviction.js';
 import type { Job } from './job-index.js';
 import { factsOf, recordCompletion, recordRemoval } from './outcomes.js';
+import { needsRoom, unparkAfter } from './parking.js';
 import type { Meta } from './records.js';
 import type { Action } from './types.js';
 
@@ -20,24 +21,23 @@ const nackBackoff = { delayMs: 100, maxDelayMs: 30_000 };
 /** Most stalls are a killed process, and no fault of the job. So only this many make it a suspect. */
 const stallsOfSuspect = 2;
 /**
- * A job that makes its process shut down looks like one that a deploy interrupts, except that it recurs, usually early
- * in each run. So an interruption adds points, and once a job has `free` points each further one is a stall. Above
- * `keepsPlace`, other jobs pass it.
+ * A job that makes its process stop can look like one that deploys interrupt. So a job that is interrupted again backs
+ * off, and in the end runs as a suspect. That and the jitter separate it from the jobs that ran beside it.
  */
-const points = { early: 5, late: 1, keepsPlace: 5, free: 25 };
-const interruptionBackoff = { delayMs: 1_000, maxDelayMs: 30_000 };
-const interruptedTooOften =
-  'the job was interrupted too often, as by a shutdown of its worker. Check whether it makes its process exit. If deploys are the cause, raise its maxStalls';
+const interruptionBackoff = { delayMs: 1_000, maxDelayMs: 60_000, jitter: 0.5 };
+const interruptionsOfSuspect = 10;
+const stoppedByCrash = "its process stopped after an uncaught exception. Look for that in the worker's log";
 /**
  * How many jobs overtake one that loses its place. With more, a long backlog would delay that job and its group for
  * hours.
  */
 const passingJobs = 100;
 
-const plusOne = (count = 0): number => Math.min(count + 1, Number.MAX_SAFE_INTEGER);
+export const plusOne = (count = 0): number => Math.min(count + 1, Number.MAX_SAFE_INTEGER);
 
 export const jobTransitions: JobRules = {
   complete(editor, job, step, value) {
+    unparkAfter(editor, job);
     const facts = factsOf(job, (path) => editor.get(path));
     // Delete this key first, so that a job without options is not indexed as an orphan while it is being erased.
     editor.delete(`attempts/${job.id}`);
@@ -47,15 +47,18 @@ export const jobTransitions: JobRules = {
   },
 
   requeue(editor, job, step) {
-    // A snooze and a retry after an error of the cluster have a delay, and a job that was never started has one of 0.
-    if (step.action !== 'release' || step.delayMs !== undefined || step.isFinal) return requeue(editor, job, step);
-    editor.unclaim(job);
-    const note = step.error !== undefined && editor.failure(step.error);
-    interrupt(editor, job, step.isEarly, { ended: step.token, ...note });
+    if (needsRoom(step)) return requeue(editor, job, step, { parkedAt: Math.floor(editor.now) });
+    if (isInterruption(step)) {
+      editor.unclaim(job);
+      const note = step.error !== undefined && editor.failure(step.error);
+      return interrupt(editor, job, step.isCrash, { ended: step.token, ...note });
+    }
+    unparkAfter(editor, job);
+    requeue(editor, job, step, { parkedAt: undefined });
   },
 
   stall(editor, job, error) {
-    if (job.meta.excused === job.token) interrupt(editor, job, job.meta.isEarly);
+    if (job.meta.excused === job.token) interrupt(editor, job, job.meta.isCrash);
     else countStall(editor, job, error, (stalls) => suspicionOf(editor, job, stalls));
   },
 
@@ -86,7 +89,12 @@ export const jobTransitions: JobRules = {
   shareOf: (jobs, workers) => Math.ceil(jobs / Math.max(1, workers)),
 };
 
-export function requeue(editor: QueueEditor, job: Job, step: Requeue): void {
+/** A snooze and a retry after an error of the cluster have a delay, and a job that was never started has one of 0. */
+export function isInterruption({ action, delayMs, isFinal }: Requeue): boolean {
+  return action === 'release' && delayMs === undefined && !isFinal;
+}
+
+export function requeue(editor: QueueEditor, job: Job, step: Requeue, marks?: Meta): void {
   const { action, error, isFinal = false } = step;
   const { attempts, failures, nacks } = job.meta;
   const isFailure = isFinal || action === 'fail' || (action === 'nack' && attempts !== undefined);
@@ -97,6 +105,7 @@ export function requeue(editor: QueueEditor, job: Job, step: Requeue): void {
     nacks: action === 'nack' ? plusOne(nacks) : undefined,
     failures: isFailure ? plusOne(failures) : failures,
     ...((isFailure || error !== undefined) && editor.failure(error ?? 'its worker gave the job back')),
+    ...marks,
   };
   editor.unclaim(job);
   if (isFailure) editor.put('failures', String(editor.queue.failures + 1));
@@ -125,23 +134,23 @@ function suspicionOf(editor: QueueEditor, job: Job, stalls: number): Meta {
     : { isSuspect: true, ...givingWay(editor, job) };
 }
 
-function givingWay({ queue }: QueueEditor, job: Job): Meta {
+export function givingWay({ queue }: QueueEditor, job: Job): Meta {
   return { behind: queue.jobs.placeAfter(job, passingJobs) };
 }
 
 /** A run has ended because its worker shut down or lost the claim. The job has no claim any more. */
-function interrupt(editor: QueueEditor, job: Job, isEarly = false, ending?: Meta): void {
-  const { interruptions: before = 0 } = job.meta;
-  const interruptions = Math.min(points.free, before + (isEarly ? points.early : points.late));
+function interrupt(editor: QueueEditor, job: Job, isCrash = false, ending?: Meta): void {
+  const { interruptions: before = 0, isSuspect } = job.meta;
+  const interruptions = plusOne(before);
   const changes: Meta = {
-    ...{ ...ending, interruptions, isEarly: undefined },
-    ...(interruptions > points.keepsPlace && givingWay(editor, job)),
-    ...(interruptions === points.free && { isSuspect: true }),
+    ...{ interruptions, isEarly: undefined, isCrash: undefined, parkedAt: undefined, ...ending },
+    ...(before > 0 && givingWay(editor, job)),
+    ...((isCrash || interruptions >= interruptionsOfSuspect) && { isSuspect: true }),
   };
-  if (before < points.free) return editor.setMeta(job.id, { ...changes, event: 'released' });
-  const stalls = plusOne(job.meta.stalls);
-  const due = stalls <= maxStallsOf(job.meta) && editor.dueAfter(backoffOf(job, interruptionBackoff, stalls));
-  countStall(editor, job, interruptedTooOften, () => ({ ...changes, ...due }));
+  // Only a suspect is blamed, so that the jobs that ran beside the culprit lose nothing.
+  if (isCrash && isSuspect) return countStall(editor, job, stoppedByCrash, () => changes);
+  const due = before > 0 && editor.dueAfter(backoffOf(job, interruptionBackoff, before));
+  editor.setMeta(job.id, { ...changes, ...due, event: 'released' });
   if (due) editor.move(job, 'delayed');
 }
 
@@ -149,7 +158,7 @@ function interrupt(editor: QueueEditor, job: Job, isEarly = false, ending?: Meta
  * The default follows `attempts`: with 1 a job must start at most once, and with many it must not become a dead letter
  * early.
  */
-function maxStallsOf({ maxStalls, attempts = defaultAttempts }: Meta): number {
+export function maxStallsOf({ maxStalls, attempts = defaultAttempts }: Meta): number {
   return maxStalls ?? (attempts === 1 ? 0 : Math.max(attempts, defaultAttempts) - 1);
 }
 

@@ -149,9 +149,11 @@ export type KvQueueAction =
       readonly isFinal?: boolean | undefined;
       /** The worker has begun to shut down soon after the run began. */
       readonly isEarly?: true | undefined;
+      /** From application version 6, which ignores `isEarly`: the shutdown follows an uncaught exception. */
+      readonly isCrash?: true | undefined;
     })
   /** Marks the worker as shutting down, so that the expiry of this claim is an interruption and not a stall. */
-  | (Delivery & { readonly action: 'excuse'; readonly isEarly?: true | undefined })
+  | (Delivery & { readonly action: 'excuse'; readonly isEarly?: true | undefined; readonly isCrash?: true | undefined })
   | (Delivery & { readonly action: 'progress'; readonly value: unknown })
   | {
       readonly action: 'schedule';

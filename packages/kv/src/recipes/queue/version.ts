@@ -5,11 +5,17 @@ export const isJobId = (id: unknown): id is string => typeof id === 'string' && 
 const version4Actions: readonly unknown[] = ['cancel', 'excuse', 'progress', 'retain', 'schedule', 'unschedule'];
 
 /** The application version that a step or condition of a queue needs. The item may be malformed. */
-export function queueVersionOf(item: object): 3 | 4 | 5 {
+export function queueVersionOf(item: object): 3 | 4 | 5 | 6 {
   const step = item as Fields;
-  if (step.type === 'push' ? step.isIndependent === true : step.type === 'queue' && isOfVersion5(step)) return 5;
-  return isNew(step) || version4Actions.includes(step.action) ? 4 : 3;
+  if (step.type === 'push') return pushVersionOf(step);
+  if (step.type === 'queue' && step.isCrash === true && (step.action === 'release' || step.action === 'excuse'))
+    return 6;
+  return step.type === 'queue' && isOfVersion5(step) ? 5 : earlierVersionOf(step);
 }
+
+export const pushVersionOf = (step: Fields): 3 | 4 | 5 => (step.isIndependent === true ? 5 : earlierVersionOf(step));
+
+const earlierVersionOf = (step: Fields): 3 | 4 => (isNew(step) || version4Actions.includes(step.action) ? 4 : 3);
 
 function isOfVersion5({ action, stalled, isEarly }: Fields): boolean {
   if (action === 'claim') return stalled === 'pass' || stalled === 'one';

@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { LoneMap } from '../../kv/test/lone-map.ts';
+import { queue } from '../src/index.ts';
+import { alone, quiet, times } from './queues.ts';
+
+const overQuota = { code: 'RAFT_QUOTA_EXCEEDED' };
+const fillTo = async ({ kv }, share) => kv.setLimits({ quotaBytes: Math.ceil((await kv.usage()).bytes / share) });
+
+it.each([0.79, 1, 2])('a backlog of %d times the quota drains after each job has failed', async (share) => {
+  await using one = await alone();
+  await one.jobs.pushMany(times(100, String));
+  await fillTo(one, share);
+  let sent = 0;
+  const handler = async ({ id, attempt }) => {
+    if (attempt === 1) throw new Error('the mail server is down');
+    sent++;
+    await one.kv.set(`sent/${id}`, true);
+  };
+  await using _ = one.jobs.work(handler, { concurrency: 20, ...quiet });
+  await after(3_000);
+  expect([sent, await one.jobs.size()]).toEqual([100, 0]);
+});
+
+it('claims and long errors take no room from writes', async () => {
+  const map = new LoneMap();
+  const jobs = queue(map.kv, 'q');
+  await jobs.pushMany(times(20, String));
+  const { bytes } = await map.kv.usage();
+  await map.kv.setLimits({ quotaBytes: bytes + 201_000 });
+  for (let i = 0; i < 20; i++) await (await jobs.take()).nack({ error: 'e'.repeat(2_000), delayMs: 1_000 });
+  await map.restart();
+  expect((await map.kv.usage()).bytes).toBeGreaterThan(bytes + 80_000);
+  expect(await map.kv.usage()).toMatchObject({ countedBytes: bytes });
+  await map.kv.set('large', 'x'.repeat(200_000));
+});
+
+it('the room of a running job is lent once, and never to a push', async () => {
+  const map = new LoneMap();
+  const jobs = queue(map.kv, 'q');
+  await jobs.pushMany(times(10, () => 'x'.repeat(5_000)));
+  await fillTo(map, 1);
+  await jobs.take();
+  await expect(jobs.push(1)).rejects.toMatchObject(overQuota);
+  await map.kv.set('a', 'x'.repeat(4_000));
+  await expect(map.kv.set('b', 'x'.repeat(4_000))).rejects.toMatchObject(overQuota);
+});
+
+it('a map that is full of data retries one rejected job at a time, and all once it has room', async () => {
+  await using one = await alone({ attempts: 1 });
+  await one.kv.set('large', 'x'.repeat(300_000));
+  await one.jobs.pushMany(times(100, (i) => i < 80));
+  await one.kv.setLimits({ quotaBytes: 200_000 });
+  let runs = 0;
+  const handler = async ({ id, value: writes }) => {
+    runs++;
+    if (writes) await one.kv.set(`sent/${id}`, true);
+  };
+  await using _ = one.jobs.work(handler, { concurrency: 10, ...quiet });
+  await after(100);
+  expect(await one.jobs.counts()).toMatchObject({ delayed: 80, waiting: 0, active: 0 });
+  const { next } = await one.jobs.list('delayed', { limit: 50 });
+  expect((await one.jobs.list('delayed', { after: next })).jobs).toHaveLength(30);
+  await after(60_000);
+  expect(runs).toBeLessThanOrEqual(110);
+  await one.kv.delete('large');
+  await after(11_000);
+  expect(await one.kv.count('sent/')).toBe(80);
+  expect(await one.jobs.status()).toMatchObject({ delayed: 0, dead: 0, failures: 0 });
+});

@@ -1,0 +1,38 @@
+/**
+ * A job whose handler the quota has rejected is *parked*: delayed until its turn. A queue retries one parked job at a
+ * time, and each run that is not rejected again lets two more go. So a full map does not rerun the whole backlog, and
+ * the backlog returns quickly once there is room.
+ *
+ * All of it decides the results of commands, so it must be equal in every release that has application version 6.
+ */
+import { QueueEditor } from './editor.js';
+import type { Job } from './job-index.js';
+import type { Action } from './types.js';
+
+/** Within these bounds, the pause between two probes is the time for which the next job has been parked. */
+const probePauseMs = { least: 1_000, most: 10_000 };
+
+/** Reads the error's code from its text, which workers of earlier releases send too. */
+export function needsRoom({ action, delayMs = 0, error }: Action<'fail' | 'nack' | 'release'>): boolean {
+  return action === 'release' && delayMs > 0 && error?.includes('RAFT_QUOTA_EXCEEDED') === true;
+}
+
+/** Retries the first parked job, and postpones the second. Returns the bytes that it has moved. */
+export function probe(editor: QueueEditor): number {
+  const { parked } = editor.queue.jobs;
+  const bytes = editor.makeDue(parked.first()![1]);
+  const next = parked.first()?.[1];
+  if (next === undefined) return bytes;
+  const pauseMs = Math.min(probePauseMs.most, Math.max(probePauseMs.least, editor.now - next.meta.parkedAt!));
+  if ((next.meta.due ?? 0) < editor.now + pauseMs) editor.setMeta(next.id, editor.dueAfter(pauseMs));
+  return bytes;
+}
+
+/** Call when a run of the job ends without a rejection by the quota. */
+export function unparkAfter({ host, queue, moment }: QueueEditor, job: Job): void {
+  if (job.meta.parkedAt === undefined) return;
+  // This editor has no meter, because the size of other jobs must not make an acknowledgement fail.
+  const editor = new QueueEditor(host, queue, moment);
+  const { parked } = queue.jobs;
+  for (let i = 0; i < 2 && parked.size > 0; i++) editor.makeDue(parked.first()![1]);
+}
