@@ -49,15 +49,18 @@ function callsOf(map, jobs, model, { pick, maybe }) {
     const expected = model.claim(count, 500, stalled);
     const claimed = results[0].jobs.map(({ id, ownId = id, attempt, lastProgress }) => [ownId, attempt, lastProgress]);
     expect(claimed).toEqual(expected.map(({ job }) => [job.id, job.attempt, job.progress]));
+    for (const [i, { job }] of expected.entries()) job.sequence = results[0].jobs[i].id;
     deliveries.push(...expected.map((one, i) => ({ ...one, ids: { id: results[0].jobs[i].id, token } })));
   };
   const report = async () => {
     const delivery = pick(...deliveries.slice(-3));
     if (delivery === undefined) return;
+    const stop = { [model.version === 5 ? 'isEarly' : pick('isEarly', 'isCrash')]: maybe(true) };
     const step = pick(
-      ...['ack', 'nack', 'nack', 'excuse'].map((action) => ({ action })),
+      ...['ack', 'nack', 'nack'].map((action) => ({ action })),
+      { action: 'excuse', ...stop },
       { action: 'fail', isFinal: maybe(true) },
-      { action: 'release', delayMs: maybe(0, 200), isEarly: maybe(true) },
+      { action: 'release', delayMs: maybe(0, 200), ...stop },
       { action: 'extend', ttlMs: 500 },
       { action: 'progress', value: model.now },
     );
@@ -109,7 +112,10 @@ function summaryOf({ id, state, attempt, failures, stalls, progress }) {
 it.each(times(hasAllRounds ? 12 : 3, (i) => i + 1))(
   'a queue behaves like the model of its diagram: seed %i',
   async (seed) => {
-    const [map, model, random] = [new LoneMap(), new QueueModel(), randomOf(seed)];
+    const version = seed % 3 === 0 ? 5 : 6;
+    const map = new LoneMap({ version });
+    const model = Object.assign(new QueueModel(), { version });
+    const random = randomOf(seed);
     const jobs = queue(map.kv, 'q');
     const calls = callsOf(map, jobs, model, random);
     const seen = new Set();
@@ -135,6 +141,6 @@ it.each(times(hasAllRounds ? 12 : 3, (i) => i + 1))(
     }
     expect(seen).toEqual(new Set(states));
     await map.kv.deleteRange({ prefix: '' });
-    expect(map.machine.quotaUsage().bytes).toBe(0);
+    expect(map.machine.query({ type: 'usage' }).bytes).toBe(0);
   },
 );

@@ -1,3 +1,5 @@
+import { backoffOf } from '../../kv/src/recipes/queue/editor.ts';
+
 const maxStallsOf = ({ maxStalls, attempts }) => maxStalls ?? (attempts === 1 ? 0 : 4);
 const placeOf = ({ behind, number }) => (behind === undefined ? number : behind + 0.5);
 const inDeliveryOrder = (a, b) =>
@@ -5,6 +7,7 @@ const inDeliveryOrder = (a, b) =>
 
 /** The diagram of docs/internals/queue.md, as a list of jobs with no indexes. Every job has a constant backoff. */
 export class QueueModel {
+  version = 6;
   now = 0;
   jobs = [];
   paused = false;
@@ -66,7 +69,18 @@ export class QueueModel {
     return job.state !== 'dead';
   }
 
-  interrupt(job, isEarly) {
+  interrupt(job, { isEarly, isCrash }) {
+    if (this.version === 5) return this.addPoints(job, isEarly);
+    const before = job.points++;
+    const backoff = { delayMs: 1_000, maxDelayMs: 60_000, jitter: 0.5 };
+    job.state = 'waiting';
+    if (before > 0) this.giveWay(job);
+    if (isCrash && job.isSuspect) this.stall(job);
+    else if (before > 0) this.dueIn(job, backoffOf({ id: job.sequence }, backoff, before));
+    job.isSuspect ||= isCrash || job.points >= 10;
+  }
+
+  addPoints(job, isEarly) {
     const isFree = job.points < 25;
     job.state = 'waiting';
     job.points += isEarly ? 5 : 1;
@@ -98,15 +112,15 @@ export class QueueModel {
     if (action === 'ack' && (isCurrent || isLate)) this.finish(job, 'completed');
     else if (!isCurrent) return false;
     else if (action === 'extend') job.expiresAt = this.now + ttlMs;
-    else if (action === 'excuse') Object.assign(job, { isExcused: true, isEarly: rest.isEarly });
+    else if (action === 'excuse') Object.assign(job, { isExcused: true, stop: rest });
     else if (action === 'progress') job.progress = value;
     else this.requeue(job, action, rest);
     return true;
   }
 
-  requeue(job, action, { delayMs, isFinal, isEarly }) {
+  requeue(job, action, { delayMs, isFinal, ...stop }) {
     job.ended = job.attempt;
-    if (action === 'release' && delayMs === undefined) return this.interrupt(job, isEarly);
+    if (action === 'release' && delayMs === undefined) return this.interrupt(job, stop);
     Object.assign(job, { nacks: action === 'nack' ? job.nacks + 1 : 0 });
     if (action === 'fail' || (action === 'nack' && job.attempts !== undefined)) job.failures++;
     if (isFinal || job.failures >= (job.attempts ?? 5)) this.finish(job, 'dead');
@@ -132,7 +146,7 @@ export class QueueModel {
     const expired = this.in('active', 'aborting').filter(({ expiresAt }) => expiresAt <= this.now);
     for (const job of expired) job.state = job.state === 'aborting' ? 'gone' : 'waiting';
     for (const job of expired.filter(({ state }) => state !== 'gone')) {
-      if (job.isExcused) this.interrupt(job, job.isEarly);
+      if (job.isExcused) this.interrupt(job, job.stop);
       else if (this.stall(job) && job.stalls >= Math.min(2, maxStallsOf(job))) {
         this.giveWay(job);
         job.isSuspect = true;

@@ -40,6 +40,7 @@ const settings = [
   { group: 'a', event: 'removed' },
   { id: 'own', hasStalled: true },
   { isSuspect: true, behind: 1, interruptions: 25 },
+  { parkedAt: 1, error: 'e'.repeat(200) },
   { since: 0, dead: { maxCount: 0 }, completed: { maxAgeMs: 100 } },
 ];
 
@@ -112,6 +113,7 @@ it('a member that restores a snapshot before every entry agrees with one that ne
           machine.nextWakeTime(),
           machine.queueFigures(0),
           machine.quotaUsage(),
+          machine.query({ type: 'usage' }).bytes,
         ]);
       }
       expect(seen[1], `seed ${seed}`).toEqual(seen[0]);
@@ -135,7 +137,7 @@ it('a member that restores a snapshot before every entry agrees with one that ne
     await maps[0].kv.deleteRange({ prefix: '' });
     expect(maps[0].machine.queueFigures(0)).toEqual([]);
     expect(maps[0].machine.nextWakeTime()).toBeUndefined();
-    expect(maps[0].machine.quotaUsage().bytes).toBe(0);
+    expect(maps[0].machine.query({ type: 'usage' }).bytes).toBe(0);
   }
 });
 
