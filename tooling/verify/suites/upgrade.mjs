@@ -81,7 +81,7 @@ export async function run({ args, log }) {
     }
     const copy = realpathSync(mkdtempSync(join(tmpdir(), 'raft-release-')));
     try {
-      copyWithTodaysBuild(old, copy);
+      copyWithTodaysBuild(realpathSync(old), copy);
       await runPart('manual', release, async () => compileReleasedManual(old, copy));
       await runPart('tests', release, () =>
         runReleasedTests(basename(release).slice(0, 7), copy, new RegExp(values.files ?? '')),

@@ -4,6 +4,12 @@
  */
 
 const corrected = {
+  'Graceful stops made dead letters.': [
+    'a job that makes its process stop gracefully',
+    'a long job survives 25 deploys',
+    'a queue behaves like the model of its diagram',
+  ],
+  'Records that can be evicted made the map look full.': ['the quota counts fixed sizes for the parts of a queue'],
   'An ignored limit on retries ran a job too often.': ['a name that is not dangerous gets a warning'],
   'A stop no longer releases a lock or a claim that may be in use.': [
     'aborts the signals first, and then releases everything',
