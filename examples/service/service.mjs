@@ -71,6 +71,8 @@ function shutDown() {
     console.log(`${id} has stopped`);
     process.exit();
   });
+  // A response that streams would keep the server open for ever.
+  setTimeout(() => server.closeAllConnections(), 5_000).unref();
 }
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGBREAK']) process.on(signal, shutDown);
 process.on('message', (message) => message === 'shutdown' && shutDown());

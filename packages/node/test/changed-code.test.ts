@@ -46,8 +46,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   };
   const changes = [
     [seats({ reserve: closed }), /the command 'reserve' in entry \d+ succeeded, and now fails \(row 13 is closed\)/],
-    [seats({ block: reserve }), /the command 'block' in entry \d+ was rejected, and now succeeds/],
-    [seats({ reserve: (state, seat) => -reserve(state, seat) }), /'reserve' in entry \d+ now gives another result/],
+    [seats({ reserve: (state, seat) => -reserve(state, [seat]) }), /'reserve' in entry \d+ now gives another result/],
     [shouting, /the command 'reserve' in entry \d+ now leaves another state/],
     [seats({}, { commands: { block } }), /the command 'reserve' in entry \d+ succeeded, and now fails/],
   ];
@@ -192,7 +191,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       await sleep(3_000);
       await cluster.at(0).apply('cancel', '1A');
       await expect(cluster.join(2, seats())).rejects.toThrow(
-        /'cancel' of the state machine 'seats', which this node's/,
+        /'cancel' of the state machine 'seats', which this node's.*first stop sending the command/,
       );
       await cluster.join(2, seats({ cancel }));
       expect(await taken(2)).toEqual(['13A']);

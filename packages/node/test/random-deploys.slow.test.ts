@@ -9,13 +9,14 @@ import { DeployedCluster } from './support/deployed-cluster.ts';
  * A release is data. Each command books an id at a price, or rejects it. Its `rules` are the prices and rejected ids from
  * each version on: a careful change adds a rule, and a careless one rewrites the last.
  */
-function definitionOf({ version, commands }) {
+function definitionOf({ version, commands }, isHarmlessEdit = false) {
   const handlerOf =
     ({ rules }) =>
     (state, id, entry) => {
       const { price, rejects, isSilent } = rules.findLast(({ from }) => from <= entry.version);
-      if (id % 4 === rejects) throw new Error('closed');
+      if (id % 4 === rejects && !isHarmlessEdit) throw new Error('closed');
       state.booked[id] = price;
+      if (isHarmlessEdit) return { price, at: Date.now() };
       return isSilent ? undefined : price;
     };
   const entries = Object.entries(commands);
@@ -129,6 +130,16 @@ class Run {
     await Promise.all(members.map((i) => this.start(i, release)));
   }
 
+  /** Other results, and no more rejections, leave the state as it is. So no start may be refused, nor the way back. */
+  async editHarmlessly(i) {
+    this.steps.push(`harmless edit on ${i}`);
+    for (const isEdited of [true, false]) {
+      await this.cluster.kill(i);
+      await this.cluster.join(i, definitionOf(this.running[i], isEdited));
+      await this.check();
+    }
+  }
+
   async check() {
     await sleep(400);
     for (const i of this.up) {
@@ -155,6 +166,7 @@ class Run {
     await this.send();
     await sleep(1_200);
     await this.check();
+    if (this.random() < 0.25) await this.editHarmlessly(this.pick(all));
   }
 
   async play(steps) {
@@ -176,6 +188,7 @@ class Run {
     await sleep(1_200);
     await this.check();
     for (let count = 0; count < steps; count++) await this.step();
+    await this.editHarmlessly(0);
   }
 }
 

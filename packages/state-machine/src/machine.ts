@@ -1,11 +1,22 @@
 import { buffer } from 'node:stream/consumers';
-import { type AppliedEntry, CommandRejected, type EntryContext, RaftError, type StateMachine } from '@raft/core';
+import {
+  type AppliedEntry,
+  CommandRejected,
+  type EntryContext,
+  type MachineHooks,
+  RaftError,
+  type SnapshotContext,
+  type StateMachine,
+} from '@raft/core';
 import { decode, encode } from './codec.js';
 import type { Owned } from './drafts/commit.js';
 import { Transaction } from './drafts/transaction.js';
 import type { Commands, Definition, Message, Queries } from './types.js';
 import { copyOf } from './values/copy.js';
 import { digestOf } from './values/digest.js';
+import { missingFields } from './values/missing-fields.js';
+
+type VersionChange = EntryContext & { readonly previousVersion: number };
 
 export type AnyDefinition<S> = Omit<Definition<S, Commands<S>, Queries<S>, unknown>, 'schemas'>;
 
@@ -48,7 +59,19 @@ function rejectionOf(error: unknown): CommandRejected {
 export class Machine<S extends object> implements StateMachine<Message, unknown, Message, unknown> {
   readonly version: number;
   readonly commandTypes: readonly string[];
+  readonly raftHooks: MachineHooks<Message> = {
+    keepRejected: (index, error) => {
+      this.#rejected = { index, error };
+    },
+    tryMigration: (entry) =>
+      void this.#migrated(entry.previousVersion === 0 ? this.#definition.initial : this.#state, entry),
+    missingFields: () => this.#missingFields(),
+  };
   #state: S;
+  /** Undefined if the state may have changed since it was last hashed. */
+  #digest: number | undefined;
+  #rejected: { readonly index: number; readonly error: Error } | undefined;
+  #restoredVersion = 1;
   readonly #owned: Owned = new WeakSet();
   readonly #definition: AnyDefinition<S>;
 
@@ -77,8 +100,13 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
       const returned = synchronous(
         handler(transaction.view, command.payload as never, { ...entry, wallTime, version }),
       );
+      if (this.#rejected !== undefined && this.#rejected.index === entry.index) {
+        // The handler has run all the same, so that unchanged code gives a retry the original error.
+        transaction.check(returned);
+        throw this.#rejected.error;
+      }
       const { state, result } = transaction.commit(returned);
-      this.#state = state;
+      this.#setState(state);
       return result;
     } catch (error) {
       detachReason(error, transaction);
@@ -86,14 +114,14 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
     }
   }
 
-  onVersionChange({ previousVersion, ...entry }: EntryContext & { readonly previousVersion: number }): void {
+  onVersionChange({ previousVersion, ...entry }: VersionChange): void {
     // Integer keys come in ascending order.
     for (const [key, migrate] of Object.entries(this.#definition.migrate ?? {})) {
       const version = Number(key);
       if (version <= previousVersion || version > entry.version) continue;
       using transaction = this.#begin(version);
       synchronous(migrate(transaction.view, { ...entry, version }));
-      this.#state = transaction.commit().state;
+      this.#setState(transaction.commit().state);
     }
   }
 
@@ -111,7 +139,8 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
   }
 
   digest(): number {
-    return digestOf(this.#state);
+    this.#digest ??= digestOf(this.#state);
+    return this.#digest;
   }
 
   snapshot(): AsyncIterable<Uint8Array> {
@@ -121,8 +150,39 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
     })();
   }
 
-  async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
-    this.#state = decode(await buffer(snapshot));
+  async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
+    this.#setState(decode(await buffer(snapshot)));
+    this.#restoredVersion = context?.version ?? 1;
+  }
+
+  #setState(state: S): void {
+    this.#state = state;
+    this.#digest = undefined;
+  }
+
+  /** What the migrations make of a copy of `state`. */
+  #migrated(state: S, entry: VersionChange): S {
+    const copy = new Machine({ ...this.#definition, initial: state });
+    copy.onVersionChange(entry);
+    return copy.#state;
+  }
+
+  #missingFields(): string[] {
+    const { initial } = this.#definition;
+    const missing = missingFields(initial, this.#state);
+    if (missing.length === 0 || this.version === 1) return missing;
+    // A migration may have removed such a field, or be about to add it.
+    const entry = { index: 0, term: 0, clusterTime: 0, wallTime: 0, version: this.version };
+    try {
+      const remaining = missingFields(
+        this.#migrated(initial, { ...entry, previousVersion: 1 }),
+        this.#migrated(this.#state, { ...entry, previousVersion: this.#restoredVersion }),
+      );
+      return missing.filter((path) => remaining.includes(path));
+    } catch {
+      // The leader reports a migration that throws.
+      return missing;
+    }
   }
 
   #begin(version: number): Transaction<S> {

@@ -11,6 +11,9 @@ class Counter implements StateMachine<number, number, null, number> {
   query(): number {
     return this.total;
   }
+  digest(): number {
+    return this.total;
+  }
   async *snapshot(): AsyncGenerator<Uint8Array> {
     yield Buffer.from(String(this.total));
   }

@@ -1,4 +1,5 @@
 import * as consumers from 'node:stream/consumers';
+import { crc32 } from 'node:zlib';
 import * as core from '@raft/core';
 import { stateMachineConformance } from '@raft/testing/state-machine';
 import ts from 'typescript';
@@ -35,7 +36,7 @@ it('every state machine of the manual is a class, and so is tested here', () => 
 });
 
 describe.each(machines)('$name in $place', ({ name, text }) => {
-  const { default: _, ...scope } = { ...core, ...consumers };
+  const { default: _, ...scope } = { ...core, ...consumers, crc32 };
   const { outputText } = ts.transpileModule(text, { compilerOptions: { target: ts.ScriptTarget.ES2023 } });
   const Machine = new Function(...Object.keys(scope), `${outputText}; return ${name};`)(...Object.values(scope));
   if (!(name in workloads)) throw new Error(`add a workload for ${name} to ${import.meta.filename}`);

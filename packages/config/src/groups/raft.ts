@@ -17,7 +17,7 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     [],
   ),
   check_replay: key(
-    'After a crash, refuses to start if your own state machine replays the log with other results or another state than before, as ' +
+    'After a crash, refuses to start if your own state machine replays the log to another state than before, as ' +
       'it does after a change of its code. False accepts whatever the replay gives.',
     flag(),
     true,

@@ -4,7 +4,17 @@ import type { MachineHooks } from './machine-hooks.js';
 
 /** @internal */
 export interface HookMethods<C>
-  extends Omit<MachineHooks<C>, 'onClock' | 'parts' | 'check' | 'digestCoversResults' | 'metrics'> {
+  extends Omit<
+    MachineHooks<C>,
+    | 'onClock'
+    | 'parts'
+    | 'check'
+    | 'digestCoversResults'
+    | 'metrics'
+    | 'keepRejected'
+    | 'tryMigration'
+    | 'missingFields'
+  > {
   jobFigures?(wallNow: number): JobFigures;
 }
 

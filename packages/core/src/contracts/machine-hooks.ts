@@ -87,7 +87,7 @@ export interface VersionedParts {
 }
 
 /**
- * What core offers `@raft/kv` beyond the contract of a state machine.
+ * What core offers `@raft/kv` and `@raft/state-machine` beyond the contract of a state machine.
  * @internal
  */
 export interface MachineHooks<C = unknown> {
@@ -130,6 +130,15 @@ export interface MachineHooks<C = unknown> {
   digestCoversResults?(machine: object): boolean;
   /** The state machine's own metrics, which core only passes on. Ages are counted up to the date `wallNow`. */
   metrics?(wallNow: number): unknown;
+  /** The entry that is applied next was rejected before the restart. If it succeeds now, `apply` undoes it and throws `error`. */
+  keepRejected?(index: number, error: Error): void;
+  /**
+   * Throws what the migration of `part` would throw on the current state, and changes nothing. `previousVersion` is 0 for a
+   * part that has not started.
+   */
+  tryMigration?(entry: EntryContext & { readonly previousVersion: number }, part: string): void;
+  /** After a restore: the paths of the fields that the initial state of `part` has, and the restored one lacks. */
+  missingFields?(part: string): readonly string[];
   readonly parts?: VersionedParts;
   /**
    * Like `StateMachine.validate`, but without a round trip through the codec, and only a throw rejects. Returns the

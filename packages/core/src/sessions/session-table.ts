@@ -156,6 +156,15 @@ export class SessionTable {
     this.makeRoom();
   }
 
+  dropResponse({ id, sequence }: SessionRequest, kind: 'rejected' | 'lost'): void {
+    const session = this.sessions.get(id);
+    const outcome = session?.outcomes.get(sequence);
+    if (session === undefined || outcome === undefined) return;
+    session.outcomes.set(sequence, { ...outcome, kind, data: '' });
+    session.responseBytes -= lengthOf(outcome);
+    this.responseBytes -= lengthOf(outcome);
+  }
+
   /** The table as text; deterministic. */
   serialize(): string {
     return [...this.pieces()].join('');

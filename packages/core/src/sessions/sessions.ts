@@ -120,6 +120,11 @@ export class Sessions<R> {
     return outcomeAt(position, 'lost', '');
   }
 
+  /** Forgets the response to the entry that was just applied. A retry learns only whether the command took effect. */
+  dropResponse(entry: LogEntry, kind: 'rejected' | 'lost'): void {
+    this.table.dropResponse(decodeRequest(entry.data), kind);
+  }
+
   /** The log up to `index` is compacted, and a snapshot has its responses. */
   compacted(index: number): void {
     this.journal?.forget(index);

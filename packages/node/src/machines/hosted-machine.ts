@@ -46,6 +46,8 @@ export class HostedMachine {
   readonly #called: (call: OwnCall) => void;
   /** Resolves to the snapshot of the initial state, once a query has had that state migrated. See `#preview`. */
   #initial: Promise<Buffer> | undefined;
+  /** Kept until the state machine is next called or restored, so that writes to the map do not pay for it. */
+  #digest: string | number | undefined;
 
   constructor(
     readonly name: string,
@@ -60,13 +62,21 @@ export class HostedMachine {
     this.supported = applicationVersionOf(stateMachine);
     this.commandTypes = commandTypesOf(stateMachine);
     this.#codecs = codecsOf(codec);
-    this.#called = called;
+    this.#called = (call) => {
+      this.#digest = undefined;
+      called(call);
+    };
   }
 
   /** True if it can start with its first command, because it needs no wake-up before that. A migration could schedule one. */
   get isLazy(): boolean {
     const { machine } = this;
     return machine.nextWakeTime === undefined || (this.supported === 1 && machine.nextWakeTime() === undefined);
+  }
+
+  digest(): string | number | undefined {
+    this.#digest ??= this.machine.digest?.();
+    return this.#digest;
   }
 
   check(data: Packed): CommandNeeds {
@@ -161,6 +171,7 @@ export class HostedMachine {
     await this.#initial?.catch(() => {});
     this.#initial = undefined;
     await this.machine.restore(snapshot, context);
+    this.#digest = undefined;
     this.version = context.version;
   }
 

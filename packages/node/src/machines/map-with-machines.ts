@@ -53,6 +53,11 @@ export class MapWithMachines implements StateMachine {
       ...hooks,
       decodeCommand: (bytes) => hooks.decodeCommand?.(bytes, this.map),
       check: (call) => this.#targetOf(call, this.#all)?.check((call as MachineCall).data),
+      keepRejected: (index, error) => {
+        for (const { machine } of this.#active) machine.raftHooks?.keepRejected?.(index, error);
+      },
+      tryMigration: (entry, part) => this.#hooksOf(part)?.tryMigration?.(entry, part),
+      missingFields: (part) => this.#hooksOf(part)?.missingFields?.(part) ?? [],
       access: Object.assign(Object.create(this.map.access), {
         describe: (call: unknown) => {
           const name = this.#targetOf(call)?.name;
@@ -73,7 +78,7 @@ export class MapWithMachines implements StateMachine {
           this.#lastCall = undefined;
           return call;
         },
-        digests: () => tableOf(this.#active, ({ machine }) => String(machine.digest?.() ?? '') || undefined),
+        digests: () => tableOf(this.#active, (one) => String(one.digest() ?? '') || undefined),
         differing: (digest, other) => this.#differing(digest.split(' '), other.split(' ')),
         raise: async (versions, entry) => {
           for (const one of this.#all) await one.raise(versions[one.name] ?? 0, entry);
@@ -133,7 +138,7 @@ export class MapWithMachines implements StateMachine {
    */
   digest(): string {
     if (this.#active.some(({ machine }) => machine.digest === undefined)) return '';
-    const digests = this.#active.map(({ machine }) => machine.digest?.());
+    const digests = this.#active.map((one) => one.digest());
     return digests.includes(undefined) ? '' : [this.map.digest(), ...digests].join(' ');
   }
 
@@ -157,6 +162,10 @@ export class MapWithMachines implements StateMachine {
     }
     await reader.end();
     this.#versionsChanged();
+  }
+
+  #hooksOf(part: string): MachineHooks | undefined {
+    return this.#all.find(({ name }) => name === part)?.machine.raftHooks;
   }
 
   /** A call for a state machine without a version goes to the map, which rejects it. */

@@ -30,10 +30,15 @@ export class Transaction<S extends object> implements Scope, Disposable {
     return copyOf(value, this);
   }
 
+  /** Throws what `commit` would throw. Returns a copy of what the handler has returned. */
+  check(returned: unknown): unknown {
+    checkValue(this.view, 'state', { isStrict: this.isStrict, scope: this });
+    return this.export(returned, 'result');
+  }
+
   /** Returns the new state and a copy of what the handler has returned, or throws and changes nothing. */
   commit(returned?: unknown): { readonly state: S; readonly result: unknown } {
-    checkValue(this.view, 'state', { isStrict: this.isStrict, scope: this });
-    const result = this.export(returned, 'result');
+    const result = this.check(returned);
     const state = commit(this.view, this, this.#owned) as S;
     for (const [copy, stored] of this.#originals) {
       if (stored instanceof Date) stored.setTime(Date.prototype.getTime.call(copy));

@@ -371,15 +371,15 @@ export class Applier<C, R, Q, A> {
   }
 
   private applyEntry(entry: LogEntry): R | Rejection | Promise<R | Rejection> {
-    const { replayGuard } = this.parts;
+    const { replayGuard, sessions } = this.parts;
     const result = this.runEntry(entry);
     if (!replayGuard) return result;
     if (!isPromiseLike(result)) {
-      replayGuard.applied(entry);
+      replayGuard.applied(entry, sessions);
       return result;
     }
     return result.then((value) => {
-      replayGuard.applied(entry);
+      replayGuard.applied(entry, sessions);
       return value;
     });
   }
@@ -414,6 +414,7 @@ export class Applier<C, R, Q, A> {
     if (this.stopped) return;
     runner.setVersion(state.applicationVersion);
     await stateMachine.restore(state.machine, restoreContext(snapshot.metadata, runner.version));
+    runner.warnOfRestoredState();
     runner.outcomes.startAfter(snapshot.metadata.index);
     runner.readWakeTime();
     sessions.restore(state.sessions);

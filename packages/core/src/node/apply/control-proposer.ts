@@ -2,8 +2,10 @@ import type { Timer } from '../../contracts/clock.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { type Control, encodeControl } from '../../log/control-entry.js';
 import { FeatureLevel } from '../../log/feature-level.js';
+import { wholeMachine } from '../config/machine-code.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { ClockProposer } from './clock-proposer.js';
+import { MigrationTrial } from './migration-trial.js';
 
 export interface ControlProposerParts extends ContextWith<'driver' | 'applied' | 'capabilities' | 'memberCodes'> {
   readonly clockProposer: Pick<ClockProposer, 'dateAt'>;
@@ -23,8 +25,11 @@ export class ControlProposer {
   private hasWarned = false;
   /** When this node was first ready as the leader of `term`. */
   private leading = { term: 0, since: 0 };
+  private readonly trial: MigrationTrial;
 
-  constructor(private readonly parts: ControlProposerParts) {}
+  constructor(private readonly parts: ControlProposerParts) {
+    this.trial = new MigrationTrial(parts);
+  }
 
   /** Call on every tick. */
   poll(): void {
@@ -80,11 +85,15 @@ export class ControlProposer {
     if (options.applicationVersion > runner.version) {
       // A member that is down holds the version back: it may be being rolled back.
       const version = Math.min(...[replica.id, ...replica.others()].map((id) => versionOf(id) ?? 1));
-      if (version > runner.version) return { kind: 'version', version };
+      if (version > runner.version && this.trial.passes(wholeMachine, runner.version, version))
+        return { kind: 'version', version };
     }
     const { since = options.applicationVersion } = options.hooks.parts ?? {};
-    const parts = runner.version < since ? undefined : memberCodes.risingParts();
-    return parts === undefined ? null : { kind: 'version', version: runner.version, parts };
+    const rising = runner.version < since ? undefined : memberCodes.risingParts();
+    const parts = Object.entries(rising ?? {}).filter(([part, version]) =>
+      this.trial.passes(part, options.hooks.parts?.current()[part] ?? 0, version),
+    );
+    return parts.length === 0 ? null : { kind: 'version', version: runner.version, parts: Object.fromEntries(parts) };
   }
 
   /**

@@ -11,7 +11,7 @@ import { sharesMemory } from '../config/codecs.js';
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
 import type { NodeOptions } from '../context/context.js';
 import { Outcomes } from './outcomes.js';
-import { type CallOutcome, rejectedOutcome, UnknownCommand } from './own-calls.js';
+import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from './own-calls.js';
 
 function failure({ index, term }: LogEntry, error: unknown, next: string): RaftError {
   const what = `the state machine failed on entry ${index}: ${error instanceof Error ? error.message : String(error)}`;
@@ -36,6 +36,8 @@ export class MachineRunner<C, R> {
    * the node.
    */
   wasAppliedBefore = (_entry: LogPosition): boolean => false;
+  /** Whether an earlier process is known to have rejected the entry. */
+  wasRejected = (_index: number): boolean => false;
   /**
    * True if every call of the state machine counts as the application's code. A state machine with parts reports those
    * calls itself.
@@ -79,6 +81,18 @@ export class MachineRunner<C, R> {
     this.version = version;
   }
 
+  warnOfRestoredState(): void {
+    const { hooks, code, logger } = this.options;
+    for (const part of hooks.parts === undefined ? [wholeMachine] : Object.keys(hooks.parts.current())) {
+      const fields = hooks.missingFields?.(part) ?? [];
+      if (fields.length === 0) continue;
+      logger.warn(
+        { fields },
+        `the stored state of ${code.describe(part)} lacks ${fields.join(', ')}, which its initial state has. A field that is added to initial stays undefined in an existing cluster: raise version, and set it in migrate. If a command has deleted it, nothing is wrong`,
+      );
+    }
+  }
+
   /** Call between applies, when the state may have changed. */
   readWakeTime(): void {
     this.wakeTime = this.options.stateMachine.nextWakeTime?.() ?? undefined;
@@ -98,6 +112,7 @@ export class MachineRunner<C, R> {
       if (needed > version) return this.tooNew(index, needed);
       if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'command', type: commandTypeOf(command) };
       if (stateMachine.commandTypes !== undefined) this.checkKnown(command);
+      if (this.wasRejected(index)) hooks.keepRejected?.(index, keptRejection);
       const result = stateMachine.apply({ index, term, command, clusterTime, wallTime, version });
       if (!isPromiseLike(result)) return this.succeeded(index, result);
       return result.then(
@@ -197,7 +212,7 @@ export class MachineRunner<C, R> {
 
   private lacking({ index, term }: LogEntry, { part, type }: UnknownCommand): RaftError {
     const what = `entry ${index} has the command '${type}' of ${this.options.code.describe(part)}, which this node's code lacks`;
-    const message = `${what}. Its data are intact; deploy code that has the command, and start it again`;
+    const message = `${what}. Its data are intact; deploy code that has the command, and start it again. To roll that code back, first stop sending the command, and then stop each member gracefully`;
     const details = { index, term, command: type, ...(part !== wholeMachine && { machine: part }) };
     return new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details });
   }

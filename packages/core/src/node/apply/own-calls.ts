@@ -3,6 +3,11 @@ import type { OwnCall } from '../../contracts/machine-hooks.js';
 
 export const rejectedOutcome = 1;
 
+/** Stands for the original error of a command that was rejected before the restart, and that this code would accept. */
+export const keptRejection: CommandRejected = new CommandRejected(
+  'an earlier release of the state machine has rejected the command',
+);
+
 export interface CallOutcome extends OwnCall {
   /** `rejectedOutcome`, or a hash of the result. */
   readonly outcome: number;

@@ -14,9 +14,16 @@ export interface ReplayCheckParts {
   digests(): Readonly<Record<string, string>>;
 }
 
+/** A call that had another outcome than before, or calls that left another state. */
+interface Difference {
+  readonly what: string;
+  readonly index: number;
+  readonly call?: CallOutcome | undefined;
+}
+
 /**
- * Compares the replay of the log at a start with what the entries did before the restart. A difference means that the code,
- * or something that it uses, has changed, and that the replay would undo what was acknowledged.
+ * Compares the replay of the log at a start with what the entries did before the restart, and refuses one that changes the
+ * state. The last recorded digest decides. Where no digest follows a call, its outcome is the only evidence.
  */
 export class ReplayCheck {
   /** The last recorded entry. It was applied before, so it is committed. 0 if there is none. */
@@ -27,6 +34,10 @@ export class ReplayCheck {
   private readonly budget: TimeBudget;
   /** By part, the calls since its digest last matched. An error names them as the possible causes. */
   private readonly suspects = new Map<string, { readonly from: number; readonly calls: Set<string> }>();
+  /** By part, the first difference since its digest last matched. */
+  private readonly differences = new Map<string, Difference>();
+  /** The kinds of call that gave another result before the last digest. If that matches, their results prove nothing. */
+  private readonly otherResults = new Set<string>();
 
   /** @param unrecorded the end of a log that was written without records, as by an earlier release */
   constructor(
@@ -46,14 +57,25 @@ export class ReplayCheck {
     return this.unrecorded !== null && index <= this.unrecorded.index && term <= this.unrecorded.term;
   }
 
-  /** Call after every entry. Throws if it did something else than before. */
+  wasRejected(index: number): boolean {
+    return this.outcomes.get(index) === rejectedOutcome;
+  }
+
+  /** Whether the entry has a recorded outcome, and now had another. */
+  differs(index: number, call: CallOutcome | undefined): boolean {
+    const before = this.outcomes.get(index);
+    // A command that does not reach the state machine was rejected by core.
+    return before !== undefined && before !== (call?.outcome ?? rejectedOutcome);
+  }
+
+  /** Call after every entry. Throws if the replay has changed the state. */
   applied(entry: LogPosition, call: CallOutcome | undefined): void {
     const { index } = entry;
     if (index > this.through) {
       if (call !== undefined && this.isUnrecorded(entry)) this.checkSurroundings(index, call);
       return;
     }
-    this.checkOutcome(index, call);
+    if (this.differs(index, call)) this.noteOutcome(index, call);
     if (call !== undefined) {
       if (!this.suspects.has(call.part)) this.suspects.set(call.part, { from: index, calls: new Set() });
       const { calls } = this.suspects.get(call.part)!;
@@ -61,30 +83,39 @@ export class ReplayCheck {
     }
     // Only the last digest decides. The others narrow the difference down to a command, as far as time allows.
     if (index === this.lastDigestAt || (this.digests.has(index) && this.budget.hasTime)) this.checkState(index);
+    if (index >= this.lastDigestAt) for (const [part, first] of this.differences) throw this.refusal(part, first);
     if (index < this.through) return;
     this.outcomes.clear();
     this.digests.clear();
   }
 
-  private checkOutcome(index: number, call: CallOutcome | undefined): void {
-    const before = this.outcomes.get(index);
-    if (before === undefined || before === call?.outcome) return;
-    const subject = call === undefined ? 'a call' : describeCall(call);
+  private noteOutcome(index: number, call: CallOutcome | undefined): void {
+    if (call === undefined)
+      throw this.refusal(undefined, { what: `a call in entry ${index} is no longer made`, index });
     let change = 'now gives another result';
-    if (call === undefined) change = 'is no longer made';
-    else if (call.rejection !== undefined) change = `succeeded, and now fails (${call.rejection.message})`;
-    else if (before === rejectedOutcome) change = 'was rejected, and now succeeds';
-    throw this.refusal(call?.part, `${subject} in entry ${index} ${change}`, { index, command: call?.type }, call);
+    if (call.rejection !== undefined) change = `succeeded, and now fails (${call.rejection.message})`;
+    else if (this.wasRejected(index)) change = 'was rejected, and now succeeds';
+    else {
+      const kind = `${call.part} ${describeCall(call)}`;
+      if (index <= this.lastDigestAt) this.otherResults.add(kind);
+      else if (this.otherResults.has(kind)) return;
+    }
+    this.note(call.part, { what: `${describeCall(call)} in entry ${index} ${change}`, index, call });
+  }
+
+  private note(part: string, difference: Difference): void {
+    if (!this.differences.has(part)) this.differences.set(part, difference);
   }
 
   private checkState(index: number): void {
     const digests = this.budget.spend(() => this.parts.digests());
     for (const [part, before] of Object.entries(this.digests.get(index)!)) {
+      if (digests[part] === before) this.differences.delete(part);
       // A release may leave out the digest, in order to change how it is computed.
       if ((digests[part] ?? before) === before) continue;
       const { from = index, calls = ['a call'] } = this.suspects.get(part) ?? {};
       const where = from === index ? `in entry ${index}` : `in entries ${from} to ${index}`;
-      throw this.refusal(part, `${[...calls].join(' or ')} ${where} now leaves another state`, { index });
+      this.note(part, { what: `${[...calls].join(' or ')} ${where} now leaves another state`, index });
     }
     this.suspects.clear();
   }
@@ -102,14 +133,18 @@ export class ReplayCheck {
     throw new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause, details: { index, command: call.type } });
   }
 
-  private refusal(part: string | undefined, what: string, details: object, call?: CallOutcome): RaftError {
+  private refusal(part: string | undefined, { what, index, call }: Difference): RaftError {
     const subject = `${this.parts.options.code.describe(part)} does not replay its log as before`;
-    const why = 'Its code, or something that it uses, has changed since the process ended without a graceful stop';
+    const why =
+      'Its code, its initial state or something that it uses, has changed since the process ended without a graceful stop';
     const next = 'Start the previous code, stop it gracefully, and then start this code';
     return new RaftError(
       'RAFT_STATE_MACHINE_FAILED',
       `${subject}: ${what}. ${why}. Nothing was changed. ${next}. For other ways out, ${manual}`,
-      { cause: call?.rejection, details: { ...details, ...(part && { machine: part }) } },
+      {
+        cause: call?.rejection,
+        details: { index, ...(call && { command: call.type }), ...(part && { machine: part }) },
+      },
     );
   }
 }

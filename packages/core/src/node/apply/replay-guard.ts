@@ -4,8 +4,10 @@ import { divergedKey } from '../../disk/keys.js';
 import { setRecord } from '../../disk/record.js';
 import { type ReplayRecord, readReplayRecords, removeReplayRecords } from '../../disk/replay-records.js';
 import type { RaftLog } from '../../log/raft-log.js';
+import type { Sessions } from '../../sessions/sessions.js';
 import type { NodeOptions } from '../context/context.js';
 import type { MachineRunner } from './machine-runner.js';
+import { keptRejection } from './own-calls.js';
 import { ReplayCheck } from './replay-check.js';
 import { ReplayRecorder } from './replay-recorder.js';
 
@@ -14,7 +16,10 @@ const keptDigests = 16;
 
 export interface ReplayGuardParts {
   readonly options: NodeOptions;
-  readonly runner: Pick<MachineRunner<never, unknown>, 'takeCall' | 'digests' | 'wasAppliedBefore'>;
+  readonly runner: Pick<
+    MachineRunner<never, unknown>,
+    'takeCall' | 'digests' | 'wasAppliedBefore' | 'wasRejected' | 'outcomes'
+  >;
   readonly log: RaftLog;
   onFailure(error: unknown): void;
 }
@@ -27,6 +32,8 @@ export interface ReplayGuardParts {
 export class ReplayGuard {
   /** The last entry that ran the application's code, since the start. */
   lastCallIndex = 0;
+  /** Whether the log has a command that only this node's records keep rejected. */
+  hasKeptRejection = false;
   private readonly check: ReplayCheck;
   private recorder: ReplayRecorder | null;
   /** True while entries without records are replayed, and so no record may be written: see `applied`. */
@@ -54,6 +61,7 @@ export class ReplayGuard {
     this.check = new ReplayCheck({ options, digests }, records ?? [], records === null ? end : null);
     const snapshotIndex = (): number => log.snapshot?.index ?? 0;
     this.recorder = options.checkReplay ? new ReplayRecorder({ options, digests, snapshotIndex, onFailure }) : null;
+    runner.wasRejected = (index) => this.check.wasRejected(index);
     runner.wasAppliedBefore = (entry) => entry.index <= this.check.through || this.check.isUnrecorded(entry);
   }
 
@@ -62,15 +70,22 @@ export class ReplayGuard {
     return this.check.through;
   }
 
-  /** Call after every entry. Throws if it did something else than before the restart. */
-  applied(entry: LogEntry): void {
+  /** Call after every entry. Throws if its replay has changed the state. */
+  applied(entry: LogEntry, sessions: Pick<Sessions<unknown>, 'dropResponse'>): void {
     const call = this.parts.runner.takeCall(entry.index);
+    if (this.check.differs(entry.index, call)) {
+      // Neither a retry nor the change feed may contradict what the caller was told.
+      const wasRejected = this.check.wasRejected(entry.index);
+      if (entry.type === EntryType.session) sessions.dropResponse(entry, wasRejected ? 'rejected' : 'lost');
+      if (wasRejected) this.parts.runner.outcomes.rejection(entry.index);
+    }
     this.check.applied(entry, call);
     // Nothing is recorded until an unrecorded log is replayed: after the first record, the next start would assume that
     // all entries have one.
     this.isHolding = this.check.isUnrecorded(entry);
     if (entry.type === EntryType.barrier && entry.data.length > 0) this.keepDigests(entry.index);
     if (call === undefined) return;
+    this.hasKeptRejection ||= call.rejection === keptRejection;
     this.lastCallIndex = entry.index;
     if (entry.index > this.check.through) this.recorder?.add(entry, call.outcome);
   }

@@ -14,7 +14,7 @@ const maxBytes = 4 * 1024 * 1024;
 
 export interface RecoverStateParts<R> {
   readonly options: NodeOptions<unknown, R>;
-  readonly runner: Pick<MachineRunner<never, R>, 'setVersion' | 'replayControl'>;
+  readonly runner: Pick<MachineRunner<never, R>, 'setVersion' | 'replayControl' | 'warnOfRestoredState'>;
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
   readonly state: StoredState;
@@ -53,6 +53,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
     const { sessions: clients, machine, applicationVersion: version } = await splitState(store.stream(snapshot));
     parts.runner.setVersion(version);
     if (machineApplied < snapshotIndex) await stateMachine.restore(machine, restoreContext(snapshot.metadata, version));
+    parts.runner.warnOfRestoredState();
     sessions.restore(clients);
   }
   const applied = Math.max(snapshotIndex, Math.min(machineApplied, log.lastIndex));

@@ -63,7 +63,7 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
    */
   readonly skipEntries?: readonly string[];
   /**
-   * After a crash, refuses to start if the log replays with other results or another state than before, as it does after a
+   * After a crash, refuses to start if the log replays to another state than before, as it does after a
    * change of the code. False accepts whatever the replay gives. It needs `StateMachine.digest`. Default true.
    */
   readonly checkReplay?: boolean;

@@ -90,6 +90,8 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
       parts.disk.poll(clock.now());
       parts.repairManager.start();
       parts.snapshots.dropCoveredEntries();
+      // A member that gets this log has no records, and would accept the command.
+      if (parts.replayGuard?.hasKeptRejection) parts.snapshots.dropAppliedEntries();
       parts.stickiness.update();
       parts.nodeMonitor.start();
       parts.driver.wake();

@@ -31,6 +31,6 @@ export async function takeStopSnapshot<C, R, Q, A>(parts: Parts<C, R, Q, A>, tim
   if (problem === null || !needsStopSnapshot(parts)) return;
   options.logger.warn(
     { reason: problem },
-    'stopping without a last snapshot: nothing is lost, but the next start replays the log, and is refused if changed code gives other results',
+    'stopping without a last snapshot: nothing is lost, but the next start replays the log, and is refused if changed code leaves another state',
   );
 }

@@ -98,6 +98,14 @@ export class Snapshots {
       driver.input(() => replica.compact(Number.POSITIVE_INFINITY));
   }
 
+  /** Takes a snapshot, and compacts the log up to it. The snapshotter reports a failure. */
+  dropAppliedEntries(): void {
+    this.snapshotter.take().then(
+      () => this.dropCoveredEntries(),
+      () => {},
+    );
+  }
+
   /** Executes the snapshot effects of a drain. */
   carryOut({ snapshotResponses, snapshotsWanted, chunks }: Effects): void {
     for (const { from, response } of snapshotResponses) this.sender.answered(from, response);

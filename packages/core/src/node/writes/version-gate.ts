@@ -138,7 +138,7 @@ export class VersionGate<R> {
 function rejection(what: string, members: readonly string[], details: Record<string, unknown>): RaftError {
   const next =
     members.length === 0
-      ? 'Check that the leader reaches every member'
+      ? 'Check that the leader reaches every member, and whether it has logged that a migration fails'
       : `Deploy it to, or start, ${members.join(', ')}`;
   return new RaftError('RAFT_UNSUPPORTED_VERSION', `${what}; it was not applied. ${next}`, { details });
 }

@@ -1,0 +1,91 @@
+import { KvClient } from '@raft/kv';
+import { defineStateMachine } from '@raft/state-machine';
+import { describe, expect, it, vi } from 'vitest';
+import { inVirtualTime, sleep } from './pairs/world.ts';
+import { DeployedCluster } from './support/deployed-cluster.ts';
+import { recordingLogger } from './support/setting.ts';
+
+const initial = { mail: '', totals: {} };
+const user = (more = {}) =>
+  defineStateMachine({
+    initial,
+    commands: {
+      set: (state, mail) => {
+        state.mail = mail;
+      },
+    },
+    queries: { all: (state) => state },
+    ...more,
+  });
+
+describe.each(['machines', 'stateMachine'])('with %s', (form) => {
+  it('a migration that throws leaves the old version, until the state is corrected', () =>
+    inVirtualTime(async () => {
+      await using cluster = new DeployedCluster(3, form);
+      const logger = { ...recordingLogger(), error: vi.fn() };
+      const migrate = {
+        2: (state) => {
+          state.totals.runs = (state.totals.runs ?? 0) + 1;
+        },
+        3: (state) => {
+          state.mail = state.mail.toLowerCase();
+        },
+      };
+      const next = user({ version: 3, migrate });
+      const allHave = async (state) => {
+        await sleep(2_000);
+        for (const i of cluster.all) expect((await cluster.at(i).read('all')).value).toEqual(state);
+      };
+      await cluster.joinAll(user());
+      await cluster.at(0).apply('set', null);
+      for (const release of [next, user(), next]) {
+        for (const i of cluster.all) await cluster.stop(i).then(() => cluster.join(i, release, { logger }));
+        await allHave({ mail: null, totals: {} });
+      }
+      expect(logger.error.mock.calls[0][1]).toMatch(/'seats' stays at version 1.*version 3 fails.*toLowerCase/);
+      await cluster.at(0).apply('set', 'Ann');
+      await allHave({ mail: 'ann', totals: { runs: 1 } });
+    }));
+
+  const removing = { version: 2, migrate: { 2: (state) => void delete state.totals } };
+  const adding = {
+    initial: { ...initial, tips: 0 },
+    version: 2,
+    migrate: {
+      2: (state) => {
+        state.tips = 0;
+      },
+    },
+  };
+  it.each([
+    ['is named', {}, { initial: { mail: '', totals: { tax: 0 }, tips: 0 } }, ['state.totals.tax, state.tips']],
+    ['is not named if a migration adds it', {}, adding, []],
+    ['is not named if a migration has removed it', removing, removing, []],
+  ])('a field of initial that the stored state lacks %s', (_, before, after, named) =>
+    inVirtualTime(async () => {
+      await using cluster = new DeployedCluster(1, form);
+      const logger = recordingLogger();
+      await cluster.join(0, user(before));
+      await sleep(1_000);
+      await cluster.at(0).apply('set', 'ann');
+      await cluster.stop(0);
+      await cluster.join(0, user(after), { logger });
+      expect(logger.warnings.flatMap((text) => /'seats' lacks (.*), which/.exec(text)?.[1] ?? [])).toEqual(named);
+    }),
+  );
+});
+
+it('writes to the map do not hash a state machine again', () =>
+  inVirtualTime(async () => {
+    await using cluster = new DeployedCluster(1);
+    const made = user().create();
+    const digest = vi.spyOn(made.stateMachine, 'digest');
+    await cluster.join(0, { ...user(), create: () => made });
+    await cluster.at(0).apply('set', 'ann');
+    digest.mockClear();
+    const kv = new KvClient(cluster.nodes[0]);
+    for (let count = 0; count < 300; count++) await kv.set('key', count);
+    expect(digest).not.toHaveBeenCalled();
+    await cluster.at(0).apply('set', 'bob');
+    expect(digest).toHaveBeenCalledOnce();
+  }));
