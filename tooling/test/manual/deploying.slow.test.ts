@@ -2,10 +2,12 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
+import { freePorts } from '../../processes/ports.mjs';
+import { until } from '../../processes/until.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { Project } from '../../verify/install/project.mjs';
 import { thisNode } from '../../verify/install/site.mjs';
-import { oneMachine, replicas, threeMachines } from '../../verify/service/shapes.mjs';
+import { oneMachine, replicas, threeMachines, writeExample } from '../../verify/service/shapes.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-deploying-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -15,6 +17,18 @@ symlinkSync(join(root, 'tooling', 'node_modules'), join(project.folder, 'node_mo
 it('the example of one machine keeps its count, and exits with 0 at SIGTERM', async () => {
   await expect(oneMachine(project)).resolves.toBeUndefined();
 });
+
+it('the example of one machine stops while a response is streaming', async () => {
+  const [port] = await freePorts(1);
+  writeExample(project, 'one-machine.mjs', (text) =>
+    text.replace('3000', `${port}, '127.0.0.1'`).replace('response.end(', 'response.write('),
+  );
+  const service = project.start('exec node one-machine.mjs');
+  const response = await until('it serves', () => fetch(`http://127.0.0.1:${port}`).catch(() => undefined));
+  service.signal('SIGTERM');
+  await expect(response.text()).rejects.toThrow();
+  await service.succeeds();
+}, 120_000);
 
 it('the example of three machines has one consumer throughout a rolling restart', async () => {
   expect(await threeMachines(project)).toHaveLength(3);
