@@ -1,11 +1,5 @@
-import type { ConfigSource, ConfiguredNode, CreateNodeOptions } from '@raft/config';
-
-/** A node that is not started yet, with the guard of its data directory. */
-export interface GuardedNode<C = unknown, R = unknown, Q = unknown, A = unknown> {
-  readonly node: ConfiguredNode<C, R, Q, A>;
-  /** Use it instead of `node.start`, which skips the guard. On failure, it closes everything before it rejects. */
-  start(): Promise<void>;
-}
+import type { ConfigSource, CreateNodeOptions } from '@raft/config';
+import type { GuardedNode } from './member/guarded.js';
 
 /**
  * Creates a server of the replicated map from its configuration, as `raft start` does; `stateMachine` is a

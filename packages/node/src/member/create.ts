@@ -2,7 +2,7 @@
 import { type ConfigSource, type CreateNodeOptions, createNode } from '@raft/config';
 import { toLogger } from '@raft/core';
 import { DirectoryGuard } from '../directory/guard.js';
-import type { GuardedNode } from '../guarded-node.js';
+import type { GuardedNode } from './guarded.js';
 import type { MemberSettings } from './sources.js';
 
 export interface GuardedMember<C = unknown, R = unknown, Q = unknown, A = unknown> extends GuardedNode<C, R, Q, A> {
