@@ -42,7 +42,9 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
         for (const i of cluster.all) await cluster.stop(i).then(() => cluster.join(i, release, { logger }));
         await allHave({ mail: null, totals: {} });
       }
-      expect(logger.error.mock.calls[0][1]).toMatch(/'seats' stays at version 1.*version 3 fails.*toLowerCase/);
+      expect(logger.error.mock.calls[0][1]).toMatch(
+        /'seats' stays at version 1.*version 3 fails.*toLowerCase.*pause all/,
+      );
       await cluster.at(0).apply('set', 'Ann');
       await allHave({ mail: 'ann', totals: { runs: 1 } });
     }));

@@ -33,7 +33,7 @@ export class MigrationTrial {
       const stays = previousVersion === 0 ? 'does not start' : `stays at version ${previousVersion}`;
       logger.error(
         { version, err: error },
-        `${options.code.describe(part)} ${stays}, because its migration to version ${version} fails: ${RaftError.from(error).message}. Nothing was changed. Correct the state with a command, or roll back and then deploy a corrected migration`,
+        `${options.code.describe(part)} ${stays}, because its migration to version ${version} fails: ${RaftError.from(error).message}. Nothing was changed. Correct the state with a command and pause all writes for a moment, or roll every member back and then deploy a corrected migration`,
       );
       return false;
     }
