@@ -134,7 +134,7 @@ tests:
   - name: RaftMembersDiffer fires
     interval: 15s
     input_series:
-      - { series: 'raft_health_status{cluster="c",node="a",check="state"}', values: "1x60" }
+      - { series: 'raft_health_status{cluster="c",node="a",check="state-hashes"}', values: "1x60" }
     alert_rule_test:
       - eval_time: 14m
         alertname: RaftMembersDiffer

@@ -62,7 +62,7 @@ groups:
           summary: "More than one write in twenty fails in cluster {{ $labels.cluster }}"
           next: "The label reason of raft_proposals_rejected_total says why"
       - alert: RaftMembersDiffer
-        expr: max by (cluster) (raft_health_status{check="state"}) > 0
+        expr: max by (cluster) (raft_health_status{check="state-hashes"}) > 0
         labels: { severity: critical }
         annotations:
           runbook_url: "docs/guides/operations.md#members-differ"

@@ -15,7 +15,8 @@ const charging = (fee) =>
     },
   });
 
-const findings = ({ nodes }) => nodes.map((node) => node.health().checks.find(({ name }) => name === 'state')?.message);
+const findings = ({ nodes }) =>
+  nodes.map((node) => node.health().checks.find(({ name }) => name === 'state-hashes')?.message);
 const differs = expect.stringMatching(/differ in the state machine 'seats', so/);
 
 it.each([

@@ -177,7 +177,7 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
       for (const { alert, expr } of rules) {
         await observed.prometheus.since(observed.startedAt, expr);
         // This check exists only while it fails.
-        for (const [selector] of expr.replace('{check="state"}', '').matchAll(/raft_[a-z_]+(\{[^}]*\})?/g)) {
+        for (const [selector] of expr.replace('{check="state-hashes"}', '').matchAll(/raft_[a-z_]+(\{[^}]*\})?/g)) {
           const found = await observed.prometheus.since(observed.startedAt, selector);
           expect(found.length, `${alert}: ${selector}`).toBeGreaterThan(0);
         }

@@ -8,7 +8,7 @@ const memberDown = 'a-member-is-down-or-lags';
 const runbookOfCheck: Readonly<Record<string, string>> = {
   'disk-space': 'disk-full',
   quota: 'the-map-is-full',
-  state: 'members-differ',
+  'state-hashes': 'members-differ',
   storage: 'slow-disk',
   'event-loop': 'frequent-elections',
   'replication-lag': memberDown,
@@ -33,7 +33,7 @@ export function summaryOf(facts: Facts, why: string): Summary {
   const { stateBytes = 0, quotaBytes = Infinity } = members.find(({ id }) => id === facts.leader)?.report?.stats ?? {};
   if (stateBytes >= quotaBytes)
     return { level: 'critical', headline: 'The map is full: writes that grow it are rejected', problems };
-  if (problems.some(({ runbook }) => runbook === runbookOfCheck.state))
+  if (problems.some(({ runbook }) => runbook === runbookOfCheck['state-hashes']))
     return { level: 'degraded', headline: 'Members differ: reads may give different answers', problems };
   if (problems.some(({ runbook }) => runbook === runbookOfCheck.quota))
     return { level: 'degraded', headline: 'The map is nearly full: writes that do not fit are rejected', problems };

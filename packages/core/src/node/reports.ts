@@ -20,7 +20,7 @@ interface Reported {
 const defaultTimeoutMs = 1_000;
 const maxConfigurations = 20;
 /** The checks that a report runs again. They do no I/O, and their results change as soon as another member fails. */
-const peerChecks = ['raft-node', 'quorum', 'state', 'transport', 'replication-lag', 'clock', 'quota'];
+const peerChecks = ['raft-node', 'quorum', 'state-hashes', 'transport', 'replication-lag', 'clock', 'quota'];
 
 class ReportCall extends Call<MemberReport> {
   constructor(

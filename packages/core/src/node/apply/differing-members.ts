@@ -15,7 +15,7 @@ export interface DifferingMembersParts extends ContextWith<'peerRpc'> {
 const sendEveryMs = 1_000;
 
 /**
- * Keeps what `ConsistencyCheck` has found, for the health check `state`. The leader has the list. While a member's
+ * Keeps what `ConsistencyCheck` has found, for the health check `state-hashes`. The leader has the list. While a member's
  * copy is not empty, a leader keeps sending it and a follower keeps requesting it, so restarts and lost messages do no harm.
  */
 export class DifferingMembers {

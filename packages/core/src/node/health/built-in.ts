@@ -27,7 +27,7 @@ export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string
     'raft-node': () => raftNode(parts),
     quorum: quorumCheck(parts),
     membership: membershipCheck(bootstrapper.agreement),
-    state: () => parts.differingMembers.finding(),
+    'state-hashes': () => parts.differingMembers.finding(),
     storage: storageCheck(parts),
     transport: transportCheck(parts, nodeMonitor.peers),
     'replication-lag': replicationLagCheck({
