@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { LoneMap } from '../../kv/test/lone-map.ts';
 import { queue } from '../src/index.ts';
-import { alone, quiet, times } from './queues.ts';
+import { alone, never, quiet, times } from './queues.ts';
 
 const overQuota = { code: 'RAFT_QUOTA_EXCEEDED' };
 const fillTo = async ({ kv }, share) => kv.setLimits({ quotaBytes: Math.ceil((await kv.usage()).bytes / share) });
@@ -35,15 +35,19 @@ it('claims and long errors take no room from writes', async () => {
   await map.kv.set('large', 'x'.repeat(200_000));
 });
 
-it('the room of a running job is lent once, and never to a push', async () => {
+it.each([
+  [10, 40_000],
+  [100, 100_000],
+])('the room of %i jobs is lent once, while one runs, and never to a push', async (count, bytes) => {
   const map = new LoneMap();
   const jobs = queue(map.kv, 'q');
-  await jobs.pushMany(times(10, () => 'x'.repeat(5_000)));
+  await jobs.pushMany(times(count, () => 'x'.repeat(5_000)));
   await fillTo(map, 1);
+  await expect(map.kv.set('a', 1)).rejects.toMatchObject(overQuota);
   await jobs.take();
   await expect(jobs.push(1)).rejects.toMatchObject(overQuota);
-  await map.kv.set('a', 'x'.repeat(4_000));
-  await expect(map.kv.set('b', 'x'.repeat(4_000))).rejects.toMatchObject(overQuota);
+  await map.kv.set('a', 'x'.repeat(bytes));
+  await expect(map.kv.set('b', 'x'.repeat(bytes))).rejects.toMatchObject(overQuota);
 });
 
 it('a map that is full of data retries one rejected job at a time, and all once it has room', async () => {
@@ -67,4 +71,40 @@ it('a map that is full of data retries one rejected job at a time, and all once 
   await after(11_000);
   expect(await one.kv.count('sent/')).toBe(80);
   expect(await one.jobs.status()).toMatchObject({ delayed: 0, dead: 0, failures: 0 });
+});
+
+it('a full backlog drains although its handlers wrote before they failed', async () => {
+  await using one = await alone();
+  await one.jobs.pushMany(times(50, String));
+  await fillTo(one, 1);
+  const handler = async ({ id, attempt }) => {
+    await one.kv.set(`started/${id}`, true);
+    if (attempt === 1) throw new Error('the mail server is down');
+    await one.kv.set(`sent/${id}`, true);
+  };
+  await using _ = one.jobs.work(handler, quiet);
+  await after(3_000);
+  expect(await one.kv.count('sent/')).toBe(50);
+});
+
+it('freed room reruns each rejected job once, also behind long jobs and jobs that never fit', async () => {
+  await using one = await alone();
+  await one.kv.set('large', 'x'.repeat(300_000));
+  await one.jobs.pushMany(times(40, (i) => (i < 20 ? 150_000 : 1)));
+  await one.kv.setLimits({ quotaBytes: 100_000 });
+  let runs = 0;
+  const handler = async ({ id, value: length }) => {
+    runs++;
+    await one.kv.set(`started/${id}`, 'x'.repeat(length));
+    await never();
+  };
+  const worker = one.jobs.work(handler, { concurrency: 40, ...quiet });
+  await after(30_000);
+  await one.kv.delete('large');
+  await after(11_000);
+  expect(await one.kv.count('started/')).toBe(20);
+  runs = 0;
+  await after(60_000);
+  expect(runs).toBeLessThanOrEqual(10);
+  await Promise.all([worker.stop({ timeoutMs: 1 }), after(10)]);
 });

@@ -77,9 +77,8 @@ export class Account {
   activeJobs = 0;
   /** From application version 6: the part of `data` that errors take beyond what their pushes have paid. */
   longErrors = 0;
-  /** From application version 6: the rest of what jobs take in `data`, and about how much of it is in running jobs. */
+  /** From application version 6: the rest of what jobs take in `data`. */
   jobs = 0;
-  running = 0;
 }
 
 /**
@@ -251,7 +250,7 @@ export class MapQuota implements Quota {
   /** Lets jobs finish in a map that is far above its quota, as after an upgrade or after the quota was lowered. */
   #fitsJobReserve(): boolean {
     const { account, fullMark } = this.#parts;
-    const reserveBytes = Math.max(this.#jobReserveBytes, this.#roomOfRunningJobs());
+    const reserveBytes = Math.max(this.#jobReserveBytes, this.#roomOfBacklog());
     if (fullMark === undefined || reserveBytes === 0) return false;
     const [, data, recipes] = fullMark;
     const beyondOwnReserve = Math.max(0, account.recipes - recipes - this.#budget(reserve) / 2);
@@ -259,13 +258,13 @@ export class MapQuota implements Quota {
   }
 
   /**
-   * A write that pushes nothing may use the room that the running jobs are about to free. Otherwise a backlog that has
-   * filled the map could never drain if its handlers write.
+   * While jobs run, a write that pushes nothing may use some of the room that the backlog will free. Otherwise a backlog
+   * that has filled the map could never drain if its handlers write.
    */
-  #roomOfRunningJobs(): number {
+  #roomOfBacklog(): number {
     const { account, settings } = this.#parts;
     if (account.jobs > this.#before.jobs || this.countedBytes - account.jobs > settings.quotaBytes) return 0;
-    return Math.min(account.running, this.#budget(jobReserve) / 2);
+    return account.jobs > 0 && account.activeJobs > 0 ? this.#budget(jobReserve) / 2 : 0;
   }
 
   #dataBytes(): number {

@@ -69,7 +69,7 @@ class Maintenance {
     for (; jobs.nextDue <= now && this.hasTime; this.#steps++) {
       this.#bytes += editor.makeDue(jobs.byState.delayed.first()![1]);
     }
-    if (jobs.nextProbe <= now) this.#bytes += probe(editor);
+    for (; jobs.nextProbe <= now && this.hasTime; this.#steps++) this.#bytes += probe(editor);
     while (queue.nextTick <= now && this.hasTime) {
       const { steps, bytes } = runSchedule(editor, queue.schedules.first()![1].id);
       this.#steps += stepsPerTick + steps;

@@ -1,20 +1,33 @@
 /**
  * A job whose handler the quota has rejected is *parked*: delayed until its turn. A queue retries one parked job at a
  * time, and each run that is not rejected again lets two more go. So a full map does not rerun the whole backlog, and
- * the backlog returns quickly once there is room.
+ * the backlog returns quickly once there is room. A job needs no turn if much room was freed since it was parked.
  *
  * All of it decides the results of commands, so it must be equal in every release that has application version 6.
  */
 import { QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
+import { isCount, type Meta } from './records.js';
 import type { Action } from './types.js';
 
 /** Within these bounds, the pause between two probes is the time for which the next job has been parked. */
 const probePauseMs = { least: 1_000, most: 10_000 };
+/** How much of the quota must be freed. With less, ordinary deletes in a full map would keep rerunning the backlog. */
+const freedShare = 1 / 16;
 
 /** Reads the error's code from its text, which workers of earlier releases send too. */
 export function needsRoom({ action, delayMs = 0, error }: Action<'fail' | 'nack' | 'release'>): boolean {
   return action === 'release' && delayMs > 0 && error?.includes('RAFT_QUOTA_EXCEEDED') === true;
+}
+
+/** The fields that park a job. */
+export function parkingOf({ host: { quota, settings }, now }: QueueEditor): Meta {
+  const room = settings.quotaBytes - quota.countedBytes;
+  return { parkedAt: Math.floor(now), room: isCount(room) ? room : undefined };
+}
+
+function hasGainedRoom({ host: { quota, settings } }: QueueEditor, { meta: { room } }: Job): boolean {
+  return quota.hasRoomForData((isCount(room) ? room : 0) + settings.quotaBytes * freedShare);
 }
 
 /** Retries the first parked job, and postpones the second. Returns the bytes that it has moved. */
@@ -22,7 +35,7 @@ export function probe(editor: QueueEditor): number {
   const { parked } = editor.queue.jobs;
   const bytes = editor.makeDue(parked.first()![1]);
   const next = parked.first()?.[1];
-  if (next === undefined) return bytes;
+  if (next === undefined || hasGainedRoom(editor, next)) return bytes;
   const pauseMs = Math.min(probePauseMs.most, Math.max(probePauseMs.least, editor.now - next.meta.parkedAt!));
   if ((next.meta.due ?? 0) < editor.now + pauseMs) editor.setMeta(next.id, editor.dueAfter(pauseMs));
   return bytes;

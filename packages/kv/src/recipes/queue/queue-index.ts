@@ -97,11 +97,9 @@ export class QueueIndex {
       account.activeJobs += sign * this.jobs.byState.active.size;
     }
     if (version >= 6 && this.jobs.size > 0) {
-      const { bytes, deferredBytes, longErrorBytes, byState, size } = this.jobs;
-      const pushedBytes = bytes - deferredBytes - longErrorBytes;
+      const { bytes, deferredBytes, longErrorBytes } = this.jobs;
       account.longErrors += sign * longErrorBytes;
-      account.jobs += sign * pushedBytes;
-      account.running += sign * byState.active.size * Math.floor(pushedBytes / size);
+      account.jobs += sign * (bytes - deferredBytes - longErrorBytes);
     }
     account.recipes += sign * (waiters + unknown);
     const resultBytes = sign * (results + 2 * this.results.ownIdLength);

@@ -38,6 +38,8 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   readonly isCrash?: boolean | undefined;
   /** The elapsed time at which the job was parked. It stays until the next run has ended. */
   readonly parkedAt?: number | undefined;
+  /** The bytes that the quota had left at that time, if any. */
+  readonly room?: number | undefined;
   /** The elapsed time at which the job became a dead letter. */
   readonly diedAt?: number | undefined;
   /** The transition that wrote this value, for watchers. */

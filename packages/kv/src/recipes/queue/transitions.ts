@@ -9,7 +9,7 @@ import { backoffOf, defaultAttempts, defaultBackoff, type JobRules, type QueueEd
 import { evictResults, shrinkResults } from './eviction.js';
 import type { Job } from './job-index.js';
 import { factsOf, recordCompletion, recordRemoval } from './outcomes.js';
-import { needsRoom, unparkAfter } from './parking.js';
+import { needsRoom, parkingOf, unparkAfter } from './parking.js';
 import type { Meta } from './records.js';
 import type { Action } from './types.js';
 
@@ -47,14 +47,14 @@ export const jobTransitions: JobRules = {
   },
 
   requeue(editor, job, step) {
-    if (needsRoom(step)) return requeue(editor, job, step, { parkedAt: Math.floor(editor.now) });
+    if (needsRoom(step)) return requeue(editor, job, step, parkingOf(editor));
     if (isInterruption(step)) {
       editor.unclaim(job);
       const note = step.error !== undefined && editor.failure(step.error);
       return interrupt(editor, job, step.isCrash, { ended: step.token, ...note });
     }
     unparkAfter(editor, job);
-    requeue(editor, job, step, { parkedAt: undefined });
+    requeue(editor, job, step, { parkedAt: undefined, room: undefined });
   },
 
   stall(editor, job, error) {
@@ -143,7 +143,7 @@ function interrupt(editor: QueueEditor, job: Job, isCrash = false, ending?: Meta
   const { interruptions: before = 0, isSuspect } = job.meta;
   const interruptions = plusOne(before);
   const changes: Meta = {
-    ...{ interruptions, isEarly: undefined, isCrash: undefined, parkedAt: undefined, ...ending },
+    ...{ interruptions, isEarly: undefined, isCrash: undefined, parkedAt: undefined, room: undefined, ...ending },
     ...(before > 0 && givingWay(editor, job)),
     ...((isCrash || interruptions >= interruptionsOfSuspect) && { isSuspect: true }),
   };
