@@ -50,12 +50,16 @@ describe('status routes', () => {
     expect((await ask('GET', '/readyz?verbose&exclude=leader,applied')).body).not.toContain('leader');
   });
 
-  it('a node is not ready while it lacks many committed entries, or is no member', async () => {
+  it('a node is not ready while its reads fail, or it is no member, but stays ready in a burst', async () => {
     const { node } = cluster.leader;
     const readyz = async () => (await ask('GET', '/readyz', undefined, cluster.leader)).body;
     const stats = node.stats();
-    const lagging = vi.spyOn(node, 'stats').mockReturnValue({ ...stats, leaderCommitIndex: stats.lastApplied + 1_001 });
-    expect(await readyz()).toContain('[-] applied');
+    const burst = vi.spyOn(node, 'stats').mockReturnValue({ ...stats, leaderCommitIndex: stats.lastApplied + 1_001 });
+    await expect.poll(readyz, { timeout: 20_000 }).toBe('ok\n');
+    burst.mockRestore();
+    const lagging = vi.spyOn(node, 'readIndex').mockResolvedValue(stats.lastApplied + 100);
+    await expect.poll(readyz, { timeout: 20_000 }).toContain('[-] applied');
+    expect((await ask('GET', '/readyz?exclude=applied', undefined, cluster.leader)).status).toBe(200);
     lagging.mockRestore();
     await using alone = await startAlone('z');
     expect(await (await fetch(`${alone.members[0]!.server.url}/readyz`)).text()).toContain('[-] member');

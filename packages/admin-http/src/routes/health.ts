@@ -3,6 +3,7 @@ import * as z from 'zod';
 import { rewordedAdvice } from '../cluster/words.js';
 import type { AnyNode } from '../node.js';
 import { operationRoute, type Route, route } from '../route.js';
+import { ReadCheck } from './read-check.js';
 
 interface Check {
   readonly name: string;
@@ -10,13 +11,25 @@ interface Check {
   readonly message: string;
 }
 
-/** How many entries a node may lag behind its leader and still be ready. */
-const maxBehind = 1_000;
+const readChecks = new WeakMap<AnyNode, ReadCheck>();
 
-function readiness(node: AnyNode): readonly Check[] {
-  const { lastApplied, commitIndex: ownCommitIndex, leaderCommitIndex, hasQuorum } = node.stats();
-  const commitIndex = leaderCommitIndex ?? ownCommitIndex;
-  const isLed = node.leader !== null && (hasQuorum || !node.isLeader);
+const hasLeader = (node: AnyNode): boolean => node.leader !== null && (!node.isLeader || node.stats().hasQuorum);
+
+/** A lag in entries would not do: a thousand small ones take a moment, and a hundred large ones can take a minute. */
+async function appliedCheck(node: AnyNode): Promise<Check> {
+  const reads = readChecks.get(node) ?? new ReadCheck(node);
+  readChecks.set(node, reads);
+  if (!hasLeader(node)) {
+    reads.reset();
+    return { name: 'applied', ok: true, message: 'not checked without a leader' };
+  }
+  const failure = await reads.failure();
+  return { name: 'applied', ok: failure === null, message: failure ?? 'the last linearizable read succeeded' };
+}
+
+async function readiness(node: AnyNode, excluded: readonly string[]): Promise<readonly Check[]> {
+  const applied = excluded.includes('applied') ? [] : [await appliedCheck(node)];
+  const isLed = hasLeader(node);
   const isMember = node.clusterInfo().nodes.some(({ id }) => id === node.nodeId);
   const { checks } = node.health();
   const storage = checks.find(({ name }) => name === 'storage');
@@ -25,15 +38,11 @@ function readiness(node: AnyNode): readonly Check[] {
   return [
     { name: 'running', ok: node.state === 'running', message: `the node is ${node.state}` },
     { name: 'leader', ok: isLed, message: isLed ? `${node.leader} is the leader` : node.why() },
-    {
-      name: 'applied',
-      ok: commitIndex - lastApplied <= maxBehind,
-      message: `${lastApplied} of ${commitIndex} committed entries are applied`,
-    },
+    ...applied,
     { name: 'member', ok: isMember, message: isMember ? 'the node is a member' : node.why() },
     { name: 'storage', ok: storage?.healthy ?? true, message: storage?.message ?? 'not checked yet' },
     ...host.map(({ name, healthy, message }) => ({ name, ok: healthy, message })),
-  ];
+  ].filter(({ name }) => !excluded.includes(name));
 }
 
 function probe(checks: readonly Check[], verbose: boolean): Response {
@@ -71,9 +80,8 @@ export const healthRoutes: readonly Route[] = [
     role: null,
     summary: 'Readiness: a leader is known, the state is up to date, the storage works.',
     query: probeQuery,
-    handle: ({ node, query, reword }) => {
-      const excluded = query.exclude?.split(',') ?? [];
-      const checks = readiness(node).filter(({ name }) => !excluded.includes(name));
+    handle: async ({ node, query, reword }) => {
+      const checks = await readiness(node, query.exclude?.split(',') ?? []);
       const shown = checks.map((check) => rewordedAdvice(check, reword));
       return probe(shown, query.verbose !== undefined);
     },

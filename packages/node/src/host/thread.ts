@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { clearInterval, setInterval } from 'node:timers';
 import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
-import { type Logger, RaftError, type StopOptions } from '@raft/core';
+import { type Logger, RaftError, type StopOptions, TimeoutError } from '@raft/core';
 import type { MachineCode } from '@raft/core/internal';
 import type { Profile } from '../directory/profile.js';
 import type { MemberParts } from '../member/start.js';
@@ -18,7 +18,12 @@ import {
 } from '../thread/protocol.js';
 import { startWorker } from './worker.js';
 
+/** As long as the engine waits for its store to close. */
+const maxSilentSeconds = 30;
+
 interface Events {
+  stopping: [];
+  abandoned: [];
   online: [];
   prepared: [];
   serving: [];
@@ -83,19 +88,45 @@ export class Thread extends EventEmitter<Events> {
     return new Promise((resolve) => this.once('prepared', resolve));
   }
 
-  /** Asks the thread to exit. Terminating it during a native call could abort the process. */
+  /** Resolves when the thread has exited or is found to hang. Terminating it during a native call could abort the process. */
   stop(options: StopOptions): Promise<void> {
-    if (!this.#isStopping) this.#worker?.postMessage({ type: 'stop', options } satisfies ToThread);
-    this.#isStopping = true;
-    this.#worker?.ref();
+    if (!this.#isStopping) {
+      this.#isStopping = true;
+      this.#worker?.postMessage({ type: 'stop', options } satisfies ToThread);
+      this.#worker?.ref();
+      this.#abandonIfSilent();
+    }
     return this.#exited.finally(() => clearInterval(this.#heartbeat));
+  }
+
+  /** A thread that is blocked in a call to the disk cannot report that itself. */
+  #abandonIfSilent(): void {
+    // Counts ticks, so that a stall of this event loop is not blamed on the thread.
+    let seconds = 0;
+    this.on('stopping', () => {
+      seconds = 0;
+    });
+    const timer = setInterval(() => {
+      if (++seconds < maxSilentSeconds) return;
+      const what = `the thread of joinCluster was asked to stop, and has not responded for ${seconds} s`;
+      this.#abandon(new TimeoutError(`${what}. Check for a stalled disk, and terminate the process`));
+    }, 1_000);
+    void this.#exited.then(() => clearInterval(timer));
+  }
+
+  #abandon(error: RaftError): void {
+    this.#options.ended(error);
+    this.emit('abandoned');
   }
 
   #start(): Worker | MessagePort {
     const { runs, runsPreloads } = this.#options;
     const worker = typeof runs === 'string' ? startWorker(runs, this.#data, runsPreloads) : this.#startHere(runs);
     this.#worker = worker;
-    this.#exited = new Promise((resolve) => worker.once(typeof runs === 'string' ? 'exit' : 'close', () => resolve()));
+    this.#exited = new Promise((resolve) => {
+      worker.once(typeof runs === 'string' ? 'exit' : 'close', () => resolve());
+      this.once('abandoned', resolve);
+    });
     this.#online = Promise.race([this.#exited, new Promise<void>((resolve) => this.once('online', () => resolve()))]);
     worker.on('message', (message: ToHost) => this.#receive(message));
     let isOnline = false;
@@ -133,6 +164,7 @@ export class Thread extends EventEmitter<Events> {
       this.code = message.code;
       this.emit('online');
     } else if (message.type === 'failed') this.#options.ended(received(message.error));
+    else if (message.type === 'hung') this.#abandon(received(message.error));
     else if (message.type === 'stopped') this.#options.ended(null);
     else if (message.type === 'lost') this.emit('lost', message);
     else if (message.type === 'described') this.emit('described', message.profile);

@@ -67,6 +67,10 @@ export type Telemetry =
 export type ToHost =
   | { readonly type: 'online'; readonly code: MachineCode | undefined }
   | { readonly type: 'prepared' | 'serving' | 'yielded' | 'stopped' | 'needsRoute' }
+  /** A sign of life during a stop. */
+  | { readonly type: 'stopping' }
+  /** The store has not closed, so the thread may never exit. */
+  | { readonly type: 'hung'; readonly error: SentError }
   | { readonly type: 'described'; readonly profile: Profile }
   | { readonly type: 'lost'; readonly id: string; readonly why: string; readonly cause: SentError | undefined }
   | { readonly type: 'unloadable'; readonly error: SentError }

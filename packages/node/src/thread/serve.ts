@@ -1,4 +1,6 @@
+import { clearInterval, setInterval } from 'node:timers';
 import type { MessagePort } from 'node:worker_threads';
+import { RaftError } from '@raft/core';
 import type { MemberParts } from '../member/start.js';
 import { LeaseConnection, loadClient } from './lease-connection.js';
 import { LeaseKeeper } from './lease-keeper.js';
@@ -22,8 +24,12 @@ export async function serveHost(
   const leases = new LeaseKeeper(data, connection, tell);
 
   async function stop(options: Extract<ToThread, { type: 'stop' }>['options']): Promise<void> {
+    const heartbeat = setInterval(() => tell({ type: 'stopping' }), 1_000).unref();
     await leases.close();
-    await member?.stop(options).catch(fail);
+    await member?.stop(options).catch((error: unknown) => {
+      tell({ type: RaftError.from(error).code === 'RAFT_TIMEOUT' ? 'hung' : 'failed', error: sendable(error) });
+    });
+    clearInterval(heartbeat);
     ended();
   }
 

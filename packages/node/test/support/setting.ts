@@ -11,12 +11,14 @@ export const block = (ms) => void Atomics.wait(new Int32Array(new SharedArrayBuf
 export const builtUrl = (name) => new URL(`../../../${name}/dist/index.js`, import.meta.url).href;
 
 /** Runs the text of a module that has the built packages as `raft` and `recipes`, and `options`. */
-export function program(options, text, flags = []) {
+export function program(options, text, flags = [], env = {}) {
   const source = `import * as raft from '${builtUrl('node')}';
     import * as recipes from '${builtUrl('coordination')}';
     const options = ${JSON.stringify(options)};
     ${text}`;
-  const running = new Program(process.execPath, [...flags, '--input-type=module', '-e', source]);
+  const running = new Program(process.execPath, [...flags, '--input-type=module', '-e', source], {
+    env: { ...process.env, ...env },
+  });
   return Object.assign(running, { [Symbol.asyncDispose]: () => running.kill() });
 }
 

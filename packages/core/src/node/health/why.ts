@@ -7,6 +7,7 @@ import type { Bootstrapper } from '../bootstrap/manager.js';
 import { removalAdvice } from '../bootstrap/search.js';
 import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../loop/failure-detector.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
+import type { ReadIndexes } from '../reads/read-index.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 /** How far the replay before a start has come, in entries. */
@@ -22,6 +23,7 @@ export interface WhyParts {
 
 interface RunningParts extends ContextWith<'driver' | 'applied' | 'disk'> {
   readonly nodeMonitor: NodeMonitor;
+  readonly reads: ReadIndexes;
   readonly bootstrapper: Bootstrapper;
 }
 
@@ -154,7 +156,7 @@ const incomplete: Explanation = ({ replica }) => {
   return `has lost data and cannot vote until a leader has repaired it: start the other members; ${recoverAdvice}`;
 };
 
-/** No leader is known: either too few voters are reachable, or an election is in progress. */
+/** No leader is known: either too few voters are reachable, or none has made contact yet. */
 const leaderless: Explanation = (running, now) => {
   const { replica } = running;
   const { leader, id } = replica;
@@ -163,9 +165,9 @@ const leaderless: Explanation = (running, now) => {
   const missing = missingQuorum(running);
   if (missing !== null) return `has no leader and ${missing}`;
   if (isSilent) {
-    return `has had no contact with its leader ${leader} for ${Math.round(silenceOf(replica, leader, now)!)} ms: an election will start`;
+    return `has had no contact with its leader ${leader} for ${Math.round(silenceOf(replica, leader, now)!)} ms: check that member, and the network to it`;
   }
-  return 'has no leader: an election is in progress; if this persists, check the logs of the other voters';
+  return 'has no leader: it is waiting to hear from one, or for an election; if this persists, check its network and the logs of the other voters';
 };
 
 const cutOff: Explanation = ({ replica }, now) => {
@@ -173,7 +175,7 @@ const cutOff: Explanation = ({ replica }, now) => {
   const lack = quorumLack(replica.configuration, (id) => statusOf(replica, id, now) === 'active');
   if (lack === null) return null;
   const heard = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
-  return `is the leader, but ${heard}, so nothing can be committed: bring back ${lack.missing.join(' or ')}; ${recoverAdvice}`;
+  return `is the leader, but ${heard}, so it cannot commit: bring back ${lack.missing.join(' or ')}; ${recoverAdvice}`;
 };
 
 const stalled: Explanation = ({ replica }, now) => {
@@ -201,6 +203,13 @@ const behind: Explanation = ({ replica, nodeMonitor, applied }, now) => {
   if (entries <= 0 || nodeMonitor.commitTimes.since(applied.current, now) < replica.options.electionTimeoutMinMs)
     return null;
   return `follows ${replica.leader} and is catching up: ${entries} committed entries are not applied yet; wait`;
+};
+
+/** Behind a slow link, the commit index in the leader's appends is as old as they are. A read index is more recent. */
+const receiving: Explanation = ({ replica, reads }) => {
+  const entries = Math.max(replica.leaderCommit, reads.newest?.index ?? 0) - replica.log.lastIndex;
+  if (entries <= 0) return null;
+  return `follows ${replica.leader} and is catching up: at least ${entries} committed entries have not arrived yet; if this persists, check its disk and its link to the leader`;
 };
 
 /** A restarted leader is applying its log again. For a follower, `behind` reports the same. */
@@ -238,4 +247,5 @@ const explanations: readonly Explanation[] = [
   leading,
   behind,
   learning,
+  receiving,
 ];

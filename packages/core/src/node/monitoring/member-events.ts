@@ -34,7 +34,10 @@ export class MemberEvents {
     const status = quorumStatus();
     if (has) emitter.emit('cluster.quorum.achieved', status);
     else {
-      logger.error({ ...status }, 'the quorum is lost: nothing can be committed until enough members are back');
+      logger.error(
+        { ...status },
+        'this member has no contact with a quorum and cannot serve: check its network and the other members',
+      );
       emitter.emit('cluster.quorum.lost', status);
     }
   }
@@ -46,7 +49,7 @@ export class MemberEvents {
       if (status === 'failed' && !this.failed.has(id)) {
         this.failed.add(id);
         const silentMs = Math.round(silenceOf(replica, id, now)!);
-        logger.warn({ peer: id, silentMs }, 'a member has failed');
+        logger.warn({ peer: id, silentMs }, 'this leader has lost contact with a member');
         emitter.emit('node.failed', { nodeId: id, error: `no contact for ${silentMs} ms` });
       } else if (status === 'active' && this.failed.delete(id)) {
         logger.info({ peer: id }, 'a member is reachable again');

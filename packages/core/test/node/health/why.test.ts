@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { addressOf, TestCluster, until } from '../support/cluster.js';
 
 describe('why()', () => {
@@ -36,6 +36,24 @@ describe('why()', () => {
     await leader.apply({ add: 1 });
     expect(leader.why()).toBe(`${leader.nodeId} is the leader and accepts writes.`);
     await until(() => follower.why().includes(`follows ${leader.nodeId} and is ready`));
+  });
+
+  it('does not call a follower ready while committed entries do not reach it', async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c']);
+    const leader = await cluster.leader();
+    const follower = await cluster.follower();
+    await follower.apply({ add: 1 });
+    const deliver = cluster.network.deliver.bind(cluster.network);
+    const slowLink = vi
+      .spyOn(cluster.network, 'deliver')
+      .mockImplementation((from, to, message) =>
+        to.id === follower.nodeId && message.type === 'appendRequest' ? null : deliver(from, to, message),
+      );
+    await leader.apply({ add: 1 });
+    await follower.readIndex();
+    expect(follower.why()).toContain('committed entries have not arrived yet');
+    slowLink.mockRestore();
+    await until(() => follower.why().includes('is ready'));
   });
 
   it('names the members that are missing for a quorum', async () => {
