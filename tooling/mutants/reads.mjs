@@ -1,6 +1,27 @@
 /** @type {import('./mutant.mjs').Mutant[]} */
 export const reads = [
   {
+    name: 'shortcut: a hint ends a stickiness that was promised',
+    file: 'consensus/rules/peer-down.ts',
+    find: 'if (time.now < replica.promisedUntil) return;',
+    replace: '',
+    only: ['hints', 'partitions'],
+  },
+  {
+    name: 'shortcut: a learner confirms its own read',
+    file: 'consensus/rules/read-index.ts',
+    find: 'voter === id || voter === sender',
+    replace: 'voter === id || voter === sender || !configuration.voters.includes(sender)',
+    only: ['membership', 'partitions'],
+  },
+  {
+    name: 'shortcut: a request of an older term confirms its own read',
+    file: 'consensus/handlers/read-index.ts',
+    find: 'term === replica.term && ',
+    replace: '',
+    only: ['replays', 'delays', 'transfers', 'partitions'],
+  },
+  {
     name: 'a lease is not shortened by the drift of clocks',
     file: 'consensus/rules/lease.ts',
     find: 'stickinessMs / (1 + maxClockDrift)',

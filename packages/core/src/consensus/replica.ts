@@ -24,6 +24,7 @@ import {
   type MembershipTarget,
   stepDownIfRemoved,
 } from './rules/membership.js';
+import { peerDown } from './rules/peer-down.js';
 import { advanceReads, requestRead } from './rules/read-index.js';
 import { releaseCache } from './rules/release-cache.js';
 import { advanceCommit, appendToLog, type ProposeOutcome, propose, replicate } from './rules/replication.js';
@@ -179,6 +180,18 @@ export class Replica extends RaftState {
     // The probe may be lost too, but an unreachable peer is probed at most once per heartbeat interval.
     const isNew = progress.state === 'replicate';
     if (isNew || time.now - progress.sentAt >= this.options.heartbeatIntervalMs) progress.ask();
+  }
+
+  /** The process of `peer` has probably ended. */
+  peerDown(peer: string, time: Time): void {
+    this.advance(time);
+    peerDown(this, peer);
+  }
+
+  /** Says whether anything uses the lease. A leader that starts to want one begins a round at its next tick. */
+  wantLease(isWanted: boolean): void {
+    if (isWanted && !this.wantsLease && this.leadership !== null) this.leadership.heartbeatDeadline = this.time.now;
+    this.wantsLease = isWanted;
   }
 
   /** The snapshot that `peer` needed could not be sent: start over. */

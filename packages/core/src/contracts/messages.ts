@@ -55,6 +55,8 @@ export interface HeartbeatRequest {
   /** At most the receiver's match index, so that it needs no log check. */
   readonly commit: number;
   readonly round: number;
+  /** The leader has no use for a lease, so the follower need not promise any stickiness. */
+  readonly waivesLease?: boolean;
 }
 
 export interface HeartbeatResponse {

@@ -43,6 +43,11 @@ export interface TransportContext {
    * node answers at the peer's address, `reason` contains `: ID is at this address`, from which discovery learns ids.
    */
   onUnreachable(peerId: string, reason: string): void;
+  /**
+   * A hint that the peer's process has ended: its connections have closed, and a new one was refused. It speeds up the
+   * failover. A transport need not call it, and a false hint costs at most an election.
+   */
+  onPeerDown?(peerId: string): void;
 }
 
 /** What a peer accepts, in bytes. A limit that it did not state is absent; the first release states no `maxCommandBytes`. */

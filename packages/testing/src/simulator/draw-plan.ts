@@ -1,7 +1,7 @@
 import { drawMonitoring } from './draw-monitoring.js';
 import { drawTuningNumbers, type RaftTuningNumbers } from './draw-tuning.js';
 import { Rng } from './engine/random.js';
-import { applicationKinds, faultKinds } from './faults/index.js';
+import { faultKinds, laterKinds } from './faults/index.js';
 import type { Plan, PlanOverrides } from './plan.js';
 
 /** Faults that destroy storage. */
@@ -16,7 +16,7 @@ const disasters = [
 ];
 
 /** What `only` and `without` may name. */
-export const faultNames: readonly string[] = [...faultKinds, ...applicationKinds, ...disasters].map(({ name }) => name);
+export const faultNames: readonly string[] = [...faultKinds, ...laterKinds, ...disasters].map(({ name }) => name);
 
 /** Draws a seed's plan. Swarm testing: each seed has different fault kinds, rates, sizes and limits. */
 export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
@@ -25,7 +25,7 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const faults = rng.stream('faults');
   const drawn = [...faultKinds, ...disasters].filter(({ chance }) => faults.chance(chance)).map(({ name }) => name);
   const application = rng.stream('application');
-  for (const { name, chance } of applicationKinds) if (application.chance(chance)) drawn.push(name);
+  for (const { name, chance } of laterKinds) if (application.chance(chance)) drawn.push(name);
   for (const name of overrides.with ?? []) if (!drawn.includes(name)) drawn.push(name);
   const { beyondBudget = false } = overrides;
   const wanted = overrides.only ?? (beyondBudget ? [...new Set([...drawn, ...harms])] : drawn);
@@ -100,8 +100,8 @@ function drawTuning(rng: Rng, faults: readonly string[]): Pick<Plan, 'tuning' | 
   const isOn = (choice: 'on' | 'off' | 'mixed', node: number): boolean =>
     choice === 'mixed' ? node % 2 === 0 : choice === 'on';
   const readIndex = rng.chance(0.85);
-  // Leases depend on clocks, so they are off when clock faults are on.
-  const leases = sticky && !faults.includes('clocks');
+  // Leases depend on clocks, so they are off when clock faults are on. Hints have an effect only without them.
+  const leases = sticky && !faults.includes('clocks') && !(faults.includes('hints') && rng.chance(0.5));
   return {
     tuning,
     leases,

@@ -183,6 +183,8 @@ export interface Network {
   filter(from: string, to: string, type: Message['type'], forMs: number): void;
   /** Breaks the connection: messages in flight are lost, and the sender is notified. */
   reset(from: string, to: string): void;
+  /** Tells most other nodes that the process of `id` has ended, whether or not it has. */
+  hintDown(id: string): void;
   heal(): void;
 }
 

@@ -16,8 +16,9 @@ export const heartbeatRequest: MessageCodec<MessageOf<'heartbeatRequest'>> = {
     HeartbeatRequest.encode(message, writer);
   },
   read(reader, length) {
-    const { term, commit, round } = HeartbeatRequest.decode(reader, length);
-    return { type: 'heartbeatRequest', term, commit, round };
+    const { term, commit, round, waivesLease } = HeartbeatRequest.decode(reader, length);
+    const type = 'heartbeatRequest';
+    return waivesLease ? { type, term, commit, round, waivesLease } : { type, term, commit, round };
   },
 };
 

@@ -12,6 +12,8 @@ export interface LinkEvents {
   onUp(): void;
   /** Follows `onUp` if the previous connection was lost or failed. The new one was dialled at `dialledAt`. */
   onRecovered(dialledAt: number): void;
+  /** A connection or a dial was closed or refused by the other side. A timeout or a rejected handshake does not count. */
+  onClosed(wasUp: boolean): void;
   /** Messages were or may have been dropped. */
   onLoss(reason: string): void;
 }
@@ -146,6 +148,12 @@ export class Link {
   /** Dials unless a connection exists or is pending. */
   open(): void {
     if (this.state.name === 'idle') this.dial();
+  }
+
+  /** Dials now, or after the backoff, even with nothing to send. */
+  reconnect(): void {
+    this.open();
+    if (this.state.name === 'backoff') this.state.wanted = true;
   }
 
   /** Changes the peer's address. */
@@ -311,6 +319,7 @@ export class Link {
       this.backOff();
     }
     this.events.onLoss(reason.message);
+    if (reason.code === 'RAFT_CONNECTION_FAILED') this.events.onClosed(state.name === 'up');
   }
 
   private backOff(): void {

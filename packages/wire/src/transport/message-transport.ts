@@ -232,8 +232,8 @@ export class MessageTransport implements AdjustableTransport {
       },
       onReplaced: (peerId) => this.peers.get(peerId)?.probe(),
       onGone: (peerId) => {
-        if (this.configured.has(peerId) || !this.drop(peerId)) return;
-        context.onUnreachable(peerId, 'it disconnected and has no configured address');
+        if (this.configured.has(peerId)) this.peers.get(peerId)?.checkIfDown();
+        else if (this.drop(peerId)) context.onUnreachable(peerId, 'it disconnected and has no configured address');
       },
     });
   }
@@ -244,7 +244,7 @@ export class MessageTransport implements AdjustableTransport {
     if (existing !== undefined) return existing;
     const address = this.configured.get(id) ?? acceptor.advertisedAddress(id);
     if (address === undefined) return undefined;
-    const peer = new Peer(address, environment);
+    const peer = new Peer(address, environment, () => acceptor.advertisedAddress(id) !== undefined);
     this.peers.set(id, peer);
     return peer;
   }

@@ -13,10 +13,13 @@ export class Peer {
   private readonly circuit: CircuitBreaker;
   /** The reachability last reported to the node. False after a loss, even if the connection survives. */
   private reachable = false;
+  /** A control link whose connection has closed, until the peer is connected again or reported as down. */
+  private closedLink: Link | undefined;
 
   constructor(
     private address: PeerAddress,
     private readonly environment: Environment,
+    private readonly hasInbound: () => boolean,
   ) {
     const { context, circuits } = environment;
     this.circuit = circuits.to(address.id);
@@ -84,6 +87,11 @@ export class Peer {
     for (const { link } of this.links.values()) link.probe();
   }
 
+  /** Once the connections in both directions have closed, a dial shows whether the peer's process has ended. */
+  checkIfDown(): void {
+    if (this.environment.context.onPeerDown !== undefined && !this.hasInbound()) this.closedLink?.reconnect();
+  }
+
   /** Renews the connections of `lane`. */
   renew(lane: Lane): void {
     for (const entry of this.links.values()) if (entry.lane === lane) entry.link.renew();
@@ -101,9 +109,12 @@ export class Peer {
     const purpose: Purpose = { lane, channel };
     // The control lane bypasses the circuit breaker and serves as its probe.
     const circuit = (): CircuitBreaker | undefined => (lane === 'control' || this.isHeard ? undefined : this.circuit);
-    const link = new Link(this.address, purpose, circuit, this.environment, {
+    const link: Link = new Link(this.address, purpose, circuit, this.environment, {
       onUp: () => this.onUp(lane),
       onRecovered: (dialledAt) => this.onRecovered(lane, dialledAt),
+      onClosed: (wasUp) => {
+        if (lane === 'control') this.onControlClosed(link, wasUp);
+      },
       onLoss: (reason) => this.losses.add(reason),
     });
     this.links.set(key, { lane, link });
@@ -119,7 +130,18 @@ export class Peer {
     if (lane === 'control') for (const { link } of this.links.values()) link.replaceIfSilentSince(dialledAt);
   }
 
+  private onControlClosed(link: Link, wasUp: boolean): void {
+    if (wasUp) {
+      this.closedLink = link;
+      this.checkIfDown();
+    } else if (this.closedLink !== undefined && !this.hasInbound()) {
+      this.closedLink = undefined;
+      this.environment.context.onPeerDown?.(this.address.id);
+    }
+  }
+
   private onUp(lane: Lane): void {
+    this.closedLink = undefined;
     // The control lane works again, so the other lanes should too.
     if (lane === 'control') this.circuit.reset();
     // Earlier losses are no longer relevant.

@@ -14,6 +14,7 @@ export function handleHeartbeatRequest(replica: RaftState, from: string, message
   if (replica.installing === null && replica.log.matches(commit, message.term)) commitTo(replica, commit);
   const { term, round } = message;
   const { leaderStickinessMs, promisedStickinessMs } = replica.options;
-  const stickinessMs = Math.min(leaderStickinessMs, promisedStickinessMs);
+  const stickinessMs = message.waivesLease === true ? 0 : Math.min(leaderStickinessMs, promisedStickinessMs);
+  replica.promisedUntil = Math.max(replica.promisedUntil, replica.time.now + stickinessMs);
   replica.writes.afterHardState(from, { type: 'heartbeatResponse', term, round, stickinessMs });
 }

@@ -1,9 +1,9 @@
 import type { ReadIndexRequest, ReadIndexResponse } from '../../contracts/messages.js';
-import { requestRead } from '../rules/read-index.js';
+import { isConfirmedBy, requestRead } from '../rules/read-index.js';
 import type { RaftState } from '../state/raft-state.js';
 
-export function handleReadIndexRequest(replica: RaftState, from: string, { id }: ReadIndexRequest): void {
-  requestRead(replica, { from, id });
+export function handleReadIndexRequest(replica: RaftState, from: string, { id, term }: ReadIndexRequest): void {
+  requestRead(replica, { from, id }, term === replica.term && isConfirmedBy(replica, from));
 }
 
 export function handleReadIndexResponse(replica: RaftState, { id, index }: ReadIndexResponse): void {

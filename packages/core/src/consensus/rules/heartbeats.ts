@@ -14,6 +14,7 @@ export function broadcastHeartbeat(replica: RaftState, leadership: Leadership): 
   if (commit >= leadership.firstIndex) leadership.reads.begin(leadership.round, commit);
   for (const [id, progress] of leadership.progress) {
     const known = Math.min(progress.match, commit);
-    replica.send(id, { type: 'heartbeatRequest', term, commit: known, round: leadership.round });
+    const request = { type: 'heartbeatRequest', term, commit: known, round: leadership.round } as const;
+    replica.send(id, replica.wantsLease ? request : { waivesLease: true, ...request });
   }
 }

@@ -11,6 +11,7 @@ export function onLeaderMessage(replica: RaftState, leader: string): void {
     becomeFollower(replica, replica.term, leader, `${leader} is the leader`);
   }
   replica.resetElectionDeadline();
+  if (replica.downPeers.length > 0) replica.downPeers = [];
   replica.leaderHeardAt = replica.time.now;
   replica.clusterClock.contact(replica.term, replica.time.now);
   replica.stickyUntil = Math.max(replica.stickyUntil, replica.time.now + replica.options.leaderStickinessMs);

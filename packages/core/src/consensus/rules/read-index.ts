@@ -1,13 +1,24 @@
 import type { Leadership } from '../state/leader-state.js';
+import { quorumValue } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';
 import type { Reader } from '../state/read-queue.js';
 import { broadcastHeartbeat } from './heartbeats.js';
 
-/** Requests a read index: the leader queues the request, and other nodes forward it to the leader. */
-export function requestRead(replica: RaftState, reader: Reader): void {
+/**
+ * Whether this leader and `sender` are a quorum. A request of the current term then confirms the leadership as a heartbeat
+ * round would: neither had voted in a later term when the read began. See docs/internals/failover.md.
+ */
+export function isConfirmedBy({ leadership, commit, configuration, id }: RaftState, sender: string): boolean {
+  if (leadership === null || commit < leadership.firstIndex) return false;
+  return quorumValue(configuration, (voter) => Number(voter === id || voter === sender)) === 1;
+}
+
+/** Requests a read index: the leader queues an unconfirmed request, and other nodes forward it to the leader. */
+export function requestRead(replica: RaftState, reader: Reader, isConfirmed = false): void {
   const { leadership, leader, term } = replica;
   if (reader.from !== null) leadership?.commitNotice.expedite();
-  if (leadership !== null) leadership.reads.add(reader);
+  if (isConfirmed) respondToRead(replica, reader, replica.commit);
+  else if (leadership !== null) leadership.reads.add(reader);
   else if (reader.from === null && leader !== null)
     replica.send(leader, { type: 'readIndexRequest', term, id: reader.id });
   else respondToRead(replica, reader, null);

@@ -15,8 +15,8 @@ const names = [
 export type Timing = Pick<ReplicaOptions, (typeof names)[number]>;
 
 /**
- * Changes the timing options. Stickiness already promised to a leader still holds, because `stickyUntil` never
- * decreases.
+ * Changes the timing options. Stickiness already promised to a leader still holds, because `stickyUntil` stays
+ * as it is.
  */
 export function retime(replica: RaftState, timing: Timing): void {
   const { options, leadership, time } = replica;

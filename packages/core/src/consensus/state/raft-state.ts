@@ -37,8 +37,14 @@ export class RaftState {
   electionDeadline: number;
   /** The time of the last message from a leader; initially the start time. */
   leaderHeardAt: number;
-  /** Vote requests are ignored until then, after contact with a leader (thesis 4.2.3). Never decreases. */
+  /** Vote requests are ignored until then, after contact with a leader (thesis 4.2.3). Only `peerDown` lowers it. */
   stickyUntil = Number.NEGATIVE_INFINITY;
+  /** Until then a lease may rely on this node's stickiness. Invariant: `promisedUntil ≤ stickyUntil`. Never decreases. */
+  promisedUntil: number;
+  /** The peers that the transport has reported as down since the last message from a leader. */
+  downPeers: string[] = [];
+  /** Whether this node, as leader, asks its followers for the promises that make a lease. */
+  wantsLease = true;
   /**
    * Enough members have admitted this boot. Until then the node does not campaign and processes no consensus messages.
    */
@@ -82,6 +88,7 @@ export class RaftState {
     const promisedMs = Math.max(options.promisedStickinessMs, options.leaderStickinessMs);
     if (this.hasAlwaysBeenAlone) this.electionDeadline = time.now;
     else if (hardState.term > 1) this.stickyUntil = time.now + promisedMs;
+    this.promisedUntil = this.stickyUntil;
   }
 
   /**
@@ -135,8 +142,8 @@ export class RaftState {
     this.emit({ type: 'leader', leader, term: this.term });
   }
 
-  resetElectionDeadline(): void {
-    this.electionDeadline = this.time.now + this.drawElectionTimeout();
+  resetElectionDeadline(from = this.time.now): void {
+    this.electionDeadline = from + this.drawElectionTimeout();
   }
 
   isVoter(id: string): boolean {
@@ -170,10 +177,15 @@ export class RaftState {
     return this.configuration.members.filter(({ id }) => id !== this.id);
   }
 
+  /** How much later this node campaigns than one of the highest priority. */
+  get priorityDelayMs(): number {
+    const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, electionPriority } = this.options;
+    return electionPriority === null ? 0 : (1 - electionPriority / 100) * (max - min);
+  }
+
   protected drawElectionTimeout(): number {
-    const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, electionPriority, random } = this.options;
-    const handicap = electionPriority === null ? 0 : 1 - electionPriority / 100;
-    return min + (random() + handicap) * (max - min);
+    const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, random } = this.options;
+    return min + random() * (max - min) + this.priorityDelayMs;
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Timer } from '../../contracts/clock.js';
-import type { NodeContext } from '../context/context.js';
 import { hasQuorum } from '../loop/failure-detector.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 import { callerNames, newMarker, runMarked } from './call-stack.js';
 
 /** The context of a leader task. */
@@ -26,7 +26,7 @@ export interface LeadershipContext {
 /** Work that must run on only one node at a time. If it throws, the node transfers leadership. */
 export type LeadershipTask = (context: LeadershipContext) => Promise<void>;
 
-export interface LeadershipTasksParts extends NodeContext {
+export interface LeadershipTasksParts extends ContextWith<'driver'> {
   onThrow(): void;
   /** `isIdle` may have become true. */
   onIdle(): void;
@@ -74,6 +74,8 @@ export class LeadershipTasks {
     this.tasks.add(task);
     if (this.running !== null) this.run(task, this.running);
     else this.poll();
+    // The lease may have to be requested first.
+    this.parts.driver.wake();
     return () => this.remove(task);
   }
 
@@ -112,8 +114,11 @@ export class LeadershipTasks {
 
   /** Called after every flush: starts the tasks when the lease begins, and aborts them when it ends. */
   poll(): void {
-    if (this.tasks.size === 0 && this.running === null) return;
-    const { replica, clock } = this.parts;
+    const { replica, clock, options } = this.parts;
+    const hasTasks = this.tasks.size > 0 || this.running !== null;
+    // Without a lease, the followers can replace this node as soon as its process dies.
+    replica.wantLease(hasTasks || options.enableLeasedReads);
+    if (!hasTasks) return;
     const now = clock.now();
     const holds = replica.leadership !== null && now < replica.tasksUntil(now);
     this.noteBlocked(holds, now);

@@ -6,7 +6,7 @@ import type { Parts } from './parts.js';
 /** The transport's callbacks, which route each message to its feature. */
 export function routes<C, R, Q, A>(
   parts: Parts<C, R, Q, A>,
-): Pick<TransportContext, 'onMessage' | 'onReachable' | 'onUnreachable'> {
+): Pick<TransportContext, 'onMessage' | 'onReachable' | 'onUnreachable' | 'onPeerDown'> {
   const { logger } = parts;
   return {
     onMessage: (from, message) => receive(parts, from, message),
@@ -22,6 +22,7 @@ export function routes<C, R, Q, A>(
       parts.leaderService.calls.unreachable(peer);
       parts.driver.input(() => parts.replica.unreachable(peer, parts.driver.time()));
     },
+    onPeerDown: (peer) => parts.driver.input(() => parts.replica.peerDown(peer, parts.driver.time())),
   };
 }
 

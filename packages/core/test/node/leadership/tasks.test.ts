@@ -11,12 +11,15 @@ function leader() {
     configuration: { voters: ['a'] },
     term: 1,
     leaseUntil: Number.POSITIVE_INFINITY,
+    wantLease() {},
     tasksUntil() {
       return this.leaseUntil;
     },
   };
   const parts = { replica: { ...replica, options: { electionTimeoutMinMs: 100 } } };
-  const tasks = new LeadershipTasks(contextWith({ ...parts, onThrow: () => {}, onIdle: () => {} }));
+  const tasks = new LeadershipTasks(
+    contextWith({ ...parts, options: {}, driver: { wake() {} }, onThrow: () => {}, onIdle: () => {} }),
+  );
   return { replica: parts.replica, tasks };
 }
 

@@ -31,6 +31,7 @@ export const coverageNames = [
   'selfStops',
   'partitions',
   'connectionResets',
+  'downHints',
   'messages',
   'dropped',
   'duplicated',

@@ -5,7 +5,18 @@ import { diskErrors, hangs, outOfOrderDisks, slowDisks } from './disk.js';
 import { contextOf, type FaultKind } from './kind.js';
 import { bursts, companions, handovers, strandings } from './load.js';
 import { membership, transfers } from './membership.js';
-import { corruption, delays, drops, duplicates, links, partitions, reordering, replays, resets } from './network.js';
+import {
+  corruption,
+  delays,
+  drops,
+  duplicates,
+  hints,
+  links,
+  partitions,
+  reordering,
+  replays,
+  resets,
+} from './network.js';
 import { retimings } from './options.js';
 import { boundaryCrashes, crashes, pauses, powerLoss, recoveryCrashes, slowNodes, stops } from './process.js';
 import { damage, lostLogs, oldCopies, rot, wipes } from './storage.js';
@@ -57,11 +68,11 @@ export const faultKinds: readonly FaultKind[] = [
   backups,
 ];
 
-/** Drawn from a stream of their own. */
-export const applicationKinds: readonly FaultKind[] = [deploys, timers];
+/** Drawn from a stream of their own, so that a seed keeps its other kinds. */
+export const laterKinds: readonly FaultKind[] = [deploys, timers, hints];
 
 /** Starts the kinds that the plan has. */
 export function startFaults(world: World): void {
-  for (const kind of [...faultKinds, ...applicationKinds])
+  for (const kind of [...faultKinds, ...laterKinds])
     if (world.plan.faults.includes(kind.name)) kind.start(contextOf(world, kind.name));
 }

@@ -100,6 +100,15 @@ export const resets: FaultKind = {
   },
 };
 
+/** False hints that a process has ended. With this kind, the network also gives true ones. */
+export const hints: FaultKind = {
+  name: 'hints',
+  chance: 0.6,
+  start({ world, rng, every }) {
+    every(rng.scaled(1_000, 20_000), () => world.network.hintDown(rng.pick(world.hosts).id));
+  },
+};
+
 const types: readonly Message['type'][] = [
   'appendRequest',
   'appendResponse',

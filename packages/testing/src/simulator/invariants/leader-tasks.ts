@@ -7,6 +7,8 @@ const delaying: readonly string[] = ['clocks', 'late-timers', 'slow-nodes'];
 /** Runs an `onLeadership` task on the node, and checks that such tasks are mutually exclusive. */
 export function startLeaderTask(host: Host, run: SimulatedProcess): void {
   const { world, id } = host;
+  // A task makes its leader ask for a lease, and the followers then ignore hints.
+  if (world.plan.faults.includes('hints') && host.number % 3 !== 0) return;
   const isTimely = !delaying.some((name) => world.plan.faults.includes(name));
   const isSticky = (world.plan.tuningOf(host.number).leaderStickinessMs ?? 0) > 0;
   run.node.onLeadership(({ signal }) => {

@@ -24,12 +24,12 @@ interface Rounds {
 
 /**
  * Checks read indexes. A leader may give one only when it knows the commit index, and a majority has answered a round
- * that began after the request (thesis 6.4).
+ * that began after the request (thesis 6.4). A request of the leader's term counts as its sender's answer.
  */
 export class ReadIndexChecker {
   private rounds: Rounds | null = null;
-  /** When each request arrived. */
-  private readonly asked = new Map<string, number>();
+  /** When each request arrived, and in which term it was sent. */
+  private readonly asked = new Map<string, { readonly at: number; readonly term: number }>();
 
   constructor(private readonly host: Host) {}
 
@@ -37,7 +37,7 @@ export class ReadIndexChecker {
     const { rounds, host } = this;
     if (message.type === 'readIndexRequest') {
       const key = `${from} ${message.id}`;
-      if (!this.asked.has(key)) this.asked.set(key, host.world.now);
+      if (!this.asked.has(key)) this.asked.set(key, { at: host.world.now, term: message.term });
     } else if (message.type === 'heartbeatResponse' || message.type === 'appendResponse') {
       if (rounds?.term !== message.term) return;
       rounds.answered.set(from, Math.max(message.round, rounds.answered.get(from) ?? 0));
@@ -81,15 +81,17 @@ export class ReadIndexChecker {
 
   private answering(run: SimulatedProcess, to: string, { id, index }: ReadIndexResponse): void {
     const { host, rounds } = this;
-    const askedAt = this.asked.get(`${to} ${id}`);
+    const asked = this.asked.get(`${to} ${id}`);
     this.asked.delete(`${to} ${id}`);
     const { leadership, commit, log, term } = inspect(run.node)!.replica;
-    if (leadership === null || rounds?.run !== run || rounds.term !== term || askedAt === undefined) return;
+    if (leadership === null || rounds?.run !== run || rounds.term !== term || asked === undefined) return;
     const fail = (what: string): void =>
       host.world.violate('read index', `${host.id} tells ${to} to read at ${index}, and ${what}`);
     if (commit < leadership.firstIndex) fail('has committed nothing of its own term');
     const confirms = (voter: string): boolean =>
-      voter === host.id || (rounds.begun.get(rounds.answered.get(voter) ?? 0) ?? -1) >= askedAt;
+      voter === host.id ||
+      (voter === to && asked.term === term) ||
+      (rounds.begun.get(rounds.answered.get(voter) ?? 0) ?? -1) >= asked.at;
     for (const voters of [log.configuration.voters, log.configuration.oldVoters ?? []]) {
       const confirmed = voters.filter(confirms);
       if (voters.length > 0 && 2 * confirmed.length <= voters.length) fail('no majority has confirmed its leadership');

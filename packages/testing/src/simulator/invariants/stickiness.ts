@@ -17,6 +17,7 @@ export class StickinessChecker {
   /** Called after a message was delivered. `before` is the previous end of the stickiness period. */
   received(run: SimulatedProcess, from: string, message: Message, before: Pick<ReplicaView, 'term' | 'vote'>): void {
     if (message.type !== 'heartbeatRequest' && message.type !== 'voteRequest') return;
+    if (message.type === 'heartbeatRequest' && message.waivesLease === true) return;
     const replica = inspect(run.node)?.replica;
     if (replica === undefined || replica.term !== message.term) return;
     if (message.type === 'heartbeatRequest') this.promised(run, from, replica);

@@ -40,7 +40,17 @@ export class SimulatedNetwork implements Network {
   }
 
   closed(host: Host): void {
-    this.listening.delete(addressOf(host));
+    const wasListening = this.listening.delete(addressOf(host));
+    if (wasListening && this.world.plan.faults.includes('hints')) this.hintDown(host.id);
+  }
+
+  hintDown(id: string): void {
+    const rng = this.world.streams.network;
+    for (const endpoint of this.listening.values()) {
+      if (endpoint.host.id === id || rng.chance(0.1)) continue;
+      this.world.coverage.downHints++;
+      endpoint.host.post(endpoint.run, rng.between(1, 20), () => endpoint.context?.onPeerDown?.(id));
+    }
   }
 
   send(from: Endpoint, to: string, message: Message): void {

@@ -1,0 +1,53 @@
+import { expect, it } from 'vitest';
+import { Solo } from '../harness/solo.js';
+
+const heartbeat = { type: 'heartbeatRequest', term: 1, commit: 0, round: 1 };
+const waiving = { ...heartbeat, waivesLease: true };
+const preVote = { type: 'voteRequest', term: 9, preVote: true, transfer: false, lastIndex: 9, lastTerm: 8 };
+
+/** A follower of `a` after these heartbeats and hints. */
+function after(steps, shape = {}) {
+  const solo = new Solo({ id: 'b', ...shape });
+  for (const step of steps) {
+    if (typeof step === 'string') solo.give((replica, time) => replica.peerDown(step, time));
+    else solo.answer('a', step);
+  }
+  const { electionDeadline, options } = solo.replica;
+  const isEarly = electionDeadline < options.electionTimeoutMinMs;
+  return {
+    isEarly,
+    beats: electionDeadline / options.heartbeatIntervalMs,
+    votes: solo.answer('c', preVote)[0].message.granted,
+  };
+}
+
+it('followers of a dead leader campaign in turn, and vote', () => {
+  expect(after([waiving, 'a'])).toMatchObject({ beats: 0.5, votes: true });
+  expect(after([waiving, 'a'], { id: 'c' }).beats).toBe(1.5);
+});
+
+it('a follower promises nothing to a leader that waives its lease, but stays loyal', () => {
+  expect(new Solo({ id: 'b' }).answer('a', waiving)[0].message.stickinessMs).toBe(0);
+  expect(after([waiving]).votes).toBe(false);
+});
+
+it.each([
+  ['the leader may have a lease', [heartbeat, 'a'], {}],
+  ['an earlier promise still holds', [heartbeat, waiving, 'a'], {}],
+  ['a promise may have been made before a restart', [{ ...waiving, term: 2 }, 'a'], { term: 2 }],
+  ['the leader turns out to live', [waiving, 'a', waiving], {}],
+  ['it is about a follower', [waiving, 'c'], {}],
+  ['another peer seems down too', [waiving, 'c', 'a'], {}],
+  ['pre-vote is off', [waiving, 'a'], { options: { preVote: false } }],
+])('a hint has no effect if %s', (_, steps, shape) => {
+  expect(after(steps, shape)).toMatchObject({ isEarly: false, votes: false });
+});
+
+it('a later hint about another peer cancels the early campaign', () => {
+  expect(after([waiving, 'a', 'c']).isEarly).toBe(false);
+});
+
+it('a lower priority still campaigns later', () => {
+  const beatsOf = (id, electionPriority) => after([waiving, 'a'], { id, options: { electionPriority } }).beats;
+  expect(beatsOf('c', 100)).toBeLessThan(beatsOf('b', 0));
+});

@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { Solo } from '../harness/solo.js';
+
+it.each([
+  ['a voter of three', 'readIndexResponse', {}],
+  ['a learner', 'heartbeatRequest', { from: 'l' }],
+  ['a voter in an older term', 'heartbeatRequest', { termsBehind: 1 }],
+  ['a voter of four', 'heartbeatRequest', { voters: [...'abcd'] }],
+  ['a voter, before a commit in this term,', undefined, { acknowledged: [] }],
+])('the request of %s is followed by %s', (_, type, shape) => {
+  const { from = 'b', termsBehind = 0, voters = [...'abc'], acknowledged = [...'bc'] } = shape;
+  const solo = new Solo({ voters, learners: ['l'] });
+  solo.lead('b', 'c');
+  const { term, log } = solo.replica;
+  const accepted = { type: 'appendResponse', term, round: 0, accepted: true, hintIndex: 0, hintTerm: 0 };
+  for (const id of acknowledged) solo.answer(id, { ...accepted, index: log.lastIndex });
+  const [first] = solo.answer(from, { type: 'readIndexRequest', term: term - termsBehind, id: 1 });
+  expect(first?.message.type).toBe(type);
+});
