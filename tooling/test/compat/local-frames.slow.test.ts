@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { KvStateMachine } from '@raft/kv';
 import { joinCluster } from '@raft/node';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import {
@@ -114,7 +115,8 @@ describe.each(releasesWith('local-frames.json'))('a data directory of release %s
     const { socket, next } = await vi.waitUntil(() => writer, 20_000);
     const { profile, ...hello } = recorded('hello');
     const own = profile && { pid: process.pid, profile: { ...profile, fingerprint: expect.any(String) } };
-    expect(await next('hello')).toMatchObject({ ...hello, ...own });
+    const code = hello.code && { code: { ...hello.code, applicationVersion: new KvStateMachine().version } };
+    expect(await next('hello')).toMatchObject({ ...hello, ...own, ...code });
     const [, id, , , ...command] = await next(write);
     expect(command).toEqual(recorded(write)[1].slice(4));
     send(socket, [recorded('result')[0].with(1, id)]);
