@@ -19,7 +19,7 @@ export const reads = [
     file: 'consensus/handlers/read-index.ts',
     find: 'term === replica.term && ',
     replace: '',
-    only: ['replays', 'delays', 'transfers', 'partitions'],
+    test: 'consensus/reads/follower-read.test.ts',
   },
   {
     name: 'a lease is not shortened by the drift of clocks',
