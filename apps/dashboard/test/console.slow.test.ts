@@ -314,7 +314,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('in Chromium', {
     await members[1]!.process.kill();
     await shows(row('node-2'), 'unreachable');
     await shows('h1', 'if one more voter fails, nothing can be written');
-    await shows('.events', /became leader after node-2 stopped answering: [\d.]+\ss without a leader/);
+    await shows('.events', /became leader after node-2 stopped answering: [\d.]+\sm?s without a leader/);
     expect(await row('node-2').textContent()).toMatch(/unreachable.*old.*unknownvoterunknown/);
   });
 

@@ -4,6 +4,9 @@
  */
 
 const corrected = {
+  'A member that served reads was not ready during a burst.': [
+    'a node is not ready while it lacks many committed entries',
+  ],
   'Graceful stops made dead letters.': [
     'a job that makes its process stop gracefully',
     'a long job survives 25 deploys',

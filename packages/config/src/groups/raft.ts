@@ -8,7 +8,7 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     election_timeout_min:
       'A follower campaigns after receiving nothing from a leader for a random time between this and `election_timeout_max`.',
     election_timeout_max:
-      'The upper bound of the election timeout. Also roughly how long a cluster has no leader after its leader fails.',
+      'The upper bound of the election timeout. Also roughly how long a cluster has no leader after its leader falls silent.',
   }),
   skip_entries: key(
     'Commands that are rejected without being applied, each as `INDEX:TERM` from the error that it caused. A last resort: ' +
