@@ -184,7 +184,7 @@ export interface Network {
   /** Breaks the connection: messages in flight are lost, and the sender is notified. */
   reset(from: string, to: string): void;
   /** Tells most other nodes that the process of `id` has ended, whether or not it has. */
-  hintDown(id: string): void;
+  hintDown?(id: string): void;
   heal(): void;
 }
 

@@ -31,7 +31,6 @@ export const coverageNames = [
   'selfStops',
   'partitions',
   'connectionResets',
-  'downHints',
   'messages',
   'dropped',
   'duplicated',
@@ -83,6 +82,7 @@ export const coverageNames = [
   'fencedWrites',
   'jobsAcknowledged',
   'staleAcknowledgements',
+  'downHints',
 ] as const;
 
 export type CoverageName = (typeof coverageNames)[number];

@@ -105,7 +105,7 @@ export const hints: FaultKind = {
   name: 'hints',
   chance: 0.6,
   start({ world, rng, every }) {
-    every(rng.scaled(1_000, 20_000), () => world.network.hintDown(rng.pick(world.hosts).id));
+    every(rng.scaled(1_000, 20_000), () => world.network.hintDown?.(rng.pick(world.hosts).id));
   },
 };
 
