@@ -240,7 +240,12 @@ export class Admission {
     const says = (id: string, ruling: AdmissionResult): boolean => this.responses.get(id) === ruling;
     const witness = [...this.responses.keys()].find((id) => says(id, 'outdated'));
     if (witness !== undefined) return outdated(self, witness);
-    for (const { voters } of this.granted ? [configuration] : this.configurations.values()) {
+    // A removed node has no `memberSince` by which a lagging member could tell that its own record is the outdated one.
+    const since = configuration.removed?.includes(self) === true ? replica.log.configurationIndex : 0;
+    const known = [...this.configurations].flatMap(([id, one]) =>
+      one.index >= since || says(id, 'otherCluster') ? one : [],
+    );
+    for (const { voters } of this.granted ? [configuration] : known) {
       // For a single voter, the non-voters also know its incarnation.
       const isAlone = !this.granted && voters.length === 1 && voters[0] === self;
       const others = isAlone ? [...this.responses.keys()] : voters.filter((id) => id !== self);

@@ -28,9 +28,9 @@ export async function startingNode(
   responses: Readonly<Record<string, AdmissionResult>>,
   said: Partial<AdmissionResponse> = {},
   saidBy: Readonly<Record<string, Partial<AdmissionResponse>>> = {},
-  { term = 2, isEmpty = false } = {},
+  { term = 2, isEmpty = false, isRemoved = false } = {},
 ) {
-  const configuration = votersNamed(isEmpty ? [] : ids);
+  const configuration = isRemoved ? { ...votersNamed(ids.slice(1)), removed: ['a'] } : votersNamed(isEmpty ? [] : ids);
   const end = isEmpty ? { lastIndex: 0, configurationIndex: 0 } : { lastIndex: 5, configurationIndex: 3 };
   const log = { ...end, promised: null, termAt: () => 1, snapshot: null };
   const rest = { committedConfigurationIndex: 0, term, others: () => ids.slice(1) };
