@@ -43,6 +43,8 @@ async function killLeader(cluster) {
   const took = performance.now() - started;
   await cluster.start(leader);
   await settled(cluster);
+  // For an election timeout after its start, a member does not vote: its last boot may have promised that.
+  await sleep(1_000);
   return took;
 }
 
