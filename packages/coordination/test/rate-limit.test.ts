@@ -57,7 +57,8 @@ describe('a large rate limit', () => {
 
   it('keeps its count through an upgrade, and does not wait for a member that is down for it', async () => {
     await using cluster = await atVersion2(['a', 'b', 'c']);
-    const [kv, unaware] = [cluster.kv(), cluster.kv()];
+    const kv = cluster.kv();
+    const unaware = cluster.followingKv();
     const remaining = async (one, cost) =>
       (await rateLimit(one, 'ann', { limit: 1_000, windowMs: 60_000, cost })).remaining;
     await expect(remaining(kv, 501)).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });

@@ -62,7 +62,7 @@ it.each([
 
 it('the timeoutMs of a rate limit is for all its writes together', async () => {
   await using cluster = await alone();
-  const [kv, slow, timeouts] = [cluster.kv(), cluster.kv(), []];
+  const [kv, slow, timeouts] = [cluster.kv(), cluster.followingKv(), []];
   await rateLimit(kv, 'it', { limit: 5, windowMs: 9_000 });
   slow.commands.version = async () => 2;
   slow.txn = (txn, options) => after(timeouts.push(options.timeoutMs) && 100).then(() => kv.txn(txn, options));

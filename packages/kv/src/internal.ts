@@ -6,6 +6,7 @@
  */
 
 export { maxRaisedSequence } from './checks/fields.js';
+export { noteVersion, pollFeatures, readVersion, supports } from './client/features.js';
 export { sendHeldWrites } from './client/held-writes.js';
 export type { OwnLease } from './client/lease.js';
 export { type LeasedTxn, leave } from './client/leased-txn.js';

@@ -1,6 +1,6 @@
 import type { ApplyOptions } from '@raft/core';
 import { mayBeTooOld } from '@raft/kv/internal';
-import { type QueueApi, tooOld, versionOf } from '../queue/api.js';
+import { type QueueApi, tooOld } from '../queue/api.js';
 import type { Claim, ClaimOptions, Consumer, Finish, FinishResult } from '../queue/consumer.js';
 import { Waiter } from '../queue/waiter.js';
 import { Version2Consumer } from './queue-version-2.js';
@@ -12,7 +12,6 @@ export class UpgradingConsumer implements Consumer {
   readonly #version2: Consumer;
   /** The consumer that made the latest claim. `wait` must use the same one. */
   #active: Consumer;
-  #isFirstClaim = true;
 
   constructor(api: QueueApi, ttlMs: number) {
     this.#api = api;
@@ -31,9 +30,6 @@ export class UpgradingConsumer implements Consumer {
 
   async claim(count: number, signal: AbortSignal, options?: ClaimOptions): Promise<Claim | null> {
     const api = this.#api;
-    // A successful push may prove only version 3. Read the real version, so that the first claim passes suspects.
-    if (this.#isFirstClaim && api.version === 3) await versionOf(api.kv, { signal });
-    this.#isFirstClaim = false;
     this.#active = !api.isUpgraded && (await api.isVersion2(signal)) ? this.#version2 : this.#current;
     try {
       return await this.#active.claim(count, signal, options);

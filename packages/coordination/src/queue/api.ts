@@ -7,20 +7,13 @@ import {
   type QueueTxn,
   type QueueTxnResult,
   queueVersionOf,
+  readVersion,
+  supports,
 } from '@raft/kv/internal';
 import { type Kv, prefixOf } from '../keys.js';
 import { withSignal } from '../waiting.js';
 
-/** The application version of the map that each client's cluster is known to have at least. */
-const versions = new WeakMap<Kv, number>();
-
-const knownVersion = (kv: Kv): number => versions.get(kv) ?? 0;
-
-export function noteVersion(kv: Kv, version: number): void {
-  if (version > knownVersion(kv)) versions.set(kv, version);
-}
-
-/** Sends the commands of one queue to the map, and tracks the cluster's application version. */
+/** Sends the commands of one queue to the map. */
 export class QueueApi {
   readonly prefix: string;
 
@@ -31,14 +24,9 @@ export class QueueApi {
     this.prefix = prefixOf('queue', name);
   }
 
-  /** The application version that the cluster is known to have reached; 0 before its first response. */
-  get version(): number {
-    return knownVersion(this.kv);
-  }
-
   /** Whether the state machine is known to assign the jobs. */
   get isUpgraded(): boolean {
-    return this.version >= 3;
+    return supports(this.kv, 'assignedJobs');
   }
 
   /**
@@ -46,7 +34,7 @@ export class QueueApi {
    * itself.
    */
   async isVersion2(signal?: AbortSignal): Promise<boolean> {
-    return !this.isUpgraded && (await versionOf(this.kv, withSignal(signal))) === 2;
+    return !this.isUpgraded && (await readVersion(this.kv, withSignal(signal))) === 2;
   }
 
   step(action: KvQueueAction): QueueStep {
@@ -56,9 +44,7 @@ export class QueueApi {
   /** `what` names the call for the error of a cluster that is too old. */
   async send(what: string, txn: QueueTxn, options?: ApplyOptions): Promise<QueueTxnResult> {
     try {
-      const sent = await this.kv.commands.queueTxn(txn, options);
-      if (this.version < 4) noteVersion(this.kv, neededBy(txn));
-      return sent;
+      return await this.kv.commands.queueTxn(txn, options);
     } catch (error) {
       throw await explained(this.kv, what, error, neededBy(txn));
     }
@@ -82,12 +68,6 @@ export async function readQueue<A>(
   }
 }
 
-export async function versionOf(kv: Kv, options: ReadOptions): Promise<number> {
-  const version = await kv.commands.version(options);
-  noteVersion(kv, version);
-  return version;
-}
-
 function neededBy({ then }: QueueTxn): number {
   return Math.max(2, ...then.map((step) => ('queue' in Object(step) ? queueVersionOf(step) : 2)));
 }
@@ -98,9 +78,9 @@ function neededToRead(query: KvQueueQuery): number {
 }
 
 async function explained(kv: Kv, what: string, error: unknown, needed: number): Promise<unknown> {
-  if (!mayBeTooOld(error) || knownVersion(kv) >= needed) return error;
+  if (!mayBeTooOld(error) || supports(kv, needed)) return error;
   const cause = error as RaftError;
-  const isTooOld = cause.code === 'RAFT_UNSUPPORTED_VERSION' || (await versionOf(kv, {}).catch(() => needed)) < needed;
+  const isTooOld = cause.code === 'RAFT_UNSUPPORTED_VERSION' || (await readVersion(kv).catch(() => needed)) < needed;
   return isTooOld ? tooOld(what, needed, cause) : error;
 }
 

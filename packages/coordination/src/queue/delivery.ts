@@ -1,7 +1,7 @@
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { type KvClaimedJob, type KvTransaction, type KvTransactOptions, plainValue } from '@raft/kv';
-import { progressProblem, type QueueTxnStep } from '@raft/kv/internal';
+import { progressProblem, type QueueTxnStep, supports } from '@raft/kv/internal';
 import { errorText } from '../error-text.js';
 import { type QueueApi, tooOld } from './api.js';
 import type { Consumer, Ending, Finish, FinishResult } from './consumer.js';
@@ -72,7 +72,7 @@ export class Delivery<T> {
     this.ids = { id, token };
     this.job = {
       id: ownId,
-      ...(source.api.version >= 5 && { isLastAttempt: false }),
+      ...(supports(source.api.kv, 'lastAttempt') && { isLastAttempt: false }),
       ...fields,
       ack: async (options, surplus?: unknown) => this.#ack(rules.ack.check(options, surplus) ?? {}),
       nack: async (options, surplus?: unknown) => this.#nack(rules.nack.check(options, surplus) ?? {}),
@@ -129,7 +129,7 @@ export class Delivery<T> {
       ...this.ids,
       ...((error !== undefined || action === 'fail') && { error: errorText(error) }),
       ...(delayMs !== undefined && { delayMs }),
-      ...(isUnrecoverable(error) && this.#source.api.version >= 4 && { isFinal: true }),
+      ...(isUnrecoverable(error) && supports(this.#source.api.kv, 'finalFailures') && { isFinal: true }),
     };
   }
 
@@ -141,16 +141,17 @@ export class Delivery<T> {
   shutdownStep<A extends 'release' | 'excuse'>(
     action: A,
   ): { action: A; id: string; token: number; isEarly?: true; isCrash?: true } {
-    const { version, kv } = this.#source.api;
+    const { kv } = this.#source.api;
     this.#isCrash ??= this.#hasCrashed();
-    if (version >= 6) return { action, ...this.ids, ...(this.#isCrash && { isCrash: true }) };
-    return { action, ...this.ids, ...(version >= 5 && kv.clock.now() - this.#beganAt < earlyMs && { isEarly: true }) };
+    if (supports(kv, 'freeStops')) return { action, ...this.ids, ...(this.#isCrash && { isCrash: true }) };
+    const isEarly = supports(kv, 'earlyStops') && kv.clock.now() - this.#beganAt < earlyMs;
+    return { action, ...this.ids, ...(isEarly && { isEarly }) };
   }
 
   /** Tells the map that the process is shutting down, so that an expiry of the claim is no stall. Never throws. */
   async excuse(): Promise<void> {
     const { api } = this.#source;
-    if (api.version < 4 || api.kv.holdings.hasEnded) return;
+    if (!supports(api.kv, 'stalls') || api.kv.holdings.hasEnded) return;
     this.#excusing ??= sendTogether(api, api.step(this.shutdownStep('excuse')));
     await this.#excusing;
   }
@@ -226,7 +227,7 @@ export class Delivery<T> {
   async #writeProgress(value: unknown): Promise<boolean> {
     const { api } = this.#source;
     try {
-      if (api.version < 4) throw tooOld('progress', 4);
+      if (!supports(api.kv, 'jobProgress')) throw tooOld('progress', 4);
       return (await api.run('progress', { action: 'progress', ...this.ids, value })).ok!;
     } catch (error) {
       if (!api.kv.holdings.hasEnded) this.#holder.report(error);

@@ -3,9 +3,9 @@ import { isUint8Array } from 'node:util/types';
 import { RaftError } from '@raft/core';
 import { detached, type Holdings } from '@raft/core/internal';
 import type { KvPushStep } from '@raft/kv';
-import { errorOfRejection, isTooLarge, type PushResult } from '@raft/kv/internal';
+import { errorOfRejection, isTooLarge, type PushResult, pollFeatures, supports } from '@raft/kv/internal';
 import type { Kv } from '../keys.js';
-import { type QueueApi, versionOf } from './api.js';
+import type { QueueApi } from './api.js';
 
 type Step = KvPushStep<unknown>;
 type SendAlone = (api: QueueApi, step: Step) => Promise<string>;
@@ -26,11 +26,8 @@ const bytesPerStep = 100;
 const maxPushBytes = 8 * 1024;
 /** How long pushes wait for an answer that a batch depends on. Then they are sent without it. */
 const maxHoldMs = 1_000;
-const probeEveryMs = 10_000;
 
 const batchers = new WeakMap<Holdings, PushBatcher>();
-/** When each client last asked for the cluster's version. */
-const probedAt = new WeakMap<Kv, number>();
 
 /** Resolves with the job's id. `sendAlone` sends a push in a command of its own. */
 export function pushBatched(api: QueueApi, step: Step, sendAlone: SendAlone): Promise<string> {
@@ -81,7 +78,8 @@ class PushBatcher {
   readonly #flush = (): void => {
     if (this.#isSending) return;
     while (this.#next !== undefined) {
-      const batch = batchAt(this.#held, this.#first, this.#next.api.version >= 5 ? this.#acceptedBytes : 0);
+      const maxBytes = supports(this.#next.api.kv, 'sharedPushes') ? this.#acceptedBytes : 0;
+      const batch = batchAt(this.#held, this.#first, maxBytes);
       this.#first += batch.length;
       void this.#send(batch);
     }
@@ -95,11 +93,12 @@ class PushBatcher {
   async #drain(): Promise<void> {
     this.#isDraining = true;
     while (this.#next !== undefined) {
-      const { kv, version } = this.#next.api;
+      const { kv } = this.#next.api;
       const batch = batchAt(this.#held, this.#first, this.#maxBytes);
       const isShared = batch.length > 1;
-      if (isShared && version < 5) {
-        if (mayProbe(kv)) await this.#holdUntil(kv, probe(kv));
+      if (isShared && !supports(kv, 'sharedPushes')) {
+        const poll = pollFeatures(kv);
+        if (poll !== undefined) await this.#holdUntil(kv, poll);
         else this.#flush();
         continue;
       }
@@ -153,15 +152,6 @@ class PushBatcher {
     this.#next?.api.kv.commands.beforeNextWrite(this.#flush);
     return written;
   }
-}
-
-function mayProbe(kv: Kv): boolean {
-  return kv.clock.now() - (probedAt.get(kv) ?? Number.NEGATIVE_INFINITY) >= probeEveryMs;
-}
-
-function probe(kv: Kv): Promise<unknown> {
-  probedAt.set(kv, kv.clock.now());
-  return versionOf(kv, { timeoutMs: maxHoldMs }).catch(() => {});
 }
 
 /** The pushes from `at` that can share a command, at least one. They have one queue, and so need the same permission. */

@@ -2,7 +2,7 @@ import { isDate, isUint8Array } from 'node:util/types';
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { jobOptionsProblem, type KvPushStep, type KvTxn, plainValue } from '@raft/kv';
-import { jobOptionNames, type KvJobOptions, ownIdProblem, writeInParts } from '@raft/kv/internal';
+import { jobOptionNames, type KvJobOptions, ownIdProblem, supports, writeInParts } from '@raft/kv/internal';
 import type { QueueApi } from './api.js';
 import { pushBatched } from './push-batch.js';
 import { rules } from './rules.js';
@@ -81,7 +81,8 @@ async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOpti
   // Pushes without a trace also wait for the version, so that they cannot overtake traced ones.
   const probing = firstProbe(api);
   if (probing !== undefined) await probing;
-  const steps = trace === undefined || api.version < 4 ? given : given.map((step) => ({ ...step, trace }));
+  const steps =
+    trace === undefined || !supports(api.kv, 'jobTraces') ? given : given.map((step) => ({ ...step, trace }));
   return sendSteps(api, steps, call);
 }
 

@@ -10,7 +10,7 @@ import {
   type KvQueueQuery,
   queueSettingsProblem,
 } from '@raft/kv';
-import { mayBeTooOld, retentionProblem } from '@raft/kv/internal';
+import { mayBeTooOld, retentionProblem, supports } from '@raft/kv/internal';
 import { hasTracing } from '../background.js';
 import { Schedule } from '../calendar/schedule.js';
 import { UpgradingConsumer } from '../compat/queue-upgrade.js';
@@ -126,7 +126,7 @@ class JobQueue<T> implements Queue<T> {
   pushStep(value: unknown, options?: JobOptions): KvPushStep<never> {
     const given = jobOptionsOf(this.#defaults, rules.pushStep.check(options, arguments[2]));
     const trace = traceOf(this.#api);
-    const step = stepOf(this.#api, value, trace === undefined || this.#api.version < 4 ? given : { ...given, trace });
+    const step = stepOf(this.#api, value, trace && supports(this.#api.kv, 'jobTraces') ? { ...given, trace } : given);
     // The value has the queue's type, so the step must fit a transaction of a client with any type of values.
     return { ...step, namespace: this.#api.kv.prefix } as KvPushStep<never>;
   }

@@ -1,10 +1,10 @@
 /** Carries the trace context from a push to its handler. */
 import type { ApplyOptions } from '@raft/core';
-import { isTraceparent } from '@raft/kv/internal';
+import { isTraceparent, pollFeatures, supports } from '@raft/kv/internal';
 import { hasTracing, type RunSpan } from '../background.js';
 import type { Kv } from '../keys.js';
 import { loadOpenTelemetry } from '../load-opentelemetry.cjs';
-import { type QueueApi, versionOf } from './api.js';
+import type { QueueApi } from './api.js';
 import type { Job } from './types.js';
 
 /** The active span as a W3C `traceparent`. */
@@ -17,22 +17,14 @@ function activeTrace(): string | undefined {
   return isTraceparent(text) ? text : undefined;
 }
 
-const [probeEveryMs, probeTimeoutMs] = [10_000, 1_000];
-/** The requests for a cluster's version that are under way, and when the last one was sent. */
-const probes = new WeakMap<Kv, { readonly at: number; first: Promise<unknown> | undefined }>();
+/** What each client's pushes wait for: its first poll, and nothing afterwards. */
+const firstPolls = new WeakMap<Kv, Promise<unknown> | undefined>();
 
-/**
- * Polls the cluster's version, because jobs can carry a trace only from version 4. Pushes wait for the first poll only.
- */
-export function probeVersion({ kv, version }: QueueApi): void {
-  const last = probes.get(kv);
-  if (version >= 4 || (last !== undefined && kv.clock.now() - last.at < probeEveryMs)) return;
-  const answered = versionOf(kv, { timeoutMs: probeTimeoutMs }).catch(() => {});
-  const probe = { at: kv.clock.now(), first: last === undefined ? answered : undefined };
-  probes.set(kv, probe);
-  void answered.then(() => {
-    probe.first = undefined;
-  });
+/** Polls until the cluster lets jobs carry a trace. */
+export function probeVersion({ kv }: QueueApi): void {
+  if (supports(kv, 'jobTraces')) return;
+  const answered = pollFeatures(kv)?.then(() => firstPolls.set(kv, undefined));
+  if (!firstPolls.has(kv)) firstPolls.set(kv, answered);
 }
 
 /** The trace context for a push. Omitted with a caller's own session, which needs a retry to have identical bytes. */
@@ -44,7 +36,7 @@ export function traceOf(api: QueueApi, call?: ApplyOptions): string | undefined 
 }
 
 /** Undefined unless the first request for the version is under way. */
-export const firstProbe = ({ kv }: QueueApi): Promise<unknown> | undefined => probes.get(kv)?.first;
+export const firstProbe = ({ kv }: QueueApi): Promise<unknown> | undefined => firstPolls.get(kv);
 
 export function spanOf(queue: string, { id, attempt, trace }: Job<unknown>): RunSpan {
   const attributes = {

@@ -1,9 +1,10 @@
 import type { ApplyOptions } from '@raft/core';
 import { fromWire, type KvQueueResult } from '@raft/kv';
 import type { QueueStep, QueueTxn, QueueTxnResult } from '@raft/kv/internal';
+import { noteVersion, supports } from '@raft/kv/internal';
 import { thisProcess } from '../keys.js';
 import { nextEvent, sleep } from '../waiting.js';
-import { noteVersion, type QueueApi } from './api.js';
+import type { QueueApi } from './api.js';
 import {
   type Claim,
   type ClaimOptions,
@@ -58,8 +59,10 @@ export class Waiter implements Consumer {
   async claim(count: number, _signal: AbortSignal, options: ClaimOptions = {}): Promise<Claim | null> {
     const api = this.#api;
     const { endings = [] } = options;
-    const stalled = api.version >= 5 ? options.stalled : options.stalled && atVersion4[options.stalled];
-    const isCurrent = api.version >= 4;
+    const stalled = supports(api.kv, 'passingSuspects')
+      ? options.stalled
+      : options.stalled && atVersion4[options.stalled];
+    const isCurrent = supports(api.kv, 'workerPresence');
     const claim = {
       ...({ action: 'claim', count, ttlMs: this.#ttlMs, worker: thisProcess(), waiter: this.#name } as const),
       ...(isCurrent && { ...this.#presence.liveness, stalled }),
@@ -75,7 +78,7 @@ export class Waiter implements Consumer {
     noteVersion(api.kv, version);
     this.#answered(result, index, jobs.length < count && !isStalledNext && !isAlone);
     // This claim assumed an older version, so the waiter's key has no lease. Claim again to give it one.
-    if (!isCurrent && version >= 4) this.#wokenAt = index;
+    if (!isCurrent && supports(api.kv, 'workerPresence')) this.#wokenAt = index;
     return jobs.length === 0 ? null : { jobs: jobs.map(fromWire), token: index, lease, sentAt };
   }
 
@@ -104,7 +107,7 @@ export class Waiter implements Consumer {
   }
 
   #waitStep(count: number): QueueStep {
-    const liveness = count > 0 && this.#api.version >= 4 && this.#presence.liveness;
+    const liveness = count > 0 && supports(this.#api.kv, 'workerPresence') && this.#presence.liveness;
     return this.#api.step({ action: 'wait', waiter: this.#name!, count, ...liveness });
   }
 
@@ -132,7 +135,8 @@ export class Waiter implements Consumer {
       if (this.#isPolling) await sleep(kv.clock, atVersion4.pollMs, signal);
       this.#isPolling = false;
       // A failure to get the lease is harmless: the waiter's key expires again, and the next claim rewrites it.
-      if (this.#waitsLong && !signal.aborted && this.#api.version >= 4) void this.#presence.join(this).catch(() => {});
+      if (this.#waitsLong && !signal.aborted && supports(this.#api.kv, 'workerPresence'))
+        void this.#presence.join(this).catch(() => {});
     } catch (error) {
       // The watch may have missed a wake-up, as after a restore. So claim again.
       this.#wokenAt = this.#index;

@@ -1,6 +1,7 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
 import type { CallOptions } from '@raft/core';
+import { readVersion, supports } from '@raft/kv/internal';
 import { countWithKeys, maxCostInKeys } from '../compat/rate-limit-version-2.js';
 import { type Kv, prefixOf } from '../keys.js';
 import { checkKv } from '../options.js';
@@ -27,9 +28,6 @@ export interface RateLimitResult {
 
 const defaultTimeoutMs = 2_000;
 
-/** The clients whose cluster is known to have application version 3, in which the state machine counts the calls. */
-const upgraded = new WeakSet<Kv>();
-
 /**
  * Counts one call against a sliding window that all processes share. Calls with another `limit` or `windowMs` have
  * their own count. A call that is not allowed counts nothing.
@@ -44,13 +42,13 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
   const shared = prefixOf('rate', name);
   const counted = { shared, prefix: `${shared}limit-${limit}-per-${windowMs}ms/`, limit, windowMs, cost };
   const remainder = budgetOf(kv, call);
-  if (!upgraded.has(kv) && cost <= maxCostInKeys && !(await isUpgraded(kv, remainder()))) {
+  const needsKeys = (): boolean => cost <= maxCostInKeys && !supports(kv, 'rateCommand');
+  if (needsKeys()) await readVersion(kv, { ...remainder(), consistency: 'local' });
+  if (needsKeys()) {
     const result = await countWithKeys(kv, counted, remainder);
     if (result !== null) return result;
   }
-  const result = await kv.commands.countRate(counted, remainder());
-  upgraded.add(kv);
-  return result;
+  return kv.commands.countRate(counted, remainder());
 }
 
 /** Forgets the counted calls of a name, for all its limits, as after a successful login. */
@@ -70,8 +68,4 @@ function budgetOf({ clock }: Kv, call: CallOptions): () => CallOptions {
     ...call,
     timeoutMs: timeoutMs > 0 ? Math.max(1, Math.ceil(timeoutMs - (clock.now() - startedAt))) : timeoutMs,
   });
-}
-
-async function isUpgraded(kv: Kv, call: CallOptions): Promise<boolean> {
-  return (await kv.commands.version({ ...call, consistency: 'local' })) >= 3;
 }

@@ -1,12 +1,4 @@
-import {
-  type ApplyOptions,
-  type CallOptions,
-  type Clock,
-  RaftError,
-  type ReadOptions,
-  type ReadResult,
-} from '@raft/core';
-import { type Holdings, within } from '@raft/core/internal';
+import { type ApplyOptions, type CallOptions, RaftError, type ReadOptions, type ReadResult } from '@raft/core';
 import type { MapSizes } from '../native/sizes.js';
 import type { KvTextQuery, TxnCommand, TxnOutcome, WireEntry } from '../protocol.js';
 import type { DeliveryCondition, KvQueueQuery, KvQueueResult, QueueStep } from '../recipes/queue/types.js';
@@ -14,6 +6,7 @@ import type { KvRateCall, KvRateResult } from '../recipes/rate/command.js';
 import type { KvCondition, KvOperation, KvTxn } from '../txn-types.js';
 import type { KvRange } from '../types.js';
 import { rules } from './arguments.js';
+import { askSupport, type Connection, readVersion } from './features.js';
 import { beforeNextWrite } from './held-writes.js';
 import type { LeaseClient } from './lease.js';
 import { type LeasedTxn, type LeasedTxnResult, leasedTxn } from './leased-txn.js';
@@ -38,13 +31,8 @@ export interface QueueTxnResult {
   readonly index: number;
 }
 
-/** By node: true if its cluster is known to have application version 5, or the pending request. */
-const hasVersion5 = new WeakMap<KvNode, true | Promise<boolean>>();
-
-interface Client extends LeaseClient {
+interface Client extends LeaseClient, Connection {
   readonly prefix: string;
-  readonly clock: Clock;
-  readonly holdings: Holdings;
   txn(txn: KvTxn<never>, options?: ApplyOptions): Promise<unknown>;
 }
 
@@ -74,26 +62,15 @@ export class MapCommands {
     }
   }
 
-  /**
-   * Whether the cluster has application version 5. A version never falls, so true is cached and false is requested
-   * again. Concurrent callers share one request, which keeps their commands in order.
-   */
-  #hasVersion5({ signal }: CallOptions): boolean | Promise<boolean> {
-    const root = this.#node.inNamespace?.of ?? this.#node;
-    let known = hasVersion5.get(root);
-    if (known === true) return true;
-    if (known === undefined) {
-      known = this.version({ consistency: 'local' }).then((version) => version >= 5);
-      hasVersion5.set(root, known);
-      const forget = (): boolean => hasVersion5.delete(root);
-      known.then((has) => (has ? hasVersion5.set(root, true) : forget()), forget);
-    }
-    return within(known, this.#client.clock, signal && { signal });
+  /** Reads the version again if the command is rejected: the cluster may have been restored to a lower one. */
+  #versioned<T>(sent: Promise<T>): Promise<T> {
+    sent.catch(async (error) => mayBeTooOld(error) && readVersion(this.#client).catch(() => {}));
+    return sent;
   }
 
   async leasedTxn(txn: LeasedTxn, signal: AbortSignal | undefined): Promise<LeasedTxnResult> {
-    const isOneCommand = await this.#hasVersion5(signal === undefined ? {} : { signal });
-    return leasedTxn({ node: this.#node, client: this.#client }, txn, isOneCommand, signal);
+    const isOneCommand = await askSupport(this.#client, 'leasedTxn', signal === undefined ? {} : { signal });
+    return this.#versioned(leasedTxn({ node: this.#node, client: this.#client }, txn, isOneCommand, signal));
   }
 
   /** `A` is asserted by the caller. */
@@ -108,7 +85,7 @@ export class MapCommands {
 
   queueTxn(txn: QueueTxn, options?: ApplyOptions): Promise<QueueTxnResult> {
     // The client checks and sends these steps like any others.
-    return this.#client.txn(txn as KvTxn<never>, options) as Promise<QueueTxnResult>;
+    return this.#versioned(this.#client.txn(txn as KvTxn<never>, options)) as Promise<QueueTxnResult>;
   }
 
   /** Runs `transact`. With a `committer`, a recipe commits the writes together with its own. */
@@ -117,7 +94,8 @@ export class MapCommands {
     options: KvTransactOptions | undefined,
     committer: Committer<R> = this.#committer,
   ): Promise<R> {
-    const host = { node: this.#node, clock: this.#client.clock, countsWithinBounds: this.#hasVersion5.bind(this) };
+    const countsWithinBounds = askSupport.bind(undefined, this.#client, 'boundedCounts');
+    const host = { node: this.#node, clock: this.#client.clock, countsWithinBounds };
     return new Transact<V, R>(host, committer, rules.transact.check(options)).run(work);
   }
 
@@ -148,7 +126,7 @@ export class MapCommands {
   }
 
   async countRate(call: KvRateCall, options: CallOptions): Promise<KvRateResult> {
-    return (await applyOnce(this.#node, { type: 'rate', ...call }, options)).value;
+    return (await this.#versioned(applyOnce(this.#node, { type: 'rate', ...call }, options))).value;
   }
 
   /** The last sequence number of the map; undefined from a member that is too old to say. */

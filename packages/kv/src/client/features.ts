@@ -1,0 +1,62 @@
+/** What the cluster of each node or connection is known to support. */
+import type { CallOptions, Clock, ReadOptions } from '@raft/core';
+import { type Holdings, within } from '@raft/core/internal';
+
+/** The application version of the map that introduced each feature. */
+const since = {
+  ...{ assignedJobs: 3, rateCommand: 3 },
+  ...{ stalls: 4, workerPresence: 4, finalFailures: 4, jobProgress: 4, jobTraces: 4 },
+  ...{ leasedTxn: 5, boundedCounts: 5, sharedPushes: 5, passingSuspects: 5, lastAttempt: 5, earlyStops: 5 },
+  ...{ freeStops: 6 },
+};
+type Feature = keyof typeof since;
+
+export interface Connection {
+  readonly clock: Clock;
+  readonly holdings: Holdings;
+  readonly commands: { version(options?: ReadOptions): Promise<number> };
+}
+
+type Pending = Promise<unknown> | undefined;
+type Known = { version: number; request?: Pending; poll?: Pending; polledAt?: number };
+
+const pollEveryMs = 10_000;
+/** By holdings, which the clients of a connection share with their namespaces and wrappers. */
+const clusters = new WeakMap<Holdings, Known>();
+const knownOf = ({ holdings }: Connection): Known =>
+  clusters.get(holdings) ?? clusters.set(holdings, { version: 0 }).get(holdings)!;
+
+/** False until a response has shown the feature, or the version that a command needs. */
+export const supports = (kv: Connection, needed: Feature | number): boolean =>
+  knownOf(kv).version >= (typeof needed === 'number' ? needed : since[needed]);
+
+export function noteVersion(kv: Connection, version: number): void {
+  if (version > knownOf(kv).version) knownOf(kv).version = version;
+}
+
+/** A restore can lower the version. Only a linearizable read shows that, and only if nothing was learnt meanwhile. */
+export async function readVersion(kv: Connection, options: ReadOptions = {}): Promise<number> {
+  const before = knownOf(kv).version;
+  const version = await kv.commands.version(options);
+  if (options.consistency === undefined && knownOf(kv).version === before) knownOf(kv).version = version;
+  else noteVersion(kv, version);
+  return version;
+}
+
+/** Asks unless the feature is known. Concurrent callers share one request, which keeps their commands in order. */
+export function askSupport(kv: Connection, feature: Feature, { signal }: CallOptions): boolean | Promise<boolean> {
+  const known = knownOf(kv);
+  if (known.request === undefined && supports(kv, feature)) return true;
+  known.request ??= readVersion(kv, { consistency: 'local' }).finally(() => (known.request = undefined));
+  return within(known.request, kv.clock, signal && { signal }).then(() => supports(kv, feature));
+}
+
+/** For features that a call can do without: asks now and then. Returns the pending request, which never rejects. */
+export function pollFeatures(kv: Connection): Pending {
+  const known = knownOf(kv);
+  if (known.polledAt !== undefined && kv.clock.now() - known.polledAt < pollEveryMs) return known.poll;
+  const end = (): undefined => (known.poll = undefined);
+  known.polledAt = kv.clock.now();
+  known.poll = readVersion(kv, { timeoutMs: 1_000 }).then(end, end);
+  return known.poll;
+}
