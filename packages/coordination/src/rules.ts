@@ -11,7 +11,7 @@ const limitWait = 'give timeoutMs, or use tryLock';
 const holding = signal.with({ types: { ttlMs } });
 const waiting = holding.with({
   types: { timeoutMs: positive },
-  rejects: { ifAvailable: limitWait, attempts: limitWait },
+  rejects: { ifAvailable: limitWait, retries: limitWait },
 });
 const useUpdate = 'a counter has no bounds or conditions. Use kv.update';
 const ofCounters = { ttlMs: 'a counter does not expire', max: useUpdate, expect: useUpdate, condition: useUpdate };

@@ -67,6 +67,13 @@ it('a restriction that the call honours elsewhere may be repeated in its options
   expect(await jobs.finished(await jobs.push(1, options))).toBe('done');
 });
 
+it('a lock takes the options of a queue', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  collectWarnings();
+  await using held = await lock(cluster.kv(), 'l', { attempts: 3, timeoutMs: 1_000 });
+  expect(held.isHeld()).toBe(true);
+});
+
 it('a held lock or a job may be passed as the options, for its signal', async () => {
   await using cluster = await KvCluster.start(['a']);
   collectWarnings();

@@ -27,6 +27,8 @@ export const dangerousNames = {
   ifEquals: ['value'],
   revision: ['rev', 'atRevision', 'asOf'],
   ifAvailable: ['noWait', 'nonBlocking', 'wait', 'block', 'blocking'],
+  // For locks. It lacks `attempts`, which an object that is shared with a queue has for its jobs.
+  retries: ['retry', 'maxRetries', 'retryLimit', 'retryCount', 'maxAttempts', 'tries', 'maxTries', 'noRetry'],
   max: ['min', 'maximum', 'minimum', 'limit'],
   dryRun: [],
   // Selection
