@@ -4,5 +4,5 @@
 exports.getReleaseLine = async ({ summary }) =>
   summary.startsWith('- ') ? summary.trim() : `- ${summary.trim().replace(/\n(?=.)/g, '\n  ')}`;
 
-/** `toldOnce` of tooling/scripts/lib/changelogs.mjs refers to the changelogs of other packages. */
+/** Changesets would also list dependencies whose range stays. tooling/scripts/lib/versions.mjs lists the others. */
 exports.getDependencyReleaseLine = async () => '';

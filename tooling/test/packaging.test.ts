@@ -4,14 +4,13 @@ import getReleasePlan from '@changesets/get-release-plan';
 import { KvStateMachine } from '@raft/kv';
 import { describe, expect, test } from 'vitest';
 import { FeatureLevel } from '../../packages/core/src/log/feature-level.ts';
-import { toldOnce } from '../scripts/lib/changelogs.mjs';
 import { isEmbeddedLibrary } from '../scripts/lib/embedded.mjs';
 import { embeddedPage } from '../scripts/lib/embedded-list.mjs';
 import { exportedFile, packages, publishedRange } from '../scripts/lib/packages.mjs';
 import { inspectProject, installArguments, rejectSecondTarball, withPeers } from '../scripts/lib/project-install.mjs';
 import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
 import { tarballFields } from '../scripts/lib/tarballs.mjs';
-import { followMinorVersions } from '../scripts/lib/versions.mjs';
+import { followMinorVersions, newRequirements } from '../scripts/lib/versions.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { readmeOf } from '../verify/install/readmes.mjs';
 import { newFolder } from '../vitest/folders.ts';
@@ -194,16 +193,10 @@ describe('a release', () => {
     expect(inScope('@acme', 'index.js', modules + shared)).toBe(modules.replaceAll('@raft', '@acme') + shared);
   });
 
-  test('tells a change in the changelog of the first package of its changeset, to which the others refer', () => {
-    const releases = ['node', 'core', 'cli'].map((name) => ({ name, type: 'minor' }));
-    const told = toldOnce({
-      releases,
-      changesets: [{ id: 'a', summary: 'A feature.', releases: releases.slice(0, 2) }],
-    });
-    expect(told.map(({ releases, summary }) => `${releases.map(({ name }) => name)}: ${summary}`)).toEqual([
-      'node: A feature.',
-      'core: See also the changelog of `node`.',
-      'cli: Works with the new versions of the packages that it depends on.',
+  test('says in a changelog which new versions a package needs, unless its range is open', () => {
+    const names = ['@raft/core', '@raft/kv', '@raft/storage-postgres'];
+    expect(newRequirements(names.map((name) => ({ name, type: 'minor', newVersion: '0.9.0' })))).toMatchObject([
+      { releases: [{ name: '@raft/kv' }], summary: 'Needs `@raft/core` 0.9.0.' },
     ]);
   });
 

@@ -4,7 +4,6 @@ import applyReleasePlan from '@changesets/apply-release-plan';
 import { read as readConfig } from '@changesets/config';
 import getReleasePlan from '@changesets/get-release-plan';
 import { getPackages } from '@manypkg/get-packages';
-import { toldOnce } from './changelogs.mjs';
 import { packages, publishedRange } from './packages.mjs';
 import { inPublishingOrder } from './publishing.mjs';
 import { root } from './workspace.mjs';
@@ -61,11 +60,27 @@ function minorAfter(version) {
  */
 export async function applyVersions(plan) {
   const workspace = await getPackages(root);
-  await applyReleasePlan({ ...plan, changesets: toldOnce(plan) }, workspace, await readConfig(root, workspace));
+  const changesets = [...plan.changesets, ...newRequirements(plan.releases)];
+  await applyReleasePlan({ ...plan, changesets }, workspace, await readConfig(root, workspace));
   for (const source of packages.values()) writeRanges(source);
   updateLockfile();
   copyVersion('@raft/core', 'package.json', /(?<="version": ")[^"]+/);
   copyVersion('@raft/cli', 'deploy/helm/raft/Chart.yaml', /(?<=^(version|appVersion): ).+/gm);
+}
+
+/**
+ * A changeset for each package that needs a new version of another, which may be the only reason for its release.
+ * @param {Awaited<ReturnType<typeof getReleasePlan>>['releases']} releases
+ */
+export function newRequirements(releases) {
+  const released = releases.filter(({ type }) => type !== 'none');
+  return released.flatMap(({ name, type }) => {
+    const manifest = packages.get(name)?.manifest;
+    const ranges = { ...manifest?.dependencies, ...manifest?.peerDependencies };
+    const needed = released.filter((other) => /^workspace:[~^]$/.test(ranges[other.name] ?? ''));
+    const summary = `Needs ${needed.map((other) => `\`${other.name}\` ${other.newVersion}`).join(', ')}.`;
+    return needed.length === 0 ? [] : { id: `requirements-of-${name}`, summary, releases: [{ name, type }] };
+  });
 }
 
 /** @param {string} name of a package @param {string} path @param {RegExp} place */
