@@ -127,6 +127,9 @@ const neverPromised = {
     'has every metric, and no other',
     'the dashboard shows every metric, and no other',
   ],
+  'That a stub of an internal method gives one client of a node another version.': [
+    'the timeoutMs of a rate limit is for all its writes together',
+  ],
   'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
   'That a restart replays the log, when it could restore a snapshot.': [
     'rejects new commands before the log until the last member has the version',
