@@ -89,7 +89,7 @@ export class Requests {
     };
   }
 
-  /** Without the two ways to change a key twice that etcd overlooks: see docs/guides/etcd.md. */
+  /** Without the two ways to change a key twice that etcd overlooks: see docs/reference/etcd.md. */
   txn(depth = 0) {
     const operation = () =>
       this.pick([

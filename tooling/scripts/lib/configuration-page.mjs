@@ -16,7 +16,7 @@ export function generate() {
 /** @param {import('@raft/config').ConfigGroup} group */
 function section({ path, about, keys }) {
   const title = path === '' ? '' : `### \`${path}\`\n\n${about}\n\n`;
-  const head = '| key | type | default | meaning |\n|---|---|---|---|\n';
+  const head = '| key | type | default | meaning | constraint |\n|---|---|---|---|---|\n';
   // The section on secrets describes the `_file` form of all of them.
   const secretFiles = keys.filter(({ type }) => type.endsWith('secret')).map((key) => `${key.path}_file`);
   const listed = keys.filter((key) => !secretFiles.includes(key.path));
@@ -34,7 +34,6 @@ function row({ path, type, rules, required, default: standard, otherwise, live, 
   const isRepeated = (/** @type {string} */ rule) =>
     about.startsWith('For `') && rule.startsWith('must be left out unless `discovery.type`');
   const rule = rules.filter((one) => !isRepeated(one)).join('; ');
-  const meaning = rule === '' ? about : `${about} ${rule.replace(/^./, (first) => first.toUpperCase())}.`;
-  const cells = [`\`${name}\``, live ? `${type}, live` : type, unset, meaning];
+  const cells = [`\`${name}\``, live ? `${type}, live` : type, unset, about, rule];
   return `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
 }

@@ -10,7 +10,7 @@ const metrics = group('Prometheus metrics, at `GET /metrics` of the admin API.',
     collection_interval: 'The window for rates and percentiles. Set it to the scrape interval of Prometheus.',
   }),
   names: key(
-    "`go`: the Go package's metric names, for dashboards that were written for it.",
+    '`go`: the metric names of the consensus extension of Forge, a Go framework, for its dashboards.',
     choice(['raft', 'go']),
     'raft',
     live,

@@ -39,7 +39,7 @@ export const transport = group('Communication between nodes.', {
     flag(),
     false,
   ),
-  compression_level: key('From 1, the fastest, to 9, the smallest.', count({ min: 1, max: 9 }), 6),
+  compression_level: key('A lower level is faster, and a higher one compresses more.', count({ min: 1, max: 9 }), 6),
   compression_threshold: key('Smaller messages are sent uncompressed.', size(), KiB),
   enable_multiplexing: key(
     'One connection for each peer and lane. `false`: one for each type of message.',
