@@ -37,7 +37,7 @@ npm run bench -- --suite cluster                 runs one and prints a table; se
   --rounds 5  --seconds 2                        how many windows each, and how long
   --transport tcp  --storage sqlite              other parts, several separated by commas
   --nodes 5  --sync-ms 5  --network-ms 2         more nodes, slower syncs, longer round trips
-  --keys 1000000                                 the sizes of the state in the suite large-state
+  --keys 1000000                                 the sizes of the state in large-state and pauses
   --data /mnt/disk                               where the members keep their data: the disk to measure
   --against ../other                             the build of another checkout beside this one
   --costs                                        for each process: CPU time, instructions, system calls, switches and bytes

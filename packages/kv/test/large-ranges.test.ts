@@ -55,6 +55,18 @@ describe('deleteAll', () => {
     expect(onProgress.mock.calls).toMatchObject([[{ deleted: 10 }]]);
   });
 
+  it.each([
+    [1_000, [1_000]],
+    [1_200, [500, 1_000, 1_200]],
+  ])('deletes %i keys atomically if they fit, and otherwise in short parts', async (length, progress) => {
+    const kv = new KvClient(await sharedMap());
+    await kv.setMany(Array.from({ length }, (_, value) => ({ key: `p/${value}`, value })));
+    await kv.setLimits({ maxKeysVisited: 2_300 });
+    const seen = [];
+    await kv.deleteAll({ prefix: 'p/' }, { onProgress: ({ deleted }) => seen.push(deleted) });
+    expect(seen).toEqual(progress);
+  });
+
   it('stops at its signal, and a second call deletes the rest', async () => {
     await using map = await filled();
     const stop = new AbortController();

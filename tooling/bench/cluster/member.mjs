@@ -28,6 +28,11 @@ let node;
 /** @type {import('./map.mjs').MapClient | undefined} */
 let map;
 
+function requiredMap() {
+  if (map === undefined) throw new Error('the member has no map');
+  return map;
+}
+
 const methods = {
   ...instruments,
   /** @param {import('../../processes/cluster.mjs').MemberPlan & Stack} plan */
@@ -70,17 +75,16 @@ const methods = {
     return isUndisturbed() ? window : null;
   },
   /** @param {Parameters<typeof fillMap>[1]} range */
-  fill(range) {
-    if (map === undefined) throw new Error('the member has no map');
-    return fillMap(map, range);
-  },
+  fill: (range) => fillMap(requiredMap(), range),
+  setKey: () => requiredMap().set('key', 'value'),
+  getKey: () => requiredMap().get('key'),
   /** After a garbage collection, if the process has `--expose-gc`. */
   memory() {
     globalThis.gc?.();
     const { rss, heapUsed, external } = process.memoryUsage();
     return { residentBytes: rss, liveBytes: heapUsed + external };
   },
-  firstWrite: () => firstWrite(node),
+  firstWrite: () => firstWrite(() => node.apply(Buffer.alloc(256, 7))),
   /** @param {number} durationMs */
   longestGap: (durationMs) => longestGap(node, durationMs),
   transferLeadership: () => node.transferLeadership(),

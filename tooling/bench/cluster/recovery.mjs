@@ -8,12 +8,12 @@ const everyMs = 5;
 /**
  * Starts an independent write every few milliseconds, and resolves when the first is acknowledged. Writes sent to a
  * dead leader may take longer to fail.
- * @param {CounterNode} node
+ * @param {() => Promise<unknown>} write
  */
-export async function firstWrite(node) {
+export async function firstWrite(write) {
   let isAcknowledged = false;
   while (!isAcknowledged) {
-    node.apply(command).then(
+    write().then(
       () => {
         isAcknowledged = true;
       },

@@ -25,10 +25,7 @@ export async function etcdVersion() {
  */
 export async function startEtcd(folder, client, settings = 'defaults') {
   const services = await startEtcdMembers(folder, settings);
-  const leaderUrl = await until('the election of a leader of etcd', async () => {
-    const leads = await Promise.all(services.map(({ url }) => isLeader(url)));
-    return services[leads.indexOf(true)]?.url;
-  });
+  const { url: leaderUrl } = await etcdLeader(services);
   services.sort((a, b) => Number(b.url === leaderUrl) - Number(a.url === leaderUrl));
   const clients = await startEtcdClients(client, leaderUrl);
   return {
@@ -63,6 +60,14 @@ export async function startEtcdMembers(folder, settings = 'defaults') {
       }),
     ),
   );
+}
+
+/** @param {Awaited<ReturnType<typeof startEtcdMembers>>} services */
+export function etcdLeader(services) {
+  return until('the election of a leader of etcd', async () => {
+    const leads = await Promise.all(services.map(({ url }) => isLeader(url)));
+    return services[leads.indexOf(true)];
+  });
 }
 
 /** @param {string} url */

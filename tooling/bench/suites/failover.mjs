@@ -1,33 +1,67 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { firstWrite } from '../cluster/recovery.mjs';
 import { distributionOf, distributionTable } from '../lib/distribution.mjs';
 import { counterStack, settled, startCluster } from '../subjects/cluster.mjs';
+import { etcdLeader, startEtcdMembers } from '../subjects/etcd.mjs';
 
 /** For the list of suites and the report. */
-export const about = "How long writes pause when the leader's process is killed, and during a leadership transfer.";
+export const about =
+  "How long writes pause when the leader's process is killed, beside etcd, and during a leadership transfer.";
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
-export async function run({ folder, checkouts, quick, log }) {
-  const times = quick ? 1 : 30;
-  const root = checkouts[0]?.root ?? '';
-  const cluster = await startCluster({ ...counterStack, root, folder });
-  try {
-    log(`${times} transfers`);
-    const transfers = await transfer(cluster, times);
-    log(`${times} kills`);
-    const kills = distributionOf(await repeat(times, () => killLeader(cluster)));
-    return {
-      data: { kills, transfers },
-      tables: [
-        distributionTable('Milliseconds from the kill of the leader to the next acknowledged write', { kills }),
-        distributionTable(
-          'Longest pause between acknowledged writes while leadership moves, in milliseconds',
-          transfers,
-        ),
-      ],
-    };
-  } finally {
-    await cluster.stop();
+export async function run({ folder, checkouts, transports, quick, rounds, log }) {
+  const times = quick ? 1 : 5 * rounds;
+  /** @type {Record<string, import('../lib/distribution.mjs').Distribution>} */
+  const kills = {};
+  /** @type {typeof kills} */
+  const transfers = {};
+  for (const transport of transports ?? ['grpc']) {
+    for (const { root, suffix } of checkouts) {
+      const name = transport + suffix;
+      log(`${name}: ${times} transfers and kills`);
+      const cluster = await startCluster({ ...counterStack, transport, root, folder });
+      try {
+        for (const [place, pauses] of Object.entries(await transfer(cluster, times)))
+          transfers[`${name}, ${place}`] = pauses;
+        kills[name] = distributionOf(await repeat(times, () => killLeader(cluster)));
+      } finally {
+        await cluster.stop();
+      }
+    }
   }
+  log(`etcd: ${times} kills`);
+  const etcd = await startEtcdMembers(folder);
+  try {
+    kills.etcd = distributionOf(await repeat(times, () => killEtcdLeader(etcd)));
+  } finally {
+    await Promise.all(etcd.map((service) => service.stop()));
+  }
+  return {
+    data: { kills, transfers },
+    tables: [
+      distributionTable('Milliseconds from the kill of the leader to the next acknowledged write', kills),
+      distributionTable('Longest pause between acknowledged writes while leadership moves, in milliseconds', transfers),
+    ],
+  };
+}
+
+/** Like `killLeader`. etcd's default election timeout is ours. @param {Parameters<typeof etcdLeader>[0]} services */
+async function killEtcdLeader(services) {
+  const leader = await etcdLeader(services);
+  const url = `${services.find((service) => service !== leader)?.url}/v3/kv/put`;
+  const body = JSON.stringify({ key: btoa('key'), value: btoa('value') });
+  const started = performance.now();
+  await leader.kill();
+  await firstWrite(async () => {
+    // Writes that went to the dead leader would otherwise keep their connections for several seconds.
+    const response = await fetch(url, { method: 'POST', body, signal: AbortSignal.timeout(250) });
+    const text = await response.text();
+    if (!response.ok) throw new Error(text);
+  });
+  const took = performance.now() - started;
+  await leader.start();
+  await sleep(1_000);
+  return took;
 }
 
 /**

@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
+import type { ChorePace } from '../util/chore-pace.js';
 import { chunkKey, chunkOffset, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from './keys.js';
 import { corruptRecord, encodeRecord, frame, unframe } from './record.js';
 
@@ -21,10 +22,11 @@ const removedAtOnce = 4 * 1024 * 1024;
 export class SnapshotStore {
   private stopped = false;
 
-  /** `turn` yields to the event loop. Offline tools omit it. */
+  /** `turn` yields to the event loop. Offline tools omit it and `pace`. */
   constructor(
     private readonly storage: Storage,
     private readonly turn: () => Promise<void> = () => Promise.resolve(),
+    readonly pace?: ChorePace,
   ) {}
 
   /** Stores a chunk. It becomes durable with the pointer record, or is removed at the next start. */
@@ -48,12 +50,14 @@ export class SnapshotStore {
     const { size, checksum, index } = snapshot.metadata;
     let offset = 0;
     let crc = 0;
+    const pause = this.pace?.begin();
     while (offset < size) {
       const data = await this.readFrom(snapshot, offset);
       crc = crc32(data, crc);
       offset += data.length;
       yield data;
       await this.turn();
+      await pause?.();
     }
     if (crc !== checksum) throw corruptRecord(this.storage, `snapshot ${index}`);
   }
@@ -66,9 +70,11 @@ export class SnapshotStore {
   /** Removes the chunks of a snapshot of about `size` bytes. */
   async remove(key: SnapshotKey, size: number): Promise<void> {
     let from = 0;
+    const pause = this.pace?.begin();
     for (; from + removedAtOnce < size; from += removedAtOnce) {
       await this.storage.batch([removal(key, from, from + removedAtOnce)]);
       await this.turn();
+      await pause?.();
       if (this.stopped) return;
     }
     await this.storage.batch([removal(key, from, Number.POSITIVE_INFINITY)]);
@@ -77,6 +83,7 @@ export class SnapshotStore {
   /** Ends a removal in progress early; the next start finishes it. */
   stop(): void {
     this.stopped = true;
+    this.pace?.hurry();
   }
 
   /** Removes the chunks of all snapshots except `kept`, which crashes left behind. */

@@ -206,6 +206,7 @@ export class Lifecycle<C, R, Q, A> {
       this.ending.reached(null);
     }
     const runtime = this.loaded;
+    runtime?.store.pace?.hurry();
     const snapshotMs = this.current === 'running' && drainMs > 0 ? await this.windDown(drainMs, releaseAfterMs) : 0;
     if (this.current !== 'running') {
       // If the node has failed, that shutdown may still be closing the storage.

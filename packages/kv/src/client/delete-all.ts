@@ -1,9 +1,11 @@
 import { type CallOptions, RaftError } from '@raft/core';
-import { maxRangeLimit } from '../checks/fields.js';
 import { keyAfter } from '../store/key-range.js';
 import type { KvKeys, KvPage } from '../types.js';
 import { applyOnce, type KvNode, query } from './node.js';
 import { isTooLarge, PartSize } from './parts.js';
+
+/** Every member applies a part without a break, so it must take only a few milliseconds. */
+const keysPerPart = 500;
 
 /** `timeoutMs` limits each request, and `signal` the whole call. */
 export interface KvDeleteAllOptions extends CallOptions {
@@ -47,7 +49,7 @@ async function* deleteParts(node: KvNode, keys: KvKeys, call: CallOptions): Asyn
   } catch (error) {
     if (!isTooLarge(error)) throw error;
   }
-  const parts = new PartSize(maxRangeLimit);
+  const parts = new PartSize(keysPerPart);
   // Each part starts where the previous one ended, so keys that others write again do not prolong the call.
   for (let [rest, isDone] = [keys, false]; !isDone; ) {
     yield await parts.fit(async (limit) => {

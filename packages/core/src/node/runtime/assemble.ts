@@ -198,6 +198,7 @@ function withState<C, R, Q, A>(
     mayLend: (index) => transport.copiesMessages === true && index <= replica.writes.durableIndex,
     onApplied: (index) => {
       replica.applied(index);
+      below.store.pace?.markBusy();
       // A snapshot would keep a state that has not passed the check yet.
       if (index > (replayGuard?.checksThrough ?? 0)) snapshots.consider(index);
       below.versionGate.poll();

@@ -6,6 +6,7 @@ import type { StoredState } from '../../disk/load.js';
 import { readRecord } from '../../disk/record.js';
 import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
+import { ChorePace } from '../../util/chore-pace.js';
 import { lastBeforeRecovery, validLastApplied } from '../apply/last-applied.js';
 import { MachineRunner } from '../apply/machine-runner.js';
 import { type RecoveredState, recoverState } from '../apply/replay.js';
@@ -37,7 +38,7 @@ export async function load<C, R, Q, A>(
 ): Promise<Loaded<C, R>> {
   const { storage, stateMachine, logCacheBytes, clock } = options;
   const durable = new DurableLog(storage, options.syncWrites);
-  const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)));
+  const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)), new ChorePace(clock));
   const kept = (await stateMachine.lastApplied?.()) ?? 0;
   const last = await lastBeforeRecovery(storage);
   const reading = {

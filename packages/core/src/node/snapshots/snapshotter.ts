@@ -15,6 +15,9 @@ import type { ContextWith } from '../shared/shared-parts.js';
  */
 const untimely: ReadonlySet<RaftErrorCode> = new Set(['RAFT_NO_LEADER', 'RAFT_STOPPED']);
 
+/** A snapshot rests only while the log has grown by less than this share of what it has written, so that it keeps up. */
+const maxLogGrowth = 0.25;
+
 /** A caller that waits for a snapshot. */
 export class SnapshotCall extends Call<SnapshotResult> {
   override timeoutError(): RaftError {
@@ -73,15 +76,22 @@ export class Snapshotter {
     this.endWait?.();
   }
 
-  private unlessAbandoned(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+  /** The same stream, read in slices. It fails when the snapshot is abandoned. */
+  private paced(stream: AsyncIterable<Uint8Array>, index: number): AsyncIterable<Uint8Array> {
     const chunks = stream[Symbol.asyncIterator]();
+    const { store, replica } = this.parts;
+    let bytes = 0;
+    const pause = store.pace?.begin(() => replica.log.sizes.bytesAfter(index) > maxLogGrowth * bytes);
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
+      await pause?.();
       try {
-        return await new Promise((resolve, reject) => {
+        const part = await new Promise<IteratorResult<Uint8Array>>((resolve, reject) => {
           this.endWait = () => reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));
           if (this.stopped) this.endWait();
           else chunks.next().then(resolve, reject);
         });
+        bytes += part.value?.length ?? 0;
+        return part;
       } finally {
         // The closure would keep the stream alive, and with it the state that the snapshot has captured.
         this.endWait = null;
@@ -137,14 +147,14 @@ export class Snapshotter {
   }
 
   /** Stores the bytes of a capture, without making them the latest snapshot. */
-  async writeChunks(key: SnapshotKey, { stream, close }: Capture): Promise<{ size: number; checksum: number }> {
+  async writeChunks(key: SnapshotKey, { stream, close, index }: Capture): Promise<{ size: number; checksum: number }> {
     const { store, options } = this.parts;
     let size = 0;
     let checksum = 0;
     try {
       // Remove the leftovers of a failed attempt.
       await store.remove(key, 0);
-      for await (const chunk of chunksOf(this.unlessAbandoned(stream), options.snapshotChunkBytes)) {
+      for await (const chunk of chunksOf(this.paced(stream, index), options.snapshotChunkBytes)) {
         if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
         await store.putChunk(key, size, chunk);
         checksum = crc32(chunk, checksum);

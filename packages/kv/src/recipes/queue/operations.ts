@@ -19,9 +19,18 @@ export function retry(editor: QueueEditor, job: Job | undefined): number | undef
   return mayRetry ? editor.makeDue(job, freshStart) : undefined;
 }
 
+/** It decides results, so it must never change. */
+const jobsPerSlice = 50;
+
+/** Jobs that fit one step are handled atomically. More need several steps anyway, and short ones let other writes through. */
+function jobsOfBulkStep(editor: QueueEditor, total: number): number {
+  const { jobs } = roomOf(editor);
+  return Math.min(jobs, total <= jobs || editor.store.level < 6 ? total : jobsPerSlice);
+}
+
 export function retryAll(editor: QueueEditor, { after = '' }: Action<'retryAll'>): KvQueueResult {
   const { dead } = editor.queue.jobs.byState;
-  const room = roomOf(editor);
+  const room = { ...roomOf(editor), jobs: jobsOfBulkStep(editor, dead.size) };
   let [count, last] = [0, after];
   const next = (): Job | undefined => dead.first(keyAfter(last))?.[1];
   for (let seen = 0, bytes = 0; next() !== undefined && seen < room.jobs && bytes < room.bytes; seen++) {
@@ -61,7 +70,7 @@ export function remove(editor: QueueEditor, id: string): boolean {
 export function removeAll(editor: QueueEditor, { state }: Action<'removeAll'>): KvQueueResult {
   const { jobs, results } = editor.queue;
   const all = state === 'completed' ? results.completed : jobs.byState[state];
-  const count = Math.min(all.size, roomOf(editor).jobs);
+  const count = jobsOfBulkStep(editor, all.size);
   for (let i = 0; i < count; i++) {
     if (state === 'completed') editor.delete(`results/${results.completed.first()![1].name}`);
     else editor.host.rules.jobs.remove(editor, jobs.byState[state].first()![1], 'removed');

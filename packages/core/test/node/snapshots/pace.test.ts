@@ -1,0 +1,95 @@
+import { expect, it } from 'vitest';
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, systemClock } from '../../../src/index.js';
+
+const parts = 40;
+const partBytes = 16 * 1024;
+
+/** A lone node whose clock, after the start, moves only by work and by rests. Each part of a snapshot takes a millisecond to make. */
+async function start() {
+  const state = {
+    now: undefined,
+    rests: [],
+    turns: 0,
+    turnsOfParts: [],
+    onPart: () => {},
+    onRest: () => node.apply('x'),
+  };
+  const stateMachine = {
+    apply() {},
+    async *snapshot() {
+      for (let i = 0; i < parts; i++) {
+        state.now++;
+        state.turnsOfParts.push(state.turns);
+        yield Buffer.alloc(partBytes);
+        await state.onPart(i);
+      }
+    },
+    restore() {},
+  };
+  const clock = {
+    ...systemClock,
+    now: () => state.now ?? systemClock.now(),
+    defer: (callback) => systemClock.defer(() => callback(state.turns++)),
+    setTimer(callback, delayMs) {
+      // Only a rest has a callback of this name.
+      if (callback.name !== 'resume') return systemClock.setTimer(callback, delayMs);
+      state.rests.push(delayMs);
+      state.now += delayMs;
+      Promise.resolve().then(state.onRest).then(callback);
+      return { cancel() {} };
+    },
+  };
+  const node = new RaftNode({
+    nodeId: 'a',
+    peers: [{ id: 'a', address: 'memory', port: 1 }],
+    storage: memoryStorage(),
+    transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
+    snapshotChunkBytes: 10 * partBytes,
+    stateMachine,
+    clock,
+  });
+  await node.start();
+  await node.barrier();
+  state.now = Math.ceil(systemClock.now());
+  await node.apply('x');
+  return { node, state, [Symbol.asyncDispose]: () => node.stop({ graceful: false }) };
+}
+
+it('a snapshot of a busy node takes a quarter of the time, and writes complete in its rests', async () => {
+  await using test = await start();
+  await test.node.snapshot();
+  expect(test.state.rests).toEqual(Array(parts / 2 - 1).fill(6));
+});
+
+it('a snapshot of an idle node does not rest, but yields after each slice', async () => {
+  await using test = await start();
+  test.state.now += 200;
+  await test.node.snapshot();
+  expect(test.state.rests).toEqual([]);
+  expect(new Set(test.state.turnsOfParts).size).toBeGreaterThanOrEqual(parts / 2);
+});
+
+it('a snapshot does not rest while the log grows nearly as fast', async () => {
+  await using test = await start();
+  test.state.onPart = () => test.node.apply('x'.repeat(partBytes / 2));
+  await test.node.snapshot();
+  expect(test.state.rests).toEqual([]);
+});
+
+it('a stop ends the rest of a snapshot, which then runs at full speed', async () => {
+  await using test = await start();
+  // This rest would end only after the stop.
+  test.state.onRest = () => test.node.stop();
+  await test.node.snapshot().catch(() => {});
+  await test.node.stop();
+  expect(test.state.rests).toHaveLength(1);
+});
+
+it('a backup of a busy node rests after each chunk, and briefly after a slow reader', async () => {
+  await using test = await start();
+  const readingMs = [5, 5, 5, 60];
+  for await (const chunk of test.node.backup()) {
+    if (chunk.length >= 10 * partBytes) test.state.now += readingMs.shift();
+  }
+  expect(test.state.rests.slice(-4)).toEqual([15, 15, 15, 50]);
+});
