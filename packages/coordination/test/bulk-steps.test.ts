@@ -10,7 +10,7 @@ it.each([
   const map = new LoneMap({ version });
   const jobs = queue(map.kv, 'q', { attempts: 1 });
   await jobs.pushMany(Array.from({ length }, (_, i) => i));
-  for (let i = 0; i < length; i++) await (await jobs.take()).fail(new Error('failed'));
+  for (let i = 0; i < length; i++) await (await jobs.take()).nack({ error: 'failed' });
   for (const run of [() => jobs.retryAll(), () => jobs.removeAll('waiting')]) {
     const before = map.index;
     expect([await run(), map.index - before]).toEqual([length, entries]);

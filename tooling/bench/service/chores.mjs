@@ -11,7 +11,7 @@ const value = 'x'.repeat(256);
 /** As many as `raft kv import` writes at once. */
 const keysPerWrite = 500;
 
-/** @type {Awaited<ReturnType<typeof import('@raft/node').joinCluster>>} */
+/** @type {import('@raft/node').JoinedCluster} */
 let cluster;
 /** @type {import('@raft/coordination').Queue<string>} */
 let jobs;
