@@ -1,5 +1,5 @@
 import { KvStateMachine } from '@raft/kv';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, until } from '../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../src/index.ts';
@@ -157,46 +157,14 @@ describe.each([
   });
 });
 
-describe('a listener for unhandledRejection', () => {
-  const event = 'unhandledRejection';
-  function withoutRunnersListeners() {
-    const listeners = process.listeners(event).filter((listener) => !listener.isRaftMonitor);
-    process.removeAllListeners(event);
-    onTestFinished(() => {
-      process.removeAllListeners(event);
-      for (const listener of listeners) process.on(event, listener);
-    });
-  }
-
-  it.each([
-    [0, 1],
-    [2_000, 0],
-  ])('that stops the process %i ms later leaves %i dead letters', async (delayMs, dead) => {
-    withoutRunnersListeners();
-    let now = performance.now();
-    using _time = vi.spyOn(performance, 'now').mockImplementation(() => now);
-    await using one = await alone({ attempts: 2, maxStalls: 1 });
-    await one.jobs.push(1);
-    process.on(event, ({ exit }) => {
-      now += delayMs;
-      void exit('stop');
-    });
-    supervised(one, (job, exit) => after(20).then(() => process.emit(event, { exit })) && untilAborted(job));
-    await after(30_000);
-    expect(await one.jobs.counts()).toMatchObject({ dead });
-  });
-
-  it('is never left by a worker as the only one, which would keep Node from exiting', async () => {
-    withoutRunnersListeners();
+it.each(['unhandledRejection', 'uncaughtException'])(
+  'a worker does not listen for %s, which Vitest reports only if its own listener is the only one',
+  async (event) => {
     await using one = await alone();
     one.jobs.work(() => process.listenerCount(event));
-    expect(await one.jobs.finished(await one.jobs.push(1))).toBe(0);
-    process.once(event, () => {});
-    expect(await one.jobs.finished(await one.jobs.push(1))).toBe(2);
-    process.emit(event);
-    expect(process.listenerCount(event)).toBe(0);
-  });
-});
+    expect(await one.jobs.finished(await one.jobs.push(1))).toBe(1);
+  },
+);
 
 it.each([1, 3])(
   'a job that stops its process without an exception backs off, at a concurrency of %i',
