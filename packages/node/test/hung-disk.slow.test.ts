@@ -1,4 +1,6 @@
-import { expect, it } from 'vitest';
+import { memoryStorage } from '@raft/core';
+import { joinCluster } from '@raft/node';
+import { expect, it, onTestFinished } from 'vitest';
 import { SlowDisk, whyNoSlowDisk } from '../../../tooling/bench/lib/slow-disk.mjs';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { newFolder, program, quiet } from './support/setting.ts';
@@ -34,3 +36,19 @@ it.skipIf(whyNoSlowDisk() !== undefined).for([
     expect(service.stdout).toMatch(reason);
   },
 );
+
+it('an aborted start rejects although its store never opens', { timeout: 120_000 }, async () => {
+  const [port] = await freePorts(1);
+  const aborting = new AbortController();
+  const opening = new Promise((_, reject) => onTestFinished(() => reject(new Error('the test has ended'))));
+  const storage = memoryStorage();
+  storage.open = () => {
+    aborting.abort();
+    return opening;
+  };
+  const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), config: quiet };
+  await expect(joinCluster({ ...options, storage, thread: false, signal: aborting.signal })).rejects.toMatchObject({
+    code: 'RAFT_TIMEOUT',
+    message: expect.stringContaining('still starting'),
+  });
+});

@@ -271,3 +271,14 @@ describe('a wrong argument', () => {
     expect(() => other.pause()).toThrow('this one has crashed. Call restart()');
   });
 });
+
+it('a backup between writes ends while time stands still', async () => {
+  const { kv, backup, advance, stop } = await createTestCluster();
+  let chunks = 0;
+  for await (const _ of backup()) {
+    await advance(10);
+    await kv.set('chunks', ++chunks);
+  }
+  expect(chunks).toBeGreaterThan(1);
+  await stop();
+});

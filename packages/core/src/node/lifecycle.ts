@@ -197,8 +197,16 @@ export class Lifecycle<C, R, Q, A> {
     });
   }
 
+  /** A start that finds the node stopped closes the storage itself, also after this has given up. */
+  private startEnded(): Promise<void> {
+    return this.unlessItHangs(this.starting!.catch(() => {})).catch((error: unknown) => {
+      this.ending.reached(RaftError.from(error));
+      throw error;
+    });
+  }
+
   private async close(drainMs: number, releaseAfterMs: number | undefined): Promise<void> {
-    await this.starting?.catch(() => {});
+    await (this.current === 'starting' ? this.startEnded() : this.starting?.catch(() => {}));
     if (this.current === 'created') {
       this.current = 'stopped';
       this.holdings.end(this.stoppedError());

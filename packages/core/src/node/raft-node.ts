@@ -140,6 +140,11 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return this.options.code;
   }
 
+  /** @internal Runs snapshots and backups at full speed from now on, because a stop will follow. */
+  hurry(): void {
+    this.lifecycle.runtime?.store.pace?.hurry();
+  }
+
   /** @internal Rejects if `CatchUpCheck` has stopped the node. */
   async confirmState(): Promise<void> {
     const left = this.deadlineOf(undefined, 2 * this.options.electionTimeoutMaxMs);

@@ -1,4 +1,5 @@
 import type { Clock } from '../contracts/clock.js';
+import { setRealTimer } from './system-clock.js';
 
 const sliceMs = 2;
 /** A write needs several event-loop iterations and a disk sync, so yielding for one iteration would not let it through. */
@@ -8,12 +9,12 @@ const maxRestMs = 50;
 /** A node counts as idle once it has applied no entry for this long. */
 const idleAfterMs = 100;
 
-/** Await this between two steps of a chore. */
-export type Pause = () => Promise<void>;
+/** Await this between two steps of a chore. Within a slice it makes no promise, because steps may be tiny. */
+export type Pause = () => Promise<void> | undefined;
 
 /**
  * Runs background work, such as a snapshot, in short slices that take a quarter of the time. An idle node only
- * yields to the event loop between slices.
+ * yields to the event loop between slices. So does a node in virtual time, where a test would wait forever for a rest to end.
  */
 export class ChorePace {
   readonly #clock: Clock;
@@ -39,24 +40,27 @@ export class ChorePace {
   /** Starts the first slice of a chore. While it `isLate`, it does not pause at all. */
   begin(isLate: () => boolean = () => false): Pause {
     let resumedAt = this.#clock.now();
-    return async () => {
-      const workedMs = this.#clock.now() - resumedAt;
-      if (workedMs < sliceMs) return;
-      if (!this.#isHurried && !isLate()) await this.#rest(Math.min(maxRestMs, restPerSlice * workedMs));
+    const beginSlice = (): undefined => {
       resumedAt = this.#clock.now();
+    };
+    return () => {
+      const workedMs = this.#clock.now() - resumedAt;
+      if (workedMs < sliceMs) return undefined;
+      if (this.#isHurried || isLate()) return beginSlice();
+      return this.#rest(Math.min(maxRestMs, restPerSlice * workedMs)).then(beginSlice);
     };
   }
 
   #rest(restMs: number): Promise<void> {
-    if (this.#clock.now() >= this.#busyUntil) return new Promise((resolve) => this.#clock.defer(resolve));
     return new Promise((resolve) => {
       const resume = (): void => {
-        timer.cancel();
+        timer?.cancel();
         this.#resting.delete(resume);
         resolve();
       };
-      const timer = this.#clock.setTimer(resume, restMs);
-      this.#resting.add(resume);
+      const timer = this.#clock.now() < this.#busyUntil ? setRealTimer(this.#clock, resume, restMs) : undefined;
+      if (timer === undefined) this.#clock.defer(resolve);
+      else this.#resting.add(resume);
     });
   }
 }

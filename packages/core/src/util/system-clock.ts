@@ -97,4 +97,16 @@ export const systemClock: Clock = Object.freeze({
   defer,
 });
 
+/**
+ * Sets a timer that fires even if fake timers are turned on meanwhile. Sets none if `clock` is not the system's or follows
+ * fake timers, because such a time may stand still.
+ */
+export function setRealTimer(clock: Clock, callback: () => void, delayMs: number): Timer | undefined {
+  if (clock.setTimer !== setTimer) return undefined;
+  const { isFake, clear } = currentSource();
+  if (isFake) return undefined;
+  const timer = setTimeout(callback, Math.ceil(delayMs));
+  return { cancel: () => clear(timer) };
+}
+
 export const systemRandom: Random = Math.random;

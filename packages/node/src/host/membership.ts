@@ -114,6 +114,8 @@ export class Membership {
 
   async #stop(options: StopOptions): Promise<void> {
     const { timeoutMs, releaseAfterMs } = options;
+    // The client waits for its calls before the member stops, and one of them may be a snapshot or a backup.
+    this.#thread?.send({ type: 'hurry' });
     try {
       await this.client.close({
         ...(timeoutMs !== undefined && { timeoutMs }),

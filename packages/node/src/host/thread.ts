@@ -8,6 +8,7 @@ import type { MemberParts } from '../member/start.js';
 import { deliver } from '../service/telemetry.js';
 import { newLeaseSlots } from '../thread/lease-slots.js';
 import {
+  maxStalledSeconds,
   received,
   setTime,
   sharedNow,
@@ -17,9 +18,6 @@ import {
   type ToThread,
 } from '../thread/protocol.js';
 import { startWorker } from './worker.js';
-
-/** As long as the engine waits for its store to close. */
-const maxSilentSeconds = 30;
 
 interface Events {
   stopping: [];
@@ -107,7 +105,7 @@ export class Thread extends EventEmitter<Events> {
       seconds = 0;
     });
     const timer = setInterval(() => {
-      if (++seconds < maxSilentSeconds) return;
+      if (++seconds < maxStalledSeconds) return;
       const what = `the thread of joinCluster was asked to stop, and has not responded for ${seconds} s`;
       this.#abandon(new TimeoutError(`${what}. Check for a stalled disk, and terminate the process`));
     }, 1_000);

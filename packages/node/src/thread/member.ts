@@ -1,6 +1,7 @@
+import { clearTimeout, setTimeout } from 'node:timers';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { type ConfiguredNode, createStorage, loadConfig } from '@raft/config';
-import type { LoggerLike, StopOptions } from '@raft/core';
+import { type LoggerLike, type StopOptions, TimeoutError } from '@raft/core';
 import type { MachineCode } from '@raft/core/internal';
 import { type Profile, profileOf } from '../directory/profile.js';
 import { headStartMs, type OwnMember } from '../local/dial.js';
@@ -14,7 +15,7 @@ import { checkHost } from './host-check.js';
 import { LocalServer } from './local-server.js';
 import { hostLogger, standardError } from './logging.js';
 import { preload } from './preload.js';
-import { type MemberPlan, sendable, type ThreadData, type ToHost } from './protocol.js';
+import { type MemberPlan, maxStalledSeconds, sendable, type ThreadData, type ToHost } from './protocol.js';
 import { SharedCode } from './shared-code.js';
 import { forwardSpans } from './spans.js';
 
@@ -87,15 +88,30 @@ export class Member implements OwnMember {
       });
   }
 
+  hurry(): void {
+    this.#node?.hurry();
+  }
+
   async stop(options: StopOptions): Promise<void> {
     this.#stopping.abort();
-    await this.#contending;
+    await this.#startEnded();
     await this.#yielding;
     await this.#preloaded;
     const node = this.#node;
     if (node?.state === 'running' && options.graceful !== false) await this.#server?.findSuccessor();
     this.#server?.close(node?.state === 'running');
     await node?.stop(options);
+  }
+
+  /** A start cannot be interrupted while it waits for the disk. The host then goes on without waiting for this thread. */
+  async #startEnded(): Promise<void> {
+    const timer = setTimeout(() => {
+      const what = `the member was asked to stop, and is still starting after ${maxStalledSeconds} s`;
+      const error = new TimeoutError(`${what}. Check for a stalled disk, and terminate the process`);
+      this.#tell({ type: 'hung', error: sendable(error) });
+    }, 1_000 * maxStalledSeconds);
+    await this.#contending;
+    clearTimeout(timer);
   }
 
   async #run(): Promise<void> {

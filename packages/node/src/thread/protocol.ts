@@ -54,6 +54,7 @@ export type ToThread =
     }
   | { readonly type: 'scan' }
   | { readonly type: 'forget'; readonly id: string }
+  | { readonly type: 'hurry' }
   | { readonly type: 'stop'; readonly options: StopOptions };
 
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error';
@@ -124,3 +125,6 @@ export function setTime(cell: SharedTime, time: number): void {
 export function timeOf(cell: SharedTime): number {
   return Number(Atomics.load(cell, 0));
 }
+
+/** How long a stop waits for a stalled thread or start: as long as the engine waits for its store to close. */
+export const maxStalledSeconds = 30;

@@ -53,6 +53,8 @@ export async function serveHost(
         return leases.scanSoon();
       case 'forget':
         return leases.forget(message.id);
+      case 'hurry':
+        return member?.hurry();
       case 'stop':
         return void stop(message.options);
     }

@@ -83,7 +83,8 @@ export class Snapshotter {
     let bytes = 0;
     const pause = store.pace?.begin(() => replica.log.sizes.bytesAfter(index) > maxLogGrowth * bytes);
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
-      await pause?.();
+      const resting = pause?.();
+      if (resting !== undefined) await resting;
       try {
         const part = await new Promise<IteratorResult<Uint8Array>>((resolve, reject) => {
           this.endWait = () => reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));

@@ -1,5 +1,10 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, systemClock } from '../../../src/index.js';
+
+vi.mock('../../../src/util/system-clock.js', async (original) => ({
+  ...(await original()),
+  setRealTimer: (clock, callback, delayMs) => clock.rest(callback, delayMs),
+}));
 
 const parts = 40;
 const partBytes = 16 * 1024;
@@ -30,12 +35,10 @@ async function start() {
     ...systemClock,
     now: () => state.now ?? systemClock.now(),
     defer: (callback) => systemClock.defer(() => callback(state.turns++)),
-    setTimer(callback, delayMs) {
-      // Only a rest has a callback of this name.
-      if (callback.name !== 'resume') return systemClock.setTimer(callback, delayMs);
+    rest(callback, delayMs) {
       state.rests.push(delayMs);
       state.now += delayMs;
-      Promise.resolve().then(state.onRest).then(callback);
+      void Promise.resolve().then(state.onRest).then(callback);
       return { cancel() {} };
     },
   };
