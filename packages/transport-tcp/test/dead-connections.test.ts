@@ -35,8 +35,25 @@ async function bench() {
     return raw;
   };
   const losses = () => node.reachability.filter(({ reachable }) => !reachable);
-  return { clock, node, logger, send, next, connect, losses };
+  return { clock, node, logger, listener, send, next, connect, losses };
 }
+
+it('a peer that restarts is a warning only when it has not listened for ten seconds', async () => {
+  const { clock, node, logger, listener, send, connect } = await bench();
+  const hasRefusal = (level) => () => {
+    clock.advance(250);
+    send(messageIn.control);
+    return logger.at(level).some((line) => line.includes('ECONNREFUSED'));
+  };
+  (await connect('control')).socket.end();
+  await node.losesContact('raw');
+  await listener.close();
+  await expect.poll(hasRefusal('debug'), { timeout: 30_000 }).toBe(true);
+  expect(logger.at('info').join()).toContain('the peer closed the connection');
+  expect(logger.at('warn')).toEqual([]);
+  clock.advance(10_000);
+  await expect.poll(hasRefusal('warn'), { timeout: 30_000 }).toBe(true);
+});
 
 describe('when the control connection was lost and a new one is up', () => {
   it('the connections of the other lanes are replaced without waiting for a pong', async () => {

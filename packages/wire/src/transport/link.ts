@@ -44,8 +44,9 @@ const loggedFlaps = 3;
 const startGraceMs = 10_000;
 
 /** Nodes never start at the same moment, so a peer that is not listening yet causes no warning at first. */
-function isStillStarting(reason: string, waitedMs: number): boolean {
-  return waitedMs < startGraceMs && /ECONNREFUSED|ENOTFOUND/.test(reason);
+function isStillStarting(reason: RaftError, waitedMs: number): boolean {
+  const code = (reason.cause as NodeJS.ErrnoException | undefined)?.code;
+  return waitedMs < startGraceMs && (code === 'ECONNREFUSED' || code === 'ENOTFOUND');
 }
 
 /** The link to one peer for one purpose. Connects on demand and reconnects after a loss. */
@@ -360,11 +361,8 @@ export class Link {
     // A peer that restarts closes its connections once, and is then not listening for a while.
     const waitedMs = this.now() - this.firstFailedAt;
     const hasLeft =
-      this.connections > 0 &&
-      waitedMs < startGraceMs &&
-      this.flaps <= 1 &&
-      reason.message.endsWith('the peer closed the connection');
-    if (hasLeft || isStillStarting(reason.message, waitedMs)) {
+      this.connections > 0 && waitedMs < startGraceMs && this.flaps <= 1 && reason.details.mayBeRestart === true;
+    if (hasLeft || isStillStarting(reason, waitedMs)) {
       this.log(this.failures === 1 ? 'info' : 'debug', reason.message);
       return;
     }

@@ -1,4 +1,4 @@
-import { type PeerAddress, RaftError, type RaftErrorCode, type Timer } from '@raft/core';
+import { type PeerAddress, RaftError, type RaftErrorCode, type RaftErrorOptions, type Timer } from '@raft/core';
 import { decodeHandshakeReply, encodeHandshake } from '../handshake/codec.js';
 import type { Handshake, HandshakeReply } from '../handshake/handshake.js';
 import { isProof, proofOf, spellingsOf } from '../handshake/proof.js';
@@ -125,7 +125,8 @@ export class Outbound implements DialEvents {
   }
 
   onClosed(cause: Error | undefined): void {
-    this.fail('RAFT_CONNECTION_FAILED', cause?.message ?? this.hangUp(), cause);
+    if (cause === undefined) this.onHangUp();
+    else this.fail('RAFT_CONNECTION_FAILED', cause.message, { cause });
   }
 
   private read({ kind, payload }: Frame): void {
@@ -239,14 +240,15 @@ export class Outbound implements DialEvents {
   }
 
   /** A peer that rejects the certificate sends no reason: the connection just closes. */
-  private hangUp(): string {
+  private onHangUp(): void {
     const isRefused = this.agreement === undefined && this.environment.settings.tls !== undefined;
-    return `the peer closed the connection${isRefused ? '; check its log for a rejected certificate' : ''}`;
+    const what = `the peer closed the connection${isRefused ? '; check its log for a rejected certificate' : ''}`;
+    this.fail('RAFT_CONNECTION_FAILED', what, { details: { mayBeRestart: !isRefused } });
   }
 
-  private fail(code: RaftErrorCode, what: string, cause?: Error): void {
+  private fail(code: RaftErrorCode, what: string, options?: RaftErrorOptions): void {
     const { id, address, port } = this.peer;
-    this.down(new RaftError(code, `${id} at ${hostAndPort(address, port)}: ${what}`, { cause }));
+    this.down(new RaftError(code, `${id} at ${hostAndPort(address, port)}: ${what}`, options));
   }
 
   private down(reason: RaftError): void {
