@@ -25,7 +25,7 @@ export class Process {
     const txn = this.kv.txn.bind(this.kv);
     /** @param {import('@raft/kv').KvTxn} given @param {import('@raft/core').ApplyOptions} [options] */
     const named = (given, options) => {
-      const then = (given.then ?? []).map((step) => withProcessName(step, host.id));
+      const then = (given.then ?? []).map((step) => withProcessName(withoutStack(step), host.id));
       return txn({ ...given, then }, options);
     };
     Object.assign(this.kv, { txn: named });
@@ -51,6 +51,14 @@ function withProcessName(step, name) {
   if ('worker' in step) return { ...step, worker: name };
   const isRegistration = step.type === 'set' && /^_coordination\/queue\/[^/]+\/workers\//.test(step.key);
   return isRegistration ? { ...step, value: { ...Object(step.value), process: name } } : step;
+}
+
+/**
+ * A job's error is stored with its stack, which depends on the checkout's path, the version of Node and `Error.stackTraceLimit`.
+ * @param {import('@raft/kv').KvOperation} step
+ */
+function withoutStack(step) {
+  return 'error' in step && typeof step.error === 'string' ? { ...step, error: step.error.replace(/\n.*/s, '') } : step;
 }
 
 /** Errors of the cluster are expected under faults; any other is a bug. @param {unknown} error */

@@ -7,8 +7,9 @@ const simulator = ['packages/testing/dist/simulator/cli.js', '--application', 't
 // CI runs its seeds on the newer Node, and a failure must replay wherever it is examined.
 it('a seed of the map gives the same trace in another process, and on another version of Node', async () => {
   const [first, second] = await Promise.all(
-    [process.execPath, process.env.RAFT_NEWER_NODE ?? process.execPath].map(async (node) => {
-      const args = [...simulator, '--seed', '500004', '--safety', '30000', '--trace'];
+    [process.execPath, process.env.RAFT_NEWER_NODE ?? process.execPath].map(async (node, i) => {
+      // A run of many seeds collects no stacks, and a replay does. In this seed, a job fails with an error that has one.
+      const args = [`--stack-trace-limit=${10 * i}`, ...simulator, '--seed', '500003', '--safety', '30000', '--trace'];
       return (await outputOf(node, args, { cwd: root })).split('\n');
     }),
   );
