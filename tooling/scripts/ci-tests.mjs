@@ -5,6 +5,9 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runInherited } from '../processes/command.mjs';
+import { onNewerNode } from './lib/newer-node.mjs';
+import { vitest } from './lib/targets.mjs';
+import { testFiles } from './lib/test-files.mjs';
 import { readReport, reportFileOf, totalsOf, withRerun } from './lib/test-totals.mjs';
 
 const [set] = process.argv.slice(2);
@@ -12,23 +15,42 @@ if (set !== 'quick' && set !== 'slow') throw new Error('usage: node tooling/scri
 /** More failed files than this are not the fault of a busy machine. */
 const maxReruns = 12;
 
-let report = await (set === 'quick' ? run('test', []) : run('test:all', ['.slow.test.ts']));
+const slowFiles = testFiles.filter((file) => file.endsWith('.slow.test.ts'));
+let report = await (set === 'quick' ? run(npmRun('test', [])) : runSlow(slowFiles, []));
 // The first report stays in place during the rerun, in case that is killed.
 writeFileSync(reportFileOf(set), JSON.stringify(report));
 const failed = new Set(report.tests.filter(({ status }) => status === 'failed').map(({ file }) => file));
 if (set === 'slow' && failed.size > 0 && failed.size <= maxReruns) {
-  report = withRerun(report, await run('test:all', [...failed, '--maxWorkers=1']));
+  report = withRerun(report, await runSlow([...failed], ['--maxWorkers=1']));
   writeFileSync(reportFileOf(set), JSON.stringify(report));
 }
 process.exitCode = totalsOf(report).failed === 0 ? 0 : 1;
 
-/** @param {string} script @param {string[]} selection */
-async function run(script, selection) {
+/** Runs each file on its version of Node. @param {string[]} files @param {string[]} flags */
+async function runSlow(files, flags) {
+  const node = process.env.RAFT_NEWER_NODE ?? process.execPath;
+  const newer = files.filter((file) => onNewerNode.some((start) => file.startsWith(start)));
+  const others = files.filter((file) => !newer.includes(file));
+  const reports = others.length === 0 ? [] : [await run(npmRun('test:all', [...others, ...flags]))];
+  if (newer.length > 0) {
+    // Not through `npm run`, which has built the workspace by now, and would install the drivers again for this Node.
+    reports.push(await run({ ...vitest('all', [...newer, ...flags]), file: node }));
+  }
+  return { tests: reports.flatMap(({ tests }) => tests), errors: reports.flatMap(({ errors }) => errors) };
+}
+
+/** @param {string} script @param {string[]} args */
+function npmRun(script, args) {
+  return { file: 'npm', args: ['run', script, '--silent', '--', ...args] };
+}
+
+/** @param {import('../processes/command.mjs').Command} command */
+async function run(command) {
   const file = reportFileOf('running');
   rmSync(file, { force: true });
   const reporter = fileURLToPath(new URL('./lib/test-reporter.mjs', import.meta.url));
-  const args = ['run', script, '--silent', '--', ...selection, '--reporter=default', `--reporter=${reporter}`];
-  const code = await runInherited({ file: 'npm', args, env: { RAFT_TEST_REPORT: file } });
+  const args = [...command.args, '--reporter=default', `--reporter=${reporter}`];
+  const code = await runInherited({ ...command, args, env: { ...command.env, RAFT_TEST_REPORT: file } });
   const result = readReport(file);
   if (code !== 0 && totalsOf(result).failed === 0) result.errors.push(`the test run exited with code ${code}`);
   return result;
