@@ -50,6 +50,26 @@ describe('a slow report on busy accounts', () => {
   });
 });
 
+it('calls that keep losing to another process do not all compete at once', async () => {
+  await using cluster = await createTestCluster();
+  const { kv } = cluster;
+  const other = cluster.addProcess().kv;
+  let runs = 0;
+  const outrun = async () => {
+    runs++;
+    await add(other, 'a');
+    await wait(kv, 250);
+    return 0;
+  };
+  times(20, () => kv.update('a', outrun).catch(() => {}));
+  await cluster.advance(15_000);
+  runs = 0;
+  await cluster.advance(5_000);
+  // One contender runs 20 times in that time.
+  expect(runs).toBeGreaterThanOrEqual(20);
+  expect(runs).toBeLessThan(60);
+});
+
 it.each([0, 80])('a key keeps committing at four times its capacity, if runs vary by %i ms', async (spreadMs) => {
   await using cluster = await createTestCluster();
   const { kv } = cluster;

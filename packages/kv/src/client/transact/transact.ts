@@ -43,6 +43,7 @@ export class Transact<V, R> {
   #snapshot: Snapshot | undefined;
   #turn: Turn | undefined;
   #turnTimer: Timer | undefined;
+  #turnEndsAt = 0;
   #joinedAt = 0;
 
   constructor(host: TransactHost, committer: Committer<R>, options: KvTransactOptions = {}) {
@@ -131,6 +132,11 @@ export class Transact<V, R> {
       // If it loses even so, its wait counts as part of its turn. Otherwise the turns of many such readers would add up.
       if (updated.length === 0 && now - this.#joinedAt >= turnMs) this.#turn.end();
       await this.#pause(this.#contention.lost(hot ?? read[0] ?? '', ++this.#lostCommits, now - sentAt));
+      // Calls that have outlasted their turn share a second line. Otherwise more and more of them would compete at once.
+      if (hot !== undefined && clock.now() >= this.#turnEndsAt) {
+        this.#endTurn();
+        await this.#takeTurn(guarded.map((key) => `\0${key}`));
+      }
     }
     return false;
   }
@@ -140,6 +146,7 @@ export class Transact<V, R> {
     this.#turn = turn;
     this.#joinedAt = this.#host.clock.now();
     await this.#inTime(() => turn.ready);
+    this.#turnEndsAt = this.#host.clock.now() + turnMs;
     this.#turnTimer = (this.#root.testTimers ?? this.#host.clock).setTimer(turn.end, turnMs);
     return turn;
   }
