@@ -1050,7 +1050,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.5.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1078,7 +1078,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.5.0
         version: link:../wire
     devDependencies:
       '@raft/core':
