@@ -63,9 +63,9 @@ const methods = {
   backup: async () =>
     pipeline(await cluster.backup(long), new Writable({ write: (_chunk, _encoding, done) => done() })),
   deleteAll: () => cluster.kv.deleteAll({ prefix: 'k/' }, long),
-  /** Writes keys that expire together, and resolves at that time. @param {number} keys */
-  async fillExpiring(keys) {
-    const endsAt = Date.now() + 500 + Math.ceil(keys / 10);
+  /** Writes keys that expire together, and resolves at that time. @param {number} keys @param {number} afterMs */
+  async fillExpiring(keys, afterMs) {
+    const endsAt = Date.now() + Math.ceil(afterMs);
     await fill(keys, () => ({ ttlMs: Math.max(1, endsAt - Date.now()) }));
     await sleep(Math.max(0, endsAt - Date.now()));
   },

@@ -13,7 +13,7 @@ export function run(context) {
   return compareFresh(context, points, [
     (folder) => startEtcd(folder, 'the Go client'),
     (folder) => startHashicorp(folder, 'tuned'),
-    ...serviceStarts(context, ['joinCluster', 'startNode'], 'own'),
+    ...serviceStarts(context, ['joinCluster'], 'own'),
     ...serviceStarts(context, ['joinCluster'], '@raft/client'),
   ]);
 }

@@ -50,16 +50,19 @@ async function measureChores({ folder, windowMs, quick, log }, root, keys) {
 
   try {
     await leader.call('write', quick ? 10 : 1_500);
+    const calm = await measure('nothing', () => sleep(windowMs));
+    const imported = await measure('an import', () => leader.call('fill', keys));
     return [
-      await measure('nothing', () => sleep(windowMs)),
-      await measure('an import', () => leader.call('fill', keys)),
+      calm,
+      imported,
       await measure('a snapshot on all members', snapshot, snapshot),
       await measure('a backup', () => leader.call('backup')),
       await measure('deleteAll', () => leader.call('deleteAll')),
       await measure(
         `the expiry of ${expiring} keys`,
         () => leader.call('expiry'),
-        () => leader.call('fillExpiring', expiring),
+        // All keys must be written before they expire. The time of the larger import is enough on any machine.
+        () => leader.call('fillExpiring', expiring, imported.seconds * 1_000),
       ),
       await measure(
         `retryAll of ${jobs} jobs`,
