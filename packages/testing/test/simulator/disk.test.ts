@@ -38,6 +38,16 @@ describe('cached session results', () => {
       expect(disk.hasLostAnswers).toBe(application !== null);
     }
   });
+
+  it.each([null, {}])('follow the same rule if the snapshot is corrupted while the node runs: %o', (application) => {
+    const [entries, chunk] = [block(1, 5), { type: 'set', key: 'd', value: Buffer.from('chunk') }];
+    const { disk } = diskWith(entries, chunk);
+    disk.application = application;
+    disk.rot(entries.key, new Rng(1, 'damage'));
+    expect(disk.hasLostAnswers).toBe(false);
+    disk.rot(chunk.key, new Rng(1, 'damage'));
+    expect(disk.hasLostAnswers).toBe(application !== null);
+  });
 });
 
 function diskWith(...ops: DiskOp[]): { disk: Disk; complaints: string[] } {

@@ -95,8 +95,7 @@ export class Disk {
       this.durable.apply({ type: 'set', key, value });
     }
     this.durableLog.lose(key);
-    // With a persistent state machine, only the snapshot holds the session results from before it.
-    if (key[0] === 'o' || (this.application !== null && 'sd'.includes(key[0]!))) this.hasLostAnswers = true;
+    this.noteLoss(key);
     this.live = this.durable.copy();
     this.liveLog = this.durableLog.copy();
     return `a record ${draw < 0.25 ? 'lost' : draw < 0.5 ? 'zeroed' : 'flipped'}: ${nameOf(key)}`;
@@ -117,7 +116,13 @@ export class Disk {
     value[rng.int(0, value.length - 1)]! ^= 1 << rng.int(0, 7);
     for (const image of [live, durable]) image.apply({ type: 'set', key, value });
     for (const log of [this.liveLog, this.durableLog]) log.lose(key);
+    this.noteLoss(key);
     return { key, value, name: nameOf(key) };
+  }
+
+  private noteLoss(key: string): void {
+    // With a persistent state machine, only the snapshot holds the session results from before it.
+    if (key[0] === 'o' || (this.application !== null && 'sd'.includes(key[0]!))) this.hasLostAnswers = true;
   }
 
   /** Copies the durable state, to be restored later as an old copy. */
