@@ -105,7 +105,7 @@ export class DiskReserve {
     const isUsable = (id: string): boolean => !low.includes(id) && statusOf(replica, id, now) === 'active';
     const hasQuorum = quorumLack(replica.configuration, isUsable) === null;
     this.blocking = hasQuorum ? [] : low.filter((id) => replica.isVoter(id));
-    replica.pauseReplication(new Set(low.filter((id) => !this.blocking.includes(id) && !this.mayCatchUp(id))));
+    replica.pauseReplication(new Set(low.filter((id) => !this.blocking.includes(id))));
     if (!this.isLow || replica.leadership === null || now < this.transferAt) return;
     if (quorumLack(replica.configuration, (id) => id !== replica.id && isUsable(id)) !== null) return;
     this.transferAt = now + 2 * options.electionTimeoutMaxMs;
@@ -115,18 +115,6 @@ export class DiskReserve {
   async stop(): Promise<void> {
     this.stopped = true;
     await this.reclaiming;
-  }
-
-  /**
-   * A leader that is low itself accepts no commands, so a follower that catches up stays current and can serve reads. But
-   * a long backlog could fill that follower's disk.
-   */
-  private mayCatchUp(id: string): boolean {
-    const { log, leadership } = this.parts.replica;
-    const progress = leadership?.progress.get(id);
-    if (!this.isLow || progress === undefined) return false;
-    const snapshotBytes = progress.next <= log.start.index ? (log.snapshot?.size ?? 0) : 0;
-    return snapshotBytes + log.sizes.bytesAfter(progress.next - 1) < this.reserve / 8;
   }
 
   private get reserve(): number {

@@ -59,47 +59,25 @@ describe('below the free-space reserve', () => {
     expect((await cluster.node('a').read('total')).value).toBe(5);
   });
 
-  describe.each([
-    ['entries', async () => {}],
-    ['a snapshot', (leader) => leader.snapshot()],
-  ])('when the leader and a follower that lacks %s are low', (_, compact) => {
-    async function afterMissing(commands) {
-      const cluster = await withDisks(['a', 'b', 'c'], 1024 * MiB, { diskReserveBytes: 4 * MiB, trailingLogs: 0 });
-      cluster.taken.b = 1023 * MiB;
-      await after(1_500);
-      await cluster.node('a').applyMany(commands);
-      // The state is as large as the commands.
-      cluster.machine('a').snapshot = async function* () {
-        yield Buffer.from(String(this.total).padStart(JSON.stringify(commands).length));
-      };
-      await compact(cluster.node('a'));
-      cluster.taken.a = 1024 * MiB;
-      await after(1_500);
-      return cluster;
-    }
-
-    it('all members serve reads', async () => {
-      await using cluster = await afterMissing([{ add: 1 }]);
-      for (const id of ['a', 'b', 'c']) {
-        await expect(cluster.node(id).apply({ add: 1 })).rejects.toMatchObject(noRoom);
-        expect((await cluster.node(id).read('total')).value).toBe(1);
-      }
-    });
-
-    it('a long backlog does not fill its disk', async () => {
-      await using cluster = await afterMissing(Array(20).fill(large));
-      expect(await usedBytes(cluster.storages.get('b'))).toBeLessThan(50 * KiB);
-    });
-  });
-
-  it('a former leader serves reads when its successor is low too', async () => {
+  it('a follower takes no entries while the leader is low too, and the others serve reads', async () => {
     await using cluster = await withDisks(['a', 'b', 'c'], 1024 * MiB);
-    cluster.taken.a = 1000 * MiB;
-    await after(1_500);
-    await cluster.node('b').apply({ add: 1 });
     cluster.taken.b = 1000 * MiB;
+    for (let total = 1; total <= 3; total++) {
+      cluster.taken.a = 0;
+      await after(1_500);
+      await cluster.node('a').apply(large);
+      cluster.taken.a = 1000 * MiB;
+      await after(1_500);
+      for (const id of ['a', 'c']) expect((await cluster.node(id).read('total')).value).toBe(total);
+    }
+    await cluster.node('b').stop();
+    await cluster.start('b');
     await after(1_500);
-    expect((await cluster.node('a').read('total')).value).toBe(1);
+    expect(await usedBytes(cluster.storages.get('b'))).toBeLessThan(50 * KiB);
+    await expect(cluster.node('b').read('total')).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
+    cluster.taken.b = 0;
+    await after(1_500);
+    expect((await cluster.node('b').read('total')).value).toBe(3);
   });
 
   it('a log that has used the disk up is compacted, and the disk never fills', async () => {
