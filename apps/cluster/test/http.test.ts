@@ -128,7 +128,10 @@ describe('the HTTP API', () => {
 
   test('lists a prefix page by page', async () => {
     const rows = Array.from({ length: 25 }, (_, i) => ({ key: `list/${String(i).padStart(2, '0')}`, value: i }));
-    const written = await ask('/kv', { method: 'POST', body: JSON.stringify(rows) });
+    const written = await ask('/kv', {
+      method: 'POST',
+      body: JSON.stringify(rows.map((row) => ({ ...row, etag: 'a1', version: 0 }))),
+    });
     expect(written).toMatchObject({ status: 200, body: { written: 25, index: expect.any(Number) } });
     const first = await ask('/kv?prefix=list/&limit=20');
     expect(first.body).toMatchObject({ next: 'list/19' });

@@ -11,21 +11,21 @@ const expiries = { expiration: { type: 'EX', value: 60 }, expireIn: 1, EXAT: 1, 
 const selections = { match: 'a*', filter: () => true, gte: 'a', range_end: 'b', startsWith: 'a' };
 const attempts = { retryLimit: 0, retries: 0, maxAttempts: 1, retry: false, maxStalledCount: 0 };
 const ofJob = { ...conditions, ...expiries, ...attempts, deduplication: { id: 'a' }, singletonKey: 'a', startAfter: 9 };
-const someJobs = { group: 'a', filter: () => true };
+const someJobs = { filter: () => true };
 
 it.each([
-  [(kv, o) => kv.set('k', 1, o), { ...expectations, ...expiries, condition: 'NX', KEEPTTL: true, revision: 1 }],
+  [(kv, o) => kv.set('k', 1, o), { ...expectations, ...expiries, condition: 'NX', KEEPTTL: true }],
   [(kv, o) => kv.setMany([{ key: 'k', value: 1 }], o), { ...expectations, ...expiries }],
-  [(kv, o) => kv.setMany([{ key: 'k', value: 1, ...o }]), { ...expectations, ...expiries, expect: { version: 0 } }],
+  [(kv, o) => kv.setMany([{ key: 'k', value: 1, ...o }]), { if: [guard], expect: { version: 0 }, ttlMs: 1, ttl: 1 }],
   [(kv, o) => kv.cas('k', { version: 0 }, 1, o), { ...conditions, ...expiries }],
-  [(kv, o) => kv.delete('k', o), { ...expectations, value: 0, revision: 1 }],
+  [(kv, o) => kv.delete('k', o), { ...expectations, value: 0 }],
   [(kv, o) => kv.deleteRange({ prefix: 'k' }, o), { ...conditions, ...selections, prefix: 'k/1', limit: 1 }],
   [(kv, o) => kv.txn({ then: [] }, o), expectations],
   [(kv, o) => kv.update('k', () => 1, o), { ...expectations, ...expiries }],
   [(kv, o) => kv.transact((tx) => tx.set('k', 1, o)), { ...expectations, ...expiries }],
   [(kv, o) => kv.transact((tx) => tx.range(o)), selections],
   [(kv, o) => kv.scan(o), { ...selections, key: 'a', cursor: 'a' }],
-  [(kv, o) => kv.range({}, o), { ...selections, prefix: 'a', limit: 1, reverse: true }],
+  [(kv, o) => kv.range({}, o), { ...selections, prefix: 'a' }],
   [(kv, o) => kv.count(o), selections],
   [(kv, o) => kv.watch(o), { ...selections, startRevision: 1 }],
   [(kv, o) => lock(kv, 'l', o), { ifAvailable: true, wait: false, retryCount: 0, expiry: 1 }],
@@ -36,11 +36,11 @@ it.each([
   [(kv, o) => queue(kv, 'q').push(1, o), ofJob],
   [(kv, o) => queue(kv, 'q').pushStep(1, o), ofJob],
   [(kv, o) => queue(kv, 'q').pushMany([1], { each: () => o }), ofJob],
-  [(kv, o) => queue(kv, 'q').work(() => {}, o), { ...someJobs, ...attempts, attempts: 1, autorun: false }],
+  [(kv, o) => queue(kv, 'q').work(() => {}, o), { ...someJobs, ...attempts, autorun: false }],
   [(kv, o) => queue(kv, 'q').take(o), someJobs],
   [(kv, o) => queue(kv, 'q').list('dead', o), someJobs],
-  [(kv, o) => queue(kv, 'q').removeAll('waiting', o), { ...someJobs, grace: 1, limit: 1, ids: ['a'] }],
-  [(kv, o) => queue(kv, 'q').retryAll(o), { ...someJobs, count: 1 }],
+  [(kv, o) => queue(kv, 'q').removeAll('waiting', o), { ...someJobs, group: 'a', grace: 1, limit: 1, ids: ['a'] }],
+  [(kv, o) => queue(kv, 'q').retryAll(o), { ...someJobs, group: 'a', count: 1 }],
 ])('a restriction that would be ignored throws, and nothing is written: %s', async (call, options) => {
   const map = new LoneMap();
   const { index } = map;
@@ -65,6 +65,59 @@ it('a restriction that the call honours elsewhere may be repeated in its options
   const jobs = queue(kv, 'q', options);
   await using _worker = jobs.work((job) => kv.delete('k', job).then(() => 'done'), options);
   expect(await jobs.finished(await jobs.push(1, options))).toBe('done');
+});
+
+it('setMany and pushMany take rows with other columns', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  collectWarnings();
+  const kv = cluster.kv();
+  const columns = { version: 0, etag: 'a', oldValue: 5, guard: 'Ann', expiry: '12/30', validUntil: 9, parent: 'p' };
+  const row = { key: 'k', value: 1, id: 'first', ...columns };
+  await kv.setMany([row]);
+  expect(await kv.get('k')).toMatchObject({ value: 1 });
+  const jobs = queue(kv, 'q');
+  expect(await jobs.pushMany([row], { each: (one) => one })).toEqual(['first']);
+  expect(await jobs.push(row, { ...row, id: 'second' })).toBe('second');
+  await expect(jobs.push(row, { parent: row.parent })).rejects.toThrow("no option 'parent'");
+});
+
+it('reads, writes and watches share one object of settings', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  const warnings = collectWarnings();
+  const kv = cluster.kv().namespace('n/');
+  const { index } = await kv.set('a/1', 1);
+  const snapshot = { namespace: 'n/', prefix: 'a/', limit: 5, reverse: true, revision: index };
+  const settings = { ...snapshot, from: index + 1 };
+  await kv.set('a/2', 2, settings);
+  await kv.delete('a/1', settings);
+  expect((await kv.range(settings, settings)).entries).toMatchObject([{ key: 'a/1' }]);
+  expect((await kv.range({ prefix: 'b/' }, settings)).entries).toEqual([]);
+  expect(await kv.count('', settings)).toBe(1);
+  const changes = kv.watch(settings);
+  expect((await changes.next()).value).toMatchObject({ key: 'a/2' });
+  await changes.return();
+  await kv.watch(snapshot).return();
+  expect(warnings).toContain('watch has no option "revision"');
+});
+
+it('a queue, its jobs, its worker and a lock share one object of settings', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  collectWarnings();
+  const settings = { attempts: 2, maxStalls: 3, runTimeoutMs: 900, group: 'g', concurrency: 2, limit: 5, ttlMs: 5_000 };
+  await using _held = await lock(cluster.kv(), 'l', settings);
+  const jobs = queue(cluster.kv(), 'q');
+  const id = await jobs.push(1, settings);
+  expect(await queue(cluster.kv(), 'q', settings).counts(settings)).toMatchObject({ waiting: 1 });
+  await using _worker = jobs.work((job) => job.group, settings);
+  expect(await jobs.finished(id, settings)).toBe('g');
+});
+
+it('a rate limit and a counter share settings whose key is part of the name', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  collectWarnings();
+  const settings = { key: 'ann', limit: 2, windowMs: 1_000 };
+  expect(await rateLimit(cluster.kv(), 'login:ann', settings)).toMatchObject({ remaining: 1 });
+  expect(await counter(cluster.kv(), 'logins').add(1, settings)).toBe(1);
 });
 
 it('a lock takes the options of a queue', async () => {

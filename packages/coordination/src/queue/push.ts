@@ -5,7 +5,7 @@ import { jobOptionsProblem, type KvPushStep, type KvTxn, plainValue } from '@raf
 import { jobOptionNames, type KvJobOptions, ownIdProblem, supports, writeInParts } from '@raft/kv/internal';
 import type { QueueApi } from './api.js';
 import { pushBatched } from './push-batch.js';
-import { rules } from './rules.js';
+import { repeatedRow, rules } from './rules.js';
 import { firstProbe, traceOf } from './tracing.js';
 import type { JobOptions, PushManyOptions } from './types.js';
 
@@ -113,7 +113,9 @@ export async function pushMany(
   const each = options?.each ?? undefined;
   const writes = split(
     Array.from(values, (value, i) => {
-      const own = each === undefined ? shared : jobOptionsOf(defaults, options, rules.each.check(each(value, i)));
+      const ofRow = each?.(value, i);
+      const checked = rules.each.check(ofRow, undefined, repeatedRow(value, ofRow));
+      const own = checked === undefined ? shared : jobOptionsOf(defaults, options, checked);
       return stepOf(api, value, own, `values[${i}]`);
     }),
   );

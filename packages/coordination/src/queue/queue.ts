@@ -25,7 +25,7 @@ import { readNewest } from './newest.js';
 import { checkId, jobOptionsOf, pushMany, pushOne, stepOf } from './push.js';
 import { listWorkers, requestSettings } from './registry.js';
 import { completedJobOf, type ListedRecord, resultOf } from './results.js';
-import { rules } from './rules.js';
+import { repeatedRow, rules } from './rules.js';
 import { Taker } from './taker.js';
 import { probeVersion, traceOf } from './tracing.js';
 import type {
@@ -113,7 +113,7 @@ class JobQueue<T> implements Queue<T> {
   }
 
   async push(value: unknown, options?: JobOptions & ApplyOptions): Promise<string> {
-    const call = rules.push.check(options, arguments[2]);
+    const call = rules.push.check(options, arguments[2], repeatedRow(value, options));
     const step = stepOf(this.#api, value, jobOptionsOf(this.#defaults, call));
     return pushOne(this.#api, step, call && rules.apply.pick<ApplyOptions>(call));
   }
@@ -124,7 +124,10 @@ class JobQueue<T> implements Queue<T> {
   }
 
   pushStep(value: unknown, options?: JobOptions): KvPushStep<never> {
-    const given = jobOptionsOf(this.#defaults, rules.pushStep.check(options, arguments[2]));
+    const given = jobOptionsOf(
+      this.#defaults,
+      rules.pushStep.check(options, arguments[2], repeatedRow(value, options)),
+    );
     const trace = traceOf(this.#api);
     const step = stepOf(this.#api, value, trace && supports(this.#api.kv, 'jobTraces') ? { ...given, trace } : given);
     // The value has the queue's type, so the step must fit a transaction of a client with any type of values.

@@ -19,9 +19,11 @@ const useTxn = 'use pushStep in kv.txn({ if, then })';
 const useSetLimits = 'call setLimits({ rate })';
 const useQueue = 'give attempts, maxStalls and runTimeoutMs to queue or push';
 const noExpiry = 'a job does not expire. To limit a run, give runTimeoutMs';
-const anyJob = 'it applies to all jobs of the queue. Use a queue for each kind of job';
-const noSelection = { filter: anyJob, group: anyJob };
+const noSelection = { filter: 'it applies to all jobs of the queue. Use a queue for each kind of job' };
 const allJobs = (advice: string) => ({ filter: advice, group: advice, limit: advice, olderThan: advice });
+
+/** Options of other calls, which an object of shared settings brings along. */
+const tolerates = /^(attempts|maxStalls|maxStallMs|runTimeoutMs|ttlMs|prefix)$/;
 
 const strict = none.with({ isStrict: true });
 const waiting = signal.with({ types: { timeoutMs: positive } });
@@ -30,6 +32,7 @@ const ofAnyJob = { ...retries, priority: 'unknown', dedupeKey: 'unknown', group:
 const ofJob = {
   types: { ...ofAnyJob, delayMs: 'unknown', runAt: 'unknown', id: 'unknown' },
   isRequest: (argument: unknown) => !(argument instanceof AbortSignal),
+  tolerates,
   rejects: {
     jobId: 'give id',
     ttlMs: noExpiry,
@@ -51,6 +54,7 @@ export const rules = {
   queue: none.with({
     call: 'queue',
     types: { ackWithinMs: positive, keepResultsMs: duration, ...retries },
+    tolerates,
     rejects: {
       defaultJobOptions: 'give its fields directly',
       limiter: useSetLimits,
@@ -65,6 +69,7 @@ export const rules = {
   work: none.with({
     call: 'work',
     types: { concurrency: positive, onError: 'function' },
+    tolerates,
     rejects: {
       ...noSelection,
       attempts: useQueue,
@@ -115,3 +120,9 @@ export const rules = {
   }),
   extend: apply.with({ call: 'extend', isRequest: isTime }),
 } satisfies Record<string, OptionRules>;
+
+/** The job's value, if the options repeat all its fields, as with `each: (row) => row`. Those fields are data. */
+export function repeatedRow(value: unknown, options: object | undefined): object | undefined {
+  if (!options || typeof value !== 'object' || value === null || Symbol.iterator in value) return undefined;
+  return Object.keys(value).every((name) => Object.hasOwn(options, name)) ? value : undefined;
+}

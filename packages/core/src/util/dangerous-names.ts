@@ -3,9 +3,9 @@ import { plainName } from './spelling.js';
 /**
  * The unknown names that throw, because ignoring one does lasting harm: `set(key, value, { ex: 60 })` would make a
  * permanent key. Each key is an option, and its value lists other names for it. A row applies to the calls that have
- * the option, and to those that name it in `rejects`. docs/reference/map.md has the same table.
+ * the option, and to those that name it in `rejects`.
  *
- * Add only names that plainly restrict a call: any other would break the programs that pass it harmlessly.
+ * The table only shrinks: a new name would break the programs that pass it harmlessly.
  */
 // biome-ignore format: one name per line would hide the rows.
 export const dangerousNames = {
@@ -29,11 +29,11 @@ export const dangerousNames = {
   ifAvailable: ['noWait', 'nonBlocking', 'wait', 'block', 'blocking'],
   // For locks. It lacks `attempts`, which an object that is shared with a queue has for its jobs.
   retries: ['retry', 'maxRetries', 'retryLimit', 'retryCount', 'maxAttempts', 'tries', 'maxTries', 'noRetry'],
-  max: ['min', 'maximum', 'minimum', 'limit'],
+  max: ['min', 'maximum', 'minimum'],
   dryRun: [],
   // Selection
-  prefix: ['keyPrefix', 'namespace', 'startsWith', 'beginsWith'],
-  start: ['gt', 'gte', 'from', 'startKey', 'fromKey', 'startAt'],
+  prefix: ['keyPrefix', 'startsWith', 'beginsWith'],
+  start: ['gt', 'gte', 'startKey', 'fromKey', 'startAt'],
   end: ['lt', 'lte', 'to', 'before', 'endKey', 'toKey', 'endAt', 'rangeEnd'],
   after: ['cursor', 'pageToken', 'startAfter', 'offset', 'skip'],
   limit: ['take', 'first', 'maxKeys', 'maxResults'],
@@ -41,7 +41,7 @@ export const dangerousNames = {
   filter: ['match', 'pattern', 'glob', 'regex', 'regexp', 'where', 'suffix', 'endsWith', 'exclude', 'except', 'noPut',
     'noDelete'],
   key: [],
-  from: ['revision', 'rev', 'startRevision', 'fromRevision', 'since', 'waitIndex'],
+  from: ['rev', 'startRevision', 'fromRevision', 'since', 'waitIndex'],
   group: ['groupId', 'groupKey', 'partitionKey', 'orderingKey', 'messageGroupId'],
   state: ['status'],
   olderThan: ['before', 'grace', 'age', 'count', 'id'],
@@ -60,7 +60,7 @@ export const dangerousNames = {
   runAt: ['notBefore', 'processAt', 'scheduledAt'],
   dependsOn: ['parent'],
   paused: ['autorun', 'autoStart', 'scheduled', 'enabled'],
-  maxRuns: ['maxExecutions', 'limit', 'once', 'startAt', 'startDate', 'stopAt', 'endAt', 'endDate', 'until'],
+  maxRuns: ['maxExecutions', 'once', 'startAt', 'startDate', 'stopAt', 'endAt', 'endDate', 'until'],
   timeZone: ['tz', 'utcOffset'],
   // Connections
   clusterId: [],

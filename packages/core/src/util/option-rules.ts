@@ -35,6 +35,8 @@ export interface OptionSpec {
   readonly types?: Readonly<Record<string, OptionType>>;
   /** The rows of `dangerousNames` that throw although the call has no such option, each with the advice to give. */
   readonly rejects?: Readonly<Partial<Record<DangerousOption, string>>>;
+  /** Names that only warn despite `dangerousNames`: the options of related calls, or the columns of a row. */
+  readonly tolerates?: RegExp;
   /** Rejects every unknown name, also with the value `null`, for arguments in which none is harmless. */
   readonly isStrict?: boolean;
   /**
@@ -211,15 +213,16 @@ export class OptionRules {
   }
 
   #checkUnknown(name: string, options: Options, honoured: Options): void {
-    const { isStrict } = this.#spec;
+    const { isStrict, tolerates } = this.#spec;
     const { nearest, advice } = this.#unknownNames.get(name) ?? this.#lookUp(name);
     // `{ ttl: 60, ttlMs: 60_000 }` is harmless, because the option itself is given too.
     const isMissing = nearest !== undefined && nearest in dangerousNames && (options[nearest] ?? null) === null;
     const isDangerous =
       (isMissing || advice !== undefined) &&
+      !tolerates?.test(name) &&
       !isHandle(options) &&
       asksForSomething(name, options[name]) &&
-      !isDeepStrictEqual(options[name], honoured[name]);
+      ![name, ...dangerousOptionsOf(name)].some((field) => isDeepStrictEqual(options[name], honoured[field]));
     if (isStrict || isDangerous) {
       const problem = `has no ${isStrict ? 'field' : 'option'} '${name}'`;
       if (nearest !== undefined) throw this.error(`${problem}: did you mean '${nearest}'?`, { option: name, nearest });

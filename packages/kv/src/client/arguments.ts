@@ -7,7 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type ApplyOptions, callRules } from '@raft/core';
 import { limitRanges } from '../store/limits.js';
 import type { KvExpiry, KvOperation, KvTxn } from '../txn-types.js';
-import type { KvExpectation } from '../types.js';
+import type { KvExpectation, KvKeys } from '../types.js';
 import type { KvNode } from './node.js';
 import { plainValue } from './plain-value.js';
 
@@ -45,10 +45,9 @@ const cas = writeOfKeys.with({
   types: { ttlMs: 'number', lease: 'unknown' },
   rejects: { keepTtl: 'use update, which keeps the expiry' },
 });
-const set = cas.with({ rejects: { expect: useCas, revision: useCas } });
+const set = cas.with({ rejects: { expect: useCas } });
 const readAtRevision = read.with({ types: { revision: 'number' } });
 const readOfKeys = readAtRevision.with({ isRequest, rejects: misplacedKeys });
-const readOfPages = readOfKeys.with({ rejects: { after: useFirst, reverse: useFirst } });
 const selection = none.with({ types: { revision: 'number' }, rejects: { filter: useBounds, key: useBounds } });
 const watch = callRules.signal.with({
   code,
@@ -63,6 +62,8 @@ const entry = none.with({
   call: 'an entry of setMany',
   types: { key: 'unknown', value: 'unknown' },
   rejects: { if: useTxn, expect: useCas },
+  // The columns of a row are data, except for these names of a condition or an expiry.
+  tolerates: /^(?!(if|expect|ex|px|expires?)$|ttl|lease|expires_?(in|at)|max_?age)/i,
 });
 const oneExpiry = 'give one expiry for all entries in the second argument, or use txn';
 const permanentEntry = entry.with({ rejects: { ttlMs: oneExpiry, lease: oneExpiry } });
@@ -80,9 +81,7 @@ export const rules = {
   read,
   ...write.forCalls('keepAlive', 'revoke', 'timeToLive', 'limitHistory', 'setLimits', 'compact'),
   ...read.forCalls('revision', 'leases', 'history', 'usage'),
-  range: readOfPages.with({ call: 'range', rejects: { limit: useFirst } }),
-  scan: readOfPages.with({ call: 'scan' }),
-  count: readOfKeys.with({ call: 'count' }),
+  ...readOfKeys.forCalls('range', 'scan', 'count'),
   ...set.forCalls('set', 'setMany'),
   ...watch.forCalls('watch', 'watchBatches'),
   ...strictCall.forCalls('transact', 'sync'),
@@ -95,11 +94,7 @@ export const rules = {
   namespace: strict.with({ call: 'namespace' }),
   get: readAtRevision.with({ call: 'get', isRequest: (argument) => ['number', 'function'].includes(typeof argument) }),
   cas: cas.with({ call: 'cas' }),
-  delete: writeOfKeys.with({
-    call: 'delete',
-    types: { expect: 'unknown' },
-    rejects: { ifEquals: useExpect, revision: useExpect },
-  }),
+  delete: writeOfKeys.with({ call: 'delete', types: { expect: 'unknown' }, rejects: { ifEquals: useExpect } }),
   deleteRange: writeOfKeys.with({
     call: 'deleteRange',
     rejects: { ...misplacedKeys, after: useFirst, limit: useFirst, olderThan: useFirst, expect: useTxn },
@@ -155,16 +150,19 @@ export function entriesOf<V>(
   if (!Array.isArray(entries)) throw rules.setMany.error('takes an array of { key, value }');
   const entryRules = (expiry?.ttlMs ?? expiry?.lease) === undefined ? permanentEntry : entry;
   return Array.from(entries, (given, i) => {
-    // An entry from a read carries its old lease and version. Those ask for nothing, so they only cause a warning.
+    // An entry from a read carries its old lease. That is no request to attach the key, so it only causes a warning.
     const wasRead = given?.version !== undefined && given.lease !== undefined;
     if (wasRead) entry.check({ lease: given.lease });
-    const { key, value } = entryRules.required(
-      wasRead ? { ...given, lease: undefined } : given,
-      undefined,
-      given?.version > 0 ? { version: given.version } : undefined,
-    );
+    const { key, value } = entryRules.required(wasRead ? { ...given, lease: undefined } : given);
     return { key, value: plainValue(value, `entries[${i}].value`) };
   });
+}
+
+/** A selection in the options of a read may be meant for another call. It throws only if the read has none of its own. */
+export function honouredKeys(own: KvKeys | undefined, options: object | undefined, namespace: string): KvKeys {
+  if ((own?.prefix ?? own?.start ?? own?.end) === undefined) return { prefix: namespace };
+  const { prefix, start, end }: KvKeys = { ...own, ...options };
+  return { ...own, prefix, start, end } as KvKeys;
 }
 
 /** An expiry in the options is harmless unless a step would make a permanent key. */
@@ -176,9 +174,10 @@ export function txnOptionsOf<V>(
   const isPermanent = (step: ({ readonly type: string } & KvExpiry) | undefined): boolean =>
     ['set', 'append', 'increment'].includes(step?.type ?? '') && (step?.ttlMs ?? step?.lease) === undefined;
   const makesPermanentKey = options !== undefined && [txn.then, txn.else].flat().some(isPermanent);
-  // A held lock may be passed as the options for its signal, if its guard is among the conditions.
+  // The options may repeat a condition, such as the guard of a lock, or its version.
   const guard = options && [txn.if].flat().find((condition) => isDeepStrictEqual(condition, Object(options).guard));
-  return (makesPermanentKey ? permanentTxn : expiringTxn).check(options, surplus, options && { if: txn.if, guard });
+  const honoured = options && { if: txn.if, guard, expect: Object(txn.if?.[0]).version };
+  return (makesPermanentKey ? permanentTxn : expiringTxn).check(options, surplus, honoured);
 }
 
 /** Validates an expectation. An entry from a read is accepted too, and means "still has this version". */

@@ -27,7 +27,7 @@ import type {
   KvResult,
 } from '../types.js';
 import { nativeAttachments } from '../values.js';
-import { checkNode, entriesOf, expectationOf, rules, txnOptionsOf, withoutTraces } from './arguments.js';
+import { checkNode, entriesOf, expectationOf, honouredKeys, rules, txnOptionsOf, withoutTraces } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
 import { MapCommands } from './commands.js';
 import { deleteAll, type KvDeleteAllOptions, type KvDeleted } from './delete-all.js';
@@ -212,7 +212,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     value: KvInput<V, T>,
     options?: KvSetOptions,
   ): Promise<KvWritten<V>> {
-    const call = rules.cas.check(options, arguments[4]);
+    const call = rules.cas.check(options, arguments[4], { if: expect, condition: expect });
     const expected = expectationOf(key, expect as KvExpectation<V>);
     const step = { type: 'set', key, value: plainValue(value, 'value') as V } as const;
     if (isPlain(value, call) && !needsCondition(expected)) {
@@ -223,7 +223,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /** Removes a key; `existed` tells whether it was there. */
   async delete<E = V>(key: string, options?: KvDeleteOptions<KvInput<V, E>>): Promise<KvWritten<V>> {
-    const { expect, ...call } = rules.delete.check(options, arguments[2]) ?? {};
+    const { expect, ...call } = rules.delete.check(options, arguments[2], options?.expect) ?? {};
     if (expect === undefined) return this.#change({ type: 'delete', key }, call);
     const expected = expectationOf(key, expect as KvExpectation<V>);
     if (needsCondition(expected)) return this.#changeIf(key, { ...expected, key }, { type: 'delete', key }, call);
@@ -309,14 +309,14 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   ): Promise<KvPage<NoInfer<T>>>;
   range<_T extends KvStepInput<V> = V>(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): Promise<KvPage<V>>;
   async range(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): Promise<KvPage<V>> {
-    const call = rules.range.check(options, arguments[2], range);
+    const call = rules.range.check(options, arguments[2], honouredKeys(range, options, this.prefix));
     return pageFromWire(await this.#readAt<KvPage<V>>({ ...rules.rangeKeys.check(range), type: 'range' }, call));
   }
 
   /** Counts the keys with a prefix, or in a range. */
   async count(keys: string | KvKeys = '', options?: KvReadOptions): Promise<number> {
     const range = typeof keys === 'string' ? { prefix: keys } : rules.countKeys.required(keys);
-    const call = rules.count.check(options, arguments[2], range);
+    const call = rules.count.check(options, arguments[2], honouredKeys(range, options, this.prefix));
     return this.#readAt<number>({ ...range, type: 'count' }, call);
   }
 
@@ -330,7 +330,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     options?: KvReadOptions,
   ): AsyncGenerator<KvEntry<V>, void>;
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
-    const call = rules.scan.check(options, arguments[2], range);
+    const call = rules.scan.check(options, arguments[2], honouredKeys(range, options, this.prefix));
     const keys = rules.scanKeys.check(range) ?? {};
     const read = (rest: typeof range): Promise<KvPage<V>> => this.#readAt({ ...rest, type: 'range' }, call);
     for await (const page of pagesOf(keys, read)) yield* pageFromWire(page).entries;
