@@ -49,6 +49,51 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       await allHave({ mail: 'ann', totals: { runs: 1 } });
     }));
 
+  it.each([1, 3])('each of %i members runs a migration once if no command follows the trial', (size) =>
+    inVirtualTime(async () => {
+      await using cluster = new DeployedCluster(size, form);
+      await cluster.joinAll(user());
+      await cluster.at(0).apply('set', 'ann');
+      for (const i of cluster.all) {
+        const constant = { runs: 0 };
+        const migration = (state, entry) => {
+          state.totals = constant;
+          state.totals.runs++;
+          state.entry = entry;
+          vi.setSystemTime(Date.now() + 5);
+        };
+        await cluster.stop(i);
+        await cluster.join(i, user({ initial: { ...initial, entry: null }, version: 2, migrate: { 2: migration } }));
+      }
+      await sleep(2_000);
+      const states = await Promise.all(cluster.all.map(async (i) => (await cluster.at(i).read('all')).value));
+      for (const state of states) expect(state).toEqual({ mail: 'ann', totals: { runs: 1 }, entry: states[0].entry });
+    }),
+  );
+
+  it('the version rises although every trial costs the leader its leadership', () =>
+    inVirtualTime(async () => {
+      await using cluster = new DeployedCluster(3, form);
+      await cluster.joinAll(user());
+      await cluster.at(0).apply('set', 'ann');
+      const runs = [0, 0, 0];
+      for (const i of cluster.all) {
+        const migration = (state, { term }) => {
+          runs[i]++;
+          cluster.silence(i, 3_000);
+          state.totals.term = term;
+        };
+        await cluster.stop(i);
+        await cluster.join(i, user({ version: 2, migrate: { 2: migration } }));
+      }
+      await sleep(40_000);
+      const terms = await Promise.all(
+        cluster.all.map(async (i) => (await cluster.at(i).read('all')).value.totals.term),
+      );
+      expect(terms).toEqual([expect.any(Number), terms[0], terms[0]]);
+      expect(Math.max(...runs)).toBe(2);
+    }));
+
   const removing = { version: 2, migrate: { 2: (state) => void delete state.totals } };
   const adding = {
     initial: { ...initial, tips: 0 },
@@ -75,6 +120,16 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       expect(logger.warnings.flatMap((text) => /'seats' lacks (.*), which/.exec(text)?.[1] ?? [])).toEqual(named);
     }),
   );
+});
+
+it('a command that is applied between the trial and the migration is not lost', () => {
+  const migrate = { 2: (state) => void Object.assign(state, { mail: state.mail.toLowerCase() }) };
+  const { stateMachine } = user({ version: 2, migrate }).create();
+  const entry = { index: 5, term: 1, clusterTime: 0, wallTime: 0, version: 2, previousVersion: 1 };
+  stateMachine.raftHooks.tryMigration(entry, '');
+  stateMachine.apply({ ...entry, index: 4, version: 1, command: { type: 'set', payload: 'Ann' } });
+  stateMachine.onVersionChange(entry);
+  expect(stateMachine.query({ type: 'all' }).mail).toBe('ann');
 });
 
 it('writes to the map do not hash a state machine again', () =>

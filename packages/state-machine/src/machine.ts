@@ -1,11 +1,11 @@
 import { buffer } from 'node:stream/consumers';
+import { isDeepStrictEqual } from 'node:util';
 import {
   type AppliedEntry,
   CommandRejected,
   type EntryContext,
   type MachineHooks,
   RaftError,
-  type SnapshotContext,
   type StateMachine,
 } from '@raft/core';
 import { decode, encode } from './codec.js';
@@ -63,15 +63,16 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
     keepRejected: (index, error) => {
       this.#rejected = { index, error };
     },
-    tryMigration: (entry) =>
-      void this.#migrated(entry.previousVersion === 0 ? this.#definition.initial : this.#state, entry),
-    missingFields: () => this.#missingFields(),
+    tryMigration: (entry) => this.#tryMigration(entry),
+    // A migration may have removed a field, or be about to add it. Only running it would show that.
+    missingFields: () => (this.#definition.migrate ? [] : missingFields(this.#definition.initial, this.#state)),
   };
   #state: S;
   /** Undefined if the state may have changed since it was last hashed. */
   #digest: number | undefined;
   #rejected: { readonly index: number; readonly error: Error } | undefined;
-  #restoredVersion = 1;
+  /** The result of the leader's trial, until the state changes. It saves a second run of `migrate` for the same entry. */
+  #trial: { readonly entry: VersionChange; readonly state: S } | undefined;
   readonly #owned: Owned = new WeakSet();
   readonly #definition: AnyDefinition<S>;
 
@@ -115,6 +116,10 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
   }
 
   onVersionChange({ previousVersion, ...entry }: VersionChange): void {
+    if (this.#trial !== undefined && isDeepStrictEqual(this.#trial.entry, { previousVersion, ...entry })) {
+      this.#setState(this.#trial.state);
+      return;
+    }
     // Integer keys come in ascending order.
     for (const [key, migrate] of Object.entries(this.#definition.migrate ?? {})) {
       const version = Number(key);
@@ -150,39 +155,22 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
     })();
   }
 
-  async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
+  async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
     this.#setState(decode(await buffer(snapshot)));
-    this.#restoredVersion = context?.version ?? 1;
   }
 
   #setState(state: S): void {
     this.#state = state;
     this.#digest = undefined;
+    this.#trial = undefined;
   }
 
-  /** What the migrations make of a copy of `state`. */
-  #migrated(state: S, entry: VersionChange): S {
-    const copy = new Machine({ ...this.#definition, initial: state });
+  #tryMigration(given: VersionChange): void {
+    const entry = { ...given, previousVersion: Math.max(1, given.previousVersion) };
+    const initial = given.previousVersion === 0 ? this.#definition.initial : this.#state;
+    const copy = new Machine({ ...this.#definition, initial });
     copy.onVersionChange(entry);
-    return copy.#state;
-  }
-
-  #missingFields(): string[] {
-    const { initial } = this.#definition;
-    const missing = missingFields(initial, this.#state);
-    if (missing.length === 0 || this.version === 1) return missing;
-    // A migration may have removed such a field, or be about to add it.
-    const entry = { index: 0, term: 0, clusterTime: 0, wallTime: 0, version: this.version };
-    try {
-      const remaining = missingFields(
-        this.#migrated(initial, { ...entry, previousVersion: 1 }),
-        this.#migrated(this.#state, { ...entry, previousVersion: this.#restoredVersion }),
-      );
-      return missing.filter((path) => remaining.includes(path));
-    } catch {
-      // The leader reports a migration that throws.
-      return missing;
-    }
+    this.#trial = { entry, state: copy.#state };
   }
 
   #begin(version: number): Transaction<S> {

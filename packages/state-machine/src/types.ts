@@ -45,7 +45,10 @@ export interface Definition<S, C, Q, V> {
   readonly version?: number;
   /** By command, the version that added it. Default 1. */
   readonly since?: { readonly [K in keyof NoInfer<C>]?: number };
-  /** By version, a function that changes the state in place when the cluster rises to that version. */
+  /**
+   * By version, a function that changes the state in place when the cluster rises to that version. It can run more than once,
+   * so it must change nothing else.
+   */
   readonly migrate?: Readonly<Record<number, (state: NoInfer<S>, entry: EntryContext) => void>>;
   /**
    * The version from which a command is rejected if it makes a value that a snapshot keeps only in part, such as an object with

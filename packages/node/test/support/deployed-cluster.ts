@@ -67,6 +67,13 @@ export class DeployedCluster {
     return this.nodes[i].stop();
   }
 
+  /** To the others, this looks like a blocked event loop. */
+  silence(i, ms) {
+    const { id } = this.#peers[i];
+    this.#network.isolate(id);
+    setTimeout(() => this.#network.cuts.delete(id), ms);
+  }
+
   kill(i) {
     return this.nodes[i].stop({ graceful: false });
   }

@@ -1,3 +1,4 @@
+import type { Time } from '../../consensus/state/options.js';
 import type { Timer } from '../../contracts/clock.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { type Control, encodeControl } from '../../log/control-entry.js';
@@ -33,11 +34,13 @@ export class ControlProposer {
 
   /** Call on every tick. */
   poll(): void {
-    const { driver, options, memberCodes } = this.parts;
+    const { driver, options, memberCodes, clock } = this.parts;
     options.hooks.parts?.onStartVersions?.(memberCodes.startVersions());
-    const control = this.due();
+    // The entry gets the time that its migration was tried with, so that the state machine can keep the trial's result.
+    const time = { now: clock.now(), wall: clock.wallNow() };
+    const control = this.due(time);
     if (control === null) this.schedule();
-    else driver.input(() => this.append(control));
+    else driver.input(() => this.append(control, control.kind === 'version' ? time : driver.time()));
   }
 
   /** Call when entries were applied. Sets a timer for a wake-up that comes before the next tick. */
@@ -73,25 +76,25 @@ export class ControlProposer {
     return Math.max(0, pauseMs, wakeTime - replica.leadership!.clusterTime(now));
   }
 
-  private due(): Control | null {
-    const rise = this.isReady && !this.parts.memberCodes.isSettling ? this.rise() : null;
+  private due(time: Time): Control | null {
+    const rise = this.isReady && !this.parts.memberCodes.isSettling ? this.rise(time) : null;
     if (rise !== null) return rise;
     const untilWakeMs = this.untilWake();
     return untilWakeMs === 0 || this.isTimeUnrecorded(untilWakeMs) ? { kind: 'wake' } : null;
   }
 
-  private rise(): Control | null {
+  private rise(time: Time): Control | null {
     const { replica, runner, options, versionOf, memberCodes } = this.parts;
     if (options.applicationVersion > runner.version) {
       // A member that is down holds the version back: it may be being rolled back.
       const version = Math.min(...[replica.id, ...replica.others()].map((id) => versionOf(id) ?? 1));
-      if (version > runner.version && this.trial.passes(wholeMachine, runner.version, version))
+      if (version > runner.version && this.trial.passes(wholeMachine, runner.version, version, time))
         return { kind: 'version', version };
     }
     const { since = options.applicationVersion } = options.hooks.parts ?? {};
     const rising = runner.version < since ? undefined : memberCodes.risingParts();
     const parts = Object.entries(rising ?? {}).filter(([part, version]) =>
-      this.trial.passes(part, options.hooks.parts?.current()[part] ?? 0, version),
+      this.trial.passes(part, options.hooks.parts?.current()[part] ?? 0, version, time),
     );
     return parts.length === 0 ? null : { kind: 'version', version: runner.version, parts: Object.fromEntries(parts) };
   }
@@ -111,8 +114,8 @@ export class ControlProposer {
     return replica.leadership!.clusterTime(now) - replica.log.clusterTime > allowedMs;
   }
 
-  private append(control: Control): void {
-    const { replica, driver, runner, clock, capabilities, logger } = this.parts;
+  private append(control: Control, time: Time): void {
+    const { replica, runner, clock, capabilities, logger } = this.parts;
     const wakeTime = control.kind === 'wake' && this.untilWake() === 0 ? runner.wakeTime! : Number.NaN;
     this.last = { ...this.last, at: clock.now(), wakeTime };
     if (!capabilities.use(FeatureLevel.controlEntries)) {
@@ -120,7 +123,6 @@ export class ControlProposer {
       this.hasWarned = true;
       return;
     }
-    const time = driver.time();
     const dated =
       control.kind === 'version' && control.parts === undefined
         ? { ...control, clock: this.parts.clockProposer.dateAt(time) }

@@ -1,9 +1,15 @@
+import type { Time } from '../../consensus/state/options.js';
 import { RaftError } from '../../contracts/errors.js';
 import { TimeBudget } from '../../util/time-budget.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 /** On the leader: tries a migration before its entry is appended. Once that is committed, a throw stops every member. */
 export class MigrationTrial {
+  /**
+   * By part, the version whose trial has passed. A slow trial blocks the leader until it is deposed, and its entry is then
+   * lost. If each election led to another trial, no leader would ever commit one.
+   */
+  readonly #passed = new Map<string, number>();
   /** By part, the applied index at which its migration last failed. */
   readonly #failedAt = new Map<string, number>();
   readonly #budget: TimeBudget;
@@ -14,17 +20,20 @@ export class MigrationTrial {
     this.#budget = new TimeBudget(parts.clock);
   }
 
-  passes(part: string, previousVersion: number, version: number): boolean {
+  passes(part: string, previousVersion: number, version: number, time: Time): boolean {
     const { replica, applied, options, clock, logger } = this.#parts;
+    if (this.#passed.get(part) === version) return true;
     const failedAt = this.#failedAt.get(part);
-    // Commands are known to break this migration, so none may lie between another trial and the entry.
+    // A migration that has failed is retried only when every appended command has been applied. A pending command could
+    // make it fail again after the trial has passed.
     const isSettled = applied.current === replica.log.lastIndex;
     if (failedAt !== undefined && (failedAt === applied.current || !isSettled || !this.#budget.hasTime)) return false;
     const startedAt = clock.now();
     const position = { index: replica.log.lastIndex + 1, term: replica.term };
-    const times = { clusterTime: replica.leadership!.clusterTime(startedAt), wallTime: clock.wallNow() };
+    const times = { clusterTime: replica.leadership!.clusterTime(time.now), wallTime: time.wall };
     try {
       options.hooks.tryMigration?.({ ...position, ...times, version, previousVersion }, part);
+      this.#passed.set(part, version);
       return true;
     } catch (error) {
       this.#budget.charge(clock.now() - startedAt);
