@@ -69,7 +69,10 @@ async function sampleMessages(load) {
     blocks: [],
     isCommitOnly: true,
   };
+  /** @type {import('@raft/core').Message} */
+  const waiver = { type: 'heartbeatRequest', term, commit: 9, round, waivesLease: true };
   return [
+    ...('waivesLease' in Object(decodeMessage(encodeMessage(waiver))) ? [waiver] : []),
     ...('isCommitOnly' in Object(decodeMessage(encodeMessage(commitOnly))) ? [commitOnly] : []),
     { type: 'voteRequest', term, preVote: true, transfer: false, lastIndex: 2 ** 40, lastTerm: 6 },
     { type: 'voteRequest', term, preVote: false, transfer: true, lastIndex: 1, lastTerm: 6 },

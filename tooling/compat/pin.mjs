@@ -3,6 +3,8 @@
  *
  *   npm run pin -- COMMIT              builds the commit, and writes tooling/compat/releases/COMMIT
  *   npm run pin -- DIR --name NAME     takes a built checkout
+ *
+ * `--without-stores` is for a release that changed no store's format.
  */
 import { spawnSync } from 'node:child_process';
 import {
@@ -46,7 +48,10 @@ try {
 }
 
 async function pin() {
-  const { values, positionals } = parseArgs({ allowPositionals: true, options: { name: { type: 'string' } } });
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: { name: { type: 'string' }, 'without-stores': { type: 'boolean' } },
+  });
   const [release] = positionals;
   const name = values.name ?? release ?? '';
   if (release === undefined || !/^\w[\w.-]*$/.test(name)) {
@@ -61,8 +66,10 @@ async function pin() {
   write(join(draft, 'frames.json'), json(await writeFrames(load)));
   for (const [path, text] of readDeclarations(checkout)) write(join(scratch, 'declarations', 'packages', path), text);
   await pack(join(scratch, 'declarations'), join(draft, 'declarations.tar.gz'));
-  await writeStores(checkout, join(scratch, 'stores'));
-  await pack(join(scratch, 'stores'), join(draft, 'stores.tar.gz'));
+  if (!values['without-stores']) {
+    await writeStores(checkout, join(scratch, 'stores'));
+    await pack(join(scratch, 'stores'), join(draft, 'stores.tar.gz'));
+  }
   if (hasPackage(checkout, 'client')) {
     write(join(draft, 'client-frames.json'), json(await writeClientFrames(checkout, load)));
     await writeWorkloads(checkout, join(scratch, 'workloads'));
@@ -143,7 +150,7 @@ async function writeWorkloads(checkout, folder) {
   for (const name of workloadsAt(new KvStateMachine().version)) {
     log(`writing the workload ${name}`);
     const args = [writer, checkout, name, join(folder, name)];
-    const child = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 60_000 });
+    const child = spawnSync(process.execPath, args, { encoding: 'utf8', timeout: 180_000 });
     if (child.signal !== 'SIGKILL') throw new Error(`${name} failed:\n${child.stderr}`);
   }
   trim(folder);

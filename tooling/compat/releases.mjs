@@ -21,7 +21,7 @@ export async function lastRelease() {
   return names[times.indexOf(Math.max(...times))] ?? '';
 }
 
-/** The pinned releases that have a file: an older one lacks the files of later features. @param {string} file */
+/** The pinned releases that have a file: each keeps only those that show something that no other's do. @param {string} file */
 export const releasesWith = (file) => pinnedReleases().filter((name) => existsSync(join(releasesFolder, name, file)));
 
 /**

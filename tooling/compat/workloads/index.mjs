@@ -5,6 +5,7 @@ import { machines } from './machines.mjs';
 import { map } from './map.mjs';
 import { schedules } from './schedules.mjs';
 import { sessions } from './sessions.mjs';
+import { stops } from './stops.mjs';
 import { suspects } from './suspects.mjs';
 
 /** @typedef {import('../checkout.mjs').Loader} Loader */
@@ -24,7 +25,7 @@ import { suspects } from './suspects.mjs';
  */
 
 /** @type {Record<string, Workload>} */
-export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects };
+export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects, stops };
 
 /** The workloads that a release can run. @param {number} version the application version of its map */
 export const workloadsAt = (version) =>

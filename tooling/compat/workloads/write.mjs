@@ -31,7 +31,8 @@ const { withBackup } = await load('core/offline/backup-format');
 const { Sessions } = await load('core/sessions/sessions');
 const machine = await workload.machine(load);
 const calls = recordCalls(machine.stateMachine);
-const node = await goldenNode(load, await workloadStorage(load, folder), machine);
+// On a busy machine, slow entries would cause a snapshot in the round that must stay in the log.
+const node = await goldenNode(load, await workloadStorage(load, folder), { ...machine, snapshotThreshold: 0 });
 const backup = join(folder, 'backup');
 
 /** @param {import('./index.mjs').Round} round */

@@ -7,7 +7,7 @@ import { type Declarations, readDeclarations } from '../../compat/api/declaratio
 import { releasesWithFrozenInternals } from '../../compat/api/internals.mjs';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { missingNames, publicNames } from '../../compat/names.mjs';
-import { pinnedReleases, readPinned, unpackPinned } from '../../compat/releases.mjs';
+import { pinnedReleases, readPinned, releasesWith, unpackPinned } from '../../compat/releases.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
 vi.setConfig({ testTimeout: 300_000 });
@@ -22,13 +22,15 @@ async function declarationsOf(release: string): Promise<Declarations> {
 const current = await publicNames(root, loaderOf(root, 'src'));
 
 describe.each(pinnedReleases())('a program written against release %s', (release) => {
-  const released = readPinned(release, 'names.json') as Record<string, string[]>;
-
   // Reads the build, which `npm run test:all` brings up to date.
   test('finds every export, member and signature', async () => {
     const withInternals = releasesWithFrozenInternals.includes(release);
     expect(breakingChanges(await declarationsOf(release), readDeclarations(root), { withInternals })).toEqual([]);
   });
+});
+
+describe.each(releasesWith('names.json'))('a script written against release %s or an earlier one', (release) => {
+  const released = readPinned(release, 'names.json') as Record<string, string[]>;
 
   test('finds every command, flag, route, configuration key, error code, event and metric', () => {
     expect(missingNames(released, current)).toEqual([]);

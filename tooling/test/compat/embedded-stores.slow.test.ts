@@ -1,11 +1,11 @@
 import { createReadStream } from 'node:fs';
 import { memoryStorage, RaftNode } from '@raft/core';
 import { describe, test } from 'vitest';
-import { pinnedReleases } from '../../compat/releases.mjs';
+import { releasesWith } from '../../compat/releases.mjs';
 import { goldenNode, storageOf, storeKinds } from '../../compat/stores.mjs';
 import { expectComplete, expectState, goldenStores, load } from './golden-stores.ts';
 
-describe.each(pinnedReleases())('what release %s stored', (release) => {
+describe.each(releasesWith('stores.tar.gz'))('what release %s stored', (release) => {
   const { pathOf, expectedOf } = goldenStores(release);
 
   for (const kind of storeKinds.filter(({ engine }) => engine !== 'postgres')) {

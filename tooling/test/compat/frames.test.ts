@@ -12,7 +12,7 @@ import { FrameReader as GrpcReader } from '../../../packages/transport-grpc/src/
 import { FrameReader as TcpReader } from '../../../packages/transport-tcp/src/frame-reader.js';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { base64, type GoldenFrame, plain } from '../../compat/frames.mjs';
-import { pinnedReleases, readPinned } from '../../compat/releases.mjs';
+import { readPinned, releasesWith } from '../../compat/releases.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
 const maxPayloadBytes = 65_536;
@@ -22,7 +22,7 @@ const readers = {
   grpc: () => Object.assign(new GrpcReader(), { maxPayloadBytes }),
 };
 
-describe.each(pinnedReleases())('the frames of release %s', (release) => {
+describe.each(releasesWith('frames.json'))('the frames of release %s', (release) => {
   const frames = readPinned(release, 'frames.json') as GoldenFrame[];
 
   test.each(['tcp', 'grpc'] as const)(

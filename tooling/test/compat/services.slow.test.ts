@@ -35,7 +35,8 @@ describe.each(releasesWith('services.tar.gz'))('a service with machines of relea
     }
   });
 
-  if (releasesWith('records.json').includes(release)) {
+  // Replay records came with the release after this one.
+  if (release !== 'b2135ef') {
     test('has replay records that keep changed code from rewriting its state', async () => {
       const options = await optionsFor('killed');
       class Shouting extends options.machines.guests {

@@ -58,7 +58,7 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
     }
   });
 
-  test.each(names.filter((name) => ['map', 'jobs', 'schedules', 'suspects'].includes(name)))(
+  test.each(names.filter((name) => ['map', 'jobs', 'schedules', 'suspects', 'stops'].includes(name)))(
     '%s replays from the first entry with the same results and digests',
     (name) => {
       const { expected } = copy(name);
