@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { outputOf, runCaptured } from '../processes/command.mjs';
@@ -39,6 +39,10 @@ export async function builtCheckout(release, log) {
   });
   return folder;
 }
+
+/** @param {string} checkout @param {string} folder @returns {string} */
+export const versionIn = (checkout, folder) =>
+  JSON.parse(readFileSync(join(checkout, 'packages', folder, 'package.json'), 'utf8')).version;
 
 /**
  * Whether a checkout has a package. The first release has no remote client, no recipes and no `defineStateMachine`.

@@ -9,8 +9,8 @@
  */
 import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
-import { builtCheckout, hasJoinCluster } from '../../compat/checkout.mjs';
+import { join } from 'node:path';
+import { builtCheckout, hasJoinCluster, versionIn } from '../../compat/checkout.mjs';
 import { lastRelease, pinnedReleases } from '../../compat/releases.mjs';
 import { readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
@@ -84,7 +84,7 @@ export async function run({ args, log }) {
       copyWithTodaysBuild(realpathSync(old), copy);
       await runPart('manual', release, async () => compileReleasedManual(old, copy));
       await runPart('tests', release, () =>
-        runReleasedTests(basename(release).slice(0, 7), copy, new RegExp(values.files ?? '')),
+        runReleasedTests(versionIn(old, 'core'), copy, new RegExp(values.files ?? '')),
       );
     } finally {
       rmSync(copy, { recursive: true, force: true });

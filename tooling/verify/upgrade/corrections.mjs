@@ -1,140 +1,160 @@
 /**
- * The tests of releases that do not hold today, by reason. Each is a part of a test's full name. Add one only if its expected result
- * was wrong, or was never promised: a call that gave a right result must keep working.
+ * The tests of releases that do not hold today: by the last release that has the outdated expectation, and then by reason. Each is a
+ * part of a test's full name. Add one only if its expected result was wrong, or was never promised: a call that gave a right result
+ * must keep working.
  */
 
 const corrected = {
-  'A member that served reads was not ready during a burst.': [
-    'a node is not ready while it lacks many committed entries',
-  ],
-  'Graceful stops made dead letters.': [
-    'a job that makes its process stop gracefully',
-    'a long job survives 25 deploys',
-    'a queue behaves like the model of its diagram',
-  ],
-  'Records that can be evicted made the map look full.': ['the quota counts fixed sizes for the parts of a queue'],
-  'An ignored limit on retries ran a job too often.': ['a name that is not dangerous gets a warning'],
-  'A stop no longer releases a lock or a claim that may be in use.': [
-    'aborts the signals first, and then releases everything',
-    'takes no new work, and removes its waiters from the line',
-    'that hangs to expire, and releases the rest',
-    'gives a job back, but lets the body of a loop finish its own',
-    'is bounded when the member is cut off',
-    'drains when its node stops, and a job that is given back',
-    'passes it on with its data and locks',
-    'hands it over within a second when it stops',
-  ],
-  'A job pays for its failure in advance, so a quota holds fewer.': [
-    'names those that were added if one fails',
-    'above the quota, pushes are refused',
-  ],
-  'A waiting job counts less, and its claim and failure count when they happen.': [
-    'never grow a full map',
-    'long errors do not fill the room that is left',
-    'the quota counts fixed sizes for the parts of a queue',
-  ],
-  'Every outcome of a job is recorded, so keys stay for a while, and the counts include completed jobs.': [
-    'has no trace of a job after its acknowledgement',
-    'across a change of leader, and ends empty',
-    'orders jobs by priority and then by age',
-    'tells an acknowledgement without a result from a removal',
-    'share a queue, and nothing stays behind',
-    'sees a delayed job when it is due',
-    'runs every recipe in a namespace, apart from those of another',
-  ],
-  'An expired claim is a stall, and uses no attempt.': [
-    'end a job that kills its workers after five deliveries',
-    'the timeouts of a worker of the release end only',
-  ],
-  'One stall does not make a job run alone.': [
-    'is the only one to die, also among the jobs of other queues',
-    'has its worker alone for a limited time',
-    'a worker waits for its long job once',
-    'a queue behaves like the model of its diagram',
-  ],
-  'A run that hangs no longer holds up the next one.': ['releases a job whose previous handler hangs in it'],
-  'Idle workers have a lease, so that dead ones are not counted.': ['and none while idle'],
-  'A touch no longer rewrites the session.': ['writes once per touchAfterMs'],
-  'A harmless argument gets a warning, and no error.': [
-    'a wrong argument is rejected before anything is sent',
-    'rejects a setting that it would ignore',
-    'every function rejects a wrong client',
-    'every method does, and what it belongs to goes on',
-    'gets none after 32 others',
-    'each number is accepted at its limit',
-    'a queue rejects a wrong value for each option',
-    '{"timeout":5}] at the call',
-    'rejects a request for x with { timeout: 5 }',
-    'each number is accepted at its limit',
-    'refuses to start with what it would otherwise ignore',
-    'stop rejects a wrong option, and stops nothing',
-  ],
-  'An unknown field is still rejected, without a guess at what it meant.': [
-    'says what belongs to rateLimit',
-    'wrong options {"dataDir"',
-    '"token":"x"} is rejected',
-    '"endpoints":"127.0.0.1:1"} is rejected',
-    'a wrong argument {"startDate"',
-    '{"nodes":3} of createTestCluster',
-  ],
-  'The history drops values before changes, and a watch keeps its own events.': [
-    'a burst that outruns the history ends a watch',
-    'keeps its history within the limit of bytes',
-    'catches up from the history, and fails once that is compacted',
-  ],
-  'What was rejected now works.': [
-    'can be opened after it was',
-    'refuses too many counts between bytes',
-    'is refused with all of its problems at once',
-    'says what a number in the place of text lacks',
-    'the file must have a part named consensus',
-    '{ endpoints: "http://me:hunter2@host" }',
-  ],
-  "Enabling etcd's Auth no longer cancels a watch, or keeps a lease without keys from being renewed.": [
-    'an open watch or observer ends when Auth is enabled',
-    'reads, counts and changes nothing else: a user',
-  ],
-  'A dry run fails where the real command would.': ['--dry-run changes nothing, whatever the command'],
-  'An asynchronous query no longer overlaps apply.': [
-    'an answer comes with the index of the state that it was read from',
-  ],
+  '0.4.0': {
+    'A member that served reads was not ready during a burst.': [
+      'a node is not ready while it lacks many committed entries',
+    ],
+    'Graceful stops made dead letters.': [
+      'a job that makes its process stop gracefully',
+      'a long job survives 25 deploys',
+      'a queue behaves like the model of its diagram',
+    ],
+    'Records that can be evicted made the map look full.': ['the quota counts fixed sizes for the parts of a queue'],
+    'An ignored limit on retries ran a job too often.': ['a name that is not dangerous gets a warning'],
+  },
+  '0.3.0': {
+    'A waiting job counts less, and its claim and failure count when they happen.': [
+      'never grow a full map',
+      'long errors do not fill the room that is left',
+      'the quota counts fixed sizes for the parts of a queue',
+    ],
+    'One stall does not make a job run alone.': [
+      'is the only one to die, also among the jobs of other queues',
+      'has its worker alone for a limited time',
+      'a worker waits for its long job once',
+      'a queue behaves like the model of its diagram',
+    ],
+    'A run that hangs no longer holds up the next one.': ['releases a job whose previous handler hangs in it'],
+    'A harmless argument gets a warning, and no error.': [
+      'each number is accepted at its limit',
+      'a queue rejects a wrong value for each option',
+      '{"timeout":5}] at the call',
+      'rejects a request for x with { timeout: 5 }',
+      'refuses to start with what it would otherwise ignore',
+      'stop rejects a wrong option, and stops nothing',
+    ],
+    'An unknown field is still rejected, without a guess at what it meant.': [
+      'says what belongs to rateLimit',
+      'wrong options {"dataDir"',
+      '"token":"x"} is rejected',
+      '"endpoints":"127.0.0.1:1"} is rejected',
+      'a wrong argument {"startDate"',
+      '{"nodes":3} of createTestCluster',
+    ],
+  },
+  '0.2.0': {
+    'A stop no longer releases a lock or a claim that may be in use.': [
+      'aborts the signals first, and then releases everything',
+      'takes no new work, and removes its waiters from the line',
+      'that hangs to expire, and releases the rest',
+      'gives a job back, but lets the body of a loop finish its own',
+      'is bounded when the member is cut off',
+      'drains when its node stops, and a job that is given back',
+      'passes it on with its data and locks',
+      'hands it over within a second when it stops',
+    ],
+    'A job pays for its failure in advance, so a quota holds fewer.': [
+      'names those that were added if one fails',
+      'above the quota, pushes are refused',
+    ],
+    'Every outcome of a job is recorded, so keys stay for a while, and the counts include completed jobs.': [
+      'has no trace of a job after its acknowledgement',
+      'across a change of leader, and ends empty',
+      'orders jobs by priority and then by age',
+      'tells an acknowledgement without a result from a removal',
+      'share a queue, and nothing stays behind',
+      'sees a delayed job when it is due',
+      'runs every recipe in a namespace, apart from those of another',
+    ],
+    'An expired claim is a stall, and uses no attempt.': [
+      'end a job that kills its workers after five deliveries',
+      'the timeouts of a worker of the release end only',
+    ],
+    'Idle workers have a lease, so that dead ones are not counted.': ['and none while idle'],
+    'A touch no longer rewrites the session.': ['writes once per touchAfterMs'],
+    'A harmless argument gets a warning, and no error.': [
+      'a wrong argument is rejected before anything is sent',
+      'rejects a setting that it would ignore',
+      'every function rejects a wrong client',
+      'every method does, and what it belongs to goes on',
+      'gets none after 32 others',
+    ],
+    'The history drops values before changes, and a watch keeps its own events.': [
+      'a burst that outruns the history ends a watch',
+      'keeps its history within the limit of bytes',
+      'catches up from the history, and fails once that is compacted',
+    ],
+    'What was rejected now works.': [
+      'can be opened after it was',
+      'refuses too many counts between bytes',
+      'is refused with all of its problems at once',
+      'says what a number in the place of text lacks',
+      'the file must have a part named consensus',
+      '{ endpoints: "http://me:hunter2@host" }',
+    ],
+    "Enabling etcd's Auth no longer cancels a watch, or keeps a lease without keys from being renewed.": [
+      'an open watch or observer ends when Auth is enabled',
+      'reads, counts and changes nothing else: a user',
+    ],
+    'A dry run fails where the real command would.': ['--dry-run changes nothing, whatever the command'],
+    'An asynchronous query no longer overlaps apply.': [
+      'an answer comes with the index of the state that it was read from',
+    ],
+  },
 };
 
 const neverPromised = {
-  'The wording of a message.': [
-    'why() tells',
-    'names what is invalid before it proposes anything',
-    'rejects invalid options at the call',
-    'a queue rejects a wrong value for each option',
-    'them, and keeps the old ones',
-  ],
-  'The number or order of internal steps.': [
-    'a write waits for a node that is starting',
-    'with one entry for each time',
-    'after the version has risen a backup has it',
-    'knows of every member its version',
-    'let a wake-up end no further lease',
-    'a wake-up ends about a thousand leases',
-    'every local read of a recipe names the revision',
-    'do not keep out a slow caller',
-    'are checked again if the semaphore changes hands',
-    'a call that waits tries again after',
-    'also while its place in the line is being written',
-  ],
-  'That no application version or metric is added.': [
-    'a cluster at version 3 processes jobs and rejects newer calls',
-    'the number of series is bounded',
-    'has every metric, and no other',
-    'the dashboard shows every metric, and no other',
-  ],
-  'That a stub of an internal method gives one client of a node another version.': [
-    'the timeoutMs of a rate limit is for all its writes together',
-  ],
-  'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
-  'That a restart replays the log, when it could restore a snapshot.': [
-    'rejects new commands before the log until the last member has the version',
-  ],
-  'That a message gains no fields.': ['the status describes the node'],
+  '0.4.0': {
+    'That a stub of an internal method gives one client of a node another version.': [
+      'the timeoutMs of a rate limit is for all its writes together',
+    ],
+  },
+  '0.3.0': {
+    'The number or order of internal steps.': [
+      'every local read of a recipe names the revision',
+      'do not keep out a slow caller',
+      'are checked again if the semaphore changes hands',
+      'a call that waits tries again after',
+      'also while its place in the line is being written',
+    ],
+    'That no application version or metric is added.': [
+      'a cluster at version 3 processes jobs and rejects newer calls',
+      'the number of series is bounded',
+      'has every metric, and no other',
+      'the dashboard shows every metric, and no other',
+    ],
+    'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
+    'That a restart replays the log, when it could restore a snapshot.': [
+      'rejects new commands before the log until the last member has the version',
+    ],
+  },
+  '0.2.0': {
+    'The wording of a message.': [
+      'why() tells',
+      'names what is invalid before it proposes anything',
+      'rejects invalid options at the call',
+      'a queue rejects a wrong value for each option',
+      'them, and keeps the old ones',
+    ],
+    'The number or order of internal steps.': [
+      'a write waits for a node that is starting',
+      'with one entry for each time',
+      'after the version has risen a backup has it',
+      'knows of every member its version',
+      'let a wake-up end no further lease',
+      'a wake-up ends about a thousand leases',
+    ],
+    'That a message gains no fields.': ['the status describes the node'],
+  },
+};
+
+/** No release's version of these can run against a build. */
+const needSources = {
   'The text of the sources, which a build does not have.': [
     'no message reaches an operator with the name',
     'every configuration key that a message names',
@@ -148,4 +168,14 @@ const neverPromised = {
   ],
 };
 
-export const skippedTests = Object.values({ ...corrected, ...neverPromised }).flat();
+/**
+ * A later release often has a test of the same name with the corrected expectation, and that one must run.
+ * @param {string} version of the release's `@raft/core`
+ * @returns {string[]}
+ */
+export function skippedTests(version) {
+  const outdated = [...Object.entries(corrected), ...Object.entries(neverPromised)]
+    .filter(([last]) => version.localeCompare(last, 'en', { numeric: true }) <= 0)
+    .map(([, byReason]) => byReason);
+  return [...outdated, needSources].flatMap((byReason) => Object.values(byReason).flat());
+}

@@ -3,15 +3,12 @@ import { deepStrictEqual } from 'node:assert/strict';
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { versionIn } from '../../compat/checkout.mjs';
 import { outputOf } from '../../processes/command.mjs';
 import { exportedFile, packages } from '../../scripts/lib/packages.mjs';
 import { tarballName } from '../../scripts/lib/tarballs.mjs';
 import { runReadme } from '../install/readmes.mjs';
 import { thisNode } from '../install/site.mjs';
-
-/** @param {string} checkout @param {string} folder @returns {string} */
-const versionIn = (checkout, folder) =>
-  JSON.parse(readFileSync(join(checkout, 'packages', folder, 'package.json'), 'utf8')).version;
 
 /**
  * Runs the quick start of each released store, transport and discovery package with today's core.

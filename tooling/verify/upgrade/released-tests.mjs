@@ -16,11 +16,11 @@ const scenarios = [
 const ofCheckout = /\/(generated|packages|types|go-names\/names|sources\/(events|errors))\.test/;
 
 /**
- * @param {string} release
+ * @param {string} version  Of the release's `@raft/core`.
  * @param {string} copy  See `copyWithTodaysBuild`.
  * @param {RegExp} only  Selects test files by their paths.
  */
-export async function runReleasedTests(release, copy, only) {
+export async function runReleasedTests(version, copy, only) {
   /** @param {string} path */
   const isUnchanged = (path) =>
     existsSync(join(root, path)) && readFileSync(join(root, path)).equals(readFileSync(join(copy, path)));
@@ -40,16 +40,16 @@ export async function runReleasedTests(release, copy, only) {
   return {
     files: include.length,
     unchangedFiles: tests.length - include.length,
-    ...(await runVitest(release, copy, include)),
+    ...(await runVitest(version, copy, include)),
   };
 }
 
 /**
- * @param {string} release
+ * @param {string} version
  * @param {string} copy
  * @param {string[]} include
  */
-async function runVitest(release, copy, include) {
+async function runVitest(version, copy, include) {
   /** @type {{ name: string, message: string }[]} */
   const failures = [];
   if (include.length === 0) return { passed: 0, skipped: 0 };
@@ -57,6 +57,7 @@ async function runVitest(release, copy, include) {
   const ignoreWording = join(copy, 'ignore-wording.mjs');
   cpSync(new URL('ignore-wording.mjs', import.meta.url), ignoreWording);
   const conditions = ['node', 'development|production'];
+  const skipped = skippedTests(version).map((name) => name.replace(/[^\w ]/g, '\\$&'));
   const test = {
     ...{
       include,
@@ -67,11 +68,11 @@ async function runVitest(release, copy, include) {
       testTimeout: 60_000,
       hookTimeout: 60_000,
     },
-    testNamePattern: `^(?![^]*(${skippedTests.map((name) => name.replace(/[^\w ]/g, '\\$&')).join('|')}))`,
+    testNamePattern: `^(?![^]*(${skipped.join('|')}))`,
     // A released test that depends on timing cannot be repaired any more.
     retry: 1,
     chaiConfig: { truncateThreshold: 200 },
-    setupFiles: release === '0a2d90c' ? [ignoreWording] : [],
+    setupFiles: version === '0.0.0' ? [ignoreWording] : [],
     env: { NODE_EXTRA_CA_CERTS: '' },
     server: { deps: { external: ['BUILD'] } },
   };
