@@ -1,5 +1,5 @@
 import { hostname } from 'node:os';
-import { checkPackageVersions, invalidArgument } from '@raft/core/internal';
+import { invalidArgument } from '@raft/core/internal';
 import type { JsonValue, KvClient } from '@raft/kv';
 import { type RecipeKind, recipePrefix } from '@raft/kv/internal';
 
@@ -10,8 +10,6 @@ const maxNameLength = 1_000;
 
 /** The prefix of a recipe's keys. Throws for an invalid name. */
 export function prefixOf(kind: RecipeKind, name: string): string {
-  // Every recipe starts here. A process that is only a client has no node that would check.
-  checkPackageVersions();
   if (typeof name !== 'string' || name === '' || name.length > maxNameLength) {
     throw invalidArgument(`the name of a ${kind} must be a string of 1 to ${maxNameLength} characters`);
   }

@@ -1,6 +1,6 @@
 /**
  * What the other `@raft/*` packages need of core beyond its public API.
- * Only the names of `frozen.ts` stay. A package that imports another one takes the range `workspace:~`.
+ * Only those of `frozen.ts` keep their types. A package that imports another one takes the range `workspace:~`.
  * @internal
  * @module
  */
@@ -14,6 +14,9 @@ export { UnknownCommand } from './node/apply/own-calls.js';
 export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/machine-code.js';
 export { within } from './node/loop/with-deadline.js';
 export { queryFailure } from './sessions/rejection.js';
+export { boundedLogger } from './util/bounded-logger.js';
 export { detached } from './util/detached.js';
 export { onAbort } from './util/on-abort.js';
-export { checkPackageVersions } from './util/package-versions.js';
+
+/** @deprecated Checks nothing. `@raft/node` and `@raft/coordination` of release 0.5.0 do not load without this name. */
+export function checkPackageVersions(): void {}

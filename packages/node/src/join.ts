@@ -2,7 +2,7 @@
 
 import type { RemoteNode } from '@raft/client';
 import type { StopOptions } from '@raft/core';
-import { checkPackageVersions, detached } from '@raft/core/internal';
+import { detached } from '@raft/core/internal';
 import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
 import { Membership } from './host/membership.js';
 import { rejectInMemberThread } from './host/placement.js';
@@ -64,7 +64,6 @@ export function joinCluster<C = unknown, R = unknown, Q = unknown, A = unknown>(
     ),
 ): Promise<JoinedStateMachine<C, R, Q, A>>;
 export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | JoinedStateMachine> {
-  checkPackageVersions();
   const options = checkJoinOptions(given, arguments[1]);
   if (allOf(options).length > 0) rejectInMemberThread();
   // Connections and threads outlive the request that may have made this call, and call listeners in their context.

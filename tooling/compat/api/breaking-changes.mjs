@@ -8,14 +8,14 @@ import { TypeComparison } from './type-comparison.mjs';
  * gone or has changed incompatibly. Additions are not reported.
  * @param {import('./declarations.mjs').Declarations} released
  * @param {import('./declarations.mjs').Declarations} current
- * @param {{ withInternals?: boolean }} [options] Whether the release promised what is marked `@internal`.
+ * @param {{ withInternals?: boolean }} [options] Whether the release promised the types and members that are marked `@internal`.
+ * An exported name must stay in any case, because a module that imports a missing one does not load.
  * @returns {string[]}
  */
 export function breakingChanges(released, current, { withInternals = false } = {}) {
   const { checker, modules } = loadVersions([released, current]);
   const isPromised = (/** @type {ts.Symbol} */ symbol) => withInternals || !isInternal(symbol);
-  const [entries = new Map(), after = new Map()] = modules;
-  const before = new Map([...entries].filter(([, module]) => isPromised(module)));
+  const [before = new Map(), after = new Map()] = modules;
   /** @param {ts.Symbol} symbol */
   const resolved = (symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
   /** @param {ts.Symbol} symbol */
@@ -28,12 +28,12 @@ export function breakingChanges(released, current, { withInternals = false } = {
     if (!after.has(entry)) return [];
     const exports = new Map(checker.getExportsOfModule(after.get(entry)).map((symbol) => [symbol.name, symbol]));
     return checker.getExportsOfModule(module).flatMap((old) => {
-      if (!isPromised(resolved(old))) return [];
       const path = `${entry} ${old.name}`;
       const now = exports.get(old.name);
       if (now === undefined) problems.push(`${path}: was removed`);
       else if (isValue(old) && !isValue(now)) problems.push(`${path}: is no longer a value`);
-      else return [{ path, old: resolved(old), now: resolved(now), isValue: isValue(old) }];
+      else if (isPromised(module) && isPromised(resolved(old)))
+        return [{ path, old: resolved(old), now: resolved(now), isValue: isValue(old) }];
       return [];
     });
   });

@@ -68,7 +68,7 @@ const cases = changes.map(([what, , problem], i) => {
   return { what, problem, found: problems.filter((line) => line.startsWith(`@raft/core/${i} `)).join('\n') };
 });
 
-test('an internal export or member may go, except from a release that promised them', () => {
+test('an internal export must keep its name, and an internal member may go unless the release promised it', () => {
   const withText = (text) =>
     new Map([
       ['core/package.json', JSON.stringify({ name: '@raft/core', exports: { '.': { types: './dist/index.d.ts' } } })],
@@ -78,7 +78,10 @@ test('an internal export or member may go, except from a release that promised t
     '/** @internal */ export function f(): void; export class C {\n/** @internal */\na(): void }',
   );
   const current = withText('export class C {}');
-  expect(breakingChanges(released, current)).toEqual([]);
+  expect(breakingChanges(released, current)).toEqual(['@raft/core f: was removed']);
+  expect(breakingChanges(released, withText('export function f(a: 1): void; export class C {}'))).toEqual([]);
+  const internalEntry = withText('/**\n * @internal\n * @module\n */\nexport class C {}\nexport function f(): void;');
+  expect(breakingChanges(internalEntry, current)).toEqual(['@raft/core f: was removed']);
   expect(breakingChanges(released, current, { withInternals: true })).toEqual([
     '@raft/core f: was removed',
     expect.stringContaining('a: was removed'),

@@ -1,5 +1,5 @@
 /**
- * Publishes a release to a Verdaccio on loopback: c138d68, or the commit or built checkout that is given. Then it releases a copy of this
+ * Publishes a release to a Verdaccio on loopback: the last pinned one, or the commit or built checkout that is given. Then it releases a copy of this
  * checkout, a patch of one package, a minor version of the core, and everything under another scope, and installs and updates from
  * there. Before that, it mixes today's packages with those of the release.
  */
@@ -9,6 +9,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { builtCheckout } from '../../compat/checkout.mjs';
+import { lastRelease } from '../../compat/releases.mjs';
 import { freePorts } from '../../processes/ports.mjs';
 import { packages } from '../../scripts/lib/packages.mjs';
 import { serveRecords, startService } from '../../services/index.mjs';
@@ -27,7 +28,7 @@ const quickStart = ['node', 'coordination'];
 
 /** @param {{ args: string[], log: (line: string) => void }} context */
 export async function run({ args, log }) {
-  const released = await builtCheckout(args[0] ?? 'c138d68', log);
+  const released = await builtCheckout(args[0] ?? (await lastRelease()), log);
   await checkLowestVersions(released);
   const [port] = await freePorts(1);
   const site = { ...(await openSite([verdaccio, 'tsx@4'])), registry: `http://127.0.0.1:${port}/` };

@@ -1,5 +1,5 @@
 /** Updates projects from a registry, as people and update bots do. */
-import { deepStrictEqual, match, ok } from 'node:assert/strict';
+import { deepStrictEqual, ok } from 'node:assert/strict';
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { Project } from '../install/project.mjs';
@@ -55,7 +55,7 @@ export async function installProjects(site, label, sets) {
 
 /**
  * After the next minor release: a plain update keeps the map, an update of all packages runs, and after an update of one the
- * start names the others.
+ * program runs or says which package is too old.
  * @param {Site} site
  * @param {Installed[]} projects
  * @param {(line: string) => void} log
@@ -78,9 +78,12 @@ export async function checkUpdates(site, projects, log) {
     ok(after !== before, `the map is still ${before}`);
     for (const name of names.includes('core') ? ['core'] : names) {
       const copy = await updated(add(manager, [name]));
-      const refusal = String(await start(copy).catch(String));
-      match(refusal, /is too old for @raft/);
-      await copy.run(add(manager, [...new Set(refusal.match(/[\w-]+(?=@latest)/g))]));
+      const outcome = await start(copy).then(
+        () => 'the program runs',
+        (error) => /@raft\/[\w-]+ [\w .]*is too old/.exec(String(error))?.[0] ?? Promise.reject(error),
+      );
+      log(`${manager} updates only ${name}: ${outcome}`);
+      await copy.run(add(manager, names));
       deepStrictEqual(await start(copy), after);
     }
     log(`${manager} updates a project with ${names.join(', ')} from the map ${before} to ${after}`);

@@ -11,6 +11,7 @@ import {
   supports,
 } from '@raft/kv/internal';
 import { type Kv, prefixOf } from '../keys.js';
+import { commandsWith } from '../options.js';
 import { withSignal } from '../waiting.js';
 
 /** Sends the commands of one queue to the map. */
@@ -43,8 +44,9 @@ export class QueueApi {
 
   /** `what` names the call for the error of a cluster that is too old. */
   async send(what: string, txn: QueueTxn, options?: ApplyOptions): Promise<QueueTxnResult> {
+    const commands = commandsWith(this.kv, 'queueTxn');
     try {
-      return await this.kv.commands.queueTxn(txn, options);
+      return await commands.queueTxn(txn, options);
     } catch (error) {
       throw await explained(this.kv, what, error, neededBy(txn));
     }
@@ -61,8 +63,9 @@ export async function readQueue<A>(
   query: KvQueueQuery,
   options?: ReadOptions,
 ): Promise<ReadResult<A>> {
+  const commands = commandsWith(kv, 'readQueue');
   try {
-    return await kv.commands.readQueue<A>(query, options);
+    return await commands.readQueue<A>(query, options);
   } catch (error) {
     throw await explained(kv, what, error, neededToRead(query));
   }

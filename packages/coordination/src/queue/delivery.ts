@@ -3,6 +3,7 @@ import { invalidArgument } from '@raft/core/internal';
 import { type KvClaimedJob, type KvTransaction, type KvTransactOptions, plainValue } from '@raft/kv';
 import { progressProblem, type QueueTxnStep, supports } from '@raft/kv/internal';
 import { errorText } from '../error-text.js';
+import { commandsWith } from '../options.js';
 import { type QueueApi, tooOld } from './api.js';
 import type { Consumer, Ending, Finish, FinishResult } from './consumer.js';
 import { watchForCrash } from './crashes.js';
@@ -174,7 +175,7 @@ export class Delivery<T> {
   #transact<V, R>(work: (tx: KvTransaction<V>) => R | PromiseLike<R>, given?: KvTransactOptions): Promise<R> {
     const { api } = this.#source;
     const deadline = this.#holder.deadline?.();
-    return api.kv.commands.transact(work, given, {
+    return commandsWith(api.kv, 'transact').transact(work, given, {
       deadline,
       isAlwaysNeeded: true,
       reserved: ownSteps,

@@ -5,6 +5,7 @@ import { detached, type Holdings } from '@raft/core/internal';
 import type { KvPushStep } from '@raft/kv';
 import { errorOfRejection, isTooLarge, type PushResult, pollFeatures, supports } from '@raft/kv/internal';
 import type { Kv } from '../keys.js';
+import { commandsWith } from '../options.js';
 import type { QueueApi } from './api.js';
 
 type Step = KvPushStep<unknown>;
@@ -68,7 +69,7 @@ class PushBatcher {
     }
     const copy = isFirst || this.#stopping.aborted ? undefined : copyOf(step);
     if (copy === undefined) return this.#sendAlone(api, step);
-    api.kv.commands.beforeNextWrite(this.#flush);
+    commandsWith(api.kv, 'beforeNextWrite').beforeNextWrite(this.#flush);
     return new Promise((resolve, reject) =>
       this.#held.push({ api, step: copy.step, bytes: copy.bytes, resolve, reject }),
     );

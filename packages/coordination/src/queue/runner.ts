@@ -1,5 +1,6 @@
 import { RaftError } from '@raft/core';
 import type { Renewal, RenewalOrder } from '@raft/kv';
+import { commandsWith } from '../options.js';
 import { persist } from '../waiting.js';
 import type { Claim, Ending } from './consumer.js';
 import type { Source } from './delivery.js';
@@ -43,7 +44,7 @@ export class Runner<T> {
   /** Call before each claim. */
   async prepare(): Promise<void> {
     const { api, settings } = this.#source;
-    this.#renew ??= await api.kv.commands.renewals(settings.ackWithinMs);
+    this.#renew ??= await commandsWith(api.kv, 'renewals').renewals(settings.ackWithinMs);
   }
 
   async start(claim: Claim): Promise<void> {

@@ -4,7 +4,7 @@ import type { CallOptions } from '@raft/core';
 import { readVersion, supports } from '@raft/kv/internal';
 import { countWithKeys, maxCostInKeys } from '../compat/rate-limit-version-2.js';
 import { type Kv, prefixOf } from '../keys.js';
-import { checkKv } from '../options.js';
+import { checkKv, commandsWith } from '../options.js';
 import { rules } from '../rules.js';
 import { withSignal } from '../waiting.js';
 
@@ -43,6 +43,7 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
   // do not say which limit they belong to, so they count towards each.
   const shared = prefixOf('rate', name);
   const counted = { shared, prefix: `${shared}limit-${limit}-per-${windowMs}ms/`, limit, windowMs, cost };
+  const commands = commandsWith(kv, 'countRate');
   const remainder = budgetOf(kv, call);
   const needsKeys = (): boolean => cost <= maxCostInKeys && !supports(kv, 'rateCommand');
   if (needsKeys()) await readVersion(kv, { ...remainder(), consistency: 'local' });
@@ -50,7 +51,7 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
     const result = await countWithKeys(kv, counted, remainder);
     if (result !== null) return result;
   }
-  return kv.commands.countRate(counted, remainder());
+  return commands.countRate(counted, remainder());
 }
 
 /** Forgets the counted calls of a name, for all its limits, as after a successful login. */

@@ -1,4 +1,3 @@
-import { checkPackageVersions } from '../util/package-versions.js';
 import { LiveOptions } from './config/live-options.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import { HealthMonitor } from './health/monitor.js';
@@ -15,7 +14,6 @@ export interface NodeParts<C = unknown, R = unknown, Q = unknown, A = unknown> {
 }
 
 export function makeParts<C, R, Q, A>(given: RaftNodeOptions<C, R, Q, A>): NodeParts<C, R, Q, A> {
-  checkPackageVersions();
   const live = new LiveOptions(given);
   const options = live.current;
   const { nodeId, clusterId, clock, logger, observers } = options;

@@ -1,5 +1,4 @@
 import { RaftError } from '../contracts/errors.js';
-import { installedManifest } from './manifests.js';
 
 /** The major versions of an optional library that we support. */
 export interface Majors {
@@ -18,7 +17,7 @@ const warned = new Set<string>();
  * @throws {RaftError} `RAFT_INVALID_CONFIG`
  */
 export function checkLibrary(name: string, { from, to, refusedBelow = 0 }: Majors, importer: string): void {
-  const version = installedManifest(name, importer)?.version;
+  const version = installedVersion(name, importer);
   if (version === undefined) return;
   const major = Number.parseInt(version, 10);
   if (major >= from && major <= to) return;
@@ -31,4 +30,17 @@ export function checkLibrary(name: string, { from, to, refusedBelow = 0 }: Major
   if (warned.has(name)) return;
   warned.add(name);
   process.emitWarning(`@raft is not tested with ${name} ${version}. If it fails, run ${next}`, 'RaftVersionWarning');
+}
+
+/** Reads the file, because a package need not export its manifest. A bundle or a browser has none. */
+function installedVersion(name: string, importer: string): string | undefined {
+  try {
+    const { existsSync, readFileSync } = process.getBuiltinModule('node:fs');
+    const folders = process.getBuiltinModule('node:module').createRequire(importer).resolve.paths(name) ?? [];
+    const file = folders.map((folder) => `${folder}/${name}/package.json`).find((one) => existsSync(one));
+    // `trim` also removes a byte order mark.
+    return file && JSON.parse(readFileSync(file, 'utf8').trim()).version;
+  } catch {
+    return undefined;
+  }
 }
