@@ -58,6 +58,11 @@ export type KvWritten<V = JsonValue> = KvResult<V> & { readonly index: number };
 /** The result of an unconditional write, which always succeeds. */
 export type KvDone = Extract<KvWritten, { ok: true }>;
 
+/** What a method returns, for each client of the union `S`. */
+type ResultOf<S, Method extends string> = S extends Record<Method, (...call: never[]) => infer R> ? R : never;
+// biome-ignore lint/suspicious/noExplicitAny: otherwise `this` has the type `S` in a mock's method, which hides its other members.
+type AnyThis = any;
+
 export interface KvSetOptions extends ApplyOptions, KvExpiry {}
 
 export interface KvDeleteOptions<V = JsonValue> extends ApplyOptions {
@@ -149,10 +154,12 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   }
 
   /** Reads `key`; returns null if it is absent. Linearizable by default. `T` narrows the value's type, unchecked. */
-  get<T extends KvStepInput<V> = V>(key: string, options?: KvReadOptions): Promise<KvEntry<NoInfer<T>> | null>;
-  // The signatures with `_T` let a subclass or a mock have a method that is not generic. TypeScript infers a mock's
-  // parameters only if all signatures have the same type parameters.
-  get<_T extends KvStepInput<V> = V>(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null>;
+  get<T = V>(this: AnyThis, key: string, options?: KvReadOptions): Promise<KvEntry<NoInfer<T>> | null>;
+  // The signatures with `S` are the same in all clients, which makes `(isUser ? users : orders).get(key)` callable. Those
+  // with `_T` let a subclass or a mock have a method that is not generic. No type parameter has a constraint, because
+  // TypeScript combines signatures, for a mock or for `tx ?? users`, only if their constraints are equal.
+  get<S>(this: S, key: string, options?: KvReadOptions): ResultOf<S, 'get'>;
+  get<_T = V>(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null>;
   async get(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null> {
     const call = rules.get.check(options, arguments[2]);
     if (typeof key !== 'string') throw rules.get.error('is not valid: a key must be a string');
@@ -303,11 +310,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   }
 
   /** One page of the keys with a prefix, or in a range: at most 100, unless `limit` is given. `scan` gives all. */
-  range<T extends KvStepInput<V> = V>(
-    range?: Omit<KvRange, 'type'>,
-    options?: KvReadOptions,
-  ): Promise<KvPage<NoInfer<T>>>;
-  range<_T extends KvStepInput<V> = V>(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): Promise<KvPage<V>>;
+  range<T = V>(this: AnyThis, range?: Omit<KvRange, 'type'>, options?: KvReadOptions): Promise<KvPage<NoInfer<T>>>;
+  range<S>(this: S, range?: Omit<KvRange, 'type'>, options?: KvReadOptions): ResultOf<S, 'range'>;
+  range<_T = V>(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): Promise<KvPage<V>>;
   async range(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): Promise<KvPage<V>> {
     const call = rules.range.check(options, arguments[2], honouredKeys(range, options, this.prefix));
     return pageFromWire(await this.#readAt<KvPage<V>>({ ...rules.rangeKeys.check(range), type: 'range' }, call));
@@ -321,14 +326,13 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   }
 
   /** Iterates over all entries with a prefix. Without a `revision`, different pages may see different states. */
-  scan<T extends KvStepInput<V> = V>(
+  scan<T = V>(
+    this: AnyThis,
     range?: Omit<KvRange, 'type'>,
     options?: KvReadOptions,
   ): AsyncGenerator<KvEntry<NoInfer<T>>, void>;
-  scan<_T extends KvStepInput<V> = V>(
-    range?: Omit<KvRange, 'type'>,
-    options?: KvReadOptions,
-  ): AsyncGenerator<KvEntry<V>, void>;
+  scan<S>(this: S, range?: Omit<KvRange, 'type'>, options?: KvReadOptions): ResultOf<S, 'scan'>;
+  scan<_T = V>(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void>;
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
     const call = rules.scan.check(options, arguments[2], honouredKeys(range, options, this.prefix));
     const keys = rules.scanKeys.check(range) ?? {};

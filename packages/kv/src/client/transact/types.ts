@@ -9,16 +9,14 @@ import type { KvEntry, KvKeys, KvPage, KvRange } from '../../types.js';
  */
 export interface KvTransaction<V = JsonValue> {
   /** `T` narrows the type of this key's value. A key that the function has written has a provisional `version`. */
-  get<T extends KvStepInput<V> = V>(key: string): Promise<KvEntry<NoInfer<T>> | null>;
+  get<T = V>(key: string): Promise<KvEntry<NoInfer<T>> | null>;
   /**
    * One page of keys: at most 100, unless `limit` is given. A key that enters or leaves the part of the range that the page
    * covers is a conflict.
    */
-  range<T extends KvStepInput<V> = V>(range?: Omit<KvRange, 'type' | 'revision'>): Promise<KvPage<NoInfer<T>>>;
+  range<T = V>(range?: Omit<KvRange, 'type' | 'revision'>): Promise<KvPage<NoInfer<T>>>;
   /** Iterates over all entries of a range, with the writes made before this call. `limit` is the size of a page. */
-  scan<T extends KvStepInput<V> = V>(
-    range?: Omit<KvRange, 'type' | 'revision'>,
-  ): AsyncGenerator<KvEntry<NoInfer<T>>, void>;
+  scan<T = V>(range?: Omit<KvRange, 'type' | 'revision'>): AsyncGenerator<KvEntry<NoInfer<T>>, void>;
   /** Counts the keys with a prefix, or in a range. A change of their number is a conflict. */
   count(keys?: string | KvKeys): Promise<number>;
   /** Without `lease` or `ttlMs`, the key no longer expires. */
