@@ -4,6 +4,7 @@ import type { RemoteNode } from '@raft/client';
 import type { StopOptions } from '@raft/core';
 import { detached } from '@raft/core/internal';
 import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
+import { untilLoaded } from './host/loading.js';
 import { Membership } from './host/membership.js';
 import { rejectInMemberThread } from './host/placement.js';
 import { checkJoinOptions, type JoinOptions, stopRules } from './join-options.js';
@@ -71,7 +72,7 @@ export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | J
 }
 
 async function join(options: ReturnType<typeof checkJoinOptions>): Promise<JoinedCluster | JoinedStateMachine> {
-  const loaded = await mapMachines(options, loadMachine);
+  const loaded = await untilLoaded(mapMachines(options, loadMachine), options, 'the state machines');
   const membership = await Membership.join(options, loaded);
   const service = await remoteService(membership, options);
   const { client, renewer } = membership;

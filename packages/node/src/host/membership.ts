@@ -6,6 +6,7 @@ import { type JoinOptions, memberPlanOf } from '../join-options.js';
 import { codecOf, type LoadedMachine, type Machines } from '../machines/source.js';
 import { exitIfUnhandled } from '../member/exit.js';
 import { connectLocally, connectRemotely, profileFor, routeOf } from './connections.js';
+import { untilLoaded } from './loading.js';
 import { placeMember } from './placement.js';
 import { ThreadRenewer } from './renewer.js';
 import { Thread } from './thread.js';
@@ -32,7 +33,10 @@ export class Membership {
     const membership = new Membership();
     const { signal } = options;
     signal?.throwIfAborted();
-    const connected = await membership.#open(options, loaded);
+    const connected = await membership.#open(options, loaded).catch(async (error: unknown) => {
+      await membership.#thread?.stop({ graceful: false });
+      throw error;
+    });
     const abort = (): void => void membership.stop({ graceful: false }).catch(() => {});
     signal?.addEventListener('abort', abort);
     if (signal?.aborted) abort();
@@ -94,22 +98,22 @@ export class Membership {
       const renewer = this.#thread && new ThreadRenewer(this.#thread, () => routeOf(this.client, options));
       this.client.observe({ onStatus: () => renewer?.passRoute() });
       this.renewer = renewer;
-      return { promise: this.#thread?.online() ?? Promise.resolve() };
+      return { promise: untilLoaded(this.#thread?.online() ?? Promise.resolve(), options) };
     }
     const plan = memberPlanOf(options, loaded, (codec?.remote ?? codec)?.encodesAnyValue === true);
     checkMachines(plan);
     const thread = await placeMember(options, loaded, { ...common, plan });
     this.#thread = thread;
-    await thread.online();
-    if (this.#failure !== null) await thread.stop({ graceful: false }).then(() => Promise.reject(this.#failure));
+    await untilLoaded(thread.online(), options);
+    if (this.#failure !== null) throw this.#failure;
     this.renewer = new ThreadRenewer(this.#thread);
-    const profile = await Promise.race([profileFor(plan, this.#thread), this.#ended]);
+    const profile = await untilLoaded(Promise.race([profileFor(plan, thread), this.#ended]), options);
     if (profile === undefined) throw this.#failure;
     const { client, connected } = connectLocally(plan, profile, this.#thread, codec, logger);
     this.client = client;
     // The directory now holds another cluster, or a member with other options. No call could succeed again.
     client.observe({ onRejected: (error) => this.#threadEnded(error) });
-    return { promise: connected.then(() => thread.prepare()) };
+    return { promise: connected.then(() => untilLoaded(Promise.race([thread.prepare(), this.#ended]), options)) };
   }
 
   async #stop(options: StopOptions): Promise<void> {

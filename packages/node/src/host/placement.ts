@@ -3,6 +3,7 @@ import { RaftError } from '@raft/core';
 import { isOwnDiscovery, type JoinAsMember } from '../join-options.js';
 import { applicationFileOf, ownModuleAdvice } from '../machines/application-module.js';
 import { allOf, isExported, type LoadedMachine, type Machines, mapMachines } from '../machines/source.js';
+import { untilLoaded } from './loading.js';
 import { Thread, type ThreadOptions } from './thread.js';
 import { bundlerAdvice, threadFile } from './thread-file.js';
 import { hasOtherPreloads } from './worker.js';
@@ -33,7 +34,10 @@ export async function placeMember(
     // twice, because it opens a port for example, must not prevent the start, so the second attempt omits them.
     for (const runsPreloads of loaded.stateMachine !== undefined && hasOtherPreloads() ? [true, false] : [false]) {
       const thread = new Thread({ ...common, runs: file, locations, runsPreloads });
-      await thread.online();
+      await untilLoaded(thread.online(), options).catch(async (error: unknown) => {
+        await thread.stop({ graceful: false });
+        throw error;
+      });
       if (thread.loadError === undefined) return thread;
       await thread.stop({ graceful: false });
       why = thread.loadError.message.replace(/\. If only .*/s, '');

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import { clearInterval, setInterval } from 'node:timers';
-import { MessageChannel, type MessagePort, type Worker } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, Worker } from 'node:worker_threads';
 import { type Logger, RaftError, type StopOptions, TimeoutError } from '@raft/core';
 import type { MachineCode } from '@raft/core/internal';
 import type { Profile } from '../directory/profile.js';
@@ -53,6 +53,7 @@ export class Thread extends EventEmitter<Events> {
   #worker: Worker | MessagePort | undefined;
   #online: Promise<void> | undefined;
   #exited: Promise<void> = Promise.resolve();
+  #isOnline = false;
   #isStopping = false;
   readonly #options: ThreadOptions;
 
@@ -90,7 +91,9 @@ export class Thread extends EventEmitter<Events> {
   stop(options: StopOptions): Promise<void> {
     if (!this.#isStopping) {
       this.#isStopping = true;
-      this.#worker?.postMessage({ type: 'stop', options } satisfies ToThread);
+      // A thread that is still loading reads no messages, and has not opened the store.
+      if (!this.#isOnline && this.#worker instanceof Worker) void this.#worker.terminate();
+      else this.#worker?.postMessage({ type: 'stop', options } satisfies ToThread);
       this.#worker?.ref();
       this.#abandonIfSilent();
     }
@@ -127,12 +130,11 @@ export class Thread extends EventEmitter<Events> {
     });
     this.#online = Promise.race([this.#exited, new Promise<void>((resolve) => this.once('online', () => resolve()))]);
     worker.on('message', (message: ToHost) => this.#receive(message));
-    let isOnline = false;
     this.once('online', () => {
-      isOnline = true;
+      this.#isOnline = true;
     });
     const ended = (cause: unknown): void => {
-      if (runsPreloads === true && !isOnline) this.loadError ??= RaftError.from(cause);
+      if (runsPreloads === true && !this.#isOnline) this.loadError ??= RaftError.from(cause);
       else this.#options.ended(crashed(cause));
     };
     worker.on('error', ended);

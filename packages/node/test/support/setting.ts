@@ -24,7 +24,9 @@ export function program(options, text, flags = [], env = {}) {
 
 /** A program's output without the warnings that a member rightly logs on a busy machine. */
 export const withoutLoadWarnings = (output) =>
-  output.replace(/^.* (WARN|ERROR): .*(event.loop|write is stalled|"failed":\["host"\]).*\n/gm, '');
+  output
+    .replace(/^joinCluster is waiting for .* to load\..*\n/gm, '')
+    .replace(/^.* (WARN|ERROR): .*(event.loop|write is stalled|"failed":\["host"\]).*\n/gm, '');
 
 /** A logger that keeps its warnings. */
 export function recordingLogger() {
