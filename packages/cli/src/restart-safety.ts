@@ -31,3 +31,8 @@ function memberObstacleOf(member: MemberRow, index: number): string | undefined 
 /** The highest index that any member knows to be committed. */
 export const commitIndexOf = ({ rows }: Survey): number =>
   Math.max(0, ...rows.map(({ own }) => own?.stats.commitIndex ?? 0));
+
+/** A full map and members that differ do not endanger the quorum, but whoever deploys must know of them. */
+export function affectsData({ runbook }: Survey['problems'][number]): boolean {
+  return runbook === 'the-map-is-full' || runbook === 'members-differ';
+}

@@ -1,5 +1,6 @@
 import { KvClient } from '@raft/kv';
 import { expect, it } from 'vitest';
+import { defineStateMachine } from '../../state-machine/src/index.ts';
 import { obstacleOf } from '../src/restart-safety.ts';
 import { startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
@@ -17,6 +18,22 @@ it('raft wait ends for a full map, and not while a member is down', async () => 
   expect(await raft(['wait', '--timeout', '1s'], env)).toMatchObject({
     code: 2,
     notes: expect.stringContaining(`not safe to restart another member: ${follower.node.nodeId} `),
+  });
+});
+
+it('raft wait warns like raft status while members differ, and still exits with 0', async () => {
+  const charging = (fee) =>
+    defineStateMachine({ initial: { fee: 0 }, commands: { pay: (state) => void Object.assign(state, { fee }) } });
+  const fees = [1, 2];
+  await using cluster = await startCluster(['a', 'b'], {}, () => charging(fees.pop()).create());
+  const env = { RAFT_ENDPOINT: cluster.leader.server.url };
+  await charging(0).client(cluster.leader.node).apply('pay');
+  await expect
+    .poll(async () => JSON.stringify(await raft(['status'], env)), { timeout: 20_000 })
+    .toMatch(/pause any deploy/i);
+  expect(await raft(['wait'], env)).toMatchObject({
+    code: 0,
+    notes: expect.stringMatching(/^warning: .*pause any deploy/i),
   });
 });
 

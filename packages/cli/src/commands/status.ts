@@ -6,6 +6,7 @@ import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
 import type { View } from '../output/printer.js';
 import { quotaText } from '../output/sizes.js';
+import { affectsData } from '../restart-safety.js';
 import type { Shell } from '../shell.js';
 import { type MemberRow, type Survey, survey, viewFrom } from '../survey.js';
 import { repeated } from '../watch.js';
@@ -31,10 +32,7 @@ const memberView = {
 
 /** Whether the cluster rejects writes, its map is so full that it may, or its members give different answers. */
 function affectsRequests({ level, problems }: Pick<Survey, 'level' | 'problems'>): boolean {
-  return (
-    level === 'critical' ||
-    problems.some(({ runbook }) => runbook === 'the-map-is-full' || runbook === 'members-differ')
-  );
+  return level === 'critical' || problems.some(affectsData);
 }
 
 function codeOf(cluster: Survey): ExitCode {

@@ -3,7 +3,7 @@ import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { ExitCode, exitCodeOf } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
-import { commitIndexOf, obstacleOf } from '../restart-safety.js';
+import { affectsData, commitIndexOf, obstacleOf } from '../restart-safety.js';
 import type { Shell } from '../shell.js';
 import { type Survey, survey } from '../survey.js';
 
@@ -47,8 +47,8 @@ function pollerOf(open: () => Invocation): () => Promise<Poll> {
 }
 
 function reportSafe({ io, print }: Invocation, { voters, quorumSize, leader, problems }: Survey): ExitCode {
-  for (const { message, nextStep, runbook } of problems)
-    if (runbook === 'the-map-is-full') io.noteLine(`warning: ${message}. Next: ${nextStep}`);
+  for (const { message, nextStep } of problems.filter(affectsData))
+    io.noteLine(`warning: ${message}. Next: ${nextStep}`);
   const keepsQuorum = voters > quorumSize;
   const text = keepsQuorum
     ? `safe to restart the next member; the leader is ${leader}`
