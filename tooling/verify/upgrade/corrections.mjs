@@ -110,6 +110,7 @@ const corrected = {
 
 const neverPromised = {
   '0.4.0': {
+    'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
     'That a stub of an internal method gives one client of a node another version.': [
       'the timeoutMs of a rate limit is for all its writes together',
     ],
@@ -128,7 +129,6 @@ const neverPromised = {
       'has every metric, and no other',
       'the dashboard shows every metric, and no other',
     ],
-    'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
     'That a restart replays the log, when it could restore a snapshot.': [
       'rejects new commands before the log until the last member has the version',
     ],
