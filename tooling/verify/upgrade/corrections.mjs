@@ -5,6 +5,17 @@
  */
 
 const corrected = {
+  '0.5.0': {
+    'Columns of a row, and settings that related calls share, were refused.': [
+      'nothing is written: (kv, o) => kv.set("k", 1, o)',
+      'nothing is written: (kv, o) => kv.setMany([{',
+      'nothing is written: (kv, o) => kv.delete("k", o)',
+      'nothing is written: (kv, o) => kv.range({}, o)',
+      '(kv, "q").work(() => {}, o)',
+      '(kv, "q").take(o)',
+      '(kv, "q").list("dead", o)',
+    ],
+  },
   '0.4.0': {
     'A member that served reads was not ready during a burst.': [
       'a node is not ready while it lacks many committed entries',
