@@ -1,5 +1,6 @@
 import { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { SqlStep } from '@raft/core/storage';
 import type { Client, QueryConfig } from 'pg';
 import { type Claimant, claimSchema } from './claim.js';
 import { newClient } from './client.js';
@@ -23,6 +24,8 @@ export class Connection {
   readonly #socket = new Socket();
   #backend = 0;
   #batches = 0;
+  /** The address of the last record written. It starts as one that no row has. */
+  #lastRow: unknown = '(0,0)';
   #isLost = false;
 
   private constructor(context: StoreContext, owner: string) {
@@ -77,14 +80,14 @@ export class Connection {
   }
 
   /**
-   * Commits the statements as the next batch. Throws `BatchRolledBack` if nothing was written for certain. After any
+   * Commits the steps as the next batch. Throws `BatchRolledBack` if nothing was written for certain. After any
    * other error, only the batch count, read in a new session, shows the outcome.
    */
-  async commit(queries: readonly QueryConfig[]): Promise<void> {
+  async commit(steps: readonly SqlStep[]): Promise<void> {
     const { sql, errors } = this.#context;
     const all = [
       { text: 'BEGIN' },
-      ...queries,
+      ...steps.map((step) => sql.step(step, this.#lastRow)),
       sql.count(this.#owner, this.#batches, this.#backend),
       { text: 'COMMIT' },
     ];
@@ -92,8 +95,9 @@ export class Connection {
     const [begin, count, commit] = [results[0], results.at(-2), results.at(-1)];
     const failure = results.find((result) => result.status === 'rejected');
     if (failure === undefined) {
-      if (count?.status !== 'fulfilled' || count.value.rowCount !== 1)
-        throw errors.corrupt('the table state has lost its row');
+      for (const result of results) {
+        if (result.status === 'fulfilled') this.#lastRow = result.value.rows[0]?.ctid ?? this.#lastRow;
+      }
       this.#batches++;
       return;
     }

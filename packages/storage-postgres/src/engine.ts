@@ -84,7 +84,7 @@ export class PostgresEngine implements StorageEngine {
    */
   async write(ops: readonly BatchOp[]): Promise<void> {
     const number = this.#connections.batches + 1;
-    const queries = planSql(withoutOverwritten(ops)).map((step) => this.#sql.step(step));
+    const steps = planSql(withoutOverwritten(ops));
     let isUnknown = false;
     try {
       await this.#connections.run(async (connection) => {
@@ -95,7 +95,7 @@ export class PostgresEngine implements StorageEngine {
           throw this.#errors.make('RAFT_STORAGE_FAILED', message);
         }
         isUnknown = true;
-        await connection.commit(queries);
+        await connection.commit(steps);
       });
     } catch (error) {
       if (error instanceof BatchRolledBack) throw batchRefused(error.cause, this.#errors);

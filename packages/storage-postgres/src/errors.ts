@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import type { StoreErrors, Trouble } from '@raft/core/storage';
+import { StoreErrors, type Trouble } from '@raft/core/storage';
 
 /** What PostgreSQL's SQLSTATE codes mean here (its manual, appendix A). */
 const troubles: Readonly<Record<string, Trouble>> = {
@@ -9,6 +9,13 @@ const troubles: Readonly<Record<string, Trouble>> = {
   '42501': 'not-writable', // insufficient_privilege
   XX001: 'damaged',
   XX002: 'damaged',
+};
+
+const nextSteps: Readonly<Record<string, string>> = {
+  '25006': 'Connect to the primary, with default_transaction_read_only off',
+  '42501': "Grant the role access to the schema's tables",
+  '53300': "Close other connections, or raise the server's or the role's limit",
+  '55000': 'If the table state is published, have its owner add PRIMARY KEY (batches) to it',
 };
 
 /** The error's SQLSTATE; `undefined` if the error is not from the server. */
@@ -30,8 +37,8 @@ export function isConnectionProblem(error: unknown): boolean {
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
-/** The conditions of `Statements.count` did not hold: not_null_violation. */
-export const isFailedCount = (error: unknown): boolean => sqlState(error) === '23502';
+/** The conditions of `Statements.count` did not hold: division_by_zero. */
+export const isFailedCount = (error: unknown): boolean => sqlState(error) === '22012';
 
 /** The session could not be opened, or its view of the schema is uncertain. A new session resolves this. */
 export class SessionInDoubt extends Error {
@@ -54,12 +61,39 @@ export class ServerUnavailable extends Error {
   }
 }
 
+/** What to do about an error of the server, of the socket, or else of the TLS or password handshake. */
+function nextStep(error: unknown): string {
+  if (error instanceof ServerUnavailable || error instanceof SessionInDoubt) return nextStep(error.cause);
+  const state = sqlState(error);
+  if (state !== undefined) return nextSteps[state] ?? "Check the server's log";
+  const { code = '' }: { code?: string } = Object(error);
+  const isSocket = /^E(AI_)?[A-Z]+$/.test(code) || /timeout|terminated|not queryable/.test(reasonOf(error));
+  return isSocket
+    ? 'Check the server and the network'
+    : "Check the DSN's host, password and TLS settings: sslrootcert must name the CA of the server's certificate";
+}
+
+/** Replaces the advice for embedded stores, which is about the local disk. */
+export class PostgresErrors extends StoreErrors {
+  override openFailed(error: unknown): RaftError {
+    const trouble = diagnose(error);
+    if (trouble === 'in-use' || trouble === 'full') return super.openFailed(error);
+    if (trouble !== 'not-writable') return this.failed(error);
+    return this.unavailable(`cannot be opened for writing: ${reasonOf(error)}. ${nextStep(error)}`, error);
+  }
+
+  override failed(error: unknown): RaftError {
+    if (error instanceof RaftError || diagnose(error) === 'damaged') return super.failed(error);
+    return this.make('RAFT_STORAGE_FAILED', `${reasonOf(error)}. ${nextStep(error)}`, { cause: error });
+  }
+}
+
 export const unreachable = (error: unknown, errors: StoreErrors): RaftError =>
-  errors.unavailable(`the server cannot be reached (${reasonOf(error)}). Check the server and the network`, error);
+  errors.unavailable(`the server cannot be reached (${reasonOf(error)}). ${nextStep(error)}`, error);
 
 /** A batch was sent, and the server has confirmed neither its commit nor its rollback. */
 export function outcomeUnknown(cause: unknown, errors: StoreErrors): RaftError {
-  const message = `it is unknown whether the batch was committed: ${reasonOf(cause)}. Check the server, then open the store again`;
+  const message = `it is unknown whether the batch was committed: ${reasonOf(cause)}. ${nextStep(cause)}, then open the store again`;
   return errors.make('RAFT_STORAGE_FAILED', message, { cause });
 }
 
@@ -80,5 +114,8 @@ export function batchRefused(error: unknown, errors: StoreErrors): unknown {
   const trouble = diagnose(error);
   if (trouble === 'damaged' || error instanceof RaftError) return error;
   if (trouble === 'full') return errors.full(error);
-  return errors.unavailable(`the server rejected the batch, and nothing was written (${reasonOf(error)})`, error);
+  return errors.unavailable(
+    `the server rejected the batch, and nothing was written (${reasonOf(error)}). ${nextStep(error)}`,
+    error,
+  );
 }

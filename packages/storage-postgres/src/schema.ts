@@ -1,6 +1,7 @@
 import type { StoreErrors } from '@raft/core/storage';
 import type { Client } from 'pg';
 import { oneValue } from './client.js';
+import { isConnectionProblem } from './errors.js';
 import type { PostgresSettings } from './options.js';
 import { durabilitySettings, type Query, type Statements } from './statements.js';
 
@@ -70,6 +71,23 @@ async function requireLogged(client: Client, { sql, errors }: StoreContext): Pro
   throw errors.make('RAFT_INVALID_CONFIG', message);
 }
 
+/** Longer than the second after which autovacuum gives up its lock. A dump keeps its lock until it ends. */
+const alterTimeoutMs = 2_000;
+
+/** The store also works without the key, so a role that may not add it, or a running dump, only causes a warning. */
+async function addMissingKey(client: Client, { sql, errors, settings }: StoreContext): Promise<void> {
+  const key = 'SELECT 1 FROM pg_index WHERE indrelid = $1::regclass AND indisprimary';
+  if ((await oneValue(client, key, sql.names.state)) !== undefined) return;
+  const waitMs = Math.min(alterTimeoutMs, Math.floor(settings.timeoutMs / 2));
+  try {
+    await client.query(`SET LOCAL lock_timeout = ${waitMs}; ${sql.addKey}`);
+  } catch (error) {
+    if (isConnectionProblem(error)) throw error;
+    const message = `the table state has no primary key, so a dump slows writes down and a publication stops them. As its owner, run ${sql.addKey}`;
+    errors.warn(settings.logger, message, error);
+  }
+}
+
 /** Prepares a new session to use the schema. `isReconnect`: the store is reconnecting after a lost session. */
 export async function prepareSchema(client: Client, context: StoreContext, isReconnect: boolean): Promise<void> {
   const { settings, errors, sql } = context;
@@ -86,8 +104,10 @@ export async function prepareSchema(client: Client, context: StoreContext, isRec
   }
   if (settings.sync || isReconnect) await requireLogged(client, context);
   // Planner statistics mislead for a log that grows at one end and shrinks at the other, so always use the index.
-  await client.query('SET enable_seqscan = off');
+  // A scan that cannot be avoided then gets a huge cost, for which the JIT would compile the statement at every call.
+  await client.query('SET enable_seqscan = off; SET jit = off');
   const format = await oneValue(client, `SELECT format FROM ${sql.names.state}`);
   if (format === undefined) throw errors.corrupt('the table state has lost its row');
   if (format !== 1) throw errors.tooNew(Number(format));
+  await addMissingKey(client, context);
 }

@@ -1,7 +1,7 @@
-import { BaseStorage, type MaintainedStorage, StoreErrors } from '@raft/core/storage';
+import { BaseStorage, type MaintainedStorage } from '@raft/core/storage';
 import { newClient } from './client.js';
 import { PostgresEngine } from './engine.js';
-import { diagnose } from './errors.js';
+import { diagnose, PostgresErrors } from './errors.js';
 import { type PostgresSettings, type PostgresStorageOptions, settingsFrom } from './options.js';
 import { Statements } from './statements.js';
 
@@ -17,7 +17,7 @@ class PostgresStore extends BaseStorage<PostgresEngine> implements PostgresStora
     const { sync, logger, schema } = settings;
     const { host, port, database = '' } = newClient(settings);
     const place = `${host}:${port}/${database} ${schema}`;
-    super({ errors: new StoreErrors({ store: 'PostgreSQL storage', place, diagnose }), sync, logger });
+    super({ errors: new PostgresErrors({ store: 'PostgreSQL storage', place, diagnose }), sync, logger });
     this.#settings = settings;
   }
 
