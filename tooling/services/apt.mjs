@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { outputOf, runCaptured } from '../processes/command.mjs';
 
-/** Shared libraries, without those that belong to the machine's own loader or are never loaded here. */
+/** Shared libraries, without those that belong to the machine's own loader and LLVM, which is large and must be named. */
 const neededLibrary = /^(?!libc6|libc-bin|libcrypt1|libjs-|libllvm|libz3)(lib.*|.*-libs)(?<!-dev|-perl)$/;
 
 /** The mirror of Debian that this machine is set up with. */

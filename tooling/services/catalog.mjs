@@ -54,7 +54,8 @@ const pythonLibraries =
 /** Everything that can be installed. */
 export const catalog = Object.freeze({
   postgres: {
-    packages: ['postgresql-15', 'postgresql-client-15'],
+    // The JIT, which is on by default, loads LLVM.
+    packages: ['postgresql-15', 'postgresql-client-15', 'libllvm14', 'libz3-4'],
     suite: 'bookworm',
     executable: 'usr/lib/postgresql/15/bin/postgres',
     server: postgres,

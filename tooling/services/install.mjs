@@ -17,7 +17,8 @@ const retryAfterMs = 10 * 60_000;
 /** @param {ProgramName} name */
 function folderOf(name) {
   const { packages, suite } = catalog[name];
-  return join(cache, `${packages[0]}-${suite}`.replace('=', '-'));
+  // With the count, a program that gets another package is installed again.
+  return join(cache, `${packages[0]}-${packages.length}-${suite}`.replace('=', '-'));
 }
 
 /** @param {ProgramName} name */

@@ -21,7 +21,7 @@ it.skipIf(noEtcd)('kv import copies an etcd into dev --etcd, whose nodes serve i
   const base = await freeBaseFor(devCluster.layout, 4);
   const dev = new Program(process.execPath, [program, ...`dev --nodes 2 --port ${base} --etcd ${base + 2}`.split(' ')]);
   onTestFinished(async () => void (await dev.kill('SIGINT')));
-  await using etcd = await startService('etcd-3.5', { args: () => ['--unsafe-no-fsync'] });
+  await using etcd = await startService('etcd-3.5');
   const source = clientOf(etcd.url);
   for (let batch = 0; batch < 6; batch++) {
     const put = (i: number) => ({ request_put: { key: Buffer.from(`k/${batch}/${i}`), value: Buffer.from(`${i}`) } });

@@ -13,7 +13,7 @@ const asLines = (hashes: string[]) => `${hashes.join(' ').replace(/(.{111}) /g, 
 
 describe.skipIf(noEtcd)('beside a real etcd', () => {
   it('random requests get the same answers and watch events', { timeout: 60_000 * seeds }, async () => {
-    await using etcd = await startService('etcd-3.5', { args: () => ['--unsafe-no-fsync'] });
+    await using etcd = await startService('etcd-3.5');
     await using cluster = await startCluster(3);
     const urls = cluster.members.map(({ url }) => url);
     const ours = conversation(urls, seeds);
@@ -34,7 +34,8 @@ describe.skipIf(noEtcd)('beside a real etcd', () => {
     ['gateway', (url) => gatewayConversation(url, 300)],
     ['auth', authConversation],
   ])('the %s conversation gives the same answers', { timeout: 120_000 }, async (name, converse) => {
-    await using etcd = await startService('etcd-3.5', { args: () => ['--unsafe-no-fsync', '--bcrypt-cost=4'] });
+    // The default cost would only make each login slower.
+    await using etcd = await startService('etcd-3.5', { args: () => ['--bcrypt-cost=4'] });
     await using cluster = await startCluster(3);
     await cluster.members[0].client.get('started');
     const ours = converse(cluster.members.find(({ node }) => !node.isLeader).url);

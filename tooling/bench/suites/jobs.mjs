@@ -35,7 +35,7 @@ async function* startServers(folder) {
     yield { name, kind: 'bullmq', addresses: [redis.url], stop: () => redis.stop() };
   }
   // PostgreSQL's own default, which the server for tests lowers.
-  const postgres = await startService('postgres', { args: () => ['-c', 'shared_buffers=128MB'] });
+  const postgres = await startService('postgres');
   yield { name: 'pg-boss, PostgreSQL', kind: 'pgBoss', addresses: [postgres.url], stop: () => postgres.stop() };
 }
 

@@ -38,12 +38,13 @@ export const dns = {
       options {
         directory "."; pid-file none; session-keyfile none; lock-file none; managed-keys-directory ".";
         listen-on port ${port} { 127.0.0.1; }; listen-on-v6 { none; };
-        recursion no; dnssec-validation no; notify no; minimal-responses yes;
+        // Each of these would contact other servers.
+        recursion no; dnssec-validation no; notify no;
       };
       controls {};
       zone "${zone}" { type primary; file "${zoneFile}"; };`,
   }),
-  args: () => ['-f', '-n', '1', '-c', 'named.conf'],
+  args: () => ['-f', '-c', 'named.conf'],
   isReady: async ({ ports: [port] }) => (await servedSerial(port ?? 0)) !== undefined,
 };
 

@@ -64,8 +64,10 @@ export const kubeApiserver = {
   }),
   args: (place) => [
     ...['--bind-address=127.0.0.1', `--secure-port=${place.ports[0]}`, '--cert-dir=certs'],
+    // The reconciler rejects a loopback address.
     ...['--advertise-address=127.0.0.1', '--endpoint-reconciler-type=none'],
-    ...['--token-auth-file=tokens.csv', '--authorization-mode=RBAC', '--enable-priority-and-fairness=false'],
+    // As kubeadm sets it. By default, every request is allowed.
+    ...['--token-auth-file=tokens.csv', '--authorization-mode=RBAC'],
     ...[`--service-account-issuer=${kubeApiserver.url(place)}`, '--service-account-key-file=accounts.key'],
     ...['--service-account-signing-key-file=accounts.key', '--service-cluster-ip-range=10.96.0.0/24,fd00:96::/112'],
     // It needs progress notifications, which etcd 3.4.23 lacks.

@@ -19,6 +19,7 @@ export const pgbouncer = {
       'listen_addr = 127.0.0.1',
       `listen_port = ${port}`,
       'unix_socket_dir =',
+      // The test server's user has no password.
       'auth_type = trust',
       'auth_file = users',
       '',

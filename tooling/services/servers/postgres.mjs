@@ -16,11 +16,11 @@ export const postgres = {
   url: ({ ports: [port] }) => `postgres://postgres@127.0.0.1:${port}/postgres`,
   prepare: (program) => [
     ...[besides(program, 'initdb'), '--pgdata=data', '--username=postgres', '--auth=trust'],
+    // The same messages and encoding on every machine. Only initdb skips its syncs; the server does not.
     ...['--encoding=UTF8', '--no-locale', '--no-sync'],
   ],
   args: ({ ports: [port] }) => [
     ...['-D', 'data', '-p', String(port), '-c', 'listen_addresses=127.0.0.1', '-c', 'unix_socket_directories='],
-    ...['-c', 'shared_buffers=16MB', '-c', 'max_connections=50', '-c', 'jit=off'],
   ],
   async isReady({ ports: [port] }, program) {
     try {

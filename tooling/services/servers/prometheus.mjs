@@ -7,7 +7,7 @@ export const prometheus = {
   files: () => ({ 'prometheus.yml': 'global: {}\n' }),
   args: ({ ports: [port] }) => [
     ...['--config.file=prometheus.yml', '--storage.tsdb.path=data', '--log.level=warn'],
-    ...[`--web.listen-address=127.0.0.1:${port}`, '--web.enable-lifecycle'],
+    `--web.listen-address=127.0.0.1:${port}`,
   ],
   isReady: async ({ ports: [port] }) => (await answerOf(`http://127.0.0.1:${port}/-/ready`)) !== undefined,
 };

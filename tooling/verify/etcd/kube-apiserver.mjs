@@ -88,6 +88,7 @@ async function check(setting, log) {
     const flags = [
       `--etcd-servers=${setting.urls}`,
       '--watch-cache-sizes=configmaps#0',
+      // The default of five minutes would leave compaction untested.
       '--etcd-compaction-interval=20s',
     ];
     server = await startService('kube-apiserver', { args: () => flags });
