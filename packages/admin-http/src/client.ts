@@ -16,6 +16,7 @@ import {
   type TransferResult,
 } from '@raft/core';
 import { viaProxy } from '@raft/core/extensions';
+import { reduceError, withoutCredentials } from '@raft/core/internal';
 import type { ProblemDocument } from '@raft/middleware';
 import { adminOperations, type MethodName } from '@raft/wire/client';
 import type { ClusterView } from './cluster/types.js';
@@ -239,7 +240,7 @@ export class AdminClient {
     try {
       response = await fetch(this.url + path, init);
     } catch (cause) {
-      throw unreachable(this.url, method, cause);
+      throw unreachable(this.url, method, reduceError(cause));
     }
     if (!typeOf(response).startsWith('application/problem+json')) return response;
     throw errorOf((await response.json()) as ProblemDocument);
@@ -301,5 +302,8 @@ function unreachable(url: string, method: string, cause: unknown): RaftError {
   const outcome = method === 'GET' ? { retryable: true } : { indeterminate: true };
   // The CLI gives this name to the socket of a directory.
   const via = url.startsWith('http://dir.localhost/') ? '' : viaProxy(url);
-  return new RaftError('RAFT_CONNECTION_FAILED', `no response from ${url}${via}: ${why}`, { cause, ...outcome });
+  return new RaftError('RAFT_CONNECTION_FAILED', `no response from ${withoutCredentials(url)}${via}: ${why}`, {
+    cause,
+    ...outcome,
+  });
 }

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { RaftError } from '@raft/core';
 import { viaProxy } from '@raft/core/extensions';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument, reduceError } from '@raft/core/internal';
 import { etcdClient } from '@raft/discovery-etcd/internal';
 import type { Etcd3, IKeyValue, IOptions } from 'etcd3';
 import type { Io } from './io.js';
@@ -81,7 +81,7 @@ export class EtcdSource {
         : 'Check --from-etcd, the --etcd-… certificates and ETCDCTL_USER';
       const where = this.#url + viaProxy(this.#url);
       throw new RaftError('RAFT_CONNECTION_FAILED', `cannot read etcd at ${where}: ${cause.message}. ${next}`, {
-        cause,
+        cause: reduceError(cause),
       });
     });
   }

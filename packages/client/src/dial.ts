@@ -24,7 +24,10 @@ export function dial(url: string, settings: Settings, events: WireEvents): Wire 
         wasOpen = true;
         events.frame(data.toString());
       })
-      .on('error', fail)
+      // The error's other fields can hold the raw response, in which a server may repeat the token.
+      .on('error', ({ message, stack, code }: NodeJS.ErrnoException) =>
+        fail(Object.assign(new Error(message), { stack, code })),
+      )
       .on('close', () => fail(new Error('the connection was closed')));
   } catch (error) {
     process.nextTick(fail, error);

@@ -20,3 +20,5 @@ export { onAbort } from './util/on-abort.js';
 
 /** @deprecated Checks nothing. `@raft/node` and `@raft/coordination` of release 0.5.0 do not load without this name. */
 export function checkPackageVersions(): void {}
+export { checkPackageVersions } from './util/package-versions.js';
+export { reduceError, withoutCredentials } from './util/reduce-error.js';

@@ -73,7 +73,10 @@ async function within<T>(
   try {
     return await send(ctx);
   } catch (error) {
-    throw isLate ? new Error(`no response within ${Math.round(limitMs)} ms`) : error;
+    if (isLate) throw new Error(`no response within ${Math.round(limitMs)} ms`);
+    // The library's error holds the response, and through it the request with the token and the TLS key.
+    const { message, stack, code, statusCode } = error as NodeJS.ErrnoException & { readonly statusCode?: number };
+    throw Object.assign(new Error(message || code), { stack }, code && { code }, statusCode && { statusCode });
   } finally {
     clearTimeout(timer);
     signal?.removeEventListener('abort', cancel);

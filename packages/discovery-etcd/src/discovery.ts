@@ -5,7 +5,7 @@ import { Etcd3, EtcdLeaseInvalidError, type IOptions, isRecoverableError, type L
 import { etcdClient, etcdUrl } from './etcd-client.js';
 
 export interface EtcdDiscoveryOptions {
-  /** Default `http://127.0.0.1:2379`. With `https:` the connection is encrypted. */
+  /** Default `http://127.0.0.1:2379`. With `https:` the connection is encrypted. A user in a URL is ignored: set `username`. */
   readonly endpoints?: readonly string[];
   /** The key prefix of the registrations; one per cluster. Default `/raft/default/`. */
   readonly prefix?: string;
@@ -33,7 +33,10 @@ export interface EtcdDiscoveryOptions {
 
 /** Discovers nodes through etcd. Each node keeps a key alive under a lease. */
 export function etcdDiscovery(options: EtcdDiscoveryOptions = {}): Discovery {
-  const { endpoints = ['http://127.0.0.1:2379'] } = options;
+  // gRPC would take a user and a password in a URL for a part of the host's name, and quote them in its errors.
+  const endpoints = (options.endpoints ?? ['http://127.0.0.1:2379']).map((url) =>
+    url.replace(/^(https?:\/\/).*@/, '$1'),
+  );
   const name = `etcd at ${endpoints.join(', ')}${viaProxy(...endpoints.map(etcdUrl))}`;
   const where = `the prefix ${options.prefix ?? defaultPrefix} of ${name}`;
   return registryDiscovery(new EtcdBackend(endpoints, options), { ...options, name, where, removal });
@@ -217,8 +220,10 @@ class EtcdBackend implements RegistryBackend {
         await this.#announce(self, this.#closing.signal);
         return;
       } catch (error) {
+        // An error of gRPC also holds the metadata of its call.
+        const { message, stack, code } = error as NodeJS.ErrnoException;
         this.#options.logger?.warn(
-          { err: error, pauseMs },
+          { err: Object.assign(new Error(message), { stack, code }), pauseMs },
           'the registration in etcd could not be renewed; trying again',
         );
         await pause(pauseMs, this.#closing.signal);

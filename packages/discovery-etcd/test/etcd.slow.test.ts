@@ -70,7 +70,7 @@ describe.skipIf(missing !== undefined)('with a real etcd that issues JWTs', () =
       'jwt.pub': String(publicKey.export({ type: 'spki', format: 'pem' })),
       'jwt.key': String(privateKey.export({ type: 'pkcs1', format: 'pem' })),
     };
-    const args = () => ['--auth-token=jwt,pub-key=jwt.pub,priv-key=jwt.key,sign-method=RS256', '--bcrypt-cost=4'];
+    const args = () => ['--auth-token=jwt,pub-key=jwt.pub,priv-key=jwt.key,sign-method=RS256'];
     await using etcd = await startService('etcd', { files, args });
     const auth = { username: 'root', password: 'secret' };
     const administer = async (work: (client: Etcd3) => Promise<unknown>, options = {}): Promise<void> => {
@@ -98,3 +98,27 @@ describe.skipIf(missing !== undefined)('with a real etcd that issues JWTs', () =
     await Promise.all([a!.stop(), b!.stop()]);
   }, 120_000);
 });
+
+it.skipIf(missing)(
+  'a user with readwrite on the prefix alone registers, watches and unregisters',
+  { timeout: 120_000 },
+  async () => {
+    await using etcd = await startService('etcd');
+    const admin = new Etcd3({ hosts: etcd.url });
+    for (const name of ['root', 'member']) {
+      await admin.role(name).create();
+      await (await admin.user(name).create('secret')).addRole(name);
+    }
+    await admin.role('member').grant({ permission: 'Readwrite', range: admin.range({ prefix: '/raft/default/' }) });
+    await admin.auth.authEnable().finally(() => admin.close());
+    const options = { endpoints: [etcd.url], username: 'member', password: 'secret', refreshIntervalMs: 600_000 };
+    const [node, observer] = [etcdDiscovery(options), etcdDiscovery(options)];
+    await Promise.all([node.start(), observer.start()]);
+    await node.register({ id: 'a', address: '127.0.0.1', port: 7_000 });
+    const changes = observer.watch()[Symbol.asyncIterator]();
+    expect((await changes.next()).value).toMatchObject({ node: { id: 'a' } });
+    await node.stop();
+    expect((await changes.next()).value).toMatchObject({ type: 'removed' });
+    await observer.stop();
+  },
+);

@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { delimiter, dirname, join, resolve } from 'node:path';
 import { findHomeDir, KubeConfig, loadYaml } from '@kubernetes/client-node';
+import { RaftError } from '@raft/core';
 import { proxyFor, viaProxy } from '@raft/core/extensions';
 
 interface KubeconfigFile {
@@ -10,14 +11,13 @@ interface KubeconfigFile {
 
 /** A kubeconfig, with support for `tokenFile`, which the client library ignores. */
 export class Credentials {
-  readonly config = new KubeConfig();
+  readonly config: KubeConfig;
   /** Names the proxy in messages; empty without one. */
   readonly via: string;
   readonly #tokenFile: string | undefined;
 
   constructor(kubeconfig: string | undefined) {
-    if (kubeconfig === undefined) this.config.loadFromDefault();
-    else this.config.loadFromFile(kubeconfig);
+    this.config = load(kubeconfig);
     const { server = '', proxyUrl } = this.config.getCurrentCluster() ?? {};
     this.via = proxyUrl ? ` (through the kubeconfig's proxy ${URL.parse(proxyUrl)?.host})` : viaProxy(server);
     this.config.clusters = this.config.clusters.map((cluster) => {
@@ -34,6 +34,21 @@ export class Credentials {
     const token = (await readFile(this.#tokenFile, 'utf8')).trim();
     const current = this.config.getCurrentUser();
     this.config.users = this.config.users.map((user) => (user === current ? { ...user, token } : user));
+  }
+}
+
+function load(file: string | undefined): KubeConfig {
+  const config = new KubeConfig();
+  try {
+    if (file === undefined) config.loadFromDefault();
+    else config.loadFromFile(file);
+    return config;
+  } catch (error) {
+    // A syntax error quotes the file, with its tokens and keys.
+    const { mark } = error as { readonly mark?: { readonly line: number } };
+    if (mark === undefined) throw error;
+    const name = file ?? defaultFiles().join(' or ');
+    throw new RaftError('RAFT_INVALID_CONFIG', `the kubeconfig ${name} is not valid YAML: check line ${mark.line + 1}`);
   }
 }
 

@@ -17,7 +17,13 @@ export async function request<T>(
   try {
     return await send({ middleware: [middleware] });
   } catch (error) {
-    throw error instanceof ApiException ? new Error(reasonOf(error), { cause: error }) : error;
+    // node-fetch quotes the header.
+    if (/is not a legal HTTP header value/.test(String(error))) {
+      throw new Error(
+        'the token has a character that an HTTP header cannot carry, such as a line break; copy it again',
+      );
+    }
+    throw error instanceof ApiException ? Object.assign(new Error(reasonOf(error)), { code: error.code }) : error;
   }
 }
 

@@ -52,7 +52,7 @@ describe('the worker thread', () => {
     mkdirSync(`${path}-synced`);
     const warn = vi.fn();
     await openStore({ path, workerThread, logger: { ...silentLogger, warn } });
-    const fields = { store: path, error: expect.objectContaining({ code: 'EISDIR' }) };
+    const fields = { store: path, err: expect.objectContaining({ code: 'EISDIR' }) };
     expect(warn.mock.calls).toEqual([[fields, expect.stringContaining('lost writes may go unnoticed')]]);
   });
 

@@ -41,7 +41,7 @@ describe('the write-ahead log', () => {
   it('keeps growing when the disk is too full for a checkpoint, and that is logged', async () => {
     const driver = await watchedDriver();
     const warnings: unknown[] = [];
-    const logger: Logger = { ...silentLogger, warn: (fields) => warnings.push(fields.error) };
+    const logger: Logger = { ...silentLogger, warn: (fields) => warnings.push(fields.err) };
     const store = await openStore({ driver, walCheckpointBytes: bound, logger });
     driver.before = (sql) => {
       if (sql === checkpoint) throw sqliteError('SQLITE_FULL');

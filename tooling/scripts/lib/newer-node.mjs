@@ -21,5 +21,7 @@ export const onNewerNode = [
   'tooling/test/compat/api',
   'tooling/test/forms/',
   'tooling/test/manual/code-blocks',
+  // Node 20 cannot use a proxy.
+  'tooling/test/secrets',
   'tooling/test/value-types',
 ];

@@ -8,6 +8,7 @@ import type {
 } from '../contracts/discovery.js';
 import { RaftError } from '../contracts/errors.js';
 import type { LoggerLike } from '../contracts/logger.js';
+import { reduceError } from '../util/reduce-error.js';
 import { isOwn } from './own-registration.js';
 import { unlessAborted } from './unless-aborted.js';
 
@@ -224,6 +225,8 @@ async function within<T>(limitMs: number, signal: AbortSignal, work: (own: Abort
   signal.addEventListener('abort', end, { once: true });
   try {
     return await unlessAborted(work(own.signal), own.signal);
+  } catch (error) {
+    throw reduceError(error);
   } finally {
     clearTimeout(timer);
     signal.removeEventListener('abort', end);

@@ -1,5 +1,6 @@
 import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../contracts/errors.js';
 import type { LoggerLike } from '../contracts/logger.js';
+import { reduceError } from '../util/reduce-error.js';
 
 /** Wiping the storage is not enough: the cluster rejects a member with empty storage until it is replaced. */
 const corruptionAdvice =
@@ -116,7 +117,7 @@ export class StoreErrors {
   /** Logs a warning in the same format. */
   warn(logger: LoggerLike, message: string, error?: unknown): void {
     const { store, place } = this.#options;
-    logger.warn({ store: place, ...(error !== undefined && { error }) }, `${store}: ${message}`);
+    logger.warn({ store: place, ...(error !== undefined && { err: reduceError(error) }) }, `${store}: ${message}`);
   }
 
   diagnose(error: unknown): Trouble | undefined {
@@ -126,6 +127,7 @@ export class StoreErrors {
   make(code: RaftErrorCode, message: string, options: RaftErrorOptions = {}): RaftError {
     return new RaftError(code, `${this.subject}: ${message}`, {
       ...options,
+      cause: reduceError(options.cause),
       details: { store: this.#options.place, ...options.details },
     });
   }

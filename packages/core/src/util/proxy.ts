@@ -4,6 +4,7 @@
  */
 import type { Agent } from 'node:http';
 import type { AgentOptions } from 'node:https';
+import { withoutCredentials } from './reduce-error.js';
 
 type Variables = Readonly<Record<string, string | undefined>>;
 
@@ -41,5 +42,15 @@ export function viaProxy(...urls: readonly string[]): string {
 export function agentFor(url: string, options: AgentOptions = {}): Agent {
   const { Agent } = process.getBuiltinModule(new URL(url).protocol === 'https:' ? 'node:https' : 'node:http');
   const proxy = proxyFor(url)?.href;
-  return new Agent({ ...options, ...(proxy && { proxyEnv: { http_proxy: proxy, https_proxy: proxy } }) });
+  if (proxy === undefined) return new Agent({ ...options });
+  const agent = new Agent({ ...options, ...{ proxyEnv: { http_proxy: proxy, https_proxy: proxy } } });
+  const connect = agent.createConnection.bind(agent);
+  // When a proxy refuses a tunnel, Node's error quotes the proxy's URL with its password.
+  agent.createConnection = (target, done) =>
+    connect(target, (error, socket) => {
+      if (error)
+        for (const field of ['stack', 'message'] as const) error[field] = withoutCredentials(error[field] ?? '');
+      done?.(error, socket);
+    });
+  return agent;
 }

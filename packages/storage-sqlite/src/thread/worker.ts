@@ -25,8 +25,8 @@ const { control } = channel;
 let driver: SqliteDriver;
 let file: OpenFile;
 
-function warn({ error, ...fields }: { readonly error?: unknown }, message: string): void {
-  channel.post({ type: 'warning', fields, error: toSent(error), message });
+function warn({ err, ...fields }: { readonly err?: unknown }, message: string): void {
+  channel.post({ type: 'warning', fields, error: err === undefined ? undefined : toSent(err), message });
 }
 
 const ignore = (): void => {};
