@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
@@ -37,3 +37,31 @@ it('the example of three machines has one consumer throughout a rolling restart'
 it('a function and a replica share a queue through the members', async () => {
   await expect(replicas(project)).resolves.toBeUndefined();
 }, 120_000);
+
+it.for([
+  ['Next.js', 'instrumentation.js', "hooks.register(); process.kill(process.pid, 'SIGTERM')"],
+  ['SvelteKit', 'src/hooks.server.js', "process.emit('sveltekit:shutdown')"],
+])(
+  'the recipe for %s joins again after a failure, and stops the member before it exits',
+  { timeout: 120_000 },
+  async ([name, hooks, shutDown]) => {
+    for (const path of ['app/visits', 'src']) mkdirSync(join(project.folder, path), { recursive: true });
+    for (const file of ['app/visits/route.js', hooks]) writeExample(project, file);
+    project.writeProgram(
+      'framework.mjs',
+      `import { rmSync, writeFileSync } from 'node:fs';
+    import { GET } from './app/visits/route.js';
+    import * as hooks from './${hooks}';
+    writeFileSync('${name}', 'a file in the place of the volume');
+    await GET().catch(() => console.log('failed'));
+    rmSync('${name}');
+    console.log('visit', await (await GET()).json());
+    (await globalThis.cluster).closed.then(() => console.log('stopped'));
+    ${shutDown};`,
+    );
+    const output = await project.run(
+      `DATA_DIR=${name}/data NEXT_RUNTIME=nodejs NEXT_MANUAL_SIG_HANDLE=true node framework.mjs`,
+    );
+    expect(output).toMatch(/failed.*visit 1.*stopped/s);
+  },
+);

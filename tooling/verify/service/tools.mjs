@@ -100,7 +100,7 @@ export async function next(project) {
   const url = `http://127.0.0.1:${port}/visits`;
   rmSync(join(project.folder, 'data'), { recursive: true, force: true });
   mkdirSync(join(project.folder, 'app', 'visits'), { recursive: true });
-  for (const name of ['next.config.mjs', 'app/visits/route.js']) writeExample(project, name);
+  for (const name of ['next.config.mjs', 'instrumentation.js', 'app/visits/route.js']) writeExample(project, name);
   const command = `DATA_DIR='${join(project.folder, 'data')}' NEXT_TELEMETRY_DISABLED=1 npx --no next`;
   const built = await project.run(`${command} build`);
   if (/warning/i.test(built)) throw new Error(built);
@@ -110,9 +110,8 @@ export async function next(project) {
     try {
       counts.push(await firstVisit(url));
       if (mode === 'start') continue;
-      // Without `globalThis`, every request joins again.
-      const edit = (/** @type {string} */ source) =>
-        source.replace('globalThis.cluster ??= ', '').replace('json(', 'json(-');
+      // Without the cached promise, every request joins again.
+      const edit = (/** @type {string} */ source) => source.replace('??=', '=').replace('json(', 'json(-');
       writeExample(project, 'app/visits/route.js', edit);
       await until('the route is reloaded', async () => (await firstVisit(url)) < -2);
     } catch (error) {
