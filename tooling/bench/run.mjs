@@ -72,7 +72,7 @@ checkArguments({ 'sync-ms': values['sync-ms'], 'network-ms': values['network-ms'
 checkArguments({ seconds }, forms.positive, usage);
 const checkouts = [{ suffix: '', root }, ...values.against.map(otherCheckout)];
 
-const suitesWithConditions = ['cluster', 'conditions', 'large-state', 'stacks'];
+const suitesWithConditions = ['cluster', 'conditions', 'large-state', 'stacks', 'stores'];
 const conditions = Object.fromEntries(
   Object.entries({ nodes: values.nodes, syncMs: values['sync-ms'], networkMs: values['network-ms'] }).flatMap(
     ([name, value]) => numbers(value)?.map((number) => [name, number]) ?? [],
