@@ -47,7 +47,9 @@ async function install(project) {
   const usesSqlite = sources.some(({ folder }) => folder === 'node' || folder === 'storage-sqlite');
   if (usesSqlite && process.getBuiltinModule('node:sqlite') === undefined) {
     const add = manager === 'pnpm' ? 'add --allow-build=better-sqlite3' : args[0];
-    process.stdout.write(`This Node.js has no SQLite. In the project, also run: ${manager} ${add} better-sqlite3@12\n`);
+    process.stdout.write(
+      `This Node.js has no SQLite. In the project, also run: ${manager} ${add} better-sqlite3@12.9\n`,
+    );
   }
 }
 

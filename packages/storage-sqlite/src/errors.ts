@@ -12,6 +12,16 @@ const codeNames: Readonly<Record<number, string>> = {
   26: 'NOTADB',
 };
 
+/** Deno's `exec` throws SQLite's standard message without the code. */
+const codesByMessage: Readonly<Record<string, string>> = {
+  'database is locked': 'BUSY',
+  'attempt to write a readonly database': 'READONLY',
+  'database disk image is malformed': 'CORRUPT',
+  'database or disk is full': 'FULL',
+  'unable to open database file': 'CANTOPEN',
+  'file is not a database': 'NOTADB',
+};
+
 const troubles: Readonly<Record<string, Trouble>> = {
   PERM: 'not-writable',
   READONLY: 'not-writable',
@@ -29,7 +39,8 @@ function sqliteCode(error: unknown): string | undefined {
   // node:sqlite: the extended code, whose low byte is the primary one.
   if ('errcode' in error && typeof error.errcode === 'number') return codeNames[error.errcode & 0xff];
   // better-sqlite3 and sqlite3: SQLITE_IOERR, or extended: SQLITE_IOERR_FSYNC.
-  return 'code' in error ? /^SQLITE_([A-Z]+)/.exec(String(error.code))?.[1] : undefined;
+  const { code, message } = error as NodeJS.ErrnoException;
+  return /^SQLITE_([A-Z]+)/.exec(String(code))?.[1] ?? codesByMessage[message];
 }
 
 /** Whether SQLite could not create a temporary file. Nothing has been changed in that case. */

@@ -156,7 +156,7 @@ export async function otherRuntimes(route) {
   await project.run(`${add(route.manager)} better-sqlite3@13`);
   await runGettingStarted(project, { runtime: 'node --no-experimental-sqlite' });
   const onNode20 = await project.run(`! "${(await nodeOf(20)).file}" "${join(route.site.tools, 'tsx')}" node.mts 1`);
-  if (!onNode20.includes('npm install better-sqlite3@12')) throw new Error(`Node 20 got no advice:\n${onNode20}`);
+  if (!onNode20.includes('npm install better-sqlite3@12.9')) throw new Error(`Node 20 got no advice:\n${onNode20}`);
 }
 
 /**

@@ -56,7 +56,7 @@ export function betterSqlite3Driver(BetterSqlite3: Library): SqliteDriver {
 export async function loadBetterSqlite3(): Promise<LoadedDriver> {
   if (crashesThisNode()) {
     throw new UnusableDriver(
-      `the SQLite driver better-sqlite3 is installed in version 13 or newer, which does not run on Node ${process.version}. Run npm install better-sqlite3@12, or pnpm add --allow-build=better-sqlite3 better-sqlite3@12`,
+      `the SQLite driver better-sqlite3 is installed in version 13 or newer, which does not run on Node ${process.version}. Run npm install better-sqlite3@12.9, or pnpm add --allow-build=better-sqlite3 better-sqlite3@12.9`,
     );
   }
   const { default: BetterSqlite3 } = await importNative<{ default: typeof Database }>('better-sqlite3');

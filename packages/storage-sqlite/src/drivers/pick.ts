@@ -34,7 +34,8 @@ const candidates = {
   },
   'better-sqlite3': {
     load: () => checked('better-sqlite3', { from: 12, to: 13, refusedBelow: 8 }, loadBetterSqlite3),
-    remedy: 'npm install better-sqlite3@12',
+    // 12.9 is the last version with binaries for Node 20, and has none for Node 26.
+    remedy: `npm install better-sqlite3@${process.version.startsWith('v20.') ? '12.9' : '12'}`,
   },
   sqlite3: {
     load: async () => ({ driver: await checked('sqlite3', { from: 6, to: 6, refusedBelow: 5 }, loadSqlite3) }),
