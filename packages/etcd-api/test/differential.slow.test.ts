@@ -13,7 +13,8 @@ const asLines = (hashes: string[]) => `${hashes.join(' ').replace(/(.{111}) /g, 
 
 describe.skipIf(noEtcd)('beside a real etcd', () => {
   it('random requests get the same answers and watch events', { timeout: 60_000 * seeds }, async () => {
-    await using etcd = await startService('etcd-3.5');
+    // Only the answers are compared, and a sync for each of so many requests would just add time.
+    await using etcd = await startService('etcd-3.5', { args: () => ['--unsafe-no-fsync'] });
     await using cluster = await startCluster(3);
     const urls = cluster.members.map(({ url }) => url);
     const ours = conversation(urls, seeds);
