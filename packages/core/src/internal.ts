@@ -17,8 +17,7 @@ export { queryFailure } from './sessions/rejection.js';
 export { boundedLogger } from './util/bounded-logger.js';
 export { detached } from './util/detached.js';
 export { onAbort } from './util/on-abort.js';
+export { reduceError, withoutCredentials } from './util/reduce-error.js';
 
 /** @deprecated Checks nothing. `@raft/node` and `@raft/coordination` of release 0.5.0 do not load without this name. */
 export function checkPackageVersions(): void {}
-export { checkPackageVersions } from './util/package-versions.js';
-export { reduceError, withoutCredentials } from './util/reduce-error.js';
