@@ -295,6 +295,42 @@ it.each([
   expect(await kv.get('out')).toBeNull();
 });
 
+it('requests a key only once, and gives each read its own copy of the value', async () => {
+  await using cluster = await alone();
+  const node = cluster.connection();
+  const read = vi.fn((...args) => node.read(...args));
+  const kv = new KvClient({ apply: (...args) => node.apply(...args), read }, { clock });
+  await cluster.kv().setMany(['a', 'p/1'].map((key) => ({ key, value: [1] })));
+  await kv.transact(async (tx) => {
+    const [first] = await Promise.all([tx.get('a'), tx.get('a'), tx.get('new')]);
+    const { entries } = await tx.range({ prefix: 'p/' });
+    for (const { value } of [first, ...entries]) value.push(2);
+    for (const key of ['a', 'p/1']) expect((await tx.get(key)).value).toEqual([1]);
+    tx.require({ key: 'a', value: [1] });
+    tx.set('new', 1);
+    expect(await tx.count()).toBe(3);
+  });
+  expect(read.mock.calls.flatMap(([{ key }]) => key ?? [])).toEqual(['a', 'new']);
+});
+
+it('a count leaves out a key that the function has deleted, and conflicts with a deletion by another caller', async () => {
+  await using cluster = await alone();
+  const kv = cluster.kv();
+  await fill(kv, ['p/1', 'p/2', 'p/3']);
+  const countAfterDelete = (tx) => {
+    tx.delete('p/1');
+    return tx.count('p/');
+  };
+  expect(await kv.transact(countAfterDelete)).toBe(2);
+  expect(
+    await runsOf(
+      kv,
+      (tx) => tx.count('p/'),
+      () => kv.delete('p/2'),
+    ),
+  ).toBe(2);
+});
+
 it('rejects a call after its end', async () => {
   await using cluster = await alone();
   const tx = await cluster.kv().transact((own) => own);

@@ -186,3 +186,24 @@ describe("a job's transaction", () => {
     expect(await outcomeOf(handler, { runTimeoutMs: 1_000 })).toEqual(failed);
   });
 });
+
+it('jobs whose transactions wait in line during an outage keep their only attempt', async () => {
+  await using cluster = await createTestCluster({ handlerWaitMs: 0 });
+  const service = cluster.addProcess();
+  const payments = queue(cluster.kv, 'payments', { attempts: 1 });
+  const book = async (tx) => {
+    const balance = (await tx.get('balance'))?.value ?? 0;
+    await wait(service.kv, 5);
+    tx.set('balance', balance + 1);
+  };
+  await payments.pushMany(times(20, (i) => i));
+  const settings = { concurrency: 20, onError() {} };
+  queue(service.kv, 'payments').work((job) => job.transact(book, { timeoutMs: 5_000 }), settings);
+  await cluster.advance(12);
+  service.partition();
+  await cluster.advance(8_000);
+  await service.heal();
+  await cluster.advance(120_000);
+  expect(await payments.counts()).toMatchObject({ dead: 0, completed: 20 });
+  expect((await cluster.kv.get('balance')).value).toBe(20);
+});

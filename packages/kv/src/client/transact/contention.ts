@@ -22,6 +22,8 @@ interface Streak {
 }
 
 export interface Turn {
+  /** No call was ahead in any of its lines. */
+  readonly isFirst: boolean;
   /** Resolves when those ahead have finished. */
   readonly ready: Promise<unknown>;
   end(): void;
@@ -39,6 +41,7 @@ export class Contention {
     const ended = new Promise<void>((resolve) => {
       end = resolve;
     });
+    const isFirst = !keys.some((key) => this.#lines.has(key));
     const ready = Promise.all(keys.map((key) => this.#lines.get(key)));
     for (const key of keys) {
       // A call that gives up while it waits must not let the next one overtake those ahead.
@@ -47,7 +50,7 @@ export class Contention {
       });
       this.#lines.set(key, last);
     }
-    return { ready, end };
+    return { isFirst, ready, end };
   }
 
   wasWrittenAfter(key: string, revision: number): boolean {

@@ -32,6 +32,10 @@ export class Snapshot {
   readonly counts = new Map<string, Count>();
   /** The ranges that were paged through or counted, each with the part that the result covers. */
   readonly ranges: { readonly asked: KeyRange; readonly covered: KeyRange }[] = [];
+  /** The duration of the slowest read that has ended. */
+  slowestMs = 0;
+  /** The keys that were read, so that `get` need not request them again. The function gets only copies of their values. */
+  readonly #entries = new Map<string, Promise<KvEntry<unknown> | null>>();
   readonly #pending = new Set<{ readonly sentAt: number }>();
   #first: Promise<unknown> | undefined;
   readonly #node: KvNode;
@@ -62,16 +66,19 @@ export class Snapshot {
   }
 
   async get(key: string): Promise<KvEntry<unknown> | null> {
-    const entry = fromWire(await this.#read<KvEntry<unknown> | null>({ type: 'get', key }));
+    const entry = await this.#entry(key);
     this.versions.set(key, entry?.version ?? 0);
-    return entry;
+    return entry && copyOf(entry);
   }
 
   async page(asked: PageQuery): Promise<KvPage<unknown>> {
     const page = pageFromWire(await this.#read<KvPage<unknown>>({ ...asked, type: 'range' }));
     const { entries, next } = page;
     const keys = pageKeysOf(asked);
-    for (const { key, version } of entries) this.versions.set(key, version);
+    for (const entry of entries) {
+      this.versions.set(entry.key, entry.version);
+      if (this.#hasRoom) this.#entries.set(entry.key, Promise.resolve(copyOf(entry)));
+    }
     if (next === null) {
       this.ranges.push({ asked: keys, covered: keys });
       this.#count(asked.prefix, keys, { count: entries.length });
@@ -112,12 +119,28 @@ export class Snapshot {
       return compare(await this.#read<number>({ ...keys, type: 'count' }), op, count);
     }
     const node = isCompleteGuard(condition) ? (this.#node.inNamespace?.of ?? this.#node) : this.#node;
-    const entry = fromWire(await this.#read<KvEntry<unknown> | null>({ type: 'get', key: condition.key }, node));
+    const entry = await (node === this.#node ? this.#entry(condition.key) : this.#fetch(condition.key, node));
     if ('exists' in condition) return condition.exists === (entry !== null);
     if ('version' in condition) return compare(entry?.version ?? 0, op, condition.version);
     const [stored, given] = [entry?.value, condition.value];
     if (op === '=' || op === '!=') return (entry !== null && isEqual(stored, given)) === (op === '=');
     return typeof stored === typeof given && compare(stored as number | string, op, given as number | string);
+  }
+
+  /** A transaction that only reads may scan the whole map, which must not stay in memory. */
+  get #hasRoom(): boolean {
+    return this.#entries.size < maxOperations;
+  }
+
+  #entry(key: string): Promise<KvEntry<unknown> | null> {
+    const entry = this.#entries.get(key) ?? this.#fetch(key, this.#node);
+    if (this.#hasRoom) this.#entries.set(key, entry);
+    entry.catch(() => this.#entries.delete(key));
+    return entry;
+  }
+
+  async #fetch(key: string, node: KvNode): Promise<KvEntry<unknown> | null> {
+    return fromWire(await this.#read<KvEntry<unknown> | null>({ type: 'get', key }, node));
   }
 
   #count(prefix = '', { start, end }: KeyRange, expected: Pick<Count, 'count' | 'op'>): void {
@@ -155,8 +178,17 @@ export class Snapshot {
   #query<A>(node: KvNode, asked: MapQuery, options: ReadOptions): Promise<ReadResult<A>> {
     const request = { sentAt: this.#clock.now() };
     this.#pending.add(request);
-    return query<A>(node, asked, options).finally(() => this.#pending.delete(request));
+    return query<A>(node, asked, options).finally(() => {
+      this.#pending.delete(request);
+      this.slowestMs = Math.max(this.slowestMs, this.#clock.now() - request.sentAt);
+    });
   }
+}
+
+function copyOf(entry: KvEntry<unknown>): KvEntry<unknown> {
+  const { value } = entry;
+  if (typeof value !== 'object') return { ...entry };
+  return { ...entry, value: isUint8Array(value) ? Buffer.from(value) : JSON.parse(JSON.stringify(value)) };
 }
 
 function isEqual(a: unknown, b: unknown): boolean {

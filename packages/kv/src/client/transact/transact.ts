@@ -1,23 +1,18 @@
-import { type CallOptions, type Clock, RaftError, TimeoutError, type Timer } from '@raft/core';
-import { onAbort } from '@raft/core/internal';
+import { type CallOptions, type Clock, RaftError, TimeoutError } from '@raft/core';
 import { maxOperations } from '../../checks/fields.js';
 import { defaultLimit } from '../../native/compile.js';
-import { contains, type KeyRange, prefixEnd, sharedPrefix } from '../../store/key-range.js';
 import { rules } from '../arguments.js';
 import type { KvNode } from '../node.js';
-import { Contention, type Turn } from './contention.js';
-import { writesIn } from './own-writes.js';
+import { Deadline } from './deadline.js';
 import { Run } from './run.js';
 import { Snapshot } from './snapshot.js';
+import { Turns } from './turns.js';
 import type { Committer, KvTransaction, KvTransactOptions, Plan } from './types.js';
 
 const defaultTimeoutMs = 30_000;
-/** A healthy cluster responds within this time. A read, or a commit after a conflict, gets it even at the deadline. */
+/** A healthy cluster responds within this time. A read, or a delayed commit, gets it even at the deadline. */
 const responseMs = 1_000;
-/** A turn ends after this time, because its function may hang, keep losing, or wait for another transaction. */
-const turnMs = 1_000;
 
-const contentions = new WeakMap<KvNode, Contention>();
 const warnedOfCutPage = new WeakSet<KvNode>();
 
 export interface TransactHost {
@@ -32,31 +27,22 @@ export interface TransactHost {
  */
 export class Transact<V, R> {
   readonly #host: TransactHost;
-  readonly #root: KvNode;
   readonly #committer: Committer<R>;
-  readonly #signal: AbortSignal | undefined;
-  readonly #timeoutMs: number;
-  readonly #deadline: number;
-  readonly #contention: Contention;
+  readonly #deadline: Deadline;
+  readonly #turns: Turns;
   #conflicts = 0;
-  #lostCommits = 0;
+  /** The duration of the slowest commit, or read of an earlier run. */
+  #requestMs = 0;
   #snapshot: Snapshot | undefined;
-  #turn: Turn | undefined;
-  #turnTimer: Timer | undefined;
-  #turnEndsAt = 0;
-  #joinedAt = 0;
 
   constructor(host: TransactHost, committer: Committer<R>, options: KvTransactOptions = {}) {
     const { signal, timeoutMs = defaultTimeoutMs } = options;
     if (!Number.isFinite(timeoutMs)) throw rules.transact.error('needs a finite timeoutMs');
     this.#host = host;
-    this.#root = host.node.inNamespace?.of ?? host.node;
     this.#committer = committer;
-    this.#signal = signal;
-    this.#timeoutMs = timeoutMs;
-    this.#deadline = host.clock.now() + timeoutMs;
-    this.#contention = contentions.get(this.#root) ?? new Contention();
-    contentions.set(this.#root, this.#contention);
+    const timeoutError = (): RaftError => this.#timeoutError(timeoutMs);
+    this.#deadline = new Deadline(host.clock, { timeoutMs, signal, outer: committer.deadline, timeoutError });
+    this.#turns = new Turns(host.node, this.#deadline);
   }
 
   async run(work: (tx: KvTransaction<V>) => R | PromiseLike<R>): Promise<R> {
@@ -64,20 +50,22 @@ export class Transact<V, R> {
     try {
       for (; ; this.#conflicts++) {
         const startedAt = this.#host.clock.now();
-        this.#snapshot = new Snapshot(this.#host.node, this.#host.clock, () => this.#options(responseMs));
+        this.#snapshot = new Snapshot(this.#host.node, this.#host.clock, () => this.#deadline.options(responseMs));
         const run = new Run(this.#snapshot);
         try {
-          const { result, plan } = await this.#inTime(() => this.#plan(run, work));
+          const { result, plan } = await this.#deadline.race(() => this.#plan(run, work));
           if (run.snapshot.isTooOld) continue;
-          if (plan === null || (await this.#commit(run, plan, result, startedAt))) return result;
+          if (plan === null || (await this.#turns.commit(run, startedAt, () => this.#commit(plan, result))))
+            return result;
         } catch (error) {
-          if (!run.snapshot.isTooOld || this.#signal?.aborted === true || this.#leftMs <= 0) throw error;
+          if (!run.snapshot.isTooOld || this.#deadline.isOver) throw error;
         } finally {
           run.end();
+          this.#requestMs = Math.max(this.#requestMs, run.snapshot.slowestMs);
         }
       }
     } finally {
-      this.#endTurn();
+      this.#turns.end();
     }
   }
 
@@ -89,8 +77,8 @@ export class Transact<V, R> {
     // holds here and fails at the commit, that is a conflict, and the function runs again.
     for (const condition of required) if (!(await snapshot.holds(condition))) throw notMet(condition);
     if (steps.length === 0 && !this.#committer.isAlwaysNeeded) return { result, plan: null };
-    if (run.hasCutPage) warnOfCutPage(this.#root);
-    if (snapshot.hasBounds && !(await this.#host.countsWithinBounds(this.#options(1)))) await snapshot.widen();
+    if (run.hasCutPage) warnOfCutPage(this.#host.node.inNamespace?.of ?? this.#host.node);
+    if (snapshot.hasBounds && !(await this.#host.countsWithinBounds(this.#deadline.options(1)))) await snapshot.widen();
     const plan = { conditions: [...required, ...snapshot.conditions], steps };
     const max = maxOperations - this.#committer.reserved;
     if (plan.conditions.length > max) throw tooMany('maxReads', plan.conditions.length, max);
@@ -98,147 +86,31 @@ export class Transact<V, R> {
     return { result, plan };
   }
 
-  /** False after a conflict. */
-  async #commit(run: Run, plan: Plan, result: R, startedAt: number): Promise<boolean> {
-    const { clock } = this.#host;
-    const { read, updated, guarded, around } = keysOf(run, this.#host.node.inNamespace?.prefix ?? '');
-    const [hot] = updated;
-    if (this.#turn === undefined && updated.length > 0) {
-      const runMs = clock.now() - startedAt;
-      const turn = await this.#takeTurn(guarded);
-      if (guarded.some((key) => this.#contention.wasWrittenAfter(key, run.snapshot.revision))) {
-        // Under overload, every turn would otherwise go to a call that times out during it.
-        if (this.#leftMs <= runMs) turn.end();
-        return false;
-      }
-    }
-    if (hot !== undefined) await this.#pause(this.#contention.gapMs(hot, startedAt));
-    this.#checkTime();
-    const sentAt = clock.now();
-    const revision = await this.#committer.commit(plan, result, this.#options(this.#conflicts > 0 ? responseMs : 1));
-    const now = clock.now();
-    if (revision !== null) {
-      for (const key of updated) this.#contention.committed(key, revision, startedAt, now);
-      return true;
-    }
-    // A run that writes nothing of what it reads has not taken a turn. This conflict shows that it needs one.
-    if (this.#turn === undefined) await this.#takeTurn(read);
-    else if (around.length > 0 && this.#lostCommits === 0) {
-      // The winner may have read an overlapping range, which has another line. Such callers meet in that of the prefix.
-      this.#lostCommits++;
-      this.#endTurn();
-      await this.#takeTurn([...guarded, ...around]);
-    } else {
-      // If it loses even so, its wait counts as part of its turn. Otherwise the turns of many such readers would add up.
-      if (updated.length === 0 && now - this.#joinedAt >= turnMs) this.#turn.end();
-      await this.#pause(this.#contention.lost(hot ?? read[0] ?? '', ++this.#lostCommits, now - sentAt));
-      // Calls that have outlasted their turn share a second line. Otherwise more and more of them would compete at once.
-      if (hot !== undefined && clock.now() >= this.#turnEndsAt) {
-        this.#endTurn();
-        await this.#takeTurn(guarded.map((key) => `\0${key}`));
-      }
-    }
-    return false;
-  }
-
-  async #takeTurn(keys: readonly string[]): Promise<Turn> {
-    const turn = this.#contention.join(keys);
-    this.#turn = turn;
-    this.#joinedAt = this.#host.clock.now();
-    await this.#inTime(() => turn.ready);
-    this.#turnEndsAt = this.#host.clock.now() + turnMs;
-    this.#turnTimer = (this.#root.testTimers ?? this.#host.clock).setTimer(turn.end, turnMs);
-    return turn;
-  }
-
-  #endTurn(): void {
-    this.#turn?.end();
-    this.#turnTimer?.cancel();
-  }
-
-  /** Pauses make up for unequal latencies, which a test cluster does not have. */
-  async #pause(ms: number): Promise<void> {
-    if (ms < 1 || this.#root.testTimers !== undefined) return;
-    await this.#inTime(() => new Promise<void>((resolve) => this.#host.clock.setTimer(resolve, ms)));
-  }
-
-  get #leftMs(): number {
-    return Math.min(this.#deadline, this.#committer.deadline?.at ?? this.#deadline) - this.#host.clock.now();
-  }
-
-  /** The committer's deadline does not cut a request short, so that the outcome of a commit is known. */
-  #options(leastMs: number): CallOptions {
-    const timeoutMs = Math.max(leastMs, this.#deadline - this.#host.clock.now());
-    return { timeoutMs, ...(this.#signal && { signal: this.#signal }) };
-  }
-
-  #checkTime(): void {
-    this.#signal?.throwIfAborted();
-    if (this.#leftMs <= 0) throw this.#late();
+  async #commit(plan: Plan, result: R): Promise<number | null> {
+    this.#deadline.check();
+    const sentAt = this.#host.clock.now();
+    // Contention can push a commit to just before the deadline. Without extra time, its outcome would be unknown.
+    const isDelayed = this.#conflicts > 0 || this.#turns.waitedMs > 0;
+    const revision = await this.#committer.commit(plan, result, this.#deadline.options(isDelayed ? responseMs : 1));
+    this.#requestMs = Math.max(this.#requestMs, this.#host.clock.now() - sentAt);
+    return revision;
   }
 
   /**
-   * Rejects at the deadline or the signal, without waiting for `work`. It must not wrap a commit, because its error
-   * says that nothing was written.
+   * As with locks, a timeout with `waitedMs` costs a job an attempt. It is left out if a read is overdue, or if the call
+   * has spent most of its time waiting for one response and for a turn that it could not use.
    */
-  #inTime<T>(work: () => Promise<T>): Promise<T> {
-    const signal = this.#signal;
-    this.#checkTime();
-    return new Promise<T>((resolve, reject) => {
-      const release = (): void => {
-        timer.cancel();
-        stopListening();
-      };
-      const end = (): void => {
-        release();
-        reject(signal?.aborted === true ? signal.reason : this.#late());
-      };
-      const timer = this.#host.clock.setTimer(end, this.#leftMs);
-      const stopListening = onAbort(signal, end);
-      work().then(resolve, reject).finally(release);
-    });
-  }
-
-  #late(): RaftError {
-    const { deadline } = this.#committer;
-    if (deadline !== undefined && deadline.at <= this.#deadline) return deadline.error();
+  #timeoutError(timeoutMs: number): RaftError {
     const conflicts = this.#conflicts;
     const next =
       conflicts > 0 ? 'Read fewer keys that others write, or use increment' : 'Try again, or raise timeoutMs';
     const message = `the transaction did not finish in time, after ${conflicts} conflicts; nothing was changed. ${next}`;
-    // As with locks, `waitedMs` marks a timeout that is not the cluster's fault. It costs a job an attempt.
-    const isUnanswered = (this.#snapshot?.unansweredMs ?? 0) > Math.min(responseMs, this.#timeoutMs / 2);
-    const details = { conflicts, ...(!isUnanswered && { waitedMs: this.#timeoutMs }) };
+    const { unansweredMs = 0, slowestMs = 0 } = this.#snapshot ?? {};
+    const blockedMs = this.#turns.waitedMs + Math.max(this.#requestMs, slowestMs, unansweredMs);
+    const wasBlocked = unansweredMs > responseMs || blockedMs > timeoutMs / 2;
+    const details = { conflicts, ...(!wasBlocked && { waitedMs: timeoutMs }) };
     return new TimeoutError(message, { retryable: true, details });
   }
-}
-
-/**
- * The keys and ranges of a run, as `Contention` names them. It both reads and writes the `updated` ones, so two such
- * runs conflict. `guarded` adds the keys that it has read in those ranges. `around` has the prefixes of which they are a part.
- */
-function keysOf(
-  { steps, snapshot }: Run,
-  namespace: string,
-): Record<'read' | 'updated' | 'guarded' | 'around', string[]> {
-  const complete = (keys: string[]): string[] => [...new Set(keys)].map((key) => namespace + key);
-  const keys = [...snapshot.versions.keys()];
-  const ranges = snapshot.ranges.filter(({ covered }) => writesIn(steps, covered).length > 0).map(({ asked }) => asked);
-  const updated = [
-    ...ranges.map(nameOf),
-    ...steps.flatMap((step) => ('key' in step && snapshot.versions.has(step.key) ? [step.key] : [])),
-  ];
-  return {
-    read: complete([...snapshot.ranges.map(({ asked }) => sharedPrefix(asked)), ...keys]),
-    updated: complete(updated),
-    guarded: complete([...updated, ...keys.filter((key) => ranges.some((range) => contains(range, key)))]),
-    around: complete(ranges.map(sharedPrefix).filter((prefix) => !updated.includes(prefix))),
-  };
-}
-
-/** A part of a prefix is named by its bounds, so that it does not wait for its neighbours. */
-function nameOf({ start, end }: KeyRange): string {
-  return end === prefixEnd(start) ? start : `${start}\0${end}`;
 }
 
 function warnOfCutPage(node: KvNode): void {

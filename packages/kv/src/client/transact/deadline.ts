@@ -1,0 +1,68 @@
+import type { CallOptions, Clock, RaftError } from '@raft/core';
+import { onAbort } from '@raft/core/internal';
+import type { Committer } from './types.js';
+
+interface Limits {
+  readonly timeoutMs: number;
+  readonly signal: AbortSignal | undefined;
+  /** A job's run timeout. */
+  readonly outer: Committer<unknown>['deadline'];
+  timeoutError(): RaftError;
+}
+
+/** Ends a call of `transact` at its timeout, its signal, or the deadline of its job. */
+export class Deadline {
+  readonly #at: number;
+
+  constructor(
+    readonly clock: Clock,
+    readonly limits: Limits,
+  ) {
+    this.#at = clock.now() + limits.timeoutMs;
+  }
+
+  get leftMs(): number {
+    return Math.min(this.#at, this.limits.outer?.at ?? this.#at) - this.clock.now();
+  }
+
+  get isOver(): boolean {
+    return this.limits.signal?.aborted === true || this.leftMs <= 0;
+  }
+
+  /** The options of a request. The job's deadline does not cut it short, so that the outcome of a commit is known. */
+  options(leastMs: number): CallOptions {
+    const { signal } = this.limits;
+    return { timeoutMs: Math.max(leastMs, this.#at - this.clock.now()), ...(signal && { signal }) };
+  }
+
+  check(): void {
+    if (this.isOver) throw this.#reason();
+  }
+
+  /**
+   * Rejects at the deadline or the signal, without waiting for `work`. It must not wrap a commit, because its error
+   * says that nothing was written.
+   */
+  race<T>(work: () => Promise<T>): Promise<T> {
+    this.check();
+    return new Promise<T>((resolve, reject) => {
+      const release = (): void => {
+        timer.cancel();
+        stopListening();
+      };
+      const end = (): void => {
+        release();
+        reject(this.#reason());
+      };
+      const timer = this.clock.setTimer(end, this.leftMs);
+      const stopListening = onAbort(this.limits.signal, end);
+      work().then(resolve, reject).finally(release);
+    });
+  }
+
+  #reason(): unknown {
+    const { signal, outer, timeoutError } = this.limits;
+    if (signal?.aborted === true) return signal.reason;
+    return outer !== undefined && outer.at <= this.#at ? outer.error() : timeoutError();
+  }
+}

@@ -1,0 +1,129 @@
+import type { Clock, Timer } from '@raft/core';
+import type { KvNode } from '../node.js';
+import { Contention, type Turn } from './contention.js';
+import type { Deadline } from './deadline.js';
+import { type Lines, linesOf } from './lines.js';
+import type { Run } from './run.js';
+
+/** A turn ends after this time, because its function may hang, keep losing, or wait for another transaction. */
+const turnMs = 1_000;
+
+const contentions = new WeakMap<KvNode, Contention>();
+
+/**
+ * Decides when one call of `transact` may commit. The calls of a process wait in a *line* for each key that they
+ * change, and the first in line has the *turn*. Without lines, 64 calls on one key would need about 2,000 log entries.
+ */
+export class Turns {
+  readonly #root: KvNode;
+  readonly #namespace: string;
+  readonly #deadline: Deadline;
+  readonly #clock: Clock;
+  readonly #contention: Contention;
+  #turn: Turn | undefined;
+  #timer: Timer | undefined;
+  #joinedAt = 0;
+  /** When the last wait in line ended; undefined while it lasts. */
+  #readyAt: number | undefined = 0;
+  #lostCommits = 0;
+  #hasUsedTurn = false;
+
+  constructor(node: KvNode, deadline: Deadline) {
+    this.#root = node.inNamespace?.of ?? node;
+    this.#namespace = node.inNamespace?.prefix ?? '';
+    this.#deadline = deadline;
+    this.#clock = deadline.clock;
+    this.#contention = contentions.get(this.#root) ?? new Contention();
+    contentions.set(this.#root, this.#contention);
+  }
+
+  /** How long the call has waited in line since it last tried to commit. */
+  get waitedMs(): number {
+    if (this.#hasUsedTurn || this.#turn?.isFirst !== false) return 0;
+    return (this.#readyAt ?? this.#clock.now()) - this.#joinedAt;
+  }
+
+  /**
+   * Calls `send` in this call's turn. Returns false when the function should run again.
+   * @param send resolves to the revision of the commit, or to null after a conflict
+   */
+  async commit(run: Run, startedAt: number, send: () => Promise<number | null>): Promise<boolean> {
+    const lines = linesOf(run, this.#namespace);
+    const [hot] = lines.updated;
+    if (hot !== undefined) {
+      if (this.#turn === undefined && !(await this.#takeFirstTurn(lines, run, startedAt))) return false;
+      await this.#pause(this.#contention.gapMs(hot, startedAt));
+    }
+    // A turn does not end during a commit. In an outage, another call would start every second, and all but one would lose.
+    this.#timer?.cancel();
+    const sentAt = this.#clock.now();
+    const revision = await send();
+    const now = this.#clock.now();
+    this.#hasUsedTurn = true;
+    if (revision === null) await this.#afterConflict(lines, now - sentAt);
+    else for (const key of lines.updated) this.#contention.committed(key, revision, startedAt, now);
+    return revision !== null;
+  }
+
+  end(): void {
+    this.#turn?.end();
+    this.#timer?.cancel();
+  }
+
+  /** The function has run once, which has shown its keys. Returns whether that run is still worth a commit. */
+  async #takeFirstTurn({ guarded }: Lines, { snapshot }: Run, startedAt: number): Promise<boolean> {
+    const runMs = this.#clock.now() - startedAt;
+    await this.#take(guarded);
+    // After a long wait, another process has probably written the keys, even if this one has not.
+    const isStale =
+      this.waitedMs > turnMs || guarded.some((key) => this.#contention.wasWrittenAfter(key, snapshot.revision));
+    if (!isStale) return true;
+    // The first run may have included an outage, so its length alone would overestimate the next.
+    if (this.#deadline.leftMs > Math.min(runMs, this.waitedMs, turnMs)) return false;
+    // When more calls arrive than the key can commit, each reaches the front just before its timeout. If they all took
+    // their turns, none would finish. So a call with too little time left lets the next one go, and times out.
+    this.end();
+    this.#readyAt = undefined;
+    return this.#deadline.race(() => new Promise<never>(() => {}));
+  }
+
+  async #afterConflict({ read, updated: [hot], guarded, around }: Lines, commitMs: number): Promise<void> {
+    // A report that reads all accounts and writes their sum changes nothing that it reads, so it has taken no turn. It
+    // has now lost to a payment, and would keep losing unless the payments of this process wait for it.
+    if (this.#turn === undefined) return this.#take(read);
+    // Bookings of the days 1 to 5 and 3 to 8 conflict, but each range has its own line. After a first conflict, both
+    // also join the line of the prefix that contains their ranges.
+    if (++this.#lostCommits === 1 && around.length > 0) return this.#take([...guarded, ...around]);
+    // A report that loses even in its turn is losing to another process. Its wait then counts as part of its turn, or
+    // eight such reports would stall the payments for eight seconds.
+    if (hot === undefined && this.#clock.now() - this.#joinedAt >= turnMs) this.end();
+    await this.#pause(this.#contention.lost(hot ?? read[0] ?? '', this.#lostCommits, commitMs));
+    const leftMs = this.#readyAt! + turnMs - this.#clock.now();
+    // With a slow disk, many calls use up their turn without a commit. They share a second line, so that they neither
+    // stall new calls nor all compete at once.
+    if (hot !== undefined && leftMs <= 0) return this.#take(guarded.map((key) => `\0${key}`));
+    this.#endAfter(Math.max(0, leftMs));
+  }
+
+  async #take(keys: readonly string[]): Promise<void> {
+    this.end();
+    const turn = this.#contention.join(keys);
+    this.#turn = turn;
+    this.#hasUsedTurn = false;
+    this.#joinedAt = this.#clock.now();
+    this.#readyAt = undefined;
+    await this.#deadline.race(() => turn.ready);
+    this.#readyAt = this.#clock.now();
+    this.#endAfter(turnMs);
+  }
+
+  #endAfter(ms: number): void {
+    this.#timer = (this.#root.testTimers ?? this.#clock).setTimer(this.#turn!.end, ms);
+  }
+
+  /** Pauses make up for unequal latencies, which a test cluster does not have. */
+  async #pause(ms: number): Promise<void> {
+    if (ms < 1 || this.#root.testTimers !== undefined) return;
+    await this.#deadline.race(() => new Promise<void>((resolve) => this.#clock.setTimer(resolve, ms)));
+  }
+}
