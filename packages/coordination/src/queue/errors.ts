@@ -20,7 +20,9 @@ export function isClusterTrouble(error: unknown, depth = 0): boolean {
   // A timeout with `waitedMs` comes from a lock, a transaction or another job, and also happens in a healthy cluster.
   if (!(error instanceof RaftError) || error.details.waitedMs !== undefined)
     return isClusterTrouble(fieldOf(error, 'cause'), depth + 1);
-  return ['RAFT_QUOTA_EXCEEDED', 'RAFT_TIMEOUT'].includes(error.code) || isRetryable(error) || isIndeterminate(error);
+  // With `ids`, a `pushMany` has filled the map itself. Free retries would push its first jobs again, for ever.
+  if (error.code === 'RAFT_QUOTA_EXCEEDED') return error.details.ids === undefined;
+  return error.code === 'RAFT_TIMEOUT' || isRetryable(error) || isIndeterminate(error);
 }
 
 /** `text` completes the message "job ID of the queue NAME …". */

@@ -1,0 +1,47 @@
+import { RaftError } from '@raft/core';
+import { expect, it } from 'vitest';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { queue } from '../src/index.ts';
+import { alone, quiet, times } from './queues.ts';
+
+const customers = times(1_500, (i) => i);
+
+/** Runs a job that pushes a mail for each customer, in a map that has room for about 1,200 jobs. */
+async function fanOut(handler) {
+  await using one = await alone({ attempts: 2, backoff: 5_000 });
+  await one.kv.setLimits({ quotaBytes: 1_200_000 });
+  const [mails, received] = [queue(one.kv, 'mails'), customers.map(() => 0)];
+  mails.work(({ value }) => after(1_000).then(() => void received[value]++), { concurrency: 500, ...quiet });
+  one.jobs.work((job) => handler(job, mails), quiet);
+  const id = await one.jobs.push('May');
+  await after(20_000);
+  return { job: await one.jobs.get(id, { includeCompleted: true }), received };
+}
+
+it('a pushMany that fills the map part-way uses an attempt', async () => {
+  const { job, received } = await fanOut((_, mails) => mails.pushMany(customers));
+  expect(job).toMatchObject({ state: 'dead', attempt: 2, error: expect.stringContaining('the first 1000 of 1500') });
+  expect(Math.max(...received)).toBe(2);
+});
+
+it('a fan-out in pages, as the guide shows it, waits for room and pushes each job once', async () => {
+  const { job, received } = await fanOut(async (job, mails) => {
+    for (let at = Number(job.lastProgress ?? 0); at < customers.length; at += 500) {
+      await mails.pushMany(customers.slice(at, at + 500), { each: (to) => ({ id: `${job.id}/${to}` }) });
+      await job.progress(at + 500);
+    }
+  });
+  expect([job.state, job.attempt > 1, new Set(received)]).toEqual(['completed', true, new Set([1])]);
+});
+
+it.each([
+  ['RAFT_QUOTA_EXCEEDED', 1],
+  ['RAFT_TIMEOUT', 0],
+])('an error caused by a partial pushMany with %s uses %i attempts', async (code, failures) => {
+  await using one = await alone();
+  const cause = new RaftError(code, 'the first job was pushed', { details: { ids: ['1'] } });
+  one.jobs.work(() => Promise.reject(new Error('no newsletter', { cause })), quiet);
+  const id = await one.jobs.push(1);
+  await after(100);
+  expect(await one.jobs.get(id)).toMatchObject({ state: 'delayed', failures });
+});
