@@ -38,17 +38,20 @@ it('claims and long errors take no room from writes', async () => {
 it.each([
   [10, 40_000],
   [100, 100_000],
-])('the room of %i jobs is lent once, while one runs, and never to a push', async (count, bytes) => {
-  const map = new LoneMap();
-  const jobs = queue(map.kv, 'q');
-  await jobs.pushMany(times(count, () => 'x'.repeat(5_000)));
-  await fillTo(map, 1);
-  await expect(map.kv.set('a', 1)).rejects.toMatchObject(overQuota);
-  await jobs.take();
-  await expect(jobs.push(1)).rejects.toMatchObject(overQuota);
-  await map.kv.set('a', 'x'.repeat(bytes));
-  await expect(map.kv.set('b', 'x'.repeat(bytes))).rejects.toMatchObject(overQuota);
-});
+])(
+  'on a full map, a running job may write into the space that %i jobs will free, but may not push',
+  async (count, bytes) => {
+    const map = new LoneMap();
+    const jobs = queue(map.kv, 'q');
+    await jobs.pushMany(times(count, () => 'x'.repeat(5_000)));
+    await fillTo(map, 1);
+    await expect(map.kv.set('a', 1)).rejects.toMatchObject(overQuota);
+    await jobs.take();
+    await expect(jobs.push(1)).rejects.toMatchObject(overQuota);
+    await map.kv.set('a', 'x'.repeat(bytes));
+    await expect(map.kv.set('b', 'x'.repeat(bytes))).rejects.toMatchObject(overQuota);
+  },
+);
 
 it('a map that is full of data retries one rejected job at a time, and all once it has room', async () => {
   await using one = await alone({ attempts: 1 });

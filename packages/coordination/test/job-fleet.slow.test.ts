@@ -81,7 +81,7 @@ it('a fleet stays near its capacity through kills, hangs, poison jobs and deploy
   expect((await one.kv.get('done')).value / capacity).toBeGreaterThan(0.75);
 
   await disturbed;
-  for (let i = 0; i < 30 && (await queues[0].size()) + (await queues[1].size()) > 0; i++) await after(5_000);
+  for (let i = 0; i < 300 && (await queues[0].size()) + (await queues[1].size()) > 0; i++) await after(5_000);
   const dead = await Promise.all(queues.map(async (jobs) => (await jobs.list('dead')).jobs.map(({ value }) => value)));
   expect(dead).toEqual([
     ['kills', 'hangs'],

@@ -56,8 +56,8 @@ describe('a retention', () => {
     expect(await jobs.counts()).toMatchObject({ completed: 0 });
   });
 
-  it("keeps its own ids rather than another queue's results, except the latest few", async () => {
-    const { kv } = await mapWith(200_000);
+  it("at application version 6 keeps its own ids rather than another queue's results, except the latest few", async () => {
+    const { kv } = await mapWith(200_000, 6);
     const [payments, reports] = [queue(kv, 'payments'), queue(kv, 'reports')];
     for (const jobs of [payments, reports]) await jobs.setRetention(week);
     await complete(payments, 180);
@@ -83,9 +83,9 @@ describe('a retention', () => {
   });
 
   it.each([{ completed: null }, week])(
-    'that fills the map takes no results from a small queue with %j',
+    'that fills the map at application version 6 takes no results from a small queue with %j',
     async (retention) => {
-      const { kv } = await mapWith(300_000);
+      const { kv } = await mapWith(300_000, 6);
       const payments = queue(kv, 'payments');
       const reports = queue(kv, 'reports');
       await payments.setRetention(week);
@@ -112,6 +112,31 @@ describe('a retention', () => {
     await after(10);
     expect(onError.mock.calls).toMatchObject([[{ code: 'RAFT_QUOTA_EXCEEDED' }, undefined]]);
     expect(completed).toEqual(times(10, String));
+  });
+});
+
+describe.each([
+  [7, true],
+  [6, false],
+  [5, false],
+])('at application version %i, it is %s that custom ids outlast', (version, isLast) => {
+  it.each([{ completed: null }, week])('every result of a queue with %j in a full map', async (retention) => {
+    const { kv } = await mapWith(MiB, version);
+    const [payments, previews] = [queue(kv, 'payments'), queue(kv, 'previews')];
+    await payments.setRetention(week);
+    await previews.setRetention(retention);
+    await complete(payments, 200);
+    await complete(previews, 10, 1_000);
+    for (let i = 0; await isKept(payments, '0'); i++) await kv.set(`data/${i}`, 'x'.repeat(10_000));
+    expect((await reasonOf(previews.finished('9'))) === 'dropped').toBe(isLast);
+  });
+
+  it('the results of smaller queues, when queues without a retention exceed their budget', async () => {
+    const { kv } = await mapWith(16 * MiB, version);
+    const payments = queue(kv, 'payments');
+    await complete(payments, 500);
+    for (let i = 0; i < 20; i++) await complete(queue(kv, `previews-${i}`), 1, 100_000);
+    expect(await isKept(payments, '0')).toBe(isLast);
   });
 });
 

@@ -147,8 +147,8 @@ describe.each([
     expect((await one.jobs.list('completed')).jobs[0].result).toBeLessThanOrEqual(2);
   });
 
-  it('takes no neighbour with it, even one that may start only once', async () => {
-    await using one = await alone({ attempts: 1 });
+  it('takes no neighbour with it, even one with a maxStalls of 0', async () => {
+    await using one = await alone({ attempts: 1, maxStalls: 0 });
     await one.jobs.pushMany([false, true, false]);
     const handler = (job, exit) => (job.value ? poison(job, exit) : Promise.race([after(500), wait(job)]));
     supervised(one, handler, { concurrency: 3 });
@@ -183,22 +183,19 @@ it.each([1, 3])(
   },
 );
 
-it.each([100, 11_000])(
-  'a long job survives any number of stops after %i ms, and exceptions before its run',
-  async (runMs) => {
-    await using one = await alone({ attempts: 1 });
-    const id = await one.jobs.push(1);
-    for (let stops = 1; stops <= 30; stops++) {
-      reportUncaught();
-      const { kv, stop } = mortalKv(one);
-      queue(kv, 'q').work(untilAborted, quiet);
-      await after(runMs);
-      await stop();
-      await after(60_100);
-      expect(await one.jobs.get(id)).toMatchObject({ state: 'waiting', attempt: stops, stalls: 0, failures: 0 });
-    }
-  },
-);
+it.each([100, 11_000])('a long job survives 30 stops after %i ms, and exceptions before its run', async (runMs) => {
+  await using one = await alone({ attempts: 1 });
+  const id = await one.jobs.push(1);
+  for (let stops = 1; stops <= 30; stops++) {
+    reportUncaught();
+    const { kv, stop } = mortalKv(one);
+    queue(kv, 'q').work(untilAborted, quiet);
+    await after(runMs);
+    await stop();
+    await after(60_100);
+    expect(await one.jobs.get(id)).toMatchObject({ state: 'waiting', attempt: stops, stalls: 0, failures: 0 });
+  }
+});
 
 it('a job that is given back before it has started is never charged', async () => {
   await using one = await alone({ attempts: 1 });

@@ -1,13 +1,14 @@
 import { backoffOf } from '../../kv/src/recipes/queue/editor.ts';
 
 const maxStallsOf = ({ maxStalls, attempts }) => maxStalls ?? (attempts === 1 ? 0 : 4);
+const stopBackoff = { delayMs: 1_000, maxDelayMs: 60_000, jitter: 0.5 };
 const placeOf = ({ behind, number }) => (behind === undefined ? number : behind + 0.5);
 const inDeliveryOrder = (a, b) =>
   (b.priority ?? 0) - (a.priority ?? 0) || placeOf(a) - placeOf(b) || a.number - b.number;
 
 /** The diagram of docs/internals/queue.md, as a list of jobs with no indexes. Every job has a constant backoff. */
 export class QueueModel {
-  version = 6;
+  version = 7;
   now = 0;
   jobs = [];
   paused = false;
@@ -71,13 +72,25 @@ export class QueueModel {
 
   interrupt(job, { isEarly, isCrash }) {
     if (this.version === 5) return this.addPoints(job, isEarly);
+    if (this.version === 7) return this.useFreeStops(job, isCrash);
     const before = job.points++;
-    const backoff = { delayMs: 1_000, maxDelayMs: 60_000, jitter: 0.5 };
     job.state = 'waiting';
     if (before > 0) this.giveWay(job);
     if (isCrash && job.isSuspect) this.stall(job);
-    else if (before > 0) this.dueIn(job, backoffOf({ id: job.sequence }, backoff, before));
+    else if (before > 0) this.dueIn(job, backoffOf({ id: job.sequence }, stopBackoff, before));
     job.isSuspect ||= isCrash || job.points >= 10;
+  }
+
+  /** No job of a seeded run uses half of its free stops, so the later rules are left to `job-stops.slow.test.ts`. */
+  useFreeStops(job, isCrash) {
+    const { points: used, hasCrashed, maxStalls } = job;
+    Object.assign(job, { state: 'waiting', points: used + (isCrash ? 5 : 1), hasCrashed: hasCrashed || isCrash });
+    const isStrict = isCrash && maxStalls !== undefined;
+    if (isStrict && hasCrashed) this.stall(job);
+    else if (used > 0) this.dueIn(job, backoffOf({ id: job.sequence }, stopBackoff, used));
+    const isSuspect = isStrict && job.stalls >= Math.min(2, maxStalls);
+    if (used >= 5 || isSuspect) this.giveWay(job);
+    job.isSuspect ||= isSuspect;
   }
 
   addPoints(job, isEarly) {
@@ -130,7 +143,15 @@ export class QueueModel {
 
   retry(job) {
     if (job?.state === 'dead' && !this.twinOf(job))
-      Object.assign(job, { failures: 0, stalls: 0, nacks: 0, points: 0, isSuspect: false, behind: undefined });
+      Object.assign(job, {
+        failures: 0,
+        stalls: 0,
+        nacks: 0,
+        points: 0,
+        hasCrashed: false,
+        isSuspect: false,
+        behind: undefined,
+      });
     else if (job?.state !== 'delayed') return false;
     job.state = 'waiting';
     return true;

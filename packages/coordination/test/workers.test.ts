@@ -134,3 +134,33 @@ it('a loop that ends during its acknowledgement leaves the line', async () => {
   await after(100);
   expect(await one.jobs.status()).toMatchObject({ completed: 1, idleWorkers: 0 });
 });
+
+it.each([
+  ['returns', (jobs) => jobs.work(() => after(100), quiet)],
+  [
+    'continues after its ack',
+    (jobs) =>
+      jobs.work(
+        (job) =>
+          after(100)
+            .then(() => job.ack())
+            .then(() => after(1_000)),
+        quiet,
+      ),
+  ],
+  [
+    'is the body of a loop',
+    async (jobs) => {
+      for await (const job of jobs.jobs()) await job.ack().then(() => after(100));
+    },
+  ],
+])('the status counts a worker between two jobs if its handler %s', async (_, start) => {
+  await using one = await alone();
+  await one.jobs.pushMany(times(3, String));
+  Promise.resolve(start(one.jobs)).catch(() => {});
+  for (let i = 0; i < 100; i++) {
+    await after(40);
+    const { active, idleWorkers } = await one.jobs.status();
+    expect(active + idleWorkers).toBe(1);
+  }
+});

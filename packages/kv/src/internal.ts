@@ -8,6 +8,7 @@
 export { maxRaisedSequence } from './checks/fields.js';
 export { noteVersion, pollFeatures, readVersion, supports } from './client/features.js';
 export { sendHeldWrites } from './client/held-writes.js';
+export { attemptsText, errorLine } from './client/job-display.js';
 export type { OwnLease } from './client/lease.js';
 export { type LeasedTxn, leave } from './client/leased-txn.js';
 export { errorOfRejection } from './client/node.js';
@@ -18,5 +19,4 @@ export type { MapSizes, SizePart } from './native/sizes.js';
 export { newLease } from './protocol.js';
 export { recipesPrefix } from './recipes/layout.js';
 export type { QueueActivity } from './recipes/queue/activity.js';
-export { attemptsText, errorLine } from './recipes/queue/display.js';
 export type { KvEvictions, PushResult } from './recipes/queue/types.js';

@@ -59,7 +59,8 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
    * queues and users. Version 4 counts downtime, and makes a push pay for its job's failure. Version 5 adds suspect
    * jobs, bounds a job's interruptions, lets a retention use the whole quota, lets jobs finish far above the quota,
    * and lets an import raise the sequence number. Version 6 keeps failure records out of the quota, makes graceful stops
-   * free, and parks the jobs that a full map has rejected.
+   * free, and parks the jobs that a full map has rejected. Version 7 limits a job's free stops, and evicts custom job ids
+   * last.
    */
   readonly version: number = latestVersion;
   #map = this.#watched(new MapState());

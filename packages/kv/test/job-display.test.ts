@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { attemptsText, errorLine } from '../src/recipes/queue/display.js';
+import { attemptsText, errorLine } from '../src/client/job-display.js';
 
 const issues = JSON.stringify([{ code: 'invalid', message: '"to" is missing' }, { message: 'other' }], null, 2);
 

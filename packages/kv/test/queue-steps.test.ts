@@ -46,13 +46,15 @@ describe('an idle worker', () => {
   it.each([
     ['four others', false, 1],
     ['nobody if the job is gone', true, 5],
-  ])('that does not claim its job is replaced by %s', async (_, isGone, idleWorkers) => {
+  ])('that does not claim its job is replaced by %s', async (_, isGone, asleep) => {
     const map = new QueueMap();
     for (const waiter of 'abcdef') await map.run('wait', { waiter, count: 1 });
     const id = await map.push();
     if (isGone) await map.run('cancel', { id });
     map.wakeAt(500);
-    expect(map.query('status')).toMatchObject({ idleWorkers });
+    const { entries } = await map.kv.range({ prefix: '_coordination/queue/q/waiters/' });
+    expect(entries.filter(({ value }) => !value.woken)).toHaveLength(asleep);
+    expect(map.query('status')).toMatchObject({ idleWorkers: 5 });
   });
 });
 
@@ -175,4 +177,36 @@ it.each([
     job: await growthBy(() => map.push()),
     jobWithOptions: await growthBy(() => map.push({ id: 'a', group: 'g', backoff: { delayMs: 1 } })),
   }).toEqual({ queue: 6_782, record: 605, notice: 1_268, waiter: 669, ...jobs });
+});
+
+describe('the free stops of a job', () => {
+  async function stop(map, id, count, flags = {}) {
+    for (let i = 0; i < count; i++) {
+      await map.run('retry', { id });
+      await map.claim();
+      await map.run('release', { id, token: map.index, ...flags });
+    }
+    return map.query('job', { id });
+  }
+
+  it.each([
+    [100, {}, 'stopped too often'],
+    [20, { isCrash: true }, 'uncaught exception'],
+  ])('last for %i stops with %j, and return when the dead letter is retried', async (stops, flags, error) => {
+    const map = new QueueMap();
+    const id = await map.push({ attempts: 1 });
+    expect(await stop(map, id, stops, flags)).toMatchObject({ stops, stalls: 0 });
+    expect(await stop(map, id, 4, flags)).toMatchObject({ state: 'delayed', stalls: 4 });
+    expect(await stop(map, id, 1, flags)).toMatchObject({ state: 'dead', error: expect.stringContaining(error) });
+    expect(await stop(map, id, 1, flags)).toMatchObject({ state: 'waiting', stops: 1, stalls: 0 });
+  });
+
+  it('have no limit at application version 6, and are all left after the upgrade', async () => {
+    const map = new QueueMap({ version: 6 });
+    const id = await map.push();
+    expect(await stop(map, id, 110)).toMatchObject({ stalls: 0 });
+    await map.restart();
+    map.upgrade();
+    expect(await stop(map, id, 100)).toMatchObject({ stops: 100, stalls: 0 });
+  });
 });

@@ -6,6 +6,14 @@
 
 const corrected = {
   '0.5.0': {
+    'One uncaught exception made suspects of healthy jobs, and a second could kill them.': [
+      'takes no neighbour with it, even one that may start only once',
+    ],
+    "Custom ids were evicted before another queue's results.": [
+      'results, except the latest few',
+      'that fills the map takes no results from a small queue',
+    ],
+    'A woken worker was not counted.': ['that does not claim its job is replaced by four others'],
     'Columns of a row, and settings that related calls share, were refused.': [
       'nothing is written: (kv, o) => kv.set("k", 1, o)',
       'nothing is written: (kv, o) => kv.setMany([{',

@@ -68,6 +68,7 @@ function JobDetails({ job }: { readonly job: Job }): VNode {
     Due: job.dueAt && time(job.dueAt),
     Failed: job.failedAt && time(job.failedAt),
     Finished: job.finishedAt && time(job.finishedAt),
+    Stops: job.stops,
     Stalls: job.stalls,
     'Run timeout': job.runTimeoutMs && duration(job.runTimeoutMs),
     Schedule: job.schedule && `${job.schedule.id}, for ${time(job.schedule.tick)}`,

@@ -71,6 +71,7 @@ const jobView: View<JobInfo<unknown>> = {
     stalls: ({ stalls }) => stalls,
     progress: ({ progress }) => clipped(JSON.stringify(progress)),
     schedule: ({ schedule }) => schedule?.id,
+    stops: ({ stops }) => stops,
   },
 };
 

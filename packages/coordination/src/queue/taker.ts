@@ -20,7 +20,8 @@ interface Taken<T> {
 
 /**
  * Implements `take` and `jobs`. A consumer that had to wait will probably wait again, so its acknowledgement also
- * registers it as idle. A job then costs three log entries: the push, the claim and the acknowledgement.
+ * registers it as idle. A job then costs three log entries: the push, the claim and the acknowledgement. A loop
+ * always registers, so that the queue's status counts it between two jobs.
  */
 export class Taker<T> {
   /** The consumers that stay in the line for the next `take`, each with the function that unparks it. */
@@ -50,7 +51,7 @@ export class Taker<T> {
       const { job } = await this.#next(
         consumer,
         options,
-        () => true,
+        () => this.#hasWaited,
         (placed) => this.#park(placed),
       );
       // The consumer has no place in the line now, but may still hold the lease of a long wait.
@@ -96,7 +97,7 @@ export class Taker<T> {
     const deliver = (claim: Claim): Taken<T> => {
       let isFirstEnd = true;
       const wants: Holder['wants'] = () => {
-        const waits = isFirstEnd && this.#hasWaited && waitsAgain() && !kv.holdings.stopping.aborted;
+        const waits = isFirstEnd && waitsAgain() && !kv.holdings.stopping.aborted;
         isFirstEnd = false;
         return waits ? 1 : 0;
       };

@@ -176,7 +176,7 @@ export interface QueueStatus extends QueueCounts {
   readonly evicted?: { readonly results: number; readonly ids: number };
   /** The number of its schedules. */
   readonly schedules: number;
-  /** The workers that wait for a job. One that has died counts for up to its `ackWithinMs`. */
+  /** The workers that wait for a job, or are between two. One that has died counts for up to its `ackWithinMs`. */
   readonly idleWorkers: number;
   /** The deliveries that have failed or stalled so far, of all jobs. */
   readonly failures: number;
@@ -193,7 +193,9 @@ export interface JobInfo<T = JsonValue> {
   readonly attempt: number;
   /** The attempts that are used up. */
   readonly failures: number;
-  /** The claims that have expired, and the stops after an uncaught exception that counted against the job. */
+  /** How many of its runs a graceful stop or a lost claim has interrupted. Absent if none. */
+  readonly stops?: number;
+  /** The claims that have expired, and the stops that were not free. */
   readonly stalls?: number;
   readonly maxStalls?: number;
   readonly runTimeoutMs?: number;

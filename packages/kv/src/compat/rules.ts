@@ -10,14 +10,15 @@ import { version3Jobs } from './jobs.js';
 import { Version3Quota } from './quota.js';
 import { version4Jobs } from './version-4-jobs.js';
 import { version5Jobs } from './version-5-jobs.js';
+import { version6Jobs } from './version-6-jobs.js';
 
 const leasesPerWake = 1_000;
 const keysPerWake = 50_000;
 
 export function rulesOf(version: number, parts: QuotaParts): Rules {
   if (version < 4) return earlierRules(parts);
-  if (version >= 6) return currentRules(parts);
-  return { ...currentRules(parts), jobs: version === 4 ? version4Jobs : version5Jobs };
+  if (version >= 7) return currentRules(parts);
+  return { ...currentRules(parts), jobs: [version4Jobs, version5Jobs, version6Jobs][version - 4]! };
 }
 
 /** The rules of application versions 1 to 3. They must never change. */

@@ -1,15 +1,8 @@
 import { backoffOf, type JobRules, type QueueEditor } from '../recipes/queue/editor.js';
 import type { Job } from '../recipes/queue/job-index.js';
 import type { Meta } from '../recipes/queue/records.js';
-import {
-  countStall,
-  givingWay,
-  isInterruption,
-  jobTransitions,
-  maxStallsOf,
-  plusOne,
-  requeue,
-} from '../recipes/queue/transitions.js';
+import { countStall, givingWay, isInterruption, maxStallsOf, plusOne, requeue } from '../recipes/queue/transitions.js';
+import { version6Jobs } from './version-6-jobs.js';
 
 /**
  * A job that makes its process shut down looks like one that a deploy interrupts, except that it recurs, usually early
@@ -23,7 +16,7 @@ const interruptedTooOften =
 
 /** What differs in application version 5. Interruptions add points, and no job is parked. It must never change. */
 export const version5Jobs: JobRules = {
-  ...jobTransitions,
+  ...version6Jobs,
 
   requeue(editor, job, step) {
     if (!isInterruption(step)) return requeue(editor, job, step);
@@ -34,7 +27,7 @@ export const version5Jobs: JobRules = {
 
   stall(editor, job, error) {
     if (job.meta.excused === job.token) interrupt(editor, job, job.meta.isEarly);
-    else jobTransitions.stall(editor, job, error);
+    else version6Jobs.stall(editor, job, error);
   },
 };
 

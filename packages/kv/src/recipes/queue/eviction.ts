@@ -2,7 +2,8 @@
  * Chooses the results to evict when the map is full. A caller-chosen id keeps its job from being pushed twice, so
  * results are evicted before such ids.
  *
- * All of it decides the results of commands, so it must be equal in every release that has application version 5 or later.
+ * All of it decides the results of commands, so it must be equal in every release that has application version 7.
+ * Versions 5 and 6 share all but `nextQueue`.
  */
 import type { Moment } from '../../engine/lease-times.js';
 import type { KvRecord } from '../../store/record.js';
@@ -18,16 +19,10 @@ import { isJobId } from './version.js';
 /** The most evictions of one log entry. The next entries continue. */
 export const maxEvictions = 20_000;
 /**
- * A queue whose expendable results take less than about this share of the quota keeps them, and the ids of a larger
- * queue are evicted first. Otherwise one queue that fills the map with ids would make `finished` useless for all
- * others.
+ * While all retentions together keep more than the share `total` of the quota, their results go first, down to the
+ * share `spared` for each. That is about as much as a queue without a retention keeps.
  */
-const sparedShare = 1 / 256;
-/**
- * From application version 6. While all retentions together keep more than the share `total` of the quota, only they
- * give way, and each keeps about as many results as a queue without one.
- */
-const retainedShares = { total: 1 / 8, spared: 1 / 16 };
+export const retainedShares = { total: 1 / 8, spared: 1 / 16 };
 const evictedResult = 'it was evicted to make room';
 
 export function shrinkResults(editor: QueueEditor): void {
@@ -35,11 +30,11 @@ export function shrinkResults(editor: QueueEditor): void {
   evict(editor, results.oldestExpendable ?? results.oldest!);
 }
 
-export function evictResults(host: QueueHost, moment: Moment): void {
+export function evictResults(host: QueueHost, moment: Moment, chooseQueue = nextQueue): void {
   if (!host.quota.needsEviction) return;
   const losses = new Map<QueueIndex, KvEvictions>();
   for (let count = 0; count < maxEvictions && host.quota.needsEviction; count++) {
-    const queue = nextQueue(host, moment.index);
+    const queue = chooseQueue(host, moment.index);
     if (queue === undefined) break;
     const { results, ids } = evict(new QueueEditor(host, queue, moment), nextEntry(queue, moment.index)!);
     if (queue.retention.completed === null || results + ids === 0) continue;
@@ -50,22 +45,26 @@ export function evictResults(host: QueueHost, moment: Moment): void {
     new QueueEditor(host, queue, moment).put('retention', JSON.stringify({ ...queue.retention, evicted }));
 }
 
-/** Evicts from the largest queue first, so that a busy queue cannot displace a quiet one's results. */
-function nextQueue({ account, queues, quota, settings, store }: QueueHost, index: number): QueueIndex | undefined {
+/**
+ * Chooses a queue that has only ids left if no queue has a result whose eviction would help. The largest queue goes
+ * first, so that a busy queue cannot displace a quiet one's results.
+ */
+function nextQueue({ account, queues, quota, settings }: QueueHost, index: number): QueueIndex | undefined {
   const hasAny = (queue: QueueIndex): boolean => nextEntry(queue, index) !== undefined;
-  const overBudget = quota.exceedsResultBudget ? queues.byUnretained.find(hasAny) : undefined;
-  if (quota.exceedsResultBudget && (overBudget !== undefined || !quota.isOverfull)) return overBudget;
-  const hasExpendable = ({ results }: QueueIndex): boolean => results.oldestExpendable!.version < index;
-  const largest = (share: number, matches: (queue: QueueIndex) => boolean): QueueIndex | undefined =>
-    queues.byExpendable.find((queue) => matches(queue) && hasExpendable(queue), settings.quotaBytes * share) ??
-    queues.byResults.find((queue) => matches(queue) && hasAny(queue));
-  const retainsMuch = store.level >= 6 && account.retained > settings.quotaBytes * retainedShares.total;
-  const retaining = retainsMuch && largest(retainedShares.spared, ({ retention }) => retention.completed !== null);
-  return retaining || largest(sparedShare, () => true);
+  const withResult = (matches: (queue: QueueIndex) => boolean, leastBytes = 0): QueueIndex | undefined =>
+    queues.byExpendable.find((queue) => matches(queue) && queue.results.oldestExpendable!.version < index, leastBytes);
+  const retains = ({ retention }: QueueIndex): boolean => retention.completed !== null;
+  if (quota.exceedsResultBudget) {
+    const overBudget = withResult((queue) => !retains(queue)) ?? queues.byUnretained.find(hasAny);
+    if (overBudget !== undefined || !quota.isOverfull) return overBudget;
+  }
+  const retainsMuch = account.retained > settings.quotaBytes * retainedShares.total;
+  const retaining = retainsMuch ? withResult(retains, settings.quotaBytes * retainedShares.spared) : undefined;
+  return retaining ?? withResult(() => true) ?? queues.byResults.find(hasAny);
 }
 
 /** Results of the current entry are spared, because waiting callers must see them. */
-function nextEntry({ results }: QueueIndex, index: number): ResultEntry | undefined {
+export function nextEntry({ results }: QueueIndex, index: number): ResultEntry | undefined {
   return [results.oldestExpendable, results.oldest].find((entry) => entry !== undefined && entry.version < index);
 }
 

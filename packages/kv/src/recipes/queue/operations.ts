@@ -9,7 +9,7 @@ import type { Action, KvQueueResult } from './types.js';
 
 const freshStart: Meta = {
   ...{ failures: undefined, stalls: undefined, nacks: undefined, diedAt: undefined },
-  ...{ isSuspect: undefined, interruptions: undefined, behind: undefined },
+  ...{ isSuspect: undefined, interruptions: undefined, behind: undefined, stops: undefined, crashes: undefined },
 };
 
 /** Makes a delayed or dead job due. Returns the number of bytes moved; undefined if the job cannot be retried. */

@@ -10,7 +10,7 @@ import { queuePrefix, queuesPrefix } from './layout.js';
 import { completedName } from './outcomes.js';
 import { QueueIndex } from './queue-index.js';
 import type { Queues } from './queues.js';
-import { countOf, progressOf, scheduleOf, workerOf } from './records.js';
+import { countOf, progressOf, scheduleOf, stopsOf, workerOf } from './records.js';
 import type { Sorted } from './sorted.js';
 import type { InNamespace, KvJobInfo, KvJobTrace, KvQueueQuery, KvQueueStatus } from './types.js';
 import { withoutUndefined, withValue } from './values.js';
@@ -119,7 +119,7 @@ export function statusOf({ queues }: QueriedMap, queue: QueueIndex, now: number)
     ...(queue.retention.evicted && { evicted: { ...queue.retention.evicted } }),
     paused,
     limits: { concurrency, rate: rate && { ...rate } },
-    idleWorkers: queue.asleep.size,
+    idleWorkers: queue.idleWorkers,
     failures: queue.failures,
     oldestAgeMs: Math.max(0, Math.round(now - (since ?? now))),
   };
@@ -239,7 +239,7 @@ function infoOf(map: QueriedMap, queue: QueueIndex, job: Job): KvJobInfo {
     priority,
     pushedAt: map.queues.dates.dateOf(Number(id)) ?? 0,
     ...withoutUndefined({ attempts, group, dedupeKey, error, worker, dueAt, failedAt }),
-    ...withoutUndefined({ maxStalls, runTimeoutMs, progress, schedule }),
+    ...withoutUndefined({ maxStalls, runTimeoutMs, progress, schedule, stops: stopsOf(meta).stops || undefined }),
   };
   return withValue(fields, recordOf(map, queue, job.folder!, job)!);
 }

@@ -6,6 +6,7 @@ import { JobIndex } from './job-index.js';
 import { jobFolders, sortable } from './layout.js';
 import {
   countOf,
+  fieldsOf,
   noRetention,
   noSettings,
   retentionOf,
@@ -36,6 +37,8 @@ export class QueueIndex {
   promised = 0;
   /** The number of woken workers that have not claimed yet. */
   awake = 0;
+  /** The number of workers that have a key under `workers/` and are not paused. */
+  #registered = 0;
   readonly results = new ResultIndex();
   /** The queue's schedules, ordered by their due time. */
   readonly schedules = new Sorted<{ readonly id: string; readonly due: number }>();
@@ -64,6 +67,7 @@ export class QueueIndex {
     const path = key.slice(this.prefix.length);
     const slash = path.indexOf('/');
     const [folder, name] = [path.slice(0, Math.max(0, slash)), path.slice(slash + 1)];
+    if (folder === 'workers') this.#registered += Number(takesJobs(record)) - Number(takesJobs(previous));
     if (jobFolders.includes(folder) && isJobId(name)) this.jobs.changed(folder, name, previous, record);
     else if (folder === 'waiters') {
       if (previous !== undefined) this.#placeWaiter(name, previous, false);
@@ -109,6 +113,14 @@ export class QueueIndex {
     if (this.jobs.bytes + schedules > 0) account.data += cost;
     else if (this.keys > this.results.size) account.recipes += cost;
     else account.results += cost;
+  }
+
+  /**
+   * For the status only. A worker can have neither a claim nor a waiter's key, as when its handler continues after
+   * `job.ack()`. So the registered workers count too, as far as they outnumber the active jobs.
+   */
+  get idleWorkers(): number {
+    return Math.max(this.asleep.size + this.awake, this.#registered - this.jobs.byState.active.size);
   }
 
   /** The number of claims that the limits allow. */
@@ -217,6 +229,8 @@ export class QueueIndex {
     if (due !== undefined) this.schedules.toggle(flatKey(sortable(due), id), { id, due }, isPresent);
   }
 }
+
+const takesJobs = (worker: KvRecord | undefined): boolean => worker?.lease !== '' && fieldsOf(worker).paused === false;
 
 /**
  * When a finished job expires. That is always after `endedAt`, because watchers would not see a key that one entry

@@ -26,7 +26,10 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   readonly hasStalled?: true | undefined;
   /** The job is a *suspect*: it has stalled or been interrupted so often that it may be what crashes its workers. */
   readonly isSuspect?: true | undefined;
-  /** The number of its interrupted runs. Application version 5 counts an early one as five. */
+  /** The number of its interrupted runs, and how many of them followed an uncaught exception. Read them with `stopsOf`. */
+  readonly stops?: number | undefined;
+  readonly crashes?: number | undefined;
+  /** What application versions 5 and 6 count instead. It uses no free stops, so that an upgrade endangers no job. */
   readonly interruptions?: number | undefined;
   /** The job has lost its place in the queue, and is delivered after the job with this sequence number. */
   readonly behind?: number | undefined;
@@ -111,6 +114,11 @@ export function metaOf(record: KvRecord | undefined): Meta {
     // Unknown fields are written back with the others, and serializing a deep one could exhaust the stack.
     Object.entries(fields).every(([name, value]) => name === 'backoff' || typeof value !== 'object');
   return isValid ? fields : {};
+}
+
+/** `metaOf` cannot check these fields, because it must accept what earlier application versions accepted. */
+export function stopsOf({ stops, crashes }: Meta): { readonly stops: number; readonly crashes: number } {
+  return { stops: isCount(stops) ? stops : 0, crashes: isCount(crashes) ? crashes : 0 };
 }
 
 export function settingsOf(record: KvRecord | undefined): Settings {

@@ -1,16 +1,16 @@
 /**
  * The job lifecycle: docs/internals/queue.md has the diagram. A throw uses an attempt, a crash is a stall, and a
- * graceful stop costs neither.
+ * graceful stop costs neither until the job has used up its free stops.
  *
- * All of it decides the results of commands, so it must be equal in every release that has application version 6.
- * Versions 4 and 5 share the parts that their files in `compat/` do not replace.
+ * All of it decides the results of commands, so it must be equal in every release that has application version 7.
+ * Versions 4 to 6 share the parts that their files in `compat/` do not replace.
  */
 import { backoffOf, defaultAttempts, defaultBackoff, type JobRules, type QueueEditor } from './editor.js';
 import { evictResults, shrinkResults } from './eviction.js';
 import type { Job } from './job-index.js';
 import { factsOf, recordCompletion, recordRemoval } from './outcomes.js';
 import { needsRoom, parkingOf, unparkAfter } from './parking.js';
-import type { Meta } from './records.js';
+import { type Meta, stopsOf } from './records.js';
 import type { Action } from './types.js';
 
 type Requeue = Action<'fail' | 'nack' | 'release'>;
@@ -21,12 +21,15 @@ const nackBackoff = { delayMs: 100, maxDelayMs: 30_000 };
 /** Most stalls are a killed process, and no fault of the job. So only this many make it a suspect. */
 const stallsOfSuspect = 2;
 /**
- * A job that makes its process stop can look like one that deploys interrupt. So a job that is interrupted again backs
- * off, and in the end runs as a suspect. That and the jitter separate it from the jobs that ran beside it.
+ * A job that makes its process stop looks like one that deploys interrupt, and like the healthy jobs beside it. So a
+ * job has `total` free stops, of which a stop after an uncaught exception uses `perCrash`. Once it has used `inPlace`,
+ * a further stop lets other jobs pass it, and at `untilSuspect` it becomes a suspect. That and the jitter of the backoff
+ * separate it from its neighbours before a stop is a stall. A higher weight or a lower total kills healthy jobs.
  */
-const interruptionBackoff = { delayMs: 1_000, maxDelayMs: 60_000, jitter: 0.5 };
-const interruptionsOfSuspect = 10;
-const stoppedByCrash = "its process stopped after an uncaught exception. Look for that in the worker's log";
+const freeStops = { total: 100, perCrash: 5, inPlace: 5, untilSuspect: 50 };
+export const interruptionBackoff = { delayMs: 1_000, maxDelayMs: 60_000, jitter: 0.5 };
+const stoppedTooOften = 'its worker was stopped too often. Check whether the job causes that, or raise its maxStalls';
+export const stoppedByCrash = "its process stopped after an uncaught exception. Look for that in the worker's log";
 /**
  * How many jobs overtake one that loses its place. With more, a long backlog would delay that job and its group for
  * hours.
@@ -46,21 +49,7 @@ export const jobTransitions: JobRules = {
     return recordCompletion(editor, facts, step, value);
   },
 
-  requeue(editor, job, step) {
-    if (needsRoom(step)) return requeue(editor, job, step, parkingOf(editor));
-    if (isInterruption(step)) {
-      editor.unclaim(job);
-      const note = step.error !== undefined && editor.failure(step.error);
-      return interrupt(editor, job, step.isCrash, { ended: step.token, ...note });
-    }
-    unparkAfter(editor, job);
-    requeue(editor, job, step, { parkedAt: undefined, room: undefined });
-  },
-
-  stall(editor, job, error) {
-    if (job.meta.excused === job.token) interrupt(editor, job, job.meta.isCrash);
-    else countStall(editor, job, error, (stalls) => suspicionOf(editor, job, stalls));
-  },
+  ...endingsWith(interrupt),
 
   remove(editor, job, outcome) {
     recordRemoval(editor, job, outcome);
@@ -89,6 +78,27 @@ export const jobTransitions: JobRules = {
   shareOf: (jobs, workers) => Math.ceil(jobs / Math.max(1, workers)),
 };
 
+/** The rules for a delivery that ends without an acknowledgement, given the rule for an interruption. */
+export function endingsWith(onInterruption: typeof interrupt): Pick<JobRules, 'requeue' | 'stall'> {
+  return {
+    requeue(editor, job, step) {
+      if (needsRoom(step)) return requeue(editor, job, step, parkingOf(editor));
+      if (isInterruption(step)) {
+        editor.unclaim(job);
+        const note = step.error !== undefined && editor.failure(step.error);
+        return onInterruption(editor, job, step.isCrash, { ended: step.token, ...note });
+      }
+      unparkAfter(editor, job);
+      requeue(editor, job, step, { parkedAt: undefined, room: undefined });
+    },
+
+    stall(editor, job, error) {
+      if (job.meta.excused === job.token) onInterruption(editor, job, job.meta.isCrash);
+      else countStall(editor, job, error, (stalls) => suspicionOf(editor, job, stalls));
+    },
+  };
+}
+
 /** A snooze and a retry after an error of the cluster have a delay, and a job that was never started has one of 0. */
 export function isInterruption({ action, delayMs, isFinal }: Requeue): boolean {
   return action === 'release' && delayMs === undefined && !isFinal;
@@ -116,11 +126,17 @@ export function requeue(editor: QueueEditor, job: Job, step: Requeue, marks?: Me
 }
 
 /** `marksOf` gives further changes for the job's new number of stalls. */
-export function countStall(editor: QueueEditor, job: Job, error: string, marksOf: (stalls: number) => Meta): void {
+export function countStall(
+  editor: QueueEditor,
+  job: Job,
+  error: string,
+  marksOf: (stalls: number) => Meta,
+  maxStalls = maxStallsOf(job.meta),
+): void {
   const stalls = plusOne(job.meta.stalls);
   const changes: Meta = { event: 'stalled', ...marksOf(stalls), stalls, ...editor.failure(error) };
   editor.put('failures', String(editor.queue.failures + 1));
-  if (stalls > maxStallsOf(job.meta)) kill(editor, job, changes);
+  if (stalls > maxStalls) kill(editor, job, changes);
   else editor.setMeta(job.id, changes);
 }
 
@@ -140,17 +156,29 @@ export function givingWay({ queue }: QueueEditor, job: Job): Meta {
 
 /** A run has ended because its worker shut down or lost the claim. The job has no claim any more. */
 function interrupt(editor: QueueEditor, job: Job, isCrash = false, ending?: Meta): void {
-  const { interruptions: before = 0, isSuspect } = job.meta;
-  const interruptions = plusOne(before);
+  const before = stopsOf(job.meta);
+  const used = before.stops + (freeStops.perCrash - 1) * before.crashes;
   const changes: Meta = {
-    ...{ interruptions, isEarly: undefined, isCrash: undefined, parkedAt: undefined, room: undefined, ...ending },
-    ...(before > 0 && givingWay(editor, job)),
-    ...((isCrash || interruptions >= interruptionsOfSuspect) && { isSuspect: true }),
+    stops: plusOne(before.stops),
+    ...(isCrash && { crashes: plusOne(before.crashes) }),
+    ...{ interruptions: undefined, isEarly: undefined, isCrash: undefined, parkedAt: undefined, room: undefined },
+    ...ending,
+    ...(used >= freeStops.inPlace && givingWay(editor, job)),
+    ...(used + (isCrash ? freeStops.perCrash : 1) >= freeStops.untilSuspect && { isSuspect: true }),
   };
-  // Only a suspect is blamed, so that the jobs that ran beside the culprit lose nothing.
-  if (isCrash && isSuspect) return countStall(editor, job, stoppedByCrash, () => changes);
-  const due = before > 0 && editor.dueAfter(backoffOf(job, interruptionBackoff, before));
-  editor.setMeta(job.id, { ...changes, ...due, event: 'released' });
+  // For a job with its own `maxStalls`, only the first uncaught exception is free. Each later one counts like a kill.
+  if (isCrash && job.meta.maxStalls !== undefined) {
+    const marksOf = (stalls: number): Meta => ({ ...changes, ...suspicionOf(editor, job, stalls) });
+    if (before.crashes > 0) return countStall(editor, job, stoppedByCrash, marksOf);
+    Object.assign(changes, suspicionOf(editor, job, job.meta.stalls ?? 0));
+  }
+  // `attempts: 1` does not lower this limit, or the first stall would kill the neighbours of the job that causes it.
+  const maxStalls = job.meta.maxStalls ?? Math.max(maxStallsOf(job.meta), defaultAttempts - 1);
+  const isFree = used < freeStops.total;
+  const survives = isFree || plusOne(job.meta.stalls) <= maxStalls;
+  const due = used > 0 && survives && editor.dueAfter(backoffOf(job, interruptionBackoff, used));
+  if (isFree) editor.setMeta(job.id, { ...changes, ...due, event: 'released' });
+  else countStall(editor, job, isCrash ? stoppedByCrash : stoppedTooOften, () => ({ ...changes, ...due }), maxStalls);
   if (due) editor.move(job, 'delayed');
 }
 

@@ -1,0 +1,56 @@
+import { backoffOf, type JobRules, type QueueEditor, type QueueHost } from '../recipes/queue/editor.js';
+import { evictResults, nextEntry, retainedShares } from '../recipes/queue/eviction.js';
+import type { Job } from '../recipes/queue/job-index.js';
+import type { QueueIndex } from '../recipes/queue/queue-index.js';
+import type { Meta } from '../recipes/queue/records.js';
+import {
+  countStall,
+  endingsWith,
+  givingWay,
+  interruptionBackoff,
+  jobTransitions,
+  plusOne,
+  stoppedByCrash,
+} from '../recipes/queue/transitions.js';
+
+const interruptionsOfSuspect = 10;
+/** A queue keeps results of about this share of the quota, and the ids of a larger queue are evicted first. */
+const sparedShare = 1 / 256;
+
+/**
+ * What differs in application version 6. Interruptions have no limit, one uncaught exception makes a suspect, and ids
+ * can be evicted before the results of another queue. It must never change.
+ */
+export const version6Jobs: JobRules = {
+  ...jobTransitions,
+  ...endingsWith(interrupt),
+  evictResults: (host, moment) => evictResults(host, moment, nextQueue),
+};
+
+function interrupt(editor: QueueEditor, job: Job, isCrash = false, ending?: Meta): void {
+  const { interruptions: before = 0, isSuspect } = job.meta;
+  const interruptions = plusOne(before);
+  const changes: Meta = {
+    ...{ interruptions, isEarly: undefined, isCrash: undefined, parkedAt: undefined, room: undefined, ...ending },
+    ...(before > 0 && givingWay(editor, job)),
+    ...((isCrash || interruptions >= interruptionsOfSuspect) && { isSuspect: true }),
+  };
+  // Only a suspect is blamed, so that the jobs that ran beside the culprit lose nothing.
+  if (isCrash && isSuspect) return countStall(editor, job, stoppedByCrash, () => changes);
+  const due = before > 0 && editor.dueAfter(backoffOf(job, interruptionBackoff, before));
+  editor.setMeta(job.id, { ...changes, ...due, event: 'released' });
+  if (due) editor.move(job, 'delayed');
+}
+
+function nextQueue({ account, queues, quota, settings, store }: QueueHost, index: number): QueueIndex | undefined {
+  const hasAny = (queue: QueueIndex): boolean => nextEntry(queue, index) !== undefined;
+  const overBudget = quota.exceedsResultBudget ? queues.byUnretained.find(hasAny) : undefined;
+  if (quota.exceedsResultBudget && (overBudget !== undefined || !quota.isOverfull)) return overBudget;
+  const hasExpendable = ({ results }: QueueIndex): boolean => results.oldestExpendable!.version < index;
+  const largest = (share: number, matches: (queue: QueueIndex) => boolean): QueueIndex | undefined =>
+    queues.byExpendable.find((queue) => matches(queue) && hasExpendable(queue), settings.quotaBytes * share) ??
+    queues.byResults.find((queue) => matches(queue) && hasAny(queue));
+  const retainsMuch = store.level >= 6 && account.retained > settings.quotaBytes * retainedShares.total;
+  const retaining = retainsMuch && largest(retainedShares.spared, ({ retention }) => retention.completed !== null);
+  return retaining || largest(sparedShare, () => true);
+}
