@@ -74,10 +74,7 @@ export class Turns {
   async #takeFirstTurn({ guarded }: Lines, { snapshot }: Run, startedAt: number): Promise<boolean> {
     const runMs = this.#clock.now() - startedAt;
     await this.#take(guarded);
-    // After a long wait, another process has probably written the keys, even if this one has not.
-    const isStale =
-      this.waitedMs > turnMs || guarded.some((key) => this.#contention.wasWrittenAfter(key, snapshot.revision));
-    if (!isStale) return true;
+    if (!guarded.some((key) => this.#contention.wasWrittenAfter(key, snapshot.revision))) return true;
     // The first run may have included an outage, so its length alone would overestimate the next.
     if (this.#deadline.leftMs > Math.min(runMs, this.waitedMs, turnMs)) return false;
     // When more calls arrive than the key can commit, each reaches the front just before its timeout. If they all took
