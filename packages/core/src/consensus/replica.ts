@@ -246,11 +246,6 @@ export class Replica extends RaftState {
     Object.assign(this.options, { promisedStickinessMs: ms });
   }
 
-  /** Sends only heartbeats to these members, until a later call omits them. */
-  pauseReplication(peers: ReadonlySet<string>): void {
-    this.pausedPeers = peers;
-  }
-
   /** Appends are cut to this size from now on, so that every member can receive them. */
   limitAppends(maxAppendBytes: number): void {
     Object.assign(this.options, { maxAppendBytes });

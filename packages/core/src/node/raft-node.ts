@@ -318,6 +318,9 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * Runs `task` while this node is the leader, until its signal aborts. A run waits for the previous one to finish. If
    * it throws, the node transfers leadership and pauses its tasks for a second, longer after each further failure.
    * Returns a function that removes the task without aborting a current run.
+   *
+   * A task needs the leader's lease, which turns the fast failover off: after a crash of the leader, writes pause for a
+   * whole election timeout. To learn only who the leader is, listen for the event `role.leader`.
    */
   onLeadership(task: LeadershipTask): () => void {
     return this.lifecycle.onLeadership(task);

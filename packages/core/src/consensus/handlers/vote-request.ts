@@ -1,5 +1,6 @@
 import type { VoteRequest } from '../../contracts/messages.js';
 import { quorumContact } from '../rules/check-quorum.js';
+import { giveWay } from '../rules/peer-down.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
@@ -16,6 +17,7 @@ export function handleVoteRequest(replica: RaftState, from: string, message: Vot
     if (replica.vote !== from) replica.setHardState(replica.term, from);
     replica.resetElectionDeadline();
   }
+  if (granted && preVote) giveWay(replica, from);
   const term = preVote && granted ? message.term : replica.term;
   replica.writes.afterHardState(from, { type: 'voteResponse', term, preVote, granted });
 }

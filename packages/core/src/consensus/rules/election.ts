@@ -18,8 +18,9 @@ export function campaignTimedOut(replica: RaftState): void {
     replica.electionDeadline = replica.stickyUntil;
     return;
   }
-  replica.emit({ type: 'electionTimeout' });
-  // No contact with the leader for a full timeout.
+  const { leader, fastFailover } = replica;
+  if (fastFailover === null) replica.emit({ type: 'electionTimeout' });
+  else if (leader !== null) replica.emit({ type: 'leaderDown', leader });
   replica.setLeader(null);
   if (!mayCampaign(replica)) return;
   if (!replica.writes.allDurable) {
@@ -71,9 +72,10 @@ function askForPreVotes(replica: RaftState, startedAt: number): void {
  * candidate that loses entries in a crash must not be elected by votes granted to its longer log.
  */
 export function startElection(replica: RaftState, transfer: boolean, startedAt: number): void {
+  const cause = replica.fastFailover === null ? 'election timed out' : 'the leader seems to be down';
   replica.setLeader(null);
   replica.setHardState(replica.term + 1, replica.id);
-  replica.setRole('candidate', transfer ? 'asked by the leader' : 'election timed out');
+  replica.setRole('candidate', transfer ? 'asked by the leader' : cause);
   replica.campaign = { preVote: false, transfer, startedAt, votes: new Map() };
   replica.resetElectionDeadline();
   const { term } = replica;

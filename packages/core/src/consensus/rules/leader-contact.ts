@@ -10,6 +10,7 @@ export function onLeaderMessage(replica: RaftState, leader: string): void {
   if (replica.leader !== leader || replica.role !== 'follower' || replica.campaign !== null) {
     becomeFollower(replica, replica.term, leader, `${leader} is the leader`);
   }
+  replica.fastFailover = null;
   replica.resetElectionDeadline();
   if (replica.downPeers.length > 0) replica.downPeers = [];
   replica.leaderHeardAt = replica.time.now;

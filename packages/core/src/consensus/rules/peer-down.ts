@@ -6,19 +6,35 @@ import type { RaftState } from '../state/raft-state.js';
  */
 export function peerDown(replica: RaftState, peer: string): void {
   const { leader, downPeers, options, time } = replica;
-  if (leader === null || leader === replica.id || downPeers.includes(peer)) return;
+  if (leader === replica.id || downPeers.includes(peer)) return;
+  if (replica.fastFailover !== null) {
+    // With a second peer down, the network is the likelier cause, such as a proxy that restarts.
+    replica.fastFailover = null;
+    replica.resetElectionDeadline(replica.leaderHeardAt);
+  }
+  if (leader === null) return;
   downPeers.push(peer);
   // Without pre-vote, a false hint on one follower would depose the leader.
-  if (!downPeers.includes(leader) || !options.preVote) return;
+  if (peer !== leader || downPeers.length > 1 || !options.preVote) return;
   if (time.now < replica.promisedUntil) return;
-  if (downPeers.length > 1) {
-    // The network is the likelier cause, such as a proxy that restarts.
-    replica.resetElectionDeadline(replica.leaderHeardAt);
-    return;
-  }
   replica.stickyUntil = Math.min(replica.stickyUntil, time.now);
   // The voters take turns, which avoids a split vote. Even the first waits, so that the others get their hints.
   const rank = replica.configuration.voters.filter((id) => id !== leader && id < replica.id).length;
   const delayMs = (rank + 0.5) * options.heartbeatIntervalMs + replica.priorityDelayMs;
-  if (replica.isVoter(replica.id)) replica.electionDeadline = Math.min(replica.electionDeadline, time.now + delayMs);
+  if (!replica.isVoter(replica.id)) return;
+  replica.electionDeadline = Math.min(replica.electionDeadline, time.now + delayMs);
+  replica.fastFailover = { until: time.now + options.electionTimeoutMaxMs, waitedFor: new Set() };
+}
+
+/**
+ * Call after granting a pre-vote. In a fast failover, a slow sync or a priority can make two voters ask at the same
+ * moment. Each would grant the other's pre-vote and then vote for itself. So the one with the higher id drops its own
+ * pre-vote, and waits. It does so once per candidate, which may be unable to win, as behind a one-way link.
+ */
+export function giveWay(replica: RaftState, candidate: string): void {
+  const { fastFailover } = replica;
+  if (fastFailover === null || candidate > replica.id || fastFailover.waitedFor.has(candidate)) return;
+  fastFailover.waitedFor.add(candidate);
+  replica.campaign = null;
+  replica.electionDeadline += replica.preVoteRetryMs;
 }

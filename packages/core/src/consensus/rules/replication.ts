@@ -98,7 +98,6 @@ export function replicate(replica: RaftState, leadership: Leadership): void {
   const { shared } = leadership;
   leadership.commitNotice.deadline = Number.POSITIVE_INFINITY;
   for (const [peer, progress] of leadership.progress) {
-    if (replica.pausedPeers.size > 0 && replica.pausedPeers.has(peer)) continue;
     while (sendNext(replica, leadership, peer, progress)) {
       // Until the follower has everything, or its window is full.
     }

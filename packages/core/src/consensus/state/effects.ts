@@ -74,6 +74,8 @@ export type ReplicaEvent =
     }
   /** No contact with a leader for an election timeout. */
   | { readonly type: 'electionTimeout' }
+  /** A hint, and not the timeout, has made this follower give up on its leader. */
+  | { readonly type: 'leaderDown'; readonly leader: string }
   | { readonly type: 'diskStalled'; readonly sinceMs: number }
   | { readonly type: 'loopStalled'; readonly lateMs: number }
   /** Entry `index` has not reached `peers`, and cannot commit without them. */

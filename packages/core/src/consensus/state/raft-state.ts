@@ -43,6 +43,8 @@ export class RaftState {
   promisedUntil: number;
   /** The peers that the transport has reported as down since the last message from a leader. */
   downPeers: string[] = [];
+  /** Set by a hint that the leader is down. A message from a leader, a new term or a second hint ends it. */
+  fastFailover: FastFailover | null = null;
   /** Whether this node, as leader, asks its followers for the promises that make a lease. */
   wantsLease = true;
   /**
@@ -57,7 +59,6 @@ export class RaftState {
   askedToCampaign = false;
   /** How often in a row this node has stepped down because it could not commit. */
   commitStalls = 0;
-  pausedPeers: ReadonlySet<string> = new Set();
   time: Time;
   readonly writes: WriteQueue;
   readonly outbox = new Outbox();
@@ -124,6 +125,11 @@ export class RaftState {
   }
 
   setHardState(term: number, vote: string | null): void {
+    if (this.fastFailover !== null) {
+      // An election has begun, and gets a full timeout to finish.
+      this.fastFailover = null;
+      this.resetElectionDeadline();
+    }
     this.term = term;
     this.vote = vote;
     this.writes.setHardState({ term, vote });
@@ -143,7 +149,13 @@ export class RaftState {
   }
 
   resetElectionDeadline(from = this.time.now): void {
-    this.electionDeadline = from + this.drawElectionTimeout();
+    if (this.fastFailover !== null && from >= this.fastFailover.until) this.fastFailover = null;
+    // After a hint, a pre-vote is repeated soon: a lagging voter rejects it until it gets its own hint.
+    this.electionDeadline = from + (this.fastFailover === null ? this.drawElectionTimeout() : this.preVoteRetryMs);
+  }
+
+  get preVoteRetryMs(): number {
+    return 2 * this.options.heartbeatIntervalMs;
   }
 
   isVoter(id: string): boolean {
@@ -187,6 +199,13 @@ export class RaftState {
     const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, random } = this.options;
     return min + random() * (max - min) + this.priorityDelayMs;
   }
+}
+
+interface FastFailover {
+  /** From then on, the ordinary election timeouts apply. */
+  readonly until: number;
+  /** The voters for which this one has already postponed its pre-vote. */
+  readonly waitedFor: Set<string>;
 }
 
 /** An election in progress. */

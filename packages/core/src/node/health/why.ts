@@ -167,6 +167,10 @@ const leaderless: Explanation = (running, now) => {
   if (isSilent) {
     return `has had no contact with its leader ${leader} for ${Math.round(silenceOf(replica, leader, now)!)} ms: check that member, and the network to it`;
   }
+  const lost = replica.others().filter((peer) => running.nodeMonitor.peers.lossOf(peer) !== null);
+  if (lost.length > 0) {
+    return `has no leader and cannot reach ${located(running, lost, ' or ')}: if this persists, check that they run, and the network to them`;
+  }
   return 'has no leader: it is waiting to hear from one, or for an election; if this persists, check its network and the logs of the other voters';
 };
 

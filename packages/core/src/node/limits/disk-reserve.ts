@@ -29,8 +29,8 @@ export function reserveOf({ totalBytes }: DiskSpace, diskReserveBytes: number): 
 /**
  * Keeps writes from filling a disk, so that there is always room for elections, membership changes and compaction.
  *
- * A node below its reserve rejects commands. A leader below it transfers leadership. A follower below it is sent nothing
- * while the others are a quorum; when they are not, the leader rejects commands.
+ * A node below its reserve rejects commands. A leader below it transfers leadership. A follower below it still gets
+ * entries, and can fill its disk. So the leader rejects commands unless the other voters are a quorum.
  */
 export class DiskReserve {
   isLow = false;
@@ -97,15 +97,14 @@ export class DiskReserve {
     this.review(now);
   }
 
-  /** On the leader: pauses replication, rejects commands or transfers leadership for disks that are low. */
+  /** On the leader: rejects commands or transfers leadership for disks that are low. */
   review(now: number): void {
     const { replica, options, isPeerLow, transferTo } = this.parts;
     const low = replica.leadership === null ? [] : replica.others().filter(isPeerLow);
-    if (low.length === 0 && !this.isLow && this.blocking.length === 0 && replica.pausedPeers.size === 0) return;
+    if (low.length === 0 && !this.isLow && this.blocking.length === 0) return;
     const isUsable = (id: string): boolean => !low.includes(id) && statusOf(replica, id, now) === 'active';
     const hasQuorum = quorumLack(replica.configuration, isUsable) === null;
     this.blocking = hasQuorum ? [] : low.filter((id) => replica.isVoter(id));
-    replica.pauseReplication(new Set(low.filter((id) => !this.blocking.includes(id))));
     if (!this.isLow || replica.leadership === null || now < this.transferAt) return;
     if (quorumLack(replica.configuration, (id) => id !== replica.id && isUsable(id)) !== null) return;
     this.transferAt = now + 2 * options.electionTimeoutMaxMs;

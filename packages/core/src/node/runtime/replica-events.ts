@@ -47,6 +47,11 @@ export class ReplicaEvents {
         if (!this.isJustAdded) formation.askMembership(replica.configuration);
         admission.askAgain();
       },
+      leaderDown: ({ leader }) =>
+        logger.info(
+          { leader },
+          'the leader has closed its connections and accepts no new one: starting an election early',
+        ),
       electionFailed: () => {
         elections.failed++;
       },

@@ -43,6 +43,10 @@ it.each([
   expect(after(steps, shape)).toMatchObject({ isEarly: false, votes: false });
 });
 
+it('a hint takes effect if the leader has sent a message since another peer was down', () => {
+  expect(after([waiving, 'c', waiving, 'a'])).toMatchObject({ isEarly: true, votes: true });
+});
+
 it('a later hint about another peer cancels the early campaign', () => {
   expect(after([waiving, 'a', 'c']).isEarly).toBe(false);
 });

@@ -67,6 +67,15 @@ describe('why()', () => {
     expect(leader.why()).toMatch(new RegExp(`bring back ${others.join(' .* or ')} .*recoverCluster`));
   });
 
+  it('names the leader on a follower that reaches only the other follower', async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c']);
+    await cluster.node('a').transferLeadership('a');
+    await cluster.node('b').apply({ add: 1 });
+    cluster.network.cut('a', 'b');
+    await until(() => cluster.node('b').why().includes('cannot reach'));
+    expect(cluster.node('b').why()).toMatch(/^b has no leader and cannot reach a \(\S+\): /);
+  });
+
   it('explains a failure with its reason', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = cluster.node('a');
