@@ -109,5 +109,6 @@ export async function prepareSchema(client: Client, context: StoreContext, isRec
   const format = await oneValue(client, `SELECT format FROM ${sql.names.state}`);
   if (format === undefined) throw errors.corrupt('the table state has lost its row');
   if (format !== 1) throw errors.tooNew(Number(format));
-  await addMissingKey(client, context);
+  // Writes wait for a reconnect, so it must not wait for a dump's lock.
+  if (!isReconnect) await addMissingKey(client, context);
 }

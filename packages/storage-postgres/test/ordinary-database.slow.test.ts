@@ -101,9 +101,14 @@ describe.skipIf(missing !== undefined)('on a PostgreSQL with its default setting
     const [schema, warn] = [await schemaWithoutKey(), vi.fn()];
     await beginDump(schema);
     const store = await openStore({ schema, dsn: dsnOf(role), logger: { ...silentLogger, warn } });
+    // A reconnect does not try to add the key again.
+    await ask(
+      `SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE application_name = 'raft ${schema}'`,
+    );
     await store.set(text('b'), text('2'));
     expect(await keysIn(schema)).toBe('a,b');
-    expect(warn.mock.calls).toMatchObject([[{ err: { code } }, expect.stringContaining('ADD PRIMARY KEY')]]);
+    const aboutKey = warn.mock.calls.filter(([, message]) => message.includes('ADD PRIMARY KEY'));
+    expect(aboutKey).toMatchObject([[{ err: { code } }, expect.any(String)]]);
   });
 
   it('an error of the database names a step in the database', async () => {
