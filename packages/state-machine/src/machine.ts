@@ -120,6 +120,7 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
       this.#setState(this.#trial.state);
       return;
     }
+    this.#trial = undefined;
     // Integer keys come in ascending order.
     for (const [key, migrate] of Object.entries(this.#definition.migrate ?? {})) {
       const version = Number(key);

@@ -9,7 +9,7 @@ export class MigrationTrial {
    * By part, the version whose trial has passed. A slow trial blocks the leader until it is deposed, and its entry is then
    * lost. If each election led to another trial, no leader would ever commit one.
    */
-  readonly #passed = new Map<string, number>();
+  readonly #passed = new Map<string, { readonly version: number; readonly until: number }>();
   /** By part, the applied index at which its migration last failed. */
   readonly #failedAt = new Map<string, number>();
   readonly #budget: TimeBudget;
@@ -22,7 +22,8 @@ export class MigrationTrial {
 
   passes(part: string, previousVersion: number, version: number, time: Time): boolean {
     const { replica, applied, options, clock, logger } = this.#parts;
-    if (this.#passed.get(part) === version) return true;
+    const passed = this.#passed.get(part);
+    if (passed?.version === version && time.now < passed.until) return true;
     const failedAt = this.#failedAt.get(part);
     // A migration that has failed is retried only when every appended command has been applied. A pending command could
     // make it fail again after the trial has passed.
@@ -33,7 +34,8 @@ export class MigrationTrial {
     const times = { clusterTime: replica.leadership!.clusterTime(time.now), wallTime: time.wall };
     try {
       options.hooks.tryMigration?.({ ...position, ...times, version, previousVersion }, part);
-      this.#passed.set(part, version);
+      // Later commands can break the migration, so the result counts only until every member has had time for its trial.
+      this.#passed.set(part, { version, until: startedAt + 60_000 + 20 * (clock.now() - startedAt) });
       return true;
     } catch (error) {
       this.#budget.charge(clock.now() - startedAt);
