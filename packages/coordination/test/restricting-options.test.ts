@@ -14,11 +14,11 @@ const ofJob = { ...conditions, ...expiries, ...attempts, deduplication: { id: 'a
 const someJobs = { filter: () => true };
 
 it.each([
-  [(kv, o) => kv.set('k', 1, o), { ...expectations, ...expiries, condition: 'NX', KEEPTTL: true }],
+  [(kv, o) => kv.set('k', 1, o), { ...expectations, ...expiries, condition: 'NX', KEEPTTL: true, revision: 1 }],
   [(kv, o) => kv.setMany([{ key: 'k', value: 1 }], o), { ...expectations, ...expiries }],
   [(kv, o) => kv.setMany([{ key: 'k', value: 1, ...o }]), { if: [guard], expect: { version: 0 }, ttlMs: 1, ttl: 1 }],
   [(kv, o) => kv.cas('k', { version: 0 }, 1, o), { ...conditions, ...expiries }],
-  [(kv, o) => kv.delete('k', o), { ...expectations, value: 0 }],
+  [(kv, o) => kv.delete('k', o), { ...expectations, value: 0, revision: 1 }],
   [(kv, o) => kv.deleteRange({ prefix: 'k' }, o), { ...conditions, ...selections, prefix: 'k/1', limit: 1 }],
   [(kv, o) => kv.txn({ then: [] }, o), expectations],
   [(kv, o) => kv.update('k', () => 1, o), { ...expectations, ...expiries }],
@@ -88,8 +88,10 @@ it('reads, writes and watches share one object of settings', async () => {
   const { index } = await kv.set('a/1', 1);
   const snapshot = { namespace: 'n/', prefix: 'a/', limit: 5, reverse: true, revision: index };
   const settings = { ...snapshot, from: index + 1 };
-  await kv.set('a/2', 2, settings);
-  await kv.delete('a/1', settings);
+  // On a write, `revision` would be a condition that is not checked, so it throws.
+  const { revision: _, ...forWrites } = settings;
+  await kv.set('a/2', 2, forWrites);
+  await kv.delete('a/1', forWrites);
   expect((await kv.range(settings, settings)).entries).toMatchObject([{ key: 'a/1' }]);
   expect((await kv.range({ prefix: 'b/' }, settings)).entries).toEqual([]);
   expect(await kv.count('', settings)).toBe(1);

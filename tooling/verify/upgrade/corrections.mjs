@@ -15,9 +15,7 @@ const corrected = {
     ],
     'A woken worker was not counted.': ['that does not claim its job is replaced by four others'],
     'Columns of a row, and settings that related calls share, were refused.': [
-      'nothing is written: (kv, o) => kv.set("k", 1, o)',
       'nothing is written: (kv, o) => kv.setMany([{',
-      'nothing is written: (kv, o) => kv.delete("k", o)',
       'nothing is written: (kv, o) => kv.range({}, o)',
       '(kv, "q").work(() => {}, o)',
       '(kv, "q").take(o)',

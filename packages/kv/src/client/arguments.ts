@@ -45,7 +45,7 @@ const cas = writeOfKeys.with({
   types: { ttlMs: 'number', lease: 'unknown' },
   rejects: { keepTtl: 'use update, which keeps the expiry' },
 });
-const set = cas.with({ rejects: { expect: useCas } });
+const set = cas.with({ rejects: { expect: useCas, revision: useCas } });
 const readAtRevision = read.with({ types: { revision: 'number' } });
 const readOfKeys = readAtRevision.with({ isRequest, rejects: misplacedKeys });
 const selection = none.with({ types: { revision: 'number' }, rejects: { filter: useBounds, key: useBounds } });
@@ -94,7 +94,11 @@ export const rules = {
   namespace: strict.with({ call: 'namespace' }),
   get: readAtRevision.with({ call: 'get', isRequest: (argument) => ['number', 'function'].includes(typeof argument) }),
   cas: cas.with({ call: 'cas' }),
-  delete: writeOfKeys.with({ call: 'delete', types: { expect: 'unknown' }, rejects: { ifEquals: useExpect } }),
+  delete: writeOfKeys.with({
+    call: 'delete',
+    types: { expect: 'unknown' },
+    rejects: { ifEquals: useExpect, revision: useExpect },
+  }),
   deleteRange: writeOfKeys.with({
     call: 'deleteRange',
     rejects: { ...misplacedKeys, after: useFirst, limit: useFirst, olderThan: useFirst, expect: useTxn },
