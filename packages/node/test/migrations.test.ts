@@ -122,13 +122,13 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 });
 
-it('a command that is applied between the trial and the migration is not lost', () => {
+it('a command that is applied between the trial and the migration is not lost', async () => {
   const migrate = { 2: (state) => void Object.assign(state, { mail: state.mail.toLowerCase() }) };
   const { stateMachine } = user({ version: 2, migrate }).create();
   const entry = { index: 5, term: 1, clusterTime: 0, wallTime: 0, version: 2, previousVersion: 1 };
   stateMachine.raftHooks.tryMigration(entry, '');
-  stateMachine.apply({ ...entry, index: 4, version: 1, command: { type: 'set', payload: 'Ann' } });
-  stateMachine.onVersionChange(entry);
+  await stateMachine.apply({ ...entry, index: 4, version: 1, command: { type: 'set', payload: 'Ann' } });
+  await stateMachine.onVersionChange(entry);
   expect(stateMachine.query({ type: 'all' }).mail).toBe('ann');
 });
 
