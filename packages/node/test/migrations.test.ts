@@ -1,3 +1,4 @@
+import { systemClock } from '@raft/core';
 import { KvClient } from '@raft/kv';
 import { defineStateMachine } from '@raft/state-machine';
 import { describe, expect, it, vi } from 'vitest';
@@ -84,7 +85,8 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
           state.totals.term = term;
         };
         await cluster.stop(i);
-        await cluster.join(i, user({ version: 2, migrate: { 2: migration } }));
+        const clock = { ...systemClock, now: () => systemClock.now() + 3_000 * runs[i] };
+        await cluster.join(i, user({ version: 2, migrate: { 2: migration } }), { clock });
       }
       await sleep(40_000);
       const terms = await Promise.all(

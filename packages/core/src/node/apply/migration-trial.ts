@@ -35,7 +35,7 @@ export class MigrationTrial {
     try {
       options.hooks.tryMigration?.({ ...position, ...times, version, previousVersion }, part);
       // Later commands can break the migration, so the result counts only until every member has had time for its trial.
-      this.#passed.set(part, { version, until: startedAt + 60_000 + 20 * (clock.now() - startedAt) });
+      this.#passed.set(part, { version, until: startedAt + 30 * (clock.now() - startedAt) });
       return true;
     } catch (error) {
       this.#budget.charge(clock.now() - startedAt);

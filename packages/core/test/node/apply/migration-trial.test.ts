@@ -1,10 +1,10 @@
 import { expect, it, vi } from 'vitest';
 import { MigrationTrial } from '../../../src/node/apply/migration-trial.js';
 
-it('a passed trial of a minute counts while the other members run theirs, but not an hour later', () => {
+it.each([1, 60_000])('a passed trial of %i ms counts while the others run theirs, but not much longer', (ms) => {
   let now = 0;
   const tryMigration = vi.fn(() => {
-    now += 60_000;
+    now += ms;
   });
   const trial = new MigrationTrial({
     clock: { now: () => now },
@@ -12,8 +12,8 @@ it('a passed trial of a minute counts while the other members run theirs, but no
     replica: { term: 1, log: { lastIndex: 1 }, leadership: { clusterTime: () => now } },
     options: { hooks: { tryMigration } },
   });
-  const trialsAt = (minutes) => {
-    now = minutes * 60_000;
+  const trialsAt = (lengths) => {
+    now = lengths * ms;
     trial.passes('', 1, 2, { now, wall: now });
     return tryMigration.mock.calls.length;
   };
