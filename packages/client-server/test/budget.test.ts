@@ -6,7 +6,7 @@ import { ClientServer } from '../src/index.ts';
 const MiB = 1024 * 1024;
 const large = 'x'.repeat(200_000);
 const times = (length, make) => Array.from({ length }, (_, i) => make(i));
-const get = (id, timeoutMs = 30_000) => ['read', id, timeoutMs, [{ type: 'get', key: 'large' }], {}];
+const get = (id) => ['read', id, 30_000, [{ type: 'get', key: 'large' }], {}];
 const settle = () => new Promise((resolve) => setTimeout(resolve, 100));
 const until = (check) => vi.waitFor(check, { timeout: 30_000, interval: 10 });
 
@@ -93,11 +93,12 @@ it('runs no query for a client that does not read, and refuses it at its deadlin
   slow.send(times(8, get));
   await until(() => expect(slow.unsentBytes).toBeGreaterThan(MiB));
   const query = vi.spyOn(node.options.stateMachine, 'query');
-  slow.send([get(100, 30)]);
+  // On a slow machine, some of the first gets run only after the drain. A key of its own tells this one from them.
+  slow.send([['read', 100, 30, [{ type: 'get', key: 'late' }], {}]]);
   await settle();
   slow.drain();
   await until(() => expect(slow.of('error')).toMatchObject([['error', 100, { code: 'RAFT_OVERLOADED' }]]));
-  expect(query).not.toHaveBeenCalled();
+  expect(query.mock.calls.map(([{ key }]) => key)).not.toContain('late');
 });
 
 it('serves a client that reads beside others that do not', async () => {
