@@ -43,7 +43,6 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
   // do not say which limit they belong to, so they count towards each.
   const shared = prefixOf('rate', name);
   const counted = { shared, prefix: `${shared}limit-${limit}-per-${windowMs}ms/`, limit, windowMs, cost };
-  const commands = commandsWith(kv, 'countRate');
   const remainder = budgetOf(kv, call);
   const needsKeys = (): boolean => cost <= maxCostInKeys && !supports(kv, 'rateCommand');
   if (needsKeys()) await readVersion(kv, { ...remainder(), consistency: 'local' });
@@ -51,7 +50,7 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
     const result = await countWithKeys(kv, counted, remainder);
     if (result !== null) return result;
   }
-  return commands.countRate(counted, remainder());
+  return commandsWith(kv, 'countRate').countRate(counted, remainder());
 }
 
 /** Forgets the counted calls of a name, for all its limits, as after a successful login. */
