@@ -7,8 +7,8 @@ import { alone, quiet, times } from './queues.ts';
 const customers = times(1_500, (i) => i);
 
 /** Runs a job that pushes a mail for each customer, in a map that has room for about 1,200 jobs. */
-async function fanOut(handler) {
-  await using one = await alone({ attempts: 2, backoff: 5_000 });
+async function fanOut(handler, attempts = 2) {
+  await using one = await alone({ attempts, backoff: 5_000 });
   await one.kv.setLimits({ quotaBytes: 1_200_000 });
   const [mails, received] = [queue(one.kv, 'mails'), customers.map(() => 0)];
   mails.work(({ value }) => after(1_000).then(() => void received[value]++), { concurrency: 500, ...quiet });
@@ -34,12 +34,39 @@ it('a fan-out in pages, as the guide shows it, waits for room and pushes each jo
   expect([job.state, job.attempt > 1, new Set(received)]).toEqual(['completed', true, new Set([1])]);
 });
 
+it('a run that saves where its pushMany has stopped uses no attempt', async () => {
+  const handler = (job, mails) =>
+    mails.pushMany(customers.slice(job.lastProgress ?? 0)).catch(async (error) => {
+      await job.progress((job.lastProgress ?? 0) + (error.details.ids?.length ?? 0));
+      throw error;
+    });
+  const { job, received } = await fanOut(handler, 1);
+  expect([job.state, new Set(received)]).toEqual(['completed', new Set([1])]);
+});
+
+it('a run that saves the same progress as the last one uses an attempt', async () => {
+  const { job } = await fanOut(
+    (job, mails) => job.progress({ step: 'mails' }).then(() => mails.pushMany(customers)),
+    1,
+  );
+  expect(job.state).toBe('dead');
+});
+
+it('a repeated pushMany that finds only duplicates before the map is full uses no further attempt', async () => {
+  await using one = await alone({ attempts: 2, backoff: 1_000 });
+  await one.kv.setLimits({ quotaBytes: 1_600_000 });
+  one.jobs.work(() => queue(one.kv, 'mails').pushMany(customers, { each: (to) => ({ id: `mail-${to}` }) }), quiet);
+  const id = await one.jobs.push('May');
+  await after(20_000);
+  expect(await one.jobs.get(id)).toMatchObject({ state: 'delayed', failures: 1 });
+});
+
 it.each([
   ['RAFT_QUOTA_EXCEEDED', 1],
   ['RAFT_TIMEOUT', 0],
 ])('an error caused by a partial pushMany with %s uses %i attempts', async (code, failures) => {
   await using one = await alone();
-  const cause = new RaftError(code, 'the first job was pushed', { details: { ids: ['1'] } });
+  const cause = new RaftError(code, 'the first job was pushed', { details: { ids: ['1'], added: 1 } });
   one.jobs.work(() => Promise.reject(new Error('no newsletter', { cause })), quiet);
   const id = await one.jobs.push(1);
   await after(100);

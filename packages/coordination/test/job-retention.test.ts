@@ -140,6 +140,28 @@ describe.each([
   });
 });
 
+it("a queue keeps its latest result when other queues' ids exceed the shared budget of a nearly empty map", async () => {
+  const { kv } = await mapWith(16 * MiB);
+  const calls = queue(kv, 'calls');
+  await complete(calls, 1, 1_000);
+  for (const name of 'abcd') await complete(queue(kv, name), 1_000);
+  expect(await isKept(queue(kv, 'a'), '0')).toBe(false);
+  expect(await calls.finished('0')).toHaveLength(1_000);
+});
+
+it('retentions that fill the map lose their own ids, not those of a larger queue without a retention', async () => {
+  const { kv } = await mapWith(MiB);
+  const payments = queue(kv, 'payments');
+  await complete(payments, 70);
+  await kv.set('data', 'x'.repeat(700_000));
+  const tenants = Array.from({ length: 20 }, (_, i) => queue(kv, `tenant-${i}`));
+  for (const tenant of tenants) {
+    await tenant.setRetention(week);
+    await complete(tenant, 25);
+  }
+  expect([await isKept(payments, '0'), await isKept(tenants[0], '0')]).toEqual([true, false]);
+});
+
 it('without a retention, large results do not push out own ids either', async () => {
   const jobs = queue((await mapWith(8 * MiB)).kv, 'q');
   await complete(jobs, 20, 100_000);

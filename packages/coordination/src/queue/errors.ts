@@ -14,14 +14,18 @@ export function isUnrecoverable(error: unknown): boolean {
   return name === 'UnrecoverableError' || (name !== undefined && error instanceof UnrecoverableError);
 }
 
-/** Whether a handler has failed because the cluster is unavailable or full, which is not the fault of its job. */
-export function isClusterTrouble(error: unknown, depth = 0): boolean {
+/**
+ * Whether a handler has failed because the cluster is unavailable or full, which is not the fault of its job.
+ * `hasAdvanced` says that the run has saved new progress.
+ */
+export function isClusterTrouble(error: unknown, hasAdvanced: boolean, depth = 0): boolean {
   if (fieldOf(error, 'name') === undefined || depth > maxCauses || isUnrecoverable(error)) return false;
   // A timeout with `waitedMs` comes from a lock, a transaction or another job, and also happens in a healthy cluster.
   if (!(error instanceof RaftError) || error.details.waitedMs !== undefined)
-    return isClusterTrouble(fieldOf(error, 'cause'), depth + 1);
-  // With `ids`, a `pushMany` has filled the map itself. Free retries would push its first jobs again, for ever.
-  if (error.code === 'RAFT_QUOTA_EXCEEDED') return error.details.ids === undefined;
+    return isClusterTrouble(fieldOf(error, 'cause'), hasAdvanced, depth + 1);
+  // A `pushMany` that has added jobs has filled the map itself. If the next run starts at the same point, free retries
+  // would push those jobs again, for ever.
+  if (error.code === 'RAFT_QUOTA_EXCEEDED') return hasAdvanced || !error.details.added;
   return error.code === 'RAFT_TIMEOUT' || isRetryable(error) || isIndeterminate(error);
 }
 

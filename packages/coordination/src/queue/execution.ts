@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { RaftError, type Timer } from '@raft/core';
 import type { KvClaimedJob } from '@raft/kv';
 import { inOwnContext } from '../background.js';
@@ -182,7 +183,9 @@ export class JobExecution<T> {
     if (cause !== 'shutdown' && cause !== 'removed') this.#owner.report(error, job);
     if (cause === 'shutdown') return delivery.shutdownStep('release');
     if (cause === 'lost' || cause === 'removed') return delivery.requeueStep('release');
-    if (cause === 'timeout' || !isClusterTrouble(error)) return delivery.requeueStep('fail', error);
+    const progress = delivery.progress?.latest;
+    const hasAdvanced = progress !== undefined && !isDeepStrictEqual(progress, job.lastProgress);
+    if (cause === 'timeout' || !isClusterTrouble(error, hasAdvanced)) return delivery.requeueStep('fail', error);
     const pauseMs = Math.min(troublePauseMs.most, troublePauseMs.first * 2 ** (job.attempt - 1));
     return delivery.requeueStep('release', error, pauseMs);
   }

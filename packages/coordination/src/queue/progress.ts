@@ -5,6 +5,8 @@ const intervalMs = 250;
 
 /** Coalesces the progress of one delivery: the first value is written at once, and then the latest of each interval. */
 export class ProgressWriter {
+  /** The last value that was set. */
+  latest: unknown;
   readonly #clock: Clock;
   readonly #write: (value: unknown) => Promise<boolean>;
   #pending: { readonly value: unknown } | undefined;
@@ -20,6 +22,7 @@ export class ProgressWriter {
 
   /** Resolves to whether the value is stored by then. */
   async set(value: unknown): Promise<boolean> {
+    this.latest = value;
     this.#pending = { value };
     return this.#continue() ?? false;
   }

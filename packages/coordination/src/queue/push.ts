@@ -9,6 +9,7 @@ import { repeatedRow, rules } from './rules.js';
 import { firstProbe, traceOf } from './tracing.js';
 import type { JobOptions, PushManyOptions } from './types.js';
 
+type Pushed = { readonly id: string; readonly duplicate?: boolean };
 type Step = KvPushStep<unknown>;
 
 /**
@@ -71,12 +72,12 @@ export function sizeOf(value: unknown): number {
 export function pushOne(api: QueueApi, step: Step, call?: ApplyOptions): Promise<string> {
   const hasOptions = call !== undefined && Object.values(call).some((option) => (option ?? null) !== null);
   const needsOwnCommand = hasOptions || traceOf(api) !== undefined || firstProbe(api) !== undefined;
-  return needsOwnCommand ? pushSteps(api, [step], call).then(([id]) => id!) : pushBatched(api, step, sendAlone);
+  return needsOwnCommand ? pushSteps(api, [step], call).then(([job]) => job!.id) : pushBatched(api, step, sendAlone);
 }
 
-const sendAlone = async (api: QueueApi, step: Step): Promise<string> => (await sendSteps(api, [step]))[0]!;
+const sendAlone = async (api: QueueApi, step: Step): Promise<string> => (await sendSteps(api, [step]))[0]!.id;
 
-async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOptions): Promise<string[]> {
+async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOptions): Promise<readonly Pushed[]> {
   const trace = traceOf(api, call);
   // Pushes without a trace also wait for the version, so that they cannot overtake traced ones.
   const probing = firstProbe(api);
@@ -87,15 +88,15 @@ async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOpti
 }
 
 /** Jobs without options are appended as application version 2 does it, so that pushing them works during an upgrade. */
-async function sendSteps(api: QueueApi, steps: readonly Step[], call?: ApplyOptions): Promise<string[]> {
+async function sendSteps(api: QueueApi, steps: readonly Step[], call?: ApplyOptions): Promise<readonly Pushed[]> {
   if (steps.some((step) => Object.keys(step).length > 3)) {
     const { results } = await api.send('a job with options', { then: steps }, call);
-    return (results as readonly { readonly id: string }[]).map(({ id }) => id);
+    return results as readonly Pushed[];
   }
   const prefix = `${api.prefix}jobs/`;
   const then = steps.map(({ value }) => ({ type: 'append', prefix, value }));
   const { results } = await api.kv.txn({ then } as KvTxn<never>, call);
-  return (results as readonly { readonly key: string }[]).map(({ key }) => key.slice(prefix.length));
+  return (results as readonly { readonly key: string }[]).map(({ key }) => ({ id: key.slice(prefix.length) }));
 }
 
 export async function pushMany(
@@ -123,19 +124,20 @@ export async function pushMany(
   if (writes.length > 1 && call.session !== undefined && 'sequence' in call.session) {
     throw rules.pushMany.error(`needs ${writes.length} writes for these jobs, and so takes no sequence number`);
   }
-  const ids: string[] = [];
+  const pushed: Pushed[] = [];
   try {
-    const push = async (steps: Step[]): Promise<number> => ids.push(...(await pushSteps(api, steps, call)));
+    const push = async (steps: Step[]): Promise<number> => pushed.push(...(await pushSteps(api, steps, call)));
     // Jobs that fit one write are promised to be added atomically, so that write is never split.
     for (const steps of writes) await (writes.length === 1 ? push(steps) : writeInParts(steps, push));
-    return ids;
+    return pushed.map(({ id }) => id);
   } catch (cause) {
-    if (ids.length === 0) throw cause;
+    if (pushed.length === 0) throw cause;
+    const ids = pushed.map(({ id }) => id);
     const { code, message, details, indeterminate } = RaftError.from(cause);
     const text = `the first ${ids.length} of ${values.length} jobs were pushed, and then: ${message}`;
     throw new RaftError(code, text, {
       cause,
-      details: { ...details, ids },
+      details: { ...details, ids, added: pushed.filter(({ duplicate }) => !duplicate).length },
       indeterminate,
       retryable: false,
       fatal: false,

@@ -301,7 +301,8 @@ export interface Queue<T> {
   push<Given = T>(value: KvInput<T, Given>, options?: JobOptions & ApplyOptions): Promise<string>;
   /**
    * Adds jobs in order, and returns their ids. Up to 1,000 jobs of 512 KiB in all are added atomically, and more in
-   * several such writes. If a later write fails, `details.ids` of the error has the ids of the jobs before it.
+   * several such writes. If a later write fails, `details.ids` of the error has the ids of the jobs before it, and
+   * `details.added` counts those that were not duplicates.
    */
   pushMany<Given = T>(
     values: readonly KvInput<T, Given>[],

@@ -23,6 +23,8 @@ export const maxEvictions = 20_000;
  * share `spared` for each. That is about as much as a queue without a retention keeps.
  */
 export const retainedShares = { total: 1 / 8, spared: 1 / 16 };
+/** The share of the quota that a queue keeps for results, however many ids other queues have, unless the map is full. */
+const latestShare = 1 / 256;
 const evictedResult = 'it was evicted to make room';
 
 export function shrinkResults(editor: QueueEditor): void {
@@ -55,12 +57,16 @@ function nextQueue({ account, queues, quota, settings }: QueueHost, index: numbe
     queues.byExpendable.find((queue) => matches(queue) && queue.results.oldestExpendable!.version < index, leastBytes);
   const retains = ({ retention }: QueueIndex): boolean => retention.completed !== null;
   if (quota.exceedsResultBudget) {
-    const overBudget = withResult((queue) => !retains(queue)) ?? queues.byUnretained.find(hasAny);
+    // The map itself may be nearly empty, so each queue keeps its latest results for the callers that are about to ask.
+    const overBudget =
+      withResult((queue) => !retains(queue), settings.quotaBytes * latestShare) ?? queues.byUnretained.find(hasAny);
     if (overBudget !== undefined || !quota.isOverfull) return overBudget;
   }
   const retainsMuch = account.retained > settings.quotaBytes * retainedShares.total;
   const retaining = retainsMuch ? withResult(retains, settings.quotaBytes * retainedShares.spared) : undefined;
-  return retaining ?? withResult(() => true) ?? queues.byResults.find(hasAny);
+  const retainingIds = (): QueueIndex | undefined =>
+    retainsMuch ? queues.byResults.find((queue) => retains(queue) && hasAny(queue)) : undefined;
+  return retaining ?? withResult(() => true) ?? retainingIds() ?? queues.byResults.find(hasAny);
 }
 
 /** Results of the current entry are spared, because waiting callers must see them. */
