@@ -60,6 +60,8 @@ const situations = [
   { name: 'an outage that outlasts the waiting calls', calls: 20, outage: [12, 8_000], call: (kv) => add(kv, 5_000, 5), failed: 20, unknown: 1 },
   { name: 'an outage that ends just before their timeout', calls: 20, outage: [12, 4_950], call: (kv) => add(kv, 5_000, 5), failed: 19 },
   { name: 'first reads that return just before the timeout', calls: 20, outage: [0, 4_950], call: (kv) => add(kv, 5_000, 20), failed: 19 },
+  { name: 'an outage that leaves just enough time for all', calls: 200, outage: [0, 3_500], call: (kv) => add(kv, 5_000), entriesEach: 1 },
+  { name: 'a rush of functions that take most of a turn', calls: 200, everyMs: 450, call: (kv) => add(kv, 30_000, 900), failed: 75, entriesEach: 1 },
   { name: 'a function that is slower than its timeout', calls: 1, call: (kv) => add(kv, 1_000, 1_100), failed: 1, charged: 1 },
   { name: 'a function that always loses', calls: 1, call: (kv) => kv.update('k', () => kv.set('k', 0).then(() => 1), { timeoutMs: 2_000 }), failed: 1, charged: 1 },
   { name: 'overlapping ranges', calls: 40, call: (kv, i) => kv.transact(async (tx) => tx.set(`s/5${i}`, await tx.count({ start: `s/1${i}`, end: 's/9' }))), entriesEach: 2 },
@@ -88,4 +90,14 @@ it.each(situations)('transactions stay within their limits with $name', async (r
   expect(errors.filter(({ details }) => details.waitedMs !== undefined).length).toBe(charged);
   if (row.entriesEach) expect(model.entries / (calls - errors.length)).toBeLessThanOrEqual(row.entriesEach);
   if (row.slowestMs) expect(Math.max(...durations)).toBeLessThan(row.slowestMs);
+});
+
+it('a loop that reads one key many times yields to the event loop', async () => {
+  await new Model().process().transact(async (tx) => {
+    await tx.get('key');
+    const deferred = vi.fn();
+    clock.defer(deferred);
+    for (let i = 0; i < 100; i++) await tx.get('key');
+    expect(deferred).toHaveBeenCalled();
+  });
 });

@@ -13,12 +13,13 @@ const gapsAfter = [16, 32, 64, 128, 256, 512, 1_024];
 const gapShare = 1 / 12;
 const rememberedKeys = 1_000;
 
-/** This process's consecutive commits on a key: their number, their span of time, and the revision of the last. */
+/** This process's consecutive commits on a key: their number, their span of time, and the last one's revision and duration. */
 interface Streak {
   readonly count: number;
   readonly since: number;
   readonly until: number;
   readonly revision: number;
+  readonly runMs: number;
 }
 
 export interface Turn {
@@ -57,6 +58,11 @@ export class Contention {
     return (this.#streaks.get(key)?.revision ?? 0) > revision;
   }
 
+  /** The longest time that the last successful run on one of these keys took, with its commit. */
+  lastRunMs(keys: readonly string[]): number {
+    return Math.max(...keys.map((key) => this.#streaks.get(key)?.runMs ?? 0));
+  }
+
   /** How long to wait before a commit. The reads are done, so the commit fails if another process uses the gap. */
   gapMs(key: string, startedAt: number): number {
     const streak = this.#streakAt(key, startedAt);
@@ -65,23 +71,26 @@ export class Contention {
   }
 
   committed(key: string, revision: number, startedAt: number, until: number): void {
-    const { count = 0, since = startedAt } = this.#streakAt(key, startedAt) ?? {};
+    // The first run may have waited through an outage, which must not lengthen the streak's gaps.
+    const { count = 0, since = Math.max(startedAt, until - maxPauseMs) } = this.#streakAt(key, startedAt) ?? {};
     // A Map keeps its order, so the first key is the one that was written longest ago.
     this.#streaks.delete(key);
-    this.#streaks.set(key, { count: count + 1, since, until, revision });
+    this.#streaks.set(key, { count: count + 1, since, until, revision, runMs: until - startedAt });
     if (this.#streaks.size > rememberedKeys) this.#streaks.delete(this.#streaks.keys().next().value!);
   }
 
   /** Ends the streak, and returns how long a call waits that has lost this many commits. */
   lost(key: string, losses: number, commitMs: number): number {
-    const { since = 0, until = 0 } = this.#streaks.get(key) ?? {};
-    this.#streaks.delete(key);
+    const streak = this.#streaks.get(key);
+    const { since = 0, until = 0 } = streak ?? {};
+    // The revision stays: it tells the calls in line that their first runs are outdated, and not worth a commit.
+    if (streak !== undefined) this.#streaks.set(key, { ...streak, count: 0 });
     return Math.min(maxPauseMs, until - since + Math.random() * commitMs * Math.min(2 ** losses, 16));
   }
 
   /** A streak is over once its key has been idle for longer than a run takes. */
   #streakAt(key: string, time: number): Streak | undefined {
     const streak = this.#streaks.get(key);
-    return streak && time - streak.until <= (streak.until - streak.since) / streak.count ? streak : undefined;
+    return streak?.count && time - streak.until <= (streak.until - streak.since) / streak.count ? streak : undefined;
   }
 }

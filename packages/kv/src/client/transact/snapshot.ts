@@ -14,6 +14,10 @@ import { type KvNode, query } from '../node.js';
 
 export type PageQuery = Omit<KvRange, 'type' | 'revision'>;
 type Count = Extract<KvCondition, { readonly count: number }>;
+type Copier = () => KvEntry<unknown> | null;
+
+/** A repeated read needs no request, so a long loop of them would block the event loop unless it yields. */
+const repeatsPerYield = 32;
 
 /**
  * Reads the map at one revision, and collects the conditions under which every read would still give the same result.
@@ -35,7 +39,8 @@ export class Snapshot {
   /** The duration of the slowest read that has ended. */
   slowestMs = 0;
   /** The keys that were read, so that `get` need not request them again. The function gets only copies of their values. */
-  readonly #entries = new Map<string, Promise<KvEntry<unknown> | null>>();
+  readonly #entries = new Map<string, Promise<Copier>>();
+  #repeatedReads = 0;
   readonly #pending = new Set<{ readonly sentAt: number }>();
   #first: Promise<unknown> | undefined;
   readonly #node: KvNode;
@@ -68,7 +73,7 @@ export class Snapshot {
   async get(key: string): Promise<KvEntry<unknown> | null> {
     const entry = await this.#entry(key);
     this.versions.set(key, entry?.version ?? 0);
-    return entry && copyOf(entry);
+    return entry;
   }
 
   async page(asked: PageQuery): Promise<KvPage<unknown>> {
@@ -77,7 +82,7 @@ export class Snapshot {
     const keys = pageKeysOf(asked);
     for (const entry of entries) {
       this.versions.set(entry.key, entry.version);
-      if (this.#hasRoom) this.#entries.set(entry.key, Promise.resolve(copyOf(entry)));
+      if (this.#hasRoom) this.#entries.set(entry.key, Promise.resolve(copierOf(entry)));
     }
     if (next === null) {
       this.ranges.push({ asked: keys, covered: keys });
@@ -132,11 +137,13 @@ export class Snapshot {
     return this.#entries.size < maxOperations;
   }
 
-  #entry(key: string): Promise<KvEntry<unknown> | null> {
-    const entry = this.#entries.get(key) ?? this.#fetch(key, this.#node);
+  async #entry(key: string): Promise<KvEntry<unknown> | null> {
+    if (this.#entries.has(key) && ++this.#repeatedReads % repeatsPerYield === 0)
+      await new Promise<void>((resolve) => this.#clock.defer(resolve));
+    const entry = this.#entries.get(key) ?? this.#fetch(key, this.#node).then(copierOf);
     if (this.#hasRoom) this.#entries.set(key, entry);
     entry.catch(() => this.#entries.delete(key));
-    return entry;
+    return (await entry)();
   }
 
   async #fetch(key: string, node: KvNode): Promise<KvEntry<unknown> | null> {
@@ -185,10 +192,12 @@ export class Snapshot {
   }
 }
 
-function copyOf(entry: KvEntry<unknown>): KvEntry<unknown> {
-  const { value } = entry;
-  if (typeof value !== 'object') return { ...entry };
-  return { ...entry, value: isUint8Array(value) ? Buffer.from(value) : JSON.parse(JSON.stringify(value)) };
+/** Keeps an object as JSON text, which takes a fraction of its memory. */
+function copierOf(entry: KvEntry<unknown> | null): Copier {
+  if (entry === null) return () => null;
+  const fields = { ...entry, value: null };
+  const kept = isUint8Array(entry.value) ? Buffer.from(entry.value) : JSON.stringify(entry.value);
+  return () => ({ ...fields, value: typeof kept === 'string' ? JSON.parse(kept) : Buffer.from(kept) });
 }
 
 function isEqual(a: unknown, b: unknown): boolean {

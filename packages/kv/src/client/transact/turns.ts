@@ -50,12 +50,11 @@ export class Turns {
   async commit(run: Run, startedAt: number, send: () => Promise<number | null>): Promise<boolean> {
     const lines = linesOf(run, this.#namespace);
     const [hot] = lines.updated;
-    if (hot !== undefined) {
-      if (this.#turn === undefined && !(await this.#takeFirstTurn(lines, run, startedAt))) return false;
-      await this.#pause(this.#contention.gapMs(hot, startedAt));
-    }
+    if (hot !== undefined && this.#turn === undefined && !(await this.#takeFirstTurn(lines, run, startedAt)))
+      return false;
     // A turn does not end during a commit. In an outage, another call would start every second, and all but one would lose.
     this.#timer?.cancel();
+    if (hot !== undefined) await this.#pause(this.#contention.gapMs(hot, startedAt));
     const sentAt = this.#clock.now();
     const revision = await send();
     const now = this.#clock.now();
@@ -76,7 +75,7 @@ export class Turns {
     await this.#take(guarded);
     if (!guarded.some((key) => this.#contention.wasWrittenAfter(key, snapshot.revision))) return true;
     // The first run may have included an outage, so its length alone would overestimate the next.
-    if (this.#deadline.leftMs > Math.min(runMs, this.waitedMs, turnMs)) return false;
+    if (this.#deadline.leftMs > Math.min(runMs, this.waitedMs, this.#contention.lastRunMs(guarded))) return false;
     // When more calls arrive than the key can commit, each reaches the front just before its timeout. If they all took
     // their turns, none would finish. So a call with too little time left lets the next one go, and times out.
     this.end();
