@@ -7,7 +7,7 @@ import { runLoad } from '../lib/load.mjs';
 import { Counter } from './counter.mjs';
 import { fillMap, mapWriter } from './map.mjs';
 import { partOf, storages, transports } from './parts.mjs';
-import { firstWrite, longestGap } from './recovery.mjs';
+import { firstWrite, keepWriting, longestGap } from './recovery.mjs';
 import { delayMessages } from './slow-network.mjs';
 
 /**
@@ -85,6 +85,8 @@ const methods = {
     return { residentBytes: rss, liveBytes: heapUsed + external };
   },
   firstWrite: () => firstWrite(() => node.apply(Buffer.alloc(256, 7))),
+  /** @param {import('../lib/load.mjs').Load} load */
+  keepWriting: (load) => keepWriting(load, () => node.apply(Buffer.alloc(256, 7))),
   /** @param {number} durationMs */
   longestGap: (durationMs) => longestGap(node, durationMs),
   transferLeadership: () => node.transferLeadership(),

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { runLoad } from '../lib/load.mjs';
 
 /** @typedef {import('./counter.mjs').CounterNode} CounterNode */
 
@@ -21,6 +22,15 @@ export async function firstWrite(write) {
     );
     await sleep(everyMs);
   }
+}
+
+/**
+ * Closed-loop writers that continue through a failover.
+ * @param {import('../lib/load.mjs').Load} load
+ * @param {() => Promise<unknown>} write
+ */
+export async function keepWriting(load, write) {
+  await runLoad(load, () => write().catch(() => sleep(everyMs)));
 }
 
 /**

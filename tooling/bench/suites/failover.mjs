@@ -1,12 +1,15 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { firstWrite } from '../cluster/recovery.mjs';
+import { firstWrite, keepWriting } from '../cluster/recovery.mjs';
 import { distributionOf, distributionTable } from '../lib/distribution.mjs';
 import { counterStack, settled, startCluster } from '../subjects/cluster.mjs';
 import { etcdLeader, startEtcdMembers } from '../subjects/etcd.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  "How long writes pause when the leader's process is killed, beside etcd, and during a leadership transfer.";
+  "How long writes pause when the leader's process is killed, idle and under 64 writers, beside etcd, and during a leadership transfer.";
+
+/** The writers use a follower, so they outlive the leader. They start a second before the kill. */
+const load = { clients: 64, durationMs: 4_000 };
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run({ folder, checkouts, transports, quick, rounds, log }) {
@@ -24,6 +27,7 @@ export async function run({ folder, checkouts, transports, quick, rounds, log })
         for (const [place, pauses] of Object.entries(await transfer(cluster, times)))
           transfers[`${name}, ${place}`] = pauses;
         kills[name] = distributionOf(await repeat(times, () => killLeader(cluster)));
+        kills[`${name}, 64 writers`] = distributionOf(await repeat(times, () => killLeader(cluster, true)));
       } finally {
         await cluster.stop();
       }
@@ -33,6 +37,7 @@ export async function run({ folder, checkouts, transports, quick, rounds, log })
   const etcd = await startEtcdMembers(folder);
   try {
     kills.etcd = distributionOf(await repeat(times, () => killEtcdLeader(etcd)));
+    kills['etcd, 64 writers'] = distributionOf(await repeat(times, () => killEtcdLeader(etcd, true)));
   } finally {
     await Promise.all(etcd.map((service) => service.stop()));
   }
@@ -46,19 +51,23 @@ export async function run({ folder, checkouts, transports, quick, rounds, log })
 }
 
 /** Like `killLeader`. etcd's default election timeout is ours. @param {Parameters<typeof etcdLeader>[0]} services */
-async function killEtcdLeader(services) {
+async function killEtcdLeader(services, isBusy = false) {
   const leader = await etcdLeader(services);
   const url = `${services.find((service) => service !== leader)?.url}/v3/kv/put`;
   const body = JSON.stringify({ key: btoa('key'), value: btoa('value') });
-  const started = performance.now();
-  await leader.kill();
-  await firstWrite(async () => {
+  const write = async () => {
     // Writes that went to the dead leader would otherwise keep their connections for several seconds.
     const response = await fetch(url, { method: 'POST', body, signal: AbortSignal.timeout(250) });
     const text = await response.text();
     if (!response.ok) throw new Error(text);
-  });
+  };
+  const writers = isBusy ? keepWriting(load, write) : undefined;
+  if (isBusy) await sleep(1_000);
+  const started = performance.now();
+  await leader.kill();
+  await firstWrite(write);
   const took = performance.now() - started;
+  await writers;
   await leader.start();
   await sleep(1_000);
   return took;
@@ -68,13 +77,16 @@ async function killEtcdLeader(services) {
  * Kills the leader, writes through a survivor, and restarts the killed member.
  * @param {import('../subjects/cluster.mjs').MeasuredCluster} cluster
  */
-async function killLeader(cluster) {
+async function killLeader(cluster, isBusy = false) {
   const leader = await cluster.leader();
   const [survivor = ''] = cluster.ids.filter((id) => id !== leader);
+  const writers = isBusy ? cluster.member(survivor).call('keepWriting', load) : undefined;
+  if (isBusy) await sleep(1_000);
   const started = performance.now();
   await cluster.kill(leader);
   await cluster.member(survivor).call('firstWrite');
   const took = performance.now() - started;
+  await writers;
   await cluster.start(leader);
   await settled(cluster);
   // For an election timeout after its start, a member does not vote: its last boot may have promised that.

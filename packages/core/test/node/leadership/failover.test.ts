@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
 import { memoryTransport } from '../../../src/index.js';
 import { after, clock } from '../support/clock.js';
 import { addressOf, TestCluster } from '../support/cluster.js';
@@ -29,6 +30,12 @@ async function failoverMs(options, prepare = (_leader) => {}) {
 
 it('a write succeeds within a tenth of the election timeout after the leader has died', async () => {
   expect(await failoverMs({})).toBeLessThanOrEqual(100);
+});
+
+it('the follower that campaigns logs that a hint has started the election', async () => {
+  const lines = [];
+  await failoverMs({ logger: recordingLogger(lines) });
+  expect(lines.filter(({ message }) => message.endsWith('starting an election early'))).toHaveLength(1);
 });
 
 it('the followers wait for the end of a lease', async () => {
