@@ -7,7 +7,7 @@ const headerBytes = 16;
 
 /** The map, which reports every entry to the simulator's invariants and to the oracle. */
 export class Machine {
-  map = new KvStateMachine();
+  map = KvStateMachine.ownedByNode();
   version = this.map.version;
   lastIndex = 0;
   /** A hash of all results and digests so far. */

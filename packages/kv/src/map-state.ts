@@ -1,4 +1,4 @@
-import type { EntryContext } from '@raft/core';
+import type { EntryContext, JobFigures } from '@raft/core';
 import { guardOf, leaseOwnerOf } from './access/guard.js';
 import { AccessModel } from './access/model.js';
 import { rulesOf } from './compat/rules.js';
@@ -15,6 +15,7 @@ import { settleQueues, wakeQueues } from './recipes/queue/maintenance.js';
 import { Queues } from './recipes/queue/queues.js';
 import type { Rules } from './rules.js';
 import type { Change } from './store/change.js';
+import type { KvStateMachineOptions } from './store/limits.js';
 import type { KvRecord } from './store/record.js';
 import { Settings } from './store/settings.js';
 import { type ReadableStore, Store, type StoreObserver } from './store/store.js';
@@ -45,6 +46,8 @@ export class MapState implements StoreObserver {
   lastRefusal: { readonly dataBytes: number; readonly quotaBytes: number } | undefined;
   /** The leader's date minus the cluster time, at the last entry. Not in snapshots, so no command may depend on it. */
   dateOffsetMs: number | undefined;
+  /** Only in a `standIn`: the metrics of the queues and schedules that it lacks. */
+  lastFigures: JobFigures | undefined;
   onChange: (change: Change) => void = () => {};
   #access = new AccessModel();
 
@@ -177,6 +180,23 @@ export class MapState implements StoreObserver {
         if (isTtl) leases.set({ ...lease, kind: 'ttl' });
       }
     }
+  }
+
+  /**
+   * A stand-in for this state while a snapshot replaces it. It has no keys, jobs or history, but keeps what is read
+   * without a query: the users, the sizes, the limits, and the leases, whose keys the audit log names.
+   */
+  standIn(options: KvStateMachineOptions, lastFigures: JobFigures): MapState {
+    const { level, leases, changeNumber } = this.store;
+    const map = new MapState(level);
+    map.#access = this.#access;
+    Object.assign(map.store, { leases, changeNumber });
+    Object.assign(map.account, this.account);
+    map.lastFigures = lastFigures;
+    map.settings.clusterLimits = this.settings.clusterLimits;
+    map.settings.memberQuotas = this.settings.memberQuotas;
+    map.settings.configure(options);
+    return map;
   }
 
   /** Loads one key of a snapshot. Snapshots before version 4 store no fingerprint, so it is recomputed here. */

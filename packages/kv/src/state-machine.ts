@@ -77,6 +77,8 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
   /** @internal */
   readonly access: StateAccess = this.raftHooks.access!;
   #options: KvStateMachineOptions = {};
+  // biome-ignore lint/style/useReadonlyClassProperties: `ownedByNode` sets it
+  #isOwnedByNode = false;
   /** The index of the last applied entry; undefined after a restore that gave no index. */
   #index: number | undefined = 0;
 
@@ -84,6 +86,17 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
   constructor(options: KvStateMachineOptions = {}) {
     super();
     this.configure(options);
+  }
+
+  /**
+   * A map that only its node can reach. Its `restore` frees the old state first: the node holds back reads and watches
+   * until the restore has ended, and stops if it fails.
+   * @internal
+   */
+  static ownedByNode(): KvStateMachine {
+    const machine = new KvStateMachine();
+    machine.#isOwnedByNode = true;
+    return machine;
   }
 
   /** Replaces this member's settings, also while it runs. Throws `RAFT_INVALID_CONFIG` for a wrong option. */
@@ -188,8 +201,7 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
    * Replaces the state atomically after the last byte is verified. Rejects a corrupt snapshot and keeps the old state.
    */
   async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
-    // Free memory first, because the heap must hold both the old and the new state while decoding.
-    this.#map.store.history.dropOlder();
+    this.#makeRoom();
     const map = await decodeSnapshot(snapshot);
     const { store } = map;
     if (context?.restoredIndex !== undefined) store.restoredAt(context.restoredIndex);
@@ -224,6 +236,16 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
       if (count % blocksPerTurn === 0) await nextTurn();
     }
     return hash.digest('hex');
+  }
+
+  /** Frees as much of the old state as nobody can miss while a snapshot is decoded. */
+  #makeRoom(): void {
+    const old = this.#map;
+    old.store.history.dropOlder();
+    // Below version 4, the health check needs the jobs to predict their size after the upgrade.
+    if (!this.#isOwnedByNode || this.#watches.isReadDirectly || old.store.level < 4) return;
+    this.#map = old.standIn(this.#options, this.jobFigures(Date.now()));
+    this.#watches.map = this.#map;
   }
 
   #isPlainMap(machine: object | undefined): boolean {

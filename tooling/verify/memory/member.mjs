@@ -52,8 +52,8 @@ async function isAccepted(write) {
 }
 
 const methods = {
-  /** @param {import('../../processes/cluster.mjs').MemberPlan} plan */
-  async start({ id, peers, folder: dir, adminPort }) {
+  /** @param {import('../../processes/cluster.mjs').MemberPlan & { quota: number }} plan */
+  async start({ id, peers, folder: dir, adminPort, quota }) {
     const ignore = () => {};
     /** @param {unknown[]} line */
     const info = (...line) => {
@@ -62,6 +62,7 @@ const methods = {
     const logger = { trace: ignore, debug: ignore, info, warn: ignore, error: ignore };
     // A short log makes a follower need a snapshot soon. A busy machine must not make the leader step down.
     const config = {
+      map: { quota },
       raft: { trailing_logs: 1, trailing_bytes: 1_000_000 },
       advanced: { loop_stall_timeout: 300_000, disk_stall_timeout: 300_000 },
     };

@@ -4,12 +4,9 @@ import { Cluster } from '../../processes/cluster.mjs';
 /** @typedef {Cluster<import('./member.mjs').MemberMethods>} Members */
 
 const MiB = 1024 * 1024;
-const heapMiB = 256;
 const maxRatio = 1.3;
 /** How far the claims and failures of jobs may take a map above its quota. */
 const maxQuotaRatio = 1.5;
-/** The sizing rule of docs/reference/limits.md. */
-const maxResidentMiB = 2 * heapMiB + 256;
 /** Compiled code and caches grow by a few MiB, which would decide the ratio of a smaller map. */
 const leastCountedMiB = 16;
 const timeoutMs = 600_000;
@@ -18,11 +15,21 @@ const timeoutMs = 600_000;
  * Fills the map of a leader and a follower with one kind of content. Returns the figures, with what is wrong about them.
  * @param {string} kind
  * @param {string} execPath of Node
+ * @param {number} heapMiB V8's old space
  */
-export async function checkKind(kind, execPath) {
+export async function checkKind(kind, execPath, heapMiB) {
+  // The largest quota that "Sizing" in docs/reference/limits.md allows, and the memory that it asks for.
+  const quotaMiB = (3 / 8) * heapMiB;
+  const maxResidentMiB = 256 + 4 * quotaMiB;
+  const settings = { quota: quotaMiB * MiB };
   const execArgv = [`--max-old-space-size=${heapMiB}`, '--expose-gc', '--disable-warning=ExperimentalWarning'];
   /** @type {Members} */
-  const cluster = await Cluster.start(new URL('member.mjs', import.meta.url), { size: 2, execPath, execArgv });
+  const cluster = await Cluster.start(new URL('member.mjs', import.meta.url), {
+    size: 2,
+    execPath,
+    execArgv,
+    settings,
+  });
   const timer = setTimeout(() => cluster.stop(), timeoutMs);
   const figures = {
     stage: 'start',
@@ -39,7 +46,7 @@ export async function checkKind(kind, execPath) {
   const problems = [
     error !== undefined && `${stage}: ${error}`,
     figures.items === 0 && error === undefined && 'the map took nothing',
-    figures.quotaMiB !== heapMiB / 4 && 'the quota is not a quarter of the heap',
+    figures.quotaMiB !== quotaMiB && `the quota is not ${quotaMiB} MiB`,
     !figures.ratios.every((ratio) => ratio <= maxRatio) && `the map uses more than ${maxRatio} times what it counts`,
     figures.countedMiB > maxQuotaRatio * figures.quotaMiB &&
       `the map counts more than ${maxQuotaRatio} times its quota`,
@@ -86,7 +93,7 @@ async function exercise(cluster, kind, figures) {
   await leader().call('write', kind, 'change', figures.items);
   await catchUp();
 
-  // The follower installs a full map while it still has the former one, with its history.
+  // The follower installs a full map over the former one.
   figures.stage = 'catch up';
   const sent = await leader().call('sentSnapshots');
   follower.signal('SIGSTOP');

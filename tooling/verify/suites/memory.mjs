@@ -1,5 +1,5 @@
 /**
- * Fills the map with each kind of content until it is full, through `joinCluster` with a heap of 256 MiB. No member may die, and the
+ * Fills the map with each kind of content until it is full, through `joinCluster` with the largest safe quota. No member may die, and the
  * heap that the map uses must be close to what it counts. `--node` takes major versions, which come from conda-forge, or paths.
  */
 import { existsSync } from 'node:fs';
@@ -11,18 +11,25 @@ import { createEnvironment } from '../../services/conda.mjs';
 import { kinds } from '../memory/kinds.mjs';
 import { checkKind } from '../memory/scenario.mjs';
 
-const usage = `usage: npm run verify -- memory [--node 20,22,24] [--jobs N] [--kinds ${Object.keys(kinds)}]`;
+const usage = `usage: npm run verify -- memory [--node 20,22,24] [--jobs N] [--heap MIB] [--kinds ${Object.keys(kinds)}]`;
 
 /** @param {{ args: string[], log: (line: string) => void }} ctx */
 export async function run({ args, log }) {
   const { values } = readArguments(usage, {
     args,
-    options: { node: { type: 'string' }, kinds: { type: 'string' }, jobs: { type: 'string' } },
+    options: {
+      node: { type: 'string' },
+      kinds: { type: 'string' },
+      jobs: { type: 'string' },
+      heap: { type: 'string' },
+    },
   });
   const names = values.kinds?.split(',') ?? Object.keys(kinds);
   const jobs = Number(values.jobs ?? Math.min(4, availableParallelism()));
   if (!names.every((name) => name in kinds)) rejectArguments(`unknown kind in "${values.kinds}"`, usage);
   if (!(jobs >= 1)) rejectArguments('--jobs must be at least 1', usage);
+  const heapMiB = Number(values.heap ?? 256);
+  if (!Number.isInteger(heapMiB) || heapMiB < 256) rejectArguments('--heap must be at least 256', usage);
   const runs = [];
   for (const node of (values.node ?? '20,22,24').split(',')) {
     const execPath = await nodeProgram(node);
@@ -36,7 +43,7 @@ export async function run({ args, log }) {
   const work = async () => {
     for (const { kind, execPath, name } of waiting) {
       const startedAt = performance.now();
-      const { items, countedMiB, ratios, residentMiB, problems } = await checkKind(kind, execPath);
+      const { items, countedMiB, ratios, residentMiB, problems } = await checkKind(kind, execPath, heapMiB);
       const seconds = Math.round((performance.now() - startedAt) / 1_000);
       log(
         `${name}: ${items} items, ${countedMiB} MiB counted, ratios ${ratios.join(' ')}, ${residentMiB} MiB resident, ${seconds} s`,

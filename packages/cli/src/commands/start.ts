@@ -22,7 +22,7 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
         // Loaded on demand, so that other commands start sooner.
         const { createMember } = await import('@raft/node/internal');
         const { node, guard, start } = await createMember(sources, {
-          stateMachine: new KvStateMachine(),
+          stateMachine: KvStateMachine.ownedByNode(),
           ...(!dryRun && { logTo: { write: io.note } }),
           env: io.env,
         });

@@ -15,6 +15,7 @@ export class EtcdWatches implements EtcdWatchSource {
   readonly #principal: KvPrincipal | undefined;
 
   constructor(watches: Watches, principal: KvPrincipal | undefined) {
+    watches.isReadDirectly = true;
     this.#watches = watches;
     this.#principal = principal;
   }

@@ -40,6 +40,7 @@ export function mapHooks(current: () => MapState): MachineHooks {
     quotaAdvice: (nodeId) => quotaAdviceOf(current(), nodeId),
     metrics(wallNow): JobFigures {
       const map = current();
+      if (map.lastFigures !== undefined) return map.lastFigures;
       return {
         queues: Array.from(map.queues.byPrefix.entries(), ([prefix, queue]) => ({
           ...statusOf(map, queue, wallNow),

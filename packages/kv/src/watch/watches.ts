@@ -16,6 +16,8 @@ export type OpenCursor = Pick<Cursor, 'isCurrent' | 'take' | 'close'>;
 
 /** The watches on this member. They are not replicated state. */
 export class Watches implements CursorHost {
+  /** Whether etcd's server has been given access. It reads the history at any time, even during a restore. */
+  isReadDirectly = false;
   readonly #live = new WatchIndex<Cursor>();
   /** The options of the cursors whose permissions must be checked again when users or roles change. */
   readonly #guarded = new Set<CursorOptions>();

@@ -54,6 +54,8 @@ async function combine(
 ): Promise<StateMachineParts> {
   const { stateMachine: own, machines = {} } = await mapMachines(loaded, create);
   return (
-    own ?? { stateMachine: Object.keys(machines).length === 0 ? new KvStateMachine() : new MapWithMachines(machines) }
+    own ?? {
+      stateMachine: Object.keys(machines).length === 0 ? KvStateMachine.ownedByNode() : new MapWithMachines(machines),
+    }
   );
 }

@@ -26,7 +26,7 @@ const firstMapVersion = 4;
  * normally gets its version just before its first command, so until then the deploy can also be rolled back.
  */
 export class MapWithMachines implements StateMachine {
-  readonly map = new KvStateMachine();
+  readonly map = KvStateMachine.ownedByNode();
   readonly version = this.map.version;
   readonly versionOf = this.map.versionOf.bind(this.map) as (command: unknown) => number;
   readonly onVersionChange = this.map.onVersionChange.bind(this.map);

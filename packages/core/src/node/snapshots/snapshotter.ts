@@ -149,7 +149,7 @@ export class Snapshotter {
 
   /** Stores the bytes of a capture, without making them the latest snapshot. */
   async writeChunks(key: SnapshotKey, { stream, close, index }: Capture): Promise<{ size: number; checksum: number }> {
-    const { store, options } = this.parts;
+    const { store, options, replica } = this.parts;
     let size = 0;
     let checksum = 0;
     try {
@@ -157,6 +157,12 @@ export class Snapshotter {
       await store.remove(key, 0);
       for await (const chunk of chunksOf(this.paced(stream, index), options.snapshotChunkBytes)) {
         if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
+        // A newer snapshot has arrived from the leader, so `write` will discard this one. End it now, because its
+        // capture keeps the old state in memory while the new one is restored.
+        if (key.origin === 'own' && (replica.log.snapshot?.index ?? 0) > index) {
+          close().catch(() => {});
+          break;
+        }
         await store.putChunk(key, size, chunk);
         checksum = crc32(chunk, checksum);
         size += chunk.length;

@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { Effects, LogWrite } from '../../../src/consensus/state/effects.js';
 import { SnapshotStore, type StoredSnapshot } from '../../../src/disk/snapshot-store.js';
 import { memoryStorage } from '../../../src/index.js';
@@ -19,7 +19,7 @@ async function emptyStore(): Promise<SnapshotStore> {
 const damage = { code: 'RAFT_STORAGE_CORRUPT' };
 
 /** The snapshots of a node that has one at entry 5, in two chunks, and can take another at entry 9. */
-async function bench() {
+async function bench(capture = {}) {
   const store = await emptyStore();
   const metadata = snapshotAt(5, 1, { size: 6, checksum: crc32('onetwo') });
   const latest: StoredSnapshot = { key: { origin: 'own', index: 5, term: 1 }, metadata };
@@ -32,7 +32,7 @@ async function bench() {
   const snapshots = new Snapshots(
     contextWith({
       options: { compactionIntervalMs: 0, snapshotChunkBytes: 3 },
-      applier: { capture: async () => ({ index: 9, term: 1, clusterTime: 0, stream: stream() }) },
+      applier: { capture: async () => ({ index: 9, term: 1, clusterTime: 0, stream: stream(), ...capture }) },
       replica: {
         log,
         installing: {},
@@ -46,7 +46,7 @@ async function bench() {
       latest,
     }),
   );
-  return { store, latest, snapshots };
+  return { store, latest, snapshots, log };
 }
 
 it('a snapshot that is being read stays until it was read to its end, also when a newer one is taken', async () => {
@@ -101,6 +101,23 @@ it('nothing stays of a snapshot that another node’s has overtaken while it was
   expect(await store.readFrom(own, 0)).toHaveLength(3);
   snapshots.restored(snapshotAt(12, 2));
   await settled();
+  await expect(store.readFrom(own, 0)).rejects.toMatchObject(damage);
+});
+
+it('a node stops writing its own snapshot, and releases the captured state, when it receives a newer one', async () => {
+  let chunks = 0;
+  async function* stream() {
+    while (++chunks < 100) {
+      if (chunks === 3) log.snapshot = snapshotAt(12, 2);
+      yield Buffer.from('new');
+    }
+  }
+  const close = vi.fn(async () => {});
+  const { store, snapshots, log } = await bench({ stream: stream(), close });
+  expect(await snapshots.snapshotter.take()).toMatchObject({ index: 12 });
+  expect(chunks).toBeLessThan(5);
+  expect(close).toHaveBeenCalledOnce();
+  const own = { key: { origin: 'own', index: 9, term: 1 }, metadata: snapshotAt(9, 1) };
   await expect(store.readFrom(own, 0)).rejects.toMatchObject(damage);
 });
 
