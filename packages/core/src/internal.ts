@@ -1,7 +1,9 @@
 /**
- * What the other `@raft/*` packages need of core beyond its public API.
- * Only those of `frozen.ts` keep their types. A package that imports another one takes the range `workspace:~`.
+ * The exports that other `@raft/*` packages need beyond core's public API. Only those of `frozen.ts` are stable across
+ * releases. A package that imports any other must depend on core with the range `workspace:~`.
+ *
  * @internal
+ *
  * @module
  */
 

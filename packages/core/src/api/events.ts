@@ -69,7 +69,7 @@ export interface RaftEvents {
   /** The names of the checks that failed. */
   'health.unhealthy': { readonly failed: readonly string[] };
   'health.degraded': { readonly failed: readonly string[] };
-  /** The checks of an unhealthy node pass again. It becomes healthy after `required` such rounds. */
+  /** The checks of an unhealthy node pass again. The node becomes healthy after `required` such rounds. */
   'health.recovering': { readonly passed: number; readonly required: number };
   /** Options of the running node have changed. */
   'config.updated': { readonly changes: OptionChanges };

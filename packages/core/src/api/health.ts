@@ -36,7 +36,7 @@ export interface HealthStatus {
   /** `unhealthy` after `unhealthyThreshold` failed rounds in a row, until `healthyThreshold` rounds in a row have passed. */
   readonly status: HealthLevel;
   readonly leader: string | null;
-  /** This and the next two as in `ClusterInfo`. */
+  /** `hasQuorum` and the next two fields have the same meaning as in `ClusterInfo`. */
   readonly hasQuorum: boolean;
   readonly totalNodes: number;
   readonly activeNodes: number | null;

@@ -23,7 +23,10 @@ export interface MemberReport {
   readonly health: HealthStatus;
   readonly why: string;
   readonly links: readonly MemberLink[];
-  /** The latest 20 configurations in its log, newest first. A snapshot ends the history. */
+  /**
+   * The latest 20 configurations in the member's log, newest first. The history does not reach back beyond its
+   * snapshot.
+   */
   readonly configurations: readonly (Pick<Configuration, 'voters' | 'oldVoters' | 'learners'> & {
     readonly index: number;
   })[];
@@ -33,7 +36,7 @@ export interface MemberReport {
   readonly reads: number;
   /** Milliseconds since the last message from a leader, or since the start; 0 on the leader. */
   readonly leaderSilenceMs: number;
-  /** The requested sections that the member has. */
+  /** The requested report sections that the member provides, by name. */
   readonly sections: Readonly<Record<string, unknown>>;
 }
 

@@ -18,8 +18,9 @@ const MiB = 1024 * 1024;
 const minute = 60_000;
 
 /**
- * Every tuning option. The comment of a row documents it in `RaftTuning` too. `resolveOptions` derives five of the defaults from other
- * options, and their rows show the result for a node that sets none.
+ * The table of all tuning options. The comment on each row also documents that option in `RaftTuning`. `resolveOptions`
+ * derives five of the defaults from other options, and their rows show the result for a node that sets none.
+ *
  * @internal
  */
 export const tuningOptions = {
@@ -72,8 +73,8 @@ export const tuningOptions = {
   /** Maximum appends in flight to one follower. Default 64. */
   maxInflightAppends: { key: 'raft.max_inflight_appends', type: 'count', default: 64 },
   /**
-   * Maximum bytes in flight to one follower. A quarter of it bounds the commands of this node that are proposed and not applied yet;
-   * the others wait in its queue. Default 16 MiB.
+   * Maximum bytes in flight to one follower. A node also keeps its proposed but unapplied commands within a quarter of
+   * this limit; further commands wait in its queue. Default 16 MiB.
    */
   maxInflightBytes: { key: 'raft.max_inflight_bytes', type: 'size', default: 16 * MiB },
   /** One append at a time. Default false. */
@@ -97,9 +98,10 @@ export const tuningOptions = {
   /**
    * How much the log must grow before `snapshotThreshold` applies. Raise it for fewer snapshots. Default 64 MiB.
    *
-   * The required growth is this value or the size of the last snapshot, whichever is larger. From 8,192 batches on,
-   * each counts as at least 8 KiB, so that single writes do not make a restart slow. A snapshot is taken regardless of
-   * the entry count at twice that growth, or once the entries have taken 2 s to apply for each 64 MiB of it.
+   * The required growth is this value or the size of the last snapshot, whichever is larger. Once the log has 8,192 new
+   * batches, each batch counts as at least 8 KiB, so that single writes do not make a restart slow. A snapshot is taken
+   * regardless of the entry count at twice that growth, or once the entries have taken 2 s to apply for each 64 MiB of
+   * the required growth.
    */
   snapshotMinBytes: { key: 'raft.snapshot_min_bytes', type: 'size', default: 64 * MiB, min: 0, live: true },
   /** A snapshot is also taken after this long, if there are new entries; 0 turns this off. Default 30 minutes. */
@@ -215,7 +217,7 @@ function column<T>(cellOf: (option: TuningOption) => T): Readonly<Record<keyof R
   return Object.freeze(Object.fromEntries(cells));
 }
 
-/** The problem of each option whose value has the wrong type or is out of range. */
+/** Returns one message for each option whose value has the wrong type or is out of range. */
 export function rangeProblems(tuning: RaftTuning): string[] {
   return tuningEntries.flatMap(([name, { default: standard, min, max = Infinity }]) => {
     const value: unknown = tuning[name];

@@ -29,8 +29,8 @@ export interface SessionCommand {
   /** Starts at 1. The same sequence number means the same command. */
   readonly sequence: number;
   /**
-   * The responses up to this sequence number are no longer needed. Default `sequence` − 128; for a retry in the session of a
-   * `ClientSession` or of `@raft/client`, none.
+   * The responses up to this sequence number are no longer needed. Default `sequence` − 128. A retry in the session of
+   * a `ClientSession` or of `@raft/client` acknowledges nothing by default.
    */
   readonly acknowledged?: number;
   /**
@@ -125,14 +125,15 @@ export interface StopOptions {
   readonly graceful?: boolean;
   /**
    * Maximum wait for leader tasks, pending requests and the last snapshot of your own state machine together, in
-   * milliseconds. Default 5 000. The leadership transfer may add as much, but at most `electionTimeoutMaxMs`. Closing the
-   * storage is not included: if that takes more than 30 s, `stop` rejects with `RAFT_TIMEOUT`. Holders of locks, leases and
-   * jobs get as much time before all that.
+   * milliseconds. Default 5 000. The leadership transfer may add as much, but at most `electionTimeoutMaxMs`. Closing
+   * the storage is not included: if that takes more than 30 s, `stop` rejects with `RAFT_TIMEOUT`. Before these steps,
+   * the stop waits up to the same time for the holders of locks, leases and jobs.
    */
   readonly timeoutMs?: number;
   /**
-   * Releases what `lock`, `take`, `grant` and the like have returned after this many milliseconds, even if its holder
-   * still uses it. Default: never. Whatever its holder has not released within `timeoutMs` then expires.
+   * After this many milliseconds, releases the locks, jobs and leases from `lock`, `take`, `grant` and similar calls,
+   * even if they are still in use. Default: never, so anything that its holder has not released within `timeoutMs` is
+   * left to expire.
    */
   readonly releaseAfterMs?: number;
 }
@@ -161,31 +162,31 @@ export interface NodeInfo extends Member {
   readonly lastContactMs: number | null;
   /** The member's version of `@raft/core`; null until it has reported it. */
   readonly version: string | null;
-  /** The highest feature level that its release supports; null until it has stated it. */
+  /** The highest feature level that the member's release supports; null until the member has reported it. */
   readonly featureLevel?: number | null;
   /** The URL of the member's admin API; null if it has none or has not reported it. */
   readonly adminUrl: string | null;
   /** The member's `appUrl` option; null when it has none, or has not introduced itself. */
   readonly appUrl?: string | null;
-  /** The `version` of its state machine; null while it is not reached. */
+  /** The `version` of the member's state machine; null while the member is unreachable. */
   readonly applicationVersion?: number | null;
   /**
-   * The version of each state machine that all its processes have, by name; null while it is not reached. Absent like
-   * `ClusterInfo.machines`.
+   * For each state machine, by name, the version that all processes of this member support. Null while the member is
+   * unreachable. Absent whenever `ClusterInfo.machines` is.
    */
   readonly machines?: Readonly<Record<string, number>> | null;
 }
 
 /** A state machine of the application, and the progress of its deploy. */
 export interface MachineInfo {
-  /** Its key in the option `machines`, or `stateMachine` for one that runs in place of the map. */
+  /** The key in the option `machines`, or `stateMachine` for a state machine that replaces the key-value map. */
   readonly name: string;
   /** The cluster's version, as far as this node has applied. 0 until the state machine starts, usually with its first command. */
   readonly version: number;
-  /** The highest version that the cluster or a reached member has. */
+  /** The highest version that the cluster or a reachable member has. */
   readonly latestVersion: number;
   /**
-   * The members that keep the cluster from `latestVersion`: they have older code, or are not reached. Empty once the
+   * The members that keep the cluster from `latestVersion`: they have older code, or are unreachable. Empty once the
    * cluster has that version.
    */
   readonly heldBackBy: readonly string[];
@@ -234,9 +235,14 @@ export interface ClusterInfo {
   readonly warnings?: readonly ClusterWarning[];
   /** The cluster's application version, as far as this node has applied; see `StateMachine.version`. */
   readonly applicationVersion?: number;
-  /** The application's state machines, in the order of their names. Absent if the members run the map alone. */
+  /**
+   * The application's state machines, in the order of their names. Absent if the members run only the key-value map.
+   */
   readonly machines?: readonly MachineInfo[];
-  /** In a cluster that was made from a backup or by a recovery: the index of its first state. Lower ones are the lost cluster's. */
+  /**
+   * In a cluster that was made from a backup or by a recovery: the index of its first state. Lower indexes belong to
+   * the lost cluster.
+   */
   readonly restoredIndex?: number;
 }
 

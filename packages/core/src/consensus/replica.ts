@@ -52,12 +52,18 @@ export class Replica extends RaftState {
     return tasksUntil(this, now);
   }
 
-  /** The index that this node of a restored or recovered cluster has yet to jump to; 0 if none. */
+  /**
+   * After a restore or recovery, the log index that this node must still skip ahead to; 0 if none. See
+   * `rules/index-jump.ts`.
+   */
   get pendingJump(): number {
     return pendingJump(this);
   }
 
-  /** The index that this restored or recovered cluster has jumped to, or is about to; 0 for any other cluster. */
+  /**
+   * The log index at which a restored or recovered cluster continues (see `rules/index-jump.ts`); 0 for any other
+   * cluster.
+   */
   get restoredIndex(): number {
     return this.pendingJump || restoredIndexAt({ index: this.log.lastIndex, configuration: this.configuration });
   }
@@ -73,7 +79,8 @@ export class Replica extends RaftState {
     return this.options.checkQuorum ? Math.min(deadline, quorumDeadline) : deadline;
   }
 
-  // Inputs. Each advances time first, so that a leader that was paused notices before it does anything else.
+  // The following methods are the inputs. Each advances time first, so that a leader that was paused notices before it
+  // does anything else.
 
   tick(time: Time): void {
     this.advance(time);
@@ -103,7 +110,9 @@ export class Replica extends RaftState {
     this.electionDeadline = time.now;
   }
 
-  /** Before the jump: commits the log that was inherited from the lost cluster. */
+  /**
+   * Before the index jump of a restored or recovered cluster: commits the log that was inherited from the lost cluster.
+   */
   commitInherited(): void {
     commitInherited(this);
   }
@@ -117,7 +126,8 @@ export class Replica extends RaftState {
   receive(from: PeerIdentity, message: ConsensusMessage, time: Time): void {
     this.advance(time);
     if (isFromOtherCluster(this, message) || hasOtherIncarnation(this, from, message)) return;
-    // Only a message of the current term identifies the boot that follows this leader.
+    // A message of another term may come from an earlier run of the follower, so it must not reset the follower's
+    // progress.
     if (message.term === this.term) this.leadership?.heard(from, this.log.lastIndex + 1, time.now);
     dispatch(this, from.id, message);
   }
@@ -188,7 +198,10 @@ export class Replica extends RaftState {
     peerDown(this, peer);
   }
 
-  /** Says whether anything uses the lease. A leader that starts to want one begins a round at its next tick. */
+  /**
+   * Sets whether reads or leader tasks need the lease. If they newly do, the leader starts a heartbeat round at its
+   * next tick.
+   */
   wantLease(isWanted: boolean): void {
     if (isWanted && !this.wantsLease && this.leadership !== null) this.leadership.heartbeatDeadline = this.time.now;
     this.wantsLease = isWanted;
@@ -241,7 +254,7 @@ export class Replica extends RaftState {
     retime(this, timing);
   }
 
-  /** This stickiness is now persisted, so it may be promised to leaders. */
+  /** A stickiness of `ms` is now persisted, so this node may promise leaders not to vote for that long. */
   promiseStickiness(ms: number): void {
     Object.assign(this.options, { promisedStickinessMs: ms });
   }

@@ -13,7 +13,7 @@ export interface DiscoveredNode {
   readonly isSuspected?: boolean;
 }
 
-/** Where a discovery looks, for the message of a node that finds too few others. */
+/** Describes where a discovery searches. Used in the message of a node that finds too few peers. */
 export interface DiscoveryDescription {
   /** Completes "found 1 of 3 nodes in …". */
   readonly where: string;
@@ -21,16 +21,19 @@ export interface DiscoveryDescription {
   readonly advice: string;
   /** How to remove the entry of a node that is gone: `delete its file`. */
   readonly removal?: string;
-  /** Why the registry has nodes that are not listed, with the next step. While it is set, no cluster is bootstrapped. */
+  /**
+   * Why the list omits some nodes of the registry, and what the operator should do. While this is set, no cluster is
+   * bootstrapped.
+   */
   readonly incomplete?: string;
 }
 
 /**
  * A durable note in the registry that the cluster exists. While it is set, no node bootstraps a cluster, even if all
- * that it finds are empty.
+ * the nodes that it finds are empty.
  */
 export interface BootstrapRecord {
-  /** Where it is kept, for messages. */
+  /** Where the record is kept, for messages. */
   readonly name: string;
   /** The cluster's UUID; null if none is recorded. Rejects if that is unknown. */
   read(): Promise<string | null>;
@@ -81,7 +84,7 @@ export interface Discovery {
    * at once, and a signal ends only its own. As with an async generator, a second iterator continues the same watch.
    */
   watch(options?: { readonly signal?: AbortSignal }): AsyncIterable<DiscoveryChange>;
-  /** As of the latest response of the registry. */
+  /** Describes the search, based on the latest response of the registry. */
   describe?(): DiscoveryDescription;
   readonly bootstrapRecord?: BootstrapRecord;
 }

@@ -13,7 +13,10 @@ export const EntryType = Object.freeze({
   config: 1,
   /** A new leader's first entry, which commits the entries of earlier terms (thesis 6.4). */
   noop: 2,
-  /** An entry that a caller waits for. It is empty, or has one byte that asks the members to keep their digests. */
+  /**
+   * An entry that a caller waits for. It is empty, or has one byte that asks the members to keep their state digests at
+   * this index.
+   */
   barrier: 3,
   /** A command of a client session, or the opening of one. */
   session: 4,
@@ -72,7 +75,7 @@ export const blockHeaderBytes = 44;
 const entryHeaderBytes = 6;
 const maxTraceBytes = 255;
 
-/** The constructor behind `subarray`, which would look up the underlying memory again for each entry. */
+/** The constructor that `subarray` uses. Calling it directly avoids looking up the underlying memory for each entry. */
 const BufferView: new (memory: ArrayBufferLike, start: number, length: number) => Buffer = Reflect.get(
   Buffer,
   Symbol.species,
@@ -96,7 +99,7 @@ export class EntryBlock {
   readonly wallTime: number;
   /** Whether an entry has a trace. */
   readonly traced: boolean;
-  /** Cursor of the last entry lookup. A block is applied in consecutive parts, so the next lookup resumes here. */
+  /** Cursor of the last entry lookup. A block is applied in consecutive ranges, so the next lookup resumes here. */
   #passed = 0;
   #offset = blockHeaderBytes;
   #isLent = false;

@@ -26,7 +26,7 @@ export function hooksOf<C>(machine: HookMethods<C> & { readonly raftHooks?: Mach
     ...(machine.isLargeCommand && { isLargeCommand: machine.isLargeCommand.bind(machine) }),
     ...(machine.memberCommand && { memberCommand: machine.memberCommand.bind(machine) }),
     ...(machine.jobFigures && { metrics: machine.jobFigures.bind(machine) }),
-    // A state machine may have a property of its own with this name.
+    // A user's state machine may have an unrelated property named `access`, so check its shape.
     ...(typeof machine.access?.needsAdmin === 'function' && { access: machine.access }),
   };
 }

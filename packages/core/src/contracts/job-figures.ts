@@ -1,4 +1,4 @@
-/** The types of the map's metrics. Release 0.2 declared them in core, so they stay here. */
+/** The types of the key-value map's metrics. Release 0.2 declared them in core, so they stay here. */
 
 /** @internal */
 export interface QueueFigures {

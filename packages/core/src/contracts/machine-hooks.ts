@@ -3,7 +3,7 @@ import type { StateAccess } from './state-access.js';
 
 /** A large value within a command: see `MachineHooks.attachmentsOf`. */
 export interface Attachment {
-  /** The property names and array positions that lead to it. */
+  /** The property names and array positions that lead to the value. */
   readonly path: readonly (string | number)[];
   /** Any JSON value, a string of well-formed Unicode, or a string in canonical base64, whose bytes are stored. */
   readonly form: 'json' | 'text' | 'base64';
@@ -19,14 +19,22 @@ export interface Attachment {
 export interface ClockContext {
   readonly earliest: number | null;
   readonly latest: number | null;
-  /** Set if the entry has raised a lone member's application version: the last times from before that member started. */
+  /**
+   * Set if the entry has raised the application version of a single-member cluster: the last times that were recorded
+   * before that member started.
+   */
   readonly beforeStart?: Pick<EntryContext, 'clusterTime' | 'wallTime'> | undefined;
 }
 
-/** @internal By the name of a part. */
+/**
+ * @internal The version of each part, by name. A part is a named state machine within the node's: see `VersionedParts`.
+ */
 export type PartVersions = Readonly<Record<string, number>>;
 
-/** @internal By the name of a part, or '' for a state machine without parts. Absent for one that does not list them. */
+/**
+ * @internal The command types of each part, by name, or under '' for a state machine without parts. A part that does
+ * not list its commands is absent.
+ */
 export type CommandTypes = Readonly<Record<string, readonly string[]>>;
 
 /** @internal What the code of a state machine can apply. Members and processes of other releases read it. */
@@ -38,10 +46,10 @@ export interface MachineCode {
 
 /** @internal What every member must have before a command may enter the log. */
 export interface CommandNeeds {
-  /** '' for the state machine itself. */
+  /** The name of the part (see `VersionedParts`) that the command is for; '' for the node's state machine itself. */
   readonly part: string;
   readonly version: number;
-  /** Undefined unless the part lists its commands. */
+  /** The command's type; undefined unless its state machine lists its commands. */
   readonly type: string | undefined;
 }
 
@@ -55,8 +63,10 @@ export interface OwnCall {
 }
 
 /**
- * The parts of a state machine that have versions of their own. Each version rises through the log to the lowest of the
- * members', as the application version does. A part that some member lacks has no version yet.
+ * A part is a named state machine that runs within the node's state machine and has its own version, such as an
+ * application's state machine beside the key-value map. Each version rises through the log to the lowest that the
+ * members support, as the application version does. A part that some member lacks has no version yet.
+ *
  * @internal
  */
 export interface VersionedParts {
@@ -64,17 +74,20 @@ export interface VersionedParts {
   readonly supported: PartVersions;
   /** The cluster's versions at the last applied entry. */
   current(): PartVersions;
-  /** Deterministic, like `apply`. A version may be one that the part has already. */
+  /** Raises the parts to these versions. Deterministic, like `apply`. A part may already be at its given version. */
   raise(versions: PartVersions, entry: EntryContext): void | Promise<void>;
   /**
-   * The application version from which parts get versions. It keeps out the releases that would skip such an entry.
-   * Default: that of this code.
+   * The lowest application version at which parts get versions. It excludes older releases, which would skip the entry
+   * that sets them. Default: the application version of this code.
    */
   readonly since?: number;
   readonly commandTypes?: CommandTypes;
-  /** The parts that get no version before their first command, so that they can be taken out again until then. */
+  /**
+   * The parts that get no version before their first command, so that they can be removed from the code again until
+   * then.
+   */
   readonly lazy?: readonly string[];
-  /** Tells the versions at which the parts would start now; 0 for one that some member lacks. */
+  /** Receives the version at which each part would start now; 0 for a part that some member lacks. */
   onStartVersions?(versions: PartVersions): void;
   /**
    * Returns the last call of a part's code, and forgets it. Default: every entry counts as a call of the state machine.
@@ -98,8 +111,8 @@ export interface MachineHooks<C = unknown> {
    */
   attachmentsOf?(command: C): readonly Attachment[];
   /**
-   * With the JSON codec: a faster way to the command that `apply` gets. Undefined leaves it to the codec.
-   * `machine` is the node's state machine, which may wrap the owner of the hooks.
+   * With the JSON codec: a faster decoder for the command that `apply` gets. If it returns undefined, the codec decodes
+   * the command. `machine` is the node's state machine, which may wrap the owner of the hooks.
    */
   decodeCommand?(bytes: Uint8Array, machine?: object): unknown;
   /**
@@ -108,11 +121,14 @@ export interface MachineHooks<C = unknown> {
    */
   isLargeCommand?(command: C): boolean;
   /**
-   * A small command that this member proposes by itself, to put a fact about itself into the state; undefined while the state is up
-   * to date. It is asked on every tick, and may be applied more than once.
+   * A small command that this member proposes by itself, to put a fact about itself into the state; undefined while the
+   * state is up to date. The hook is called on every tick, and the command may be applied more than once.
    */
   memberCommand?(member: { readonly nodeId: string; readonly members: readonly string[] }): unknown;
-  /** What this member can tell an operator about the quota, beyond `quotaUsage`. It is asked on every tick while the state is full. */
+  /**
+   * What this member can tell an operator about the quota, beyond `quotaUsage`. Called on every tick while the state is
+   * full.
+   */
   quotaAdvice?(nodeId: string): {
     /** Which member sets the quota, and why. */
     readonly cause?: string;
@@ -126,11 +142,14 @@ export interface MachineHooks<C = unknown> {
    * application version shows that every member is newer.
    */
   onClock?(entry: EntryContext & ClockContext): void;
-  /** Whether `digest` reveals every difference between members that a result could, so that results need no hash. */
+  /** Whether every difference in results also shows in `digest`. If so, core does not hash the results. */
   digestCoversResults?(machine: object): boolean;
   /** The state machine's own metrics, which core only passes on. Ages are counted up to the date `wallNow`. */
   metrics?(wallNow: number): unknown;
-  /** The entry that is applied next was rejected before the restart. If it succeeds now, `apply` undoes it and throws `error`. */
+  /**
+   * Announces that the next entry was rejected before the restart. If it succeeds now, `apply` undoes it and throws
+   * `error`.
+   */
   keepRejected?(index: number, error: Error): void;
   /**
    * Throws what the migration of `part` would throw on the current state, and changes nothing. `previousVersion` is 0 for a

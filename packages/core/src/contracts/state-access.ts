@@ -1,6 +1,7 @@
 /**
  * The caller on whose behalf a server makes a request. A null `user` is an anonymous caller. `login` and `token` name
- * the credential, so that a request fails if that was revoked meanwhile.
+ * the credential, so that a request fails if the credential was revoked meanwhile.
+ *
  * @internal
  */
 export interface StatePrincipal {
@@ -19,7 +20,10 @@ export interface StateAccess {
   /** The users and roles. Only `@raft/kv` knows their shape. */
   readonly view: unknown;
   hasUser(name: string): boolean;
-  /** Null for a token that has the form of a user's and is unknown; undefined for any other token. */
+  /**
+   * The user that a token belongs to. Null if it looks like a user's token but is unknown; undefined if it has another
+   * format.
+   */
   principalOf(token: string): (StatePrincipal & { readonly user: string }) | null | undefined;
   /** A command, query or watch that the state machine checks against the principal's permissions. */
   as(principal: StatePrincipal, request: unknown): unknown;

@@ -22,9 +22,9 @@ export interface SnapshotContext {
   /** The index of the last entry in the snapshot. A node sets it for `restore`. */
   readonly index?: number;
   /**
-   * Set for every `restore` in a cluster that was made from a backup or by a recovery: the index of its first state. All lower
-   * indexes belong to the lost cluster. A state machine with counters of its own can raise them to this number, which is above any
-   * that counted fewer than two million a second.
+   * Set for every `restore` in a cluster that was made from a backup or by a recovery: the index of its first state.
+   * All lower indexes belong to the lost cluster. A state machine with counters of its own can raise them to this
+   * number, which exceeds any counter that grew by less than two million per second.
    */
   readonly restoredIndex?: number;
 }
@@ -68,9 +68,9 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    */
   query(query: Q): A | Promise<A>;
   /**
-   * Takes the place of `query`, for reads that can be long; undefined leaves this one to `query`. Core calls `next` once per
-   * event-loop iteration until the answer is returned, and applies entries in between, so the first call must capture an immutable
-   * view of the state. Core may drop the iterator, and ask again.
+   * Replaces `query` for reads that can be long. Return undefined to let `query` handle a read. Core calls `next` once
+   * per event-loop iteration until the answer is returned, and applies entries in between, so the first call must
+   * capture an immutable view of the state. Core may drop the iterator, and ask again.
    */
   queryInSlices?(query: Q): Iterator<void, A> | undefined;
   /**
@@ -120,8 +120,9 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    */
   readonly version?: number;
   /**
-   * The `type` of every command that this code can apply, read once. A command with another `type` is invalid. One that
-   * some member lacks is rejected with `RAFT_UNSUPPORTED_VERSION` before it enters the log. Default: not compared.
+   * The `type` of every command that this code can apply, read once. A command with another `type` is invalid. A
+   * command whose type some member lacks is rejected with `RAFT_UNSUPPORTED_VERSION` before it enters the log. Default:
+   * not compared.
    */
   readonly commandTypes?: readonly string[];
   /**

@@ -65,7 +65,7 @@ export interface Traffic {
 /** The state of the connections to one peer. */
 export interface PeerTransportStats {
   readonly id: string;
-  /** There is a connection to it. */
+  /** Whether there is a connection to the peer. */
   readonly reachable: boolean;
   /** Connections that were made after the first one, in all lanes. */
   readonly reconnects: number;

@@ -142,7 +142,8 @@ class RegistryDiscovery implements Discovery {
     const known = new Map<string, DiscoveredNode>();
     let position: string | undefined;
     let pauseMs = firstPauseMs;
-    // After an outage the registry may have expired live nodes, which take a while to register again.
+    // After an outage the registry may have expired live nodes. They get a grace period to register again before they
+    // count as removed.
     let wasAway = false;
     const graceMs = Math.max(refreshIntervalMs, ttlMs);
     let doubtsUntil = Number.NEGATIVE_INFINITY;

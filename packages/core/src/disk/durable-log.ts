@@ -146,7 +146,7 @@ export class DurableLog {
     const from = this.distrusted;
     if (from === Number.POSITIVE_INFINITY) return;
     ops.push({ type: 'deleteRange', start: logKey(from), end: logEnd });
-    // The first entry of a restored cluster that never started is deleted with them.
+    // A restored cluster that never started loses its first entry in this deletion, so delete its marker too.
     ops.push({ type: 'delete', key: unstartedKey });
     // A log that restarts from the beginning has no snapshot.
     if (from <= 1) ops.push({ type: 'delete', key: snapshotKey }, { type: 'delete', key: logStartKey });

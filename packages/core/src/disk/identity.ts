@@ -41,8 +41,10 @@ export function checkIdentity(stored: Identity, expected: Pick<Identity, 'cluste
 }
 
 /**
- * The identity for a start: with a new boot, unless the last one was never admitted. Otherwise an old copy that is
- * rejected and restarted repeatedly would reach the boot epoch that its peers know.
+ * The identity for this start. It has a new boot, unless the last boot was never admitted.
+ *
+ * Suppose that the peers know boot epoch 7, and an old copy of the data has epoch 5. If every rejected start raised the
+ * epoch, a few restarts would take the copy past 7, and the peers could no longer tell that it is old.
  */
 export function nextBoot(identity: Identity, random: Random): Identity & { readonly life: Boot } {
   const { incarnation, life: last, admitted } = identity;

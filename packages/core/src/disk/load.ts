@@ -21,7 +21,7 @@ export interface StoredState {
   readonly snapshot: StoredSnapshot | null;
   /** Wall-clock time of the oldest entry that a leader wrote; null when there is none. */
   readonly oldestEntryAt: number | null;
-  /** The times of the newest such entry, or else of the snapshot. */
+  /** The times of the newest entry that a leader wrote, or else of the snapshot. */
   readonly lastTimes: { readonly clusterTime: number; readonly wallTime: number } | undefined;
   /** The members, even if only the metadata of a corrupt snapshot lists them. */
   readonly members: readonly Member[];
@@ -51,7 +51,7 @@ export interface StoredStateParts {
 
 /**
  * Loads the stored state. It trusts nothing corrupt and deletes nothing: from the first corrupt record on, the log
- * stays on disk until a leader has resent it. See docs/internals/identity.md.
+ * stays on disk until a leader has resent those entries. See docs/internals/identity.md.
  */
 export class StoredStateReader {
   private readonly damaged: string[] = [];

@@ -22,7 +22,7 @@ const keyListMagic = Buffer.from('RNTE');
 
 /** Written at the first start. */
 const firstKeys = [identityKey, hardStateKey, logTailKey];
-/** If one of these is intact, the data are a node's, however corrupt the first records are. */
+/** If one of these records is intact, the storage belongs to a node, even if all of `firstKeys` are corrupt. */
 const laterKeys = [formationKey, snapshotKey, logStartKey, capabilitiesKey, stickinessKey];
 
 /**

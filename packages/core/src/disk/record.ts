@@ -24,7 +24,7 @@ export function encodeRecord(value: unknown): Buffer {
   return frame(Buffer.from(JSON.stringify(value)));
 }
 
-/** Room for the checksum, and for two safe integers: JSON allows blanks before a number. */
+/** A record template with room for the checksum, and for two safe integers: JSON allows blanks before a number. */
 const blankPosition = Buffer.from(`sum:{"index":${' '.repeat(16)},"term":${' '.repeat(16)}}`);
 const indexEnd = blankPosition.indexOf(',');
 
@@ -84,7 +84,10 @@ export function corruptRecord(storage: Storage, record: string, cause?: unknown)
   );
 }
 
-/** A running node cannot get this entry from anywhere. It may retract its acknowledgement only in a new boot. */
+/**
+ * The error for an entry that a running node has lost and cannot fetch. The node must restart, because it may retract
+ * an acknowledgement only in a new boot.
+ */
 export function lostEntry(storage: Storage, index: number): RaftError {
   return corruptionError(
     storage,

@@ -12,7 +12,7 @@ export interface ReplayRecord {
   readonly term: number;
   /** For each entry, its index and the hash of its outcome. */
   readonly outcomes: readonly (readonly [index: number, outcome: number])[];
-  /** By part, the digest of the state after the last entry. */
+  /** The digest of each state machine after the last entry, by name. */
   readonly digests?: Readonly<Record<string, string>>;
 }
 

@@ -35,7 +35,7 @@ export interface State {
 export function startStream(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
   const parts = stream[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<Uint8Array>> | null = parts.next();
-  // The reader of the stream gets the error.
+  // Avoids an unhandled rejection. The reader of the stream still gets the error.
   first.catch(() => {});
   const next = (): Promise<IteratorResult<Uint8Array>> => {
     const result = first ?? parts.next();

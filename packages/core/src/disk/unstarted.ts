@@ -19,7 +19,7 @@ export interface HeldStart {
   readonly source: string;
   /** The last entry inherited from the old cluster. */
   readonly last: LogPosition;
-  /** Of a restored cluster: its first entry, which is left out of the log until this node starts it. */
+  /** The first entry of a restored cluster. It stays out of the log until this node starts the cluster. */
   readonly firstBlock: EntryBlock | null;
 }
 
@@ -40,7 +40,8 @@ export async function holdStart(
   const { log, snapshot } = state;
   const source = sourceOf(log.configuration.origin);
   const index = log.lastIndex - 1;
-  // The first release starts such a cluster and leaves the record: the log has then grown.
+  // The first release starts a restored cluster without deleting this record, so check that the log has not grown
+  // since.
   const isUnstarted = log.configurationIndex === log.lastIndex && log.configuration.members.length === 1;
   if (kind === null || source === null || !isUnstarted || !hasPeers || state.isCorrupt) {
     await storage.delete(unstartedKey, { sync: true });

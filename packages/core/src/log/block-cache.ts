@@ -87,7 +87,7 @@ export class BlockCache {
     if (newest === undefined || this.head === blocks.length || index > newest.lastIndex) return undefined;
     if (index >= newest.firstIndex) return blocks.length - 1;
     if (index < blocks[this.head]!.firstIndex) return undefined;
-    // Every block has an entry, so a recent index is near the end however many blocks there are.
+    // Every block has at least one entry, so the distance of `index` from the end bounds how far back to search.
     let low = Math.max(this.head, blocks.length - 1 - (newest.firstIndex - index));
     let high = blocks.length - 1;
     while (low < high) {

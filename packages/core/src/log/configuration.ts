@@ -25,7 +25,10 @@ export function isVoter(configuration: Configuration, id: string): boolean {
   return configuration.voters.includes(id) || (configuration.oldVoters?.includes(id) ?? false);
 }
 
-/** Receives the log without a vote. A voter that is being demoted still votes, and is not one yet. */
+/**
+ * Whether the member receives the log without voting. A voter that is being demoted still votes, so it is not a learner
+ * yet.
+ */
 export function isLearner(configuration: Configuration, id: string): boolean {
   return configuration.learners.includes(id) && !isVoter(configuration, id);
 }
@@ -87,7 +90,7 @@ interface Placed {
  * to an earlier one (thesis 4.1).
  */
 export class ConfigurationHistory {
-  /** The one in effect. It is read several times for each message. */
+  /** The configuration in effect. It is read several times for each message. */
   last: Placed;
   private readonly placed: Placed[];
 
@@ -116,7 +119,7 @@ export class ConfigurationHistory {
     while (this.placed.length > 1 && this.placed[1]!.index <= index) this.placed.shift();
   }
 
-  /** The last configuration at or before `index`. */
+  /** The last configuration whose entry is at or before `index`. */
   at(index: number): Placed {
     for (let i = this.placed.length - 1; i > 0; i--) {
       if (this.placed[i]!.index <= index) return this.placed[i]!;

@@ -2,8 +2,10 @@ import type { ClockContext, PartVersions } from '../contracts/machine-hooks.js';
 import { newerFormat } from '../contracts/newer-format.js';
 
 /**
- * The data of an entry of type `control`, stored as JSON. A new kind needs a new feature level. A version that is not above
- * the cluster's changes nothing in any release, so a leader can record its `clock` before it has applied its own log.
+ * The data of an entry of type `control`, stored as JSON. A new kind needs a new feature level.
+ *
+ * Every release ignores a `version` that is not above the cluster's. So a leader can use such an entry to record its
+ * `clock`, even before it has applied its log and knows the cluster's version.
  */
 export type Control =
   | {

@@ -21,9 +21,12 @@ export const supportedLevel: number = FeatureLevel.indexJump;
 
 export interface MemberCapabilities {
   readonly featureLevel: number;
-  /** Its message size limit; absent if it has none. */
+  /** The member's message size limit; absent if it has none. */
   readonly maxMessageBytes?: number;
-  /** Absent if its state machine has neither parts nor a list of commands, and up to 0.3.0. */
+  /**
+   * What the member's state machine can apply. Absent if it has neither versioned parts nor a list of commands, and in
+   * releases up to 0.3.0.
+   */
   readonly code?: MachineCode;
 }
 

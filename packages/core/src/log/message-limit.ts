@@ -8,7 +8,7 @@ export const messageOverheadBytes = 64 * 1024;
 export interface MessageLimit {
   /** Infinity when there is none. */
   readonly messageBytes: number;
-  /** The part of it available for commands, entries or snapshot data. */
+  /** The bytes of a message that are available for commands, entries or snapshot data. */
   readonly payloadBytes: number;
   /** The member that has this limit. */
   readonly member: string;

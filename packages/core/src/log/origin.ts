@@ -24,7 +24,7 @@ export function restoredIndexOf(origin: string | undefined): number {
   return Number(/\+(\d+)~/.exec(origin ?? '')?.[1] ?? 0);
 }
 
-/** The restored index if the log has jumped to it by `index`; else 0. */
+/** The cluster's restored index, if it is at most `index`; otherwise 0. */
 export function restoredIndexAt({ index, configuration }: Pick<SnapshotMetadata, 'index' | 'configuration'>): number {
   const restoredIndex = restoredIndexOf(configuration.origin);
   return restoredIndex <= index ? restoredIndex : 0;

@@ -15,7 +15,7 @@ export interface SessionRequest {
   readonly command: Uint8Array;
   /** Version 2, of feature level 2: from this entry on, the table keeps the tombstones of evicted sessions. */
   readonly keepsEvicted?: boolean;
-  /** Version 3, of feature level 4: see `SessionCommand.inOrder`. It leaves `keepsEvicted` to a later entry. */
+  /** Version 3, of feature level 4: see `SessionCommand.inOrder`. Such an entry cannot also set `keepsEvicted`. */
   readonly inOrder?: boolean;
 }
 

@@ -1,15 +1,18 @@
 interface Mark {
   readonly lastIndex: number;
-  /** Bytes of all entries up to here since the index was made. */
+  /** Bytes of all entries up to this mark, counted since the `SizeIndex` was created. */
   readonly total: number;
-  /** The number of blocks up to here since the index was made. */
+  /** The number of blocks up to this mark, counted since the `SizeIndex` was created. */
   readonly blocks: number;
 }
 
 /** Bytes between two marks: the maximum error of a result. */
 const markBytes = 64 * 1024;
 
-/** A sparse index of the log's size after an index: exact at marks, and at most 64 KiB too high between them. */
+/**
+ * Estimates how many bytes of the log follow a given entry. It stores running totals (marks) at intervals, so a result
+ * is exact at a mark, and at most 64 KiB too high between marks.
+ */
 export class SizeIndex {
   private marks: Mark[] = [];
   private origin = 0;

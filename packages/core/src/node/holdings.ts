@@ -10,7 +10,7 @@ export interface Holding {
   interrupt(reason: RaftError): void;
   /** Whether the holder is known to have finished, so that a stop may release the holding. Default: not known. */
   isUnused?(): boolean;
-  /** Releases the holding, within the time. */
+  /** Releases the holding, within `timeoutMs`. */
   release(timeoutMs: number): Promise<unknown>;
   /** The cluster can no longer be reached through this node: cancels all timers, and leaves the holding to expire. */
   abandon(reason: RaftError): void;
@@ -27,7 +27,9 @@ export interface WindDownOptions {
 const releaseTimeoutMs = 2_000;
 
 /**
- * What a process holds and runs through one node or connection, so that a graceful stop can wait for it.
+ * Tracks the leases, jobs and tasks that a process has through one node or connection, so that a graceful stop can wait
+ * for them.
+ *
  * @internal
  */
 export class Holdings {
@@ -52,7 +54,10 @@ export class Holdings {
     return this.#hasEnded;
   }
 
-  /** Returns the function to call once it is given back or lost. One that arrives during a stop is interrupted at once. */
+  /**
+   * Registers a holding. Returns the function to call once it is released or lost. A holding that is added during a
+   * stop is interrupted at once.
+   */
   add(holding: Holding): () => void {
     if (this.#hasEnded) holding.abandon(this.stopping.reason);
     else this.#holdings.add(holding);
@@ -86,7 +91,7 @@ export class Holdings {
     return this.#isEmpty() ? undefined : this.#handOver(clock, options);
   }
 
-  /** The node takes no more calls. */
+  /** Call when the node accepts no more calls. */
   end(reason: RaftError): void {
     this.#hasEnded = true;
     this.#stopping.abort(reason);
@@ -105,7 +110,8 @@ export class Holdings {
   async #handOver(clock: Clock, { timeoutMs, releaseAfterMs }: WindDownOptions): Promise<void> {
     const deadline = clock.now() + timeoutMs;
     await this.#until(() => this.#isEmpty(), clock, releaseAfterMs ?? timeoutMs);
-    // A handler may use a lock that it took itself, so nothing is released while one runs and has time left.
+    // A running task may use a lock that it took itself, so nothing is released until the tasks finish or time runs
+    // out.
     await this.#until(() => this.#tasks.size === 0, clock, deadline - clock.now());
     const inUse = new Set([...this.#tasks].map(({ holding }) => holding));
     const mayRelease = (holding: Holding): boolean =>
@@ -125,7 +131,7 @@ export class Holdings {
 
   #until(isDone: () => boolean, clock: Clock, limitMs: number): Promise<void> {
     if (isDone()) return Promise.resolve();
-    // Even without time, holders get one iteration of the event loop to react to their signals.
+    // Even with a time limit of 0, holders get one iteration of the event loop to react to their signals.
     if (limitMs <= 0) return new Promise((resolve) => clock.defer(resolve));
     return new Promise((resolve) => {
       const finish = (): void => {

@@ -19,7 +19,7 @@ const stopTimeoutMs = 5_000;
 /** A storage that takes longer than this to finish its writes and close is considered stalled. */
 const closeTimeoutMs = 30_000;
 
-/** Starts and stops a node: opens and closes its parts, and keeps the reason for a failure. */
+/** Starts and stops a node: opens and closes its components, and keeps the reason for a failure. */
 export class Lifecycle<C, R, Q, A> {
   readonly ending = new NodeEnd();
   readonly holdings = new Holdings();
@@ -197,7 +197,10 @@ export class Lifecycle<C, R, Q, A> {
     });
   }
 
-  /** A start that finds the node stopped closes the storage itself, also after this has given up. */
+  /**
+   * Waits for a start in progress, and rejects if it hangs. If that start continues later, it finds the node stopped
+   * and closes the storage itself.
+   */
   private startEnded(): Promise<void> {
     return this.unlessItHangs(this.starting!.catch(() => {})).catch((error: unknown) => {
       this.ending.reached(RaftError.from(error));
@@ -235,8 +238,8 @@ export class Lifecycle<C, R, Q, A> {
   }
 
   /**
-   * The graceful part of a stop: what clients hold, then leader tasks, then leadership, then pending requests. Returns the
-   * time that is left for a last snapshot.
+   * The graceful phase of a stop. Waits for held locks, leases and jobs, ends the leader tasks, transfers leadership,
+   * and waits for pending requests. Returns the time that is left for a last snapshot.
    */
   private async windDown(timeoutMs: number, releaseAfterMs: number | undefined): Promise<number> {
     const { clock } = this.options;
@@ -244,10 +247,10 @@ export class Lifecycle<C, R, Q, A> {
     const handOver = this.holdings.windDown(reason, clock, { timeoutMs, releaseAfterMs });
     if (handOver !== undefined) await handOver;
     if (this.current !== 'running') return 0;
-    // Requests that wait for a lost quorum would otherwise leave the snapshot no time.
+    // Reserve time for the last snapshot. Without a quorum, pending requests would use up the whole timeout.
     const reservedMs = needsStopSnapshot(this.loaded!) ? timeoutMs / 5 : 0;
     const deadline = clock.now() + timeoutMs - reservedMs;
-    // It rejects only if the node fails meanwhile, which `close` handles.
+    // The promise rejects only if the node fails meanwhile, which `close` handles.
     await this.loaded!.leaderService.taskDrain.beforeStop(timeoutMs - reservedMs).catch(() => {});
     const leftMs = deadline - clock.now();
     if (this.current === 'running') await this.transferLeadership(timeoutMs);

@@ -16,18 +16,18 @@ export class NodeEnd {
     return this.promise;
   }
 
-  /** The program has taken `closed`, so a failure reaches it. */
+  /** Whether the program has accessed `closed`, and so will learn of a failure. */
   get isAwaited(): boolean {
     return this.promise !== null;
   }
 
-  /** Only the first call counts. */
+  /** Records that the node has ended. Only the first call counts. */
   reached(failure: RaftError | null): void {
     this.settle(failure);
   }
 }
 
-/** Reports a failure that nothing else would. Node prints the warning to stderr. */
+/** Emits a process warning for a failure that would otherwise go unnoticed. Node prints the warning to stderr. */
 export function warnOfFailure(nodeId: string, error: RaftError): void {
   const cause = error.cause instanceof Error ? `${error.cause.stack}\n` : '';
   process.emitWarning(`node ${nodeId} has failed and is stopping: ${error.message}`, {

@@ -4,7 +4,7 @@ import { HealthMonitor } from './health/monitor.js';
 import { Lifecycle } from './lifecycle.js';
 import { Emitter } from './loop/emitter.js';
 
-/** The parts of a node that exist before it starts and after it stops. */
+/** The components of a node that exist before it starts and after it stops. */
 export interface NodeParts<C = unknown, R = unknown, Q = unknown, A = unknown> {
   readonly live: LiveOptions<C, R, Q, A>;
   readonly options: ResolvedOptions<C, R, Q, A>;

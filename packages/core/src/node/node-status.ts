@@ -122,8 +122,9 @@ export abstract class ReportingNode {
   }
 
   /**
-   * The state machine's own metrics, which `@raft/observability` reads under this released name. Null unless the state
-   * machine is the map.
+   * The state machine's own metrics, which `@raft/observability` reads by this name in released versions. Null unless
+   * the state machine is the key-value map.
+   *
    * @internal
    */
   jobFigures(): JobFigures | null {
@@ -131,7 +132,7 @@ export abstract class ReportingNode {
     return (hooks.metrics?.(clock.wallNow()) as JobFigures | undefined) ?? null;
   }
 
-  /** @internal Undefined unless the state machine is the map. */
+  /** @internal Undefined unless the state machine is the key-value map. */
   get access(): StateAccess | undefined {
     return this.parts.options.hooks.access;
   }

@@ -202,13 +202,13 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     });
   }
 
-  /** @internal How a server applies the commands of one frame. */
+  /** @internal Applies a batch of commands that a server has received in one frame from a client. */
   applyFrame(batch: CommandBatch): void {
     if (this.interceptsApply) applyOneByOne(this, batch);
     else this.sessionCalls.applyBatch(batch);
   }
 
-  /** @internal Whether every command must pass through `apply`, because a subclass has its own. */
+  /** @internal Whether every command must pass through `apply`, because a subclass overrides that method. */
   protected get interceptsApply(): boolean {
     return this.apply !== ownApply;
   }
@@ -283,8 +283,9 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Follows what this node's state machine applies, in log order. It holds no memory for a slow reader, who gets a change of
-   * type `snapshot` instead of what is no longer known. Throws `RAFT_STOPPED` when the node stops.
+   * Follows what this node's state machine applies, in log order. Nothing is buffered for a slow reader: if its next
+   * changes are no longer available, it gets a change of type `snapshot` instead. Throws `RAFT_STOPPED` when the node
+   * stops.
    */
   changes<T = C>(options: ChangesOptions = {}): AsyncGenerator<Change<T>> {
     const runtime = this.lifecycle.running();

@@ -45,7 +45,7 @@ export class Reports {
     private readonly parts: NodeParts,
   ) {}
 
-  /** Responds to members from now on. Other peers get null. */
+  /** Starts serving report requests. Peers that are not members get null. */
   serve(runtime: AnyRuntime): void {
     runtime.peerRpc.on('report', (from, sections: Sections) =>
       runtime.replica.others().includes(from.id) ? this.own(runtime, sections) : null,
@@ -59,7 +59,7 @@ export class Reports {
       const { sections = {}, signal } = options;
       if (id !== replica.id && !replica.others().includes(id))
         throw new RaftError('RAFT_NODE_NOT_FOUND', `'${id}' is not a member`);
-      // The peer monitor keeps trying such a member, and notices its return.
+      // Fail at once for an unreachable member. The peer monitor keeps polling it, and notices when it returns.
       const loss = id === replica.id ? null : nodeMonitor.peers.lossOf(id);
       if (loss !== null) throw new RaftError('RAFT_CONNECTION_FAILED', `${id} is unreachable: ${loss.reason}`);
       const call = new ReportCall(id, resolve, reject);

@@ -22,7 +22,7 @@ const etcdTrailer = { sectorBytes: 512, hashBytes: 32 };
 /** The metadata of a backup. */
 export interface BackupHeader {
   readonly clusterId: string;
-  /** The node that made it. */
+  /** The node that made the backup. */
   readonly nodeId: string;
   readonly snapshot: SnapshotMetadata;
 }
@@ -40,7 +40,7 @@ export async function* encodeBackup(
 /** A backup whose header has been read. */
 export interface OpenBackup {
   readonly header: BackupHeader;
-  /** Checked as it is read. */
+  /** The snapshot's bytes, which are verified as they are read. */
   readonly snapshot: AsyncGenerator<Uint8Array>;
 }
 
@@ -177,7 +177,7 @@ class Reader {
     }
   }
 
-  /** The outcome of reading matters more than a source that fails to close. */
+  /** Ignores an error from closing the source, so that it does not hide the outcome of the read. */
   async close(): Promise<void> {
     await Promise.resolve(this.chunks.return?.()).catch(() => {});
   }

@@ -38,18 +38,21 @@ export interface Predecessor {
   readonly kind: Unstarted;
   readonly source: string;
   readonly origin: string | undefined;
-  /** Its highest known term and cluster time. */
+  /** The old cluster's highest known term and cluster time. */
   readonly term: number;
   readonly clusterTime: number;
 }
 
 /**
  * The longest wait for the clock to pass the new term. An epoch that directly follows another is about a second ahead
- * of the clock. More means that the clock is wrong.
+ * of the clock. A larger lead means that the clock is wrong.
  */
 const maxWaitMs = 3_000;
 
-/** The first term and cluster time of a successor: above all that its ancestors can have reached by now. */
+/**
+ * The first term and cluster time of a restored or recovered cluster. Both exceed any value that the clusters it
+ * descends from can have reached by now.
+ */
 export async function succeed(
   { kind, source, origin, ...before }: Predecessor,
   clock: Clock,

@@ -39,12 +39,12 @@ export interface RestoreResult {
 
 /** What a backup holds. */
 export interface BackupInfo {
-  /** The same for equal backups. Nodes restored from the backup report it. */
+  /** Identifies the backup, and is the same for equal backups. Nodes restored from the backup report it. */
   readonly id: string;
   readonly clusterId: string;
-  /** The node that made it. */
+  /** The node that made the backup. */
   readonly nodeId: string;
-  /** The last entry whose effects it contains, and its term. */
+  /** The last entry whose effects the backup contains, and its term. */
   readonly index: number;
   readonly term: number;
   readonly bytes: number;

@@ -9,7 +9,7 @@ export class LruList {
     return this.first;
   }
 
-  /** Adds it as the newest. */
+  /** Adds the session as the most recently used. */
   add(session: Session): void {
     session.older = this.last;
     session.newer = null;
@@ -26,7 +26,7 @@ export class LruList {
     else newer.older = older;
   }
 
-  /** Makes it the newest. */
+  /** Marks the session as the most recently used. */
   renew(session: Session): void {
     if (session === this.last) return;
     this.remove(session);

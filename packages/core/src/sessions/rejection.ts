@@ -6,8 +6,8 @@ export class Rejection {
 }
 
 /**
- * The `name` and `code` of what a state machine has thrown, for the details of an error. A `CommandRejected` that has
- * neither of its own stands for its `cause`.
+ * The `name` and `code` of what a state machine has thrown, for the details of an error. For a `CommandRejected`
+ * without its own name or code, those of its `cause` are used.
  */
 export function nameAndCodeOf(thrown: unknown): { readonly name?: string; readonly code?: string | number } {
   const ownOf = ({ name, code }: Record<string, unknown>) => ({

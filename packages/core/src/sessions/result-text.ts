@@ -26,7 +26,7 @@ export function resultFromText<R>(text: string, codec: ResultCodec<R>): R {
   return isPlain ? (JSON.parse(text) as R) : codec.decode(Buffer.from(text, 'latin1'));
 }
 
-/** A shorter result is parsed at once, which costs less than putting it off. */
+/** A result below this length is parsed at once, which is cheaper than parsing it lazily. */
 const leastUnparsedLength = 16 * 1024;
 
 /** A large result in JSON is parsed only if it is read, and a server passes it on as text. */

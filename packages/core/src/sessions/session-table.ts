@@ -59,8 +59,9 @@ interface TableImage {
  */
 export class SessionTable {
   /**
-   * An evicted session's tombstone stays for the rest of its time to live. The first release drops it after 50,000 more,
-   * so this is switched on by an entry, and never off.
+   * Whether an evicted session's tombstone stays for the rest of its time to live. The first release drops it after
+   * 50,000 more sessions have ended. All members must behave alike, so a log entry switches this on, and it is never
+   * switched off.
    */
   keepsEvicted: boolean;
   private readonly sessions = new Map<string, Session>();
@@ -91,7 +92,10 @@ export class SessionTable {
     return this.sessionBytes + this.responseBytes;
   }
 
-  /** Evictions are approaching. True early enough for a lagging node to notice before they begin. */
+  /**
+   * Whether the table will soon evict sessions. It becomes true early enough for a lagging node to notice before they
+   * begin.
+   */
   get isCrowded(): boolean {
     return this.sessionBytes > maxTableBytes / 4;
   }
@@ -256,7 +260,7 @@ function* piecesOf({ ended, keptUntil, sessions }: TableImage): Generator<string
   yield ']}';
 }
 
-/** The same text, with a piece for each response. */
+/** Serializes a session with large responses, yielding one piece of text per response. */
 function* largePiecesOf(session: SessionImage, separator: string): Generator<string> {
   yield separator + JSON.stringify({ ...session, outcomes: [] }).slice(0, -']}'.length);
   for (const [i, outcome] of session.outcomes.entries()) yield `${i === 0 ? '' : ','}${JSON.stringify(outcome)}`;

@@ -3,7 +3,7 @@ export interface Outcome {
   /** The entry that applied the command. */
   readonly index: number;
   readonly term: number;
-  /** The session owner that sent it; see `SessionRequest`. */
+  /** The session owner that sent the command; see `SessionRequest`. */
   readonly holder: number;
   /** CRC-32 of the command, to tell a retry from another command with the same sequence number. */
   readonly fingerprint: number;
@@ -73,7 +73,7 @@ export class Session {
   constructor(
     readonly id: string,
     public holder: number,
-    /** Cluster time. */
+    /** The cluster time at which the session expires. */
     public expiresAt: number,
   ) {
     this.bytes = sessionBytes + id.length;
@@ -95,7 +95,7 @@ export class Session {
   }
 
   keep(sequence: number, outcome: Outcome): void {
-    // The error of a rejection is not Latin-1.
+    // Only results move off the heap. The error text of a rejection may have characters that Latin-1 cannot store.
     const isLong = outcome.kind === 'value' && outcome.data.length > maxHeapLength;
     this.outcomes.set(sequence, isLong ? offHeap(outcome, Buffer.from(outcome.data, 'latin1')) : outcome);
     this.highest = Math.max(this.highest, sequence);

@@ -104,7 +104,7 @@ export class Sessions<R> {
     const known = kept?.term === entry.term ? kept : undefined;
     const outcome = known ?? (await this.recalled(positionOf(entry, request), resultAt));
     this.table.record(request, outcome);
-    // The state machine may not keep the result until the next restart.
+    // Persist the response now, because the state machine may have dropped the result by the next restart.
     if (known === undefined) this.journal?.add(outcome);
   }
 

@@ -7,7 +7,7 @@ type Tombstone = readonly [id: string, highest: number];
 
 interface Generation {
   readonly ids: Map<string, number>;
-  /** Cluster time until which it must stay; 0 when it holds no session that ended early. */
+  /** Cluster time until which this generation must be kept; 0 when it holds no session that ended early. */
   keepUntil: number;
 }
 
@@ -25,7 +25,7 @@ export class Tombstones {
     this.list = generations.map((ids, i) => ({ ids: new Map(ids), keepUntil: keptUntil[i] ?? 0 }));
   }
 
-  /** With `keptUntil`, the constructor arguments for a copy. */
+  /** The tombstones of each generation. Pass them and `keptUntil` to the constructor to make a copy. */
   get generations(): readonly (readonly Tombstone[])[] {
     return this.list.map(({ ids }) => [...ids]);
   }

@@ -5,7 +5,7 @@ import type { StoreErrors } from './errors.js';
 /** The limit of the `Storage` contract. */
 const maxKeyBytes = 1024;
 
-/** Limit for key plus value: the most that every library can store, and that PostgreSQL can also print. */
+/** Limit for key plus value: the most that every library can store, and that PostgreSQL can also output as text. */
 const maxRecordBytes = 256 * 1024 * 1024;
 
 /** `instanceof` is fast but works only within this realm; `isUint8Array` works across realms. */

@@ -42,7 +42,7 @@ export class Ballast {
   /** An open store frees a part of the file once, to keep running. The rest is reserved for the next start. */
   #hasRelieved = false;
   #borrowers = 0;
-  /** The free bytes when the file was last fitted. */
+  /** The free bytes when the file was last resized. */
   #fittedAtBytes = 0;
 
   constructor(store: string, { kind, recoveryBytes }: BallastOptions) {
@@ -57,7 +57,7 @@ export class Ballast {
     return this.#changes;
   }
 
-  /** Runs work that needs free space, without the file if the disk may be too full for it. */
+  /** Runs work that needs free space. If the disk may be too full, the ballast file is released for that time. */
   async lendTo<T>(work: () => Promise<T>): Promise<T> {
     this.#borrowers++;
     try {
@@ -74,7 +74,7 @@ export class Ballast {
     return freeBytes > usualMaxBytes && Math.abs(freeBytes - this.#fittedAtBytes) < minBytes / 4;
   }
 
-  /** Fits the file to the store and to the free space. */
+  /** Resizes the ballast file according to the store's size and the free space. */
   adjust(): Promise<void> {
     return this.#change(async () => {
       if (this.#borrowers === 0) await this.#fit(await diskSpaceAt(this.#store), await sizeOf(this.#file));
@@ -108,7 +108,7 @@ export class Ballast {
     if (size > 0 && size + minBytes > limit) return;
     const wanted = Math.floor(Math.min(limit, minBytes + 2 * (await this.#storeBytes())));
     if (size > 0 && size + minBytes > wanted) return;
-    // Random, so that a file system that compresses keeps the space too.
+    // Random bytes, so that the file takes its full size on a compressing file system too.
     const chunk = randomBytes(minBytes);
     for (let missing = wanted - size; missing > 0; missing -= chunk.length) {
       await appendFile(this.#file, chunk.subarray(0, missing), { mode: 0o600 });

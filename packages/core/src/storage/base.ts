@@ -100,7 +100,10 @@ export abstract class BaseStorage<Engine extends StorageEngine>
     return session;
   }
 
-  /** A node polls this every second, so only the stores of nodes have a ballast, and no write pays for it. */
+  /**
+   * Measures the free space, and adjusts the ballast file. A node polls this every second, so only a node's store has a
+   * ballast file, and writes do no extra work for it.
+   */
   async #measure(path: string): Promise<DiskSpace> {
     this.#isPolled = true;
     this.session?.location?.check();

@@ -13,6 +13,7 @@ function hashKey(key: Uint8Array): number {
  */
 export function checksum(key: Uint8Array, value: Uint8Array): number {
   const start = hashKey(key);
-  // zlib returns 0 for a null pointer, which only some empty arrays have.
+  // Skip zlib for an empty value. Some empty arrays have a null data pointer, for which zlib returns 0 instead of the
+  // seed.
   return value.length === 0 ? start : crc32(value, start);
 }

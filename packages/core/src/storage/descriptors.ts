@@ -12,7 +12,7 @@ export function descriptorsOf(path: string): number[] {
       const found = fstatSync(descriptor, { bigint: true });
       return found.ino === ino && found.dev === dev;
     } catch {
-      // It has been closed since the listing.
+      // The descriptor has been closed since the listing.
       return false;
     }
   };

@@ -76,7 +76,7 @@ export class StoreErrors {
     return this.make('RAFT_INVALID_CONFIG', `${what}. Choose another place`);
   }
 
-  /** Written by a later version of the package. */
+  /** The error for a store that was written by a later version of the package. */
   tooNew(version: number): RaftError {
     return this.make('RAFT_UNSUPPORTED_VERSION', `written by a newer version (format ${version}). Upgrade this node`);
   }

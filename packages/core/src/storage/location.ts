@@ -20,7 +20,8 @@ function idOf(path: string): string | null | undefined {
 
 function isInPlace({ path, realPath, id }: OpenFile): boolean {
   let found = idOf(path);
-  // A deploy may remove an old release's link to the data, which harms nothing.
+  // The path may go through a symbolic link that a deploy has removed. That is harmless if the real path still has the
+  // file.
   if (found === null) found = idOf(realPath);
   return found === undefined || found === id;
 }
@@ -60,7 +61,7 @@ export class StoreLocation {
     }
   }
 
-  /** The files that the libraries keep open, so that no new file can get their inodes. */
+  /** Lists the files that the library keeps open. While they are open, no new file can reuse their inodes. */
   #find(): OpenFile[] {
     return [this.path, `${this.path}-wal`, join(this.path, 'LOCK')].flatMap((path) => {
       const id = idOf(path);

@@ -57,7 +57,8 @@ async function loadLocks(importModule: (name: string) => Promise<unknown>): Prom
 function lock(file: string, locks: FileLocks | undefined, errors: StoreErrors): number {
   const descriptor = openSync(file, constants.O_RDWR | constants.O_CREAT, 0o600);
   try {
-    // An owner removes the file before it unlocks it, so the locked one may no longer have the name.
+    // An owner deletes the file before it unlocks it, so check that the path still refers to the file that was just
+    // locked.
     if (!(isAlone(file, descriptor, locks) && hasName(descriptor, file))) throw errors.inUse();
     return descriptor;
   } catch (error) {

@@ -1,6 +1,8 @@
 import type { MaybePromise } from './maybe-promise.js';
 
-/** Passing an operation to another thread adds little to one that takes this long. */
+/**
+ * An operation up to this long counts as quick. For a longer one, the overhead of using another thread hardly matters.
+ */
 const quickMs = 1;
 
 /**
@@ -19,7 +21,8 @@ const maxDistrustMs = 60_000;
 const trialShare = 0.005;
 
 /**
- * Whether one kind of operation has been quick enough lately to block the event loop for it.
+ * Tracks whether one kind of disk operation has recently been quick enough to run synchronously on the event loop.
+ *
  * @internal
  */
 export class Pace {
@@ -28,7 +31,10 @@ export class Pace {
   readonly #limitMs: number;
   #averageMs = 0;
   #distrustedUntil = 0;
-  /** Background times include the event loop's delay, so only a blocking trial shows that a busy node's disk is fast again. */
+  /**
+   * When to try the operation synchronously again. Timings in the background include event-loop delay, so on a busy
+   * node only a synchronous trial can show that the disk is fast again.
+   */
   #trialAt = Number.POSITIVE_INFINITY;
 
   /** @param limitMs the average time from which the operation counts as slow */

@@ -134,7 +134,7 @@ export class SideFiles {
   /** Durable when it returns. The mark must describe the open store. */
   acceptLoss(): void {
     if (!this.hasPendingLoss) return;
-    // First the mark: the old one would report the same loss again.
+    // Write the sync mark first: the old mark would report the same loss again.
     this.#store(true);
     rmSync(this.#options.lost);
     syncDirectory(dirname(this.#options.lost));

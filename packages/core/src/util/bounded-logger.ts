@@ -57,7 +57,7 @@ function bounded(logger: Logger, budgets: Budgets): Logger {
       try {
         logger[level](droppedLines === 0 ? fields : { ...fields, droppedLines }, message);
       } catch {
-        // There is nowhere left to report it, and the node matters more than the line.
+        // A failure of the logger cannot be logged, and must not stop the node.
       }
     };
   return {

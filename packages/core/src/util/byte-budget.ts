@@ -11,44 +11,57 @@ export interface ByteLimits {
 }
 
 /**
- * One connection's part of a `ByteBudget`.
+ * One connection's share of a `ByteBudget`.
  *
  * @internal
  */
 export interface ByteAccount extends Gate {
-  /** Its requests have reached their share: a connection that can stop reading should. */
+  /**
+   * Whether the connection's requests have used up their share of the budget. It should then stop reading, if it can.
+   */
   readonly isFull: boolean;
-  /** There is no room for an answer that could not wait at the gate, such as the result of a command. */
+  /** Whether there is no room even for a response that cannot be delayed, such as the result of a command. */
   readonly isOverdrawn: boolean;
   /** Counts a request until `answered`. Returns false, and counts nothing, if there is no room for it. */
   receive(bytes: number): boolean;
   answered(bytes: number): void;
-  /** Counts an answer that waits to be encoded, until `release`. */
+  /** Counts a response that waits to be encoded, until `release`. */
   hold(bytes: number): void;
   release(bytes: number): void;
-  /** Admits the encoding of answers. Since that releases them, it does not wait for those that are held. */
+  /**
+   * The gate for encoding responses. It ignores the bytes counted by `hold`, because encoding is what releases them.
+   */
   readonly sending: Gate;
   /** Counts bytes that were given to the socket, until `sent`. */
   queue(bytes: number): void;
   sent(bytes: number): void;
-  /** Releases all that it counts, and drops what waits. */
+  /** Releases all bytes of this account, and drops its waiting callbacks. */
   close(): void;
 }
 
 const MiB = 1024 * 1024;
-/** How long answers may be made in one event-loop iteration. */
+/** How long the server may spend producing responses in one event-loop iteration. */
 const sliceMs = 5;
-/** Requests leave the rest to answers, without which they would never end. Small ones, such as renewals, get a reserve. */
+/**
+ * The share of the budget that requests may use. The rest is for responses, without which no request could finish.
+ * Small requests, such as lease renewals, get a higher share.
+ */
 const requestShare = { large: 0.5, small: 0.7, smallBytes: 8 * 1024 };
-/** A connection is full before it is refused, by this much: what has arrived when it stops reading is still taken. */
+/**
+ * The margin between reporting a connection as full and rejecting its requests. It leaves room for requests that had
+ * already arrived when the connection stopped reading.
+ */
 const afterPauseShare = 0.25;
-/** Connections with unsent answers leave the rest to those that have none. */
+/**
+ * The share of the budget for connections that have unsent responses. The rest is kept for connections without a
+ * backlog.
+ */
 const backloggedShare = 0.85;
-/** If nobody could be served for this long, the connections that have not read their answers meanwhile are ended. */
+/** If no connection could be served for this long, those that have not read their responses meanwhile are closed. */
 const starvedMs = 2_000;
 
 /**
- * About what parsed JSON takes on the heap, which for many small objects is twenty times its text.
+ * Estimates the heap size of parsed JSON. With many small objects it is twenty times the size of the text.
  *
  * @internal
  */
@@ -70,8 +83,9 @@ export function heapSizeOf(value: unknown): number {
 }
 
 /**
- * Bounds the bytes that a server holds for its clients: requests until they are answered, and answers until they have left the socket.
- * It also spreads the making of answers over event-loop iterations, and serves the connections in turn.
+ * Bounds the bytes that a server holds for its clients: requests until they are answered, and responses until they have
+ * left the socket. It also spreads the work of producing responses over event-loop iterations, and serves the
+ * connections round-robin.
  *
  * @internal For the servers of other `@raft` packages.
  */
@@ -80,7 +94,7 @@ export class ByteBudget {
   readonly maxConnectionBytes: number;
   readonly #total: Counts = { received: 0, held: 0, unsent: 0 };
   readonly #accounts = new Set<Account>();
-  /** The accounts with something that waits, in the order of their turns. */
+  /** The accounts that have waiting callbacks, in the order in which they will be served. */
   readonly #waiting = new Set<Account>();
   /** Null if nothing was admitted in this event-loop iteration. */
   #sliceEndsAt: number | null = null;
@@ -103,7 +117,10 @@ export class ByteBudget {
     return sumOf(this.#total);
   }
 
-  /** `disconnect` must end the connection at once. `maxUnsentBytes` is for one that gains nothing from buffering more. */
+  /**
+   * Opens the account of a connection. `disconnect` must close the connection at once. `maxUnsentBytes` limits the
+   * unsent responses of a connection that gains nothing from buffering more.
+   */
   open(disconnect: () => void, maxUnsentBytes = Number.POSITIVE_INFINITY): ByteAccount {
     const total = this.#total;
     const account: Account = {
@@ -142,7 +159,7 @@ export class ByteBudget {
       release: (bytes) => count('held', -bytes),
       queue: (bytes) => count('unsent', bytes),
       sent: (bytes) => {
-        // The time matters only when others wait, and most answers are spared the look at the clock.
+        // `progressAt` is needed only while accounts are waiting, so most responses skip reading the clock.
         if (this.#waiting.size > 0) account.progressAt = performance.now();
         count('unsent', -bytes);
       },
@@ -163,7 +180,10 @@ export class ByteBudget {
     return new RaftError('RAFT_OVERLOADED', `${what}; nothing happened, try again later`, { details });
   }
 
-  /** The request that crosses a limit is still taken, so that a limit below its size does not shut it out for good. */
+  /**
+   * The request that crosses a limit is still accepted. Otherwise a request larger than the limit could never be
+   * served.
+   */
   #hasRoomForRequest({ received }: Account, bytes: number): boolean {
     const share = bytes <= requestShare.smallBytes ? requestShare.small : requestShare.large;
     return (
@@ -232,7 +252,7 @@ export class ByteBudget {
 
   #evict(starvedAt: number): void {
     this.#starvation = undefined;
-    // A late timer means that this thread was blocked, so no client could make progress. They get the time again.
+    // A late timer means that this thread was blocked, so no client could make progress. Restart the wait.
     if (performance.now() - starvedAt > 1.5 * starvedMs) return this.#schedule();
     if (this.#waiting.size === 0 || this.heldBytes < this.maxBytes) return;
     const stalledBefore = performance.now() - starvedMs / 2;
@@ -256,16 +276,16 @@ export class ByteBudget {
   }
 }
 
-/** The bytes of requests, of answers before their encoding, and of what is in sockets. */
+/** The bytes of requests, of responses that are not encoded yet, and of unsent data in sockets. */
 type Counts = Record<'received' | 'held' | 'unsent', number>;
 
 const sumOf = ({ received, held, unsent }: Counts): number => received + held + unsent;
 
 interface Account extends Counts {
-  /** When bytes last left its socket while something waited. */
+  /** When this connection last sent bytes while some account was waiting. */
   progressAt: number;
   readonly maxUnsentBytes: number;
-  /** What waits to encode an answer, and what waits to make one. */
+  /** The callbacks that wait to encode a response (`senders`), and those that wait to produce one (`askers`). */
   readonly senders: Set<() => void>;
   readonly askers: Set<() => void>;
   readonly disconnect: () => void;

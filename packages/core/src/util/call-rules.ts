@@ -10,7 +10,7 @@ const signal = none.with({
 
 const call = signal.with({
   types: { timeoutMs: 'number' },
-  // A callback would never be called.
+  // Reject a callback argument, because it would never be called.
   isRequest: (argument) => typeof argument === 'function',
 });
 

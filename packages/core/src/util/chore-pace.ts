@@ -2,19 +2,28 @@ import type { Clock } from '../contracts/clock.js';
 import { setRealTimer } from './system-clock.js';
 
 const sliceMs = 2;
-/** A write needs several event-loop iterations and a disk sync, so yielding for one iteration would not let it through. */
+/**
+ * The length of a pause, as a multiple of the preceding slice of work. A write needs several event-loop iterations and
+ * a disk sync, so yielding for one iteration would not let it through.
+ */
 const restPerSlice = 3;
-/** A step that took very long was probably waiting, as for a slow reader, and kept nobody else from running. */
+/**
+ * The longest pause. A very long step was probably waiting, for example for a slow reader, and did not block other
+ * work.
+ */
 const maxRestMs = 50;
 /** A node counts as idle once it has applied no entry for this long. */
 const idleAfterMs = 100;
 
-/** Await this between two steps of a chore. Within a slice it makes no promise, because steps may be tiny. */
+/**
+ * Await this between two steps of background work. Within a time slice it returns undefined, because a promise for each
+ * tiny step would be costly.
+ */
 export type Pause = () => Promise<void> | undefined;
 
 /**
- * Runs background work, such as a snapshot, in short slices that take a quarter of the time. An idle node only
- * yields to the event loop between slices. So does a node in virtual time, where a test would wait forever for a rest to end.
+ * Runs background work, such as a snapshot, in short slices that take a quarter of the time. An idle node only yields
+ * to the event loop between slices. So does a node in virtual time, where a test would wait forever for a pause to end.
  */
 export class ChorePace {
   readonly #clock: Clock;
@@ -31,13 +40,13 @@ export class ChorePace {
     this.#busyUntil = this.#clock.now() + idleAfterMs;
   }
 
-  /** Call when the node is stopping. Ends the current rests, and pauses no more. */
+  /** Call when the node is stopping. Ends the current pauses, and prevents further ones. */
   hurry(): void {
     this.#isHurried = true;
     for (const resume of this.#resting) resume();
   }
 
-  /** Starts the first slice of a chore. While it `isLate`, it does not pause at all. */
+  /** Starts the first time slice of a background task. The task does not pause while `isLate` returns true. */
   begin(isLate: () => boolean = () => false): Pause {
     let resumedAt = this.#clock.now();
     const beginSlice = (): undefined => {

@@ -27,7 +27,8 @@ export const dangerousNames = {
   ifEquals: ['value'],
   revision: ['rev', 'atRevision', 'asOf'],
   ifAvailable: ['noWait', 'nonBlocking', 'wait', 'block', 'blocking'],
-  // For locks. It lacks `attempts`, which an object that is shared with a queue has for its jobs.
+  // For locks. `attempts` is not listed, because it is a job option, and a program may share one object between locks
+  // and queues.
   retries: ['retry', 'maxRetries', 'retryLimit', 'retryCount', 'maxAttempts', 'tries', 'maxTries', 'noRetry'],
   max: ['min', 'maximum', 'minimum'],
   dryRun: [],
@@ -80,7 +81,9 @@ const plainRows = Object.entries(dangerousNames).map(([option, others]) => ({
   names: new Set([option, ...others].map(plainName)),
 }));
 
-/** The values that ask for what happens anyway, by plain name. For all other names, those are the falsy values. */
+/**
+ * The values that only ask for the default behaviour, matched by `plainName`. For all other names, the falsy values do.
+ */
 const neutralValues: readonly (readonly [RegExp, readonly unknown[]])[] = [
   [/^(overwrite|replace|upsert|retry|requeue|wait|block|blocking|autorun|autostart|scheduled|enabled)$/, [true]],
   [/^(if|onlyif|condition|when)$/, [true]],
@@ -90,7 +93,10 @@ const neutralValues: readonly (readonly [RegExp, readonly unknown[]])[] = [
   [/^keys$/, [false, true]],
 ];
 
-/** False for `{ nx: false }` and `{ overwrite: true }`. True for `{ overwrite: false }` and `{ retries: 0 }`. */
+/**
+ * Whether ignoring this option would change what the caller asked for. False for `{ nx: false }` and
+ * `{ overwrite: true }`. True for `{ overwrite: false }` and `{ retries: 0 }`.
+ */
 export function asksForSomething(name: string, value: unknown): boolean {
   const plain = plainName(name);
   const neutral = neutralValues.find(([names]) => names.test(plain))?.[1];

@@ -1,6 +1,9 @@
 import { AsyncResource } from 'node:async_hooks';
 
-/** Where a resource keeps the stores that it has inherited: one property per store up to Node 22, and one for all later. */
+/**
+ * The properties in which an `AsyncResource` keeps the `AsyncLocalStorage` stores that it has inherited: one property
+ * per store up to Node 22, and one for all later.
+ */
 const inherited: readonly unknown[] = ['kResourceStore', 'context_frame'];
 
 /**

@@ -16,7 +16,7 @@ const longAheadMs = 2 ** 30;
 export function fakeTimeOf(set: SetTimeout, clear: typeof clearTimeout): (() => number) | undefined {
   const { clock } = set as { readonly clock?: SinonClock };
   if (typeof clock?.now === 'number') return () => clock.performance?.now() ?? clock.now;
-  // The fakes of node:test show their time only in a timer.
+  // The fake timers of node:test do not expose their time, so read it from the due time of a temporary timer.
   const dueTime = (): unknown => {
     const timer = set(() => {}, longAheadMs);
     clear(timer);

@@ -4,7 +4,10 @@ import { assumedMemoryBytes, memoryLimitBytes } from './memory-limit.js';
 
 const MiB = 1024 * 1024;
 
-/** A process is resident with up to twice its member's heap, plus this. See the sizing rule in docs/reference/limits.md. */
+/**
+ * The resident memory of a process is up to twice its heap, plus this amount. See the sizing rule in
+ * docs/reference/limits.md.
+ */
 const residentBaseBytes = 256 * MiB;
 
 // V8's flags hold for all threads, but a worker with an `execArgv` of its own cannot see them. So each thread passes them on.
@@ -20,7 +23,7 @@ setEnvironmentData(flagsKey, processFlags);
  */
 export function heapBytes(): number {
   const memory = memoryLimitBytes();
-  // A container too small for the rule still gets a usable map.
+  // A container that is too small for the sizing rule still gets an eighth of its memory as heap.
   const affordable = Math.max((memory - residentBaseBytes) / 2, memory / 8);
   return Math.floor(Math.max(16 * MiB, Math.min(oldSpaceBytes(assumedMemoryBytes()), affordable)));
 }
@@ -38,7 +41,8 @@ function defaultSemiSpaceBytes(memory: number): number {
   const heap = flagBytes('max-heap-size');
   const { maxYoungGenerationSizeMb } = resourceLimits;
   if (heap === undefined && maxYoungGenerationSizeMb !== undefined) return (maxYoungGenerationSizeMb * MiB) / 3;
-  // V8 derives it from the heap, which by default is half the memory. After Node 22 it became four times as large.
+  // V8 derives the semi-space size from the heap, which by default is half the memory. After Node 22 the semi-space
+  // became four times as large.
   const factor = Number.parseInt(process.versions.node, 10) > 22 ? 4 : 1;
   return factor * Math.min(16 * MiB, (heap ?? memory / 2) / 128);
 }

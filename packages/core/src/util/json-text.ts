@@ -5,15 +5,17 @@ import { randomUUID } from 'node:crypto';
  * text: it is parsed if a program reads it, and `stringify` copies the text into its output.
  */
 
-/** Its `value` may itself be such a property. */
+/** An object with a `value`, which may itself have been defined by `defineJsonText`. */
 export interface Holder {
   readonly value: unknown;
 }
 
-/** While it is set, a property that is still text reads as what this returns. */
+/**
+ * While this function is set, reading an unparsed property returns the function's result instead of parsing the text.
+ */
 let substitute: ((text: string) => string) | null = null;
 
-/** Random, so that no value can contain it. */
+/** The placeholder for unparsed text. It is random, so that no value can contain it. */
 const mark = randomUUID();
 const marks = new RegExp(`"${mark}(\\d+)"`, 'g');
 
@@ -40,7 +42,7 @@ export function defineJsonText(holder: object, name: string, text: string): void
 
 const asText = (text: string): string => text;
 
-/** Runs `read`, for which properties that are still text read as that text. */
+/** Runs `read`. Meanwhile, unparsed properties return their JSON text instead of being parsed. */
 export function withoutParsing<A, T>(read: (argument: A) => T, argument: A, replace = asText): T {
   const outer = substitute;
   substitute = replace;

@@ -11,9 +11,12 @@ export interface Majors {
 const warned = new Set<string>();
 
 /**
- * Checks an optional peer when it is used. Its range in our manifests is `*`, because npm enforces any other range even
- * on applications that have the library only for themselves. An untested version gives one warning: it may well work.
+ * Checks an optional peer dependency when it is used. Its range in our manifests is `*`, because npm enforces any other
+ * range even on applications that have the library only for themselves. An untested version gives one warning: it may
+ * well work.
+ *
  * @param importer The URL of the module that loads the library.
+ *
  * @throws {RaftError} `RAFT_INVALID_CONFIG`
  */
 export function checkLibrary(name: string, { from, to, refusedBelow = 0 }: Majors, importer: string): void {
@@ -32,7 +35,9 @@ export function checkLibrary(name: string, { from, to, refusedBelow = 0 }: Major
   process.emitWarning(`@raft is not tested with ${name} ${version}. If it fails, run ${next}`, 'RaftVersionWarning');
 }
 
-/** Reads the file, because a package need not export its manifest. A bundle or a browser has none. */
+/**
+ * Reads the library's `package.json` from disk, because a package need not export it. A bundle or a browser has none.
+ */
 function installedVersion(name: string, importer: string): string | undefined {
   try {
     const { existsSync, readFileSync } = process.getBuiltinModule('node:fs');

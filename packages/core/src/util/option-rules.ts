@@ -58,7 +58,7 @@ interface UnknownName {
   readonly advice: string | undefined;
 }
 
-/** Each call warns about this many names, because they may come from a request. */
+/** Each call warns about at most this many unknown names, because the names may come from untrusted input. */
 const maxWarnings = 32;
 const maxNameLength = 64;
 /** Objects that are often passed in place of options, and have none of their content in properties. */
@@ -107,9 +107,9 @@ export class OptionRules {
   }
 
   /**
-   * Returns the options without unknown properties, so that the calls below do not warn again. It allocates nothing if
-   * there are none. `surplus` is the argument that follows the options. `honoured` has what the call was given
-   * elsewhere, which is harmless to repeat in the options.
+   * Returns the options without unknown properties, so that nested calls do not warn again. It allocates nothing if
+   * there are none. `surplus` is the argument that follows the options. `honoured` has the values that the call got
+   * through other arguments, which are harmless to repeat in the options.
    */
   check<T extends object>(options: T | undefined, surplus?: unknown, honoured?: object): T | undefined {
     if (surplus) {
@@ -166,7 +166,7 @@ export class OptionRules {
       if (value === undefined || type === 'unknown' || type === 'label' || type === typeof value) continue;
       if (type === undefined) {
         copy ??= this.pick(options);
-        // The fields of an error, as in `.catch(job.nack)`, are no options.
+        // The fields of an error, as in `.catch(job.nack)`, are not treated as options.
         if (Object.hasOwn(options, name) && !(options instanceof Error) && (value !== null || this.#spec.isStrict))
           this.#checkUnknown(name.slice(0, maxNameLength), options as Options, Object(honoured));
       } else if (value !== null && typeof type !== 'object') {
@@ -247,7 +247,7 @@ export class OptionRules {
   }
 }
 
-/** A job or a held lock may be passed as the options for its `signal`. Its other fields ask for nothing. */
+/** A job or a held lock may be passed as the options for its `signal`. Its other fields are not meant as options. */
 function isHandle({ signal, ack, release }: Options): boolean {
   return signal !== undefined && typeof (ack ?? release) === 'function';
 }

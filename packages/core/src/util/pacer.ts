@@ -17,7 +17,7 @@ export class Pacer {
     this.work();
   }
 
-  /** Like `run`, for a task whose work up to its first `await` counts. */
+  /** Like `run`, for an asynchronous task. Only its work before the first `await` counts towards the time slice. */
   start<T>(task: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       this.run(() => {

@@ -1,6 +1,6 @@
 /**
- * The one rule for proxy variables: they count only if the process has told Node to use them, as for its own `fetch`.
- * Node's modules are loaded on demand, because most processes that import this file make no HTTP request.
+ * Proxy environment variables are used only if the process has told Node to use them, as for its own `fetch`. Node's
+ * modules are loaded on demand, because most processes that import this file make no HTTP request.
  */
 import type { Agent } from 'node:http';
 import type { AgentOptions } from 'node:https';
@@ -32,7 +32,10 @@ function matches(entry: string, { protocol, hostname, port }: URL): boolean {
   return domain !== '' && (hostname === domain || hostname.endsWith(`.${domain}`));
 }
 
-/** Follows the address in the message of a failure. It is empty without a proxy, and never has the proxy's password. */
+/**
+ * Text that names the proxy, to put after the address in an error message. It is empty without a proxy, and never has
+ * the proxy's password.
+ */
 export function viaProxy(...urls: readonly string[]): string {
   const proxy = urls.map(proxyFor).find((one) => one !== undefined);
   return proxy === undefined ? '' : ` (through the proxy ${proxy.host}; NO_PROXY exempts a host)`;

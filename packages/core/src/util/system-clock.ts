@@ -1,4 +1,4 @@
-// The global of the same name is behind a getter.
+// Imported, because each access to the global `performance` calls a getter.
 import { performance } from 'node:perf_hooks';
 import timers from 'node:timers';
 import type { Clock, Random, Timer } from '../contracts/clock.js';
@@ -49,7 +49,7 @@ function setTimer(callback: () => void, delayMs: number): Timer {
   const arm = (): void => {
     armedBy = currentSource();
     const leftMs = Math.max(0, Math.ceil(due - armedBy.now()));
-    // A long timer had better be a millisecond late than wake the process twice: see `fire`.
+    // Node's timers can fire a millisecond early (see `fire`). Adding one to a long delay avoids a second wake-up.
     timer = setTimeout(fire, Math.min(longestDelayMs, leftMs >= 100 && !armedBy.isFake ? leftMs + 1 : leftMs));
   };
   const fire = (): void => {
@@ -62,7 +62,8 @@ function setTimer(callback: () => void, delayMs: number): Timer {
   arm();
   return {
     cancel() {
-      // A fake that was removed has forgotten the timer, and might clear another in its place.
+      // Do not call the `clearTimeout` of fake timers that were uninstalled: it no longer knows this timer, and might
+      // clear another.
       const { clear, isFake, set } = armedBy;
       if (timer !== undefined && (!isFake || set === setTimeout)) clear(timer);
       timer = undefined;
@@ -75,7 +76,7 @@ function defer(callback: () => void): void {
     setImmediate(callback);
     return;
   }
-  // A call must complete both while a test advances its fake time and while it does not.
+  // The callback must run whether or not a test advances its fake timers.
   let isDone = false;
   const run = (): void => {
     if (isDone) return;

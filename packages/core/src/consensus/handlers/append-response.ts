@@ -14,7 +14,7 @@ export function handleAppendResponse(replica: RaftState, from: string, message: 
     return;
   }
   if (message.index > log.lastIndex) {
-    // Its log belongs to another cluster, so its acknowledgements do not count.
+    // The follower's log belongs to another cluster, so its acknowledgements do not count.
     replica.emit({ type: 'foreignLog', peer: from, index: message.index });
     return;
   }

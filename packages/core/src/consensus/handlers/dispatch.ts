@@ -15,7 +15,7 @@ import { handleVoteResponse } from './vote-response.js';
 
 /** Compares terms first (§5.1), then passes the message to its handler. */
 export function dispatch(replica: RaftState, from: string, message: ConsensusMessage): void {
-  // Read index messages are valid across terms: one of an older term waits for a heartbeat round.
+  // Read index messages are valid across terms: a request of an older term is answered after a heartbeat round.
   if (message.type === 'readIndexResponse') {
     handleReadIndexResponse(replica, message);
     return;

@@ -4,9 +4,11 @@ import { onLeaderMessage } from '../rules/leader-contact.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * A heartbeat's commit index never exceeds what this node has acknowledged, but a restart may have lost those entries
- * and restored older ones. So it is used only if it points at an entry of the leader's term; appends cover the other
- * cases.
+ * Handles a heartbeat, and uses its commit index only if that points at an entry of the leader's term.
+ *
+ * The leader never sends a commit index above what this node has acknowledged. But a restart may have lost those
+ * entries and brought back older ones at the same indexes, which must not be committed. In that case the node learns
+ * the commit index from an append, which checks that the logs match.
  */
 export function handleHeartbeatRequest(replica: RaftState, from: string, message: HeartbeatRequest): void {
   onLeaderMessage(replica, from);

@@ -23,8 +23,8 @@ export function handleVoteRequest(replica: RaftState, from: string, message: Vot
 }
 
 /**
- * Stickiness applies in the current term too: it may have been learned from a third node while an older leader's lease
- * still holds.
+ * Stickiness applies in the current term too: this node may have learned the term from a third node while an older
+ * leader's lease still holds.
  */
 function doesVote(replica: RaftState, candidate: string, { transfer }: VoteRequest): boolean {
   return mayVote(replica, candidate) && (replica.vote === candidate || transfer || !isSticky(replica));
@@ -40,7 +40,7 @@ function wouldVote(replica: RaftState, candidate: string, { term }: VoteRequest)
   return term > replica.term || (term === replica.term && mayVote(replica, candidate));
 }
 
-/** Whether a leader is known to be alive. It and its followers then ignore vote requests (thesis 4.2.3). */
+/** Whether a leader is known to be alive. The leader and its followers then ignore vote requests (thesis 4.2.3). */
 export function isSticky(replica: RaftState): boolean {
   const { leadership, options, time } = replica;
   if (leadership === null) return time.now < replica.stickyUntil;

@@ -10,7 +10,7 @@ import type { RaftState } from '../state/raft-state.js';
 export function checkCommitted({ log, commit }: RaftState, index: number, term: number): void {
   if (index > commit || index === 0) return;
   const own = log.termAt(index);
-  // For a compacted entry, only an upper bound of the term is known.
+  // For a compacted entry, only an upper bound of its term is known.
   if (own === undefined ? term <= log.start.term : own === term) return;
   const what = `entry ${index} was committed here, but the leader has a different entry of term ${term} at that index`;
   const why = 'a majority has lost acknowledged writes, as a power cut with syncWrites off can cause';

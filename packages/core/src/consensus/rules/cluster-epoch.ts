@@ -2,11 +2,12 @@ import type { ConsensusMessage } from '../../contracts/messages.js';
 import type { RaftState } from '../state/raft-state.js';
 
 /*
- * A cluster that was recovered or restored is a new cluster, although members of the old one may still be alive. Its terms
- * start far above theirs, in a new cluster epoch, so every message and entry says which of the two it belongs to.
+ * A cluster that was recovered or restored is a new cluster, although members of the old one may still be alive. Its
+ * terms start far above theirs, in a new cluster epoch, so every message and entry says which of the two it belongs to.
  *
- * The first term of an epoch comes from the wall clock. Terms are fencing tokens, and must grow also when an older backup
- * is restored after a newer one: only the clock knows of that.
+ * The first term of an epoch comes from the wall clock. Terms are fencing tokens, and must grow also when an older
+ * backup is restored after a newer one: the older backup has no record of the terms used since, so only the clock can
+ * give a higher one.
  */
 
 /** Terms below this belong to a cluster that was never recovered or restored. */
@@ -44,7 +45,7 @@ export function epochIndex(term: number, lastIndex: number): number {
   return byClock > lastIndex + epochWidth ? byClock : lastIndex + indexesWithoutClock;
 }
 
-/** The wall-clock time from which on `nextEpochTerm` is above `term`, whatever it starts from. */
+/** The wall-clock time from which `nextEpochTerm` always returns more than `term`. */
 export function wallTimeAbove(term: number): number {
   return clockStart + Math.ceil((term + epochWidth / 64 - clockBase) / termsPerMs);
 }

@@ -10,10 +10,10 @@ import { replaceLog } from './install-snapshot.js';
  * first campaigns. Every later member starts from that snapshot or a newer one, and no log ever has a gap.
  */
 
-/** The index that this node has yet to jump to; 0 if none. */
+/** The log index that this node must still skip ahead to; 0 if none. */
 export function pendingJump({ log, id }: RaftState): number {
   const { origin, members } = log.configuration;
-  // A log that goes on after the first configuration was started by an older release, which does not jump.
+  // If entries follow the new cluster's first configuration, an older release has started it without a jump.
   if (log.configurationIndex !== log.lastIndex || members.length !== 1 || members[0]!.id !== id) return 0;
   const index = restoredIndexOf(origin);
   return index > log.lastIndex && log.termAt(log.lastIndex - 1) !== log.lastTerm ? index : 0;

@@ -71,7 +71,7 @@ function joint(current: Configuration, target: MembershipTarget): Configuration 
   };
 }
 
-/** Carries the cluster UUID over. */
+/** Copies the cluster UUID for the next configuration. */
 function originOf({ origin }: Configuration): Pick<Configuration, 'origin'> {
   return origin === undefined ? {} : { origin };
 }

@@ -8,7 +8,7 @@ export function peerDown(replica: RaftState, peer: string): void {
   const { leader, downPeers, options, time } = replica;
   if (leader === replica.id || downPeers.includes(peer)) return;
   if (replica.fastFailover !== null) {
-    // With a second peer down, the network is the likelier cause, such as a proxy that restarts.
+    // With a second peer down, the network is the more likely cause, such as a proxy that restarts.
     replica.fastFailover = null;
     replica.resetElectionDeadline(replica.leaderHeardAt);
   }
@@ -18,7 +18,8 @@ export function peerDown(replica: RaftState, peer: string): void {
   if (peer !== leader || downPeers.length > 1 || !options.preVote) return;
   if (time.now < replica.promisedUntil) return;
   replica.stickyUntil = Math.min(replica.stickyUntil, time.now);
-  // The voters take turns, which avoids a split vote. Even the first waits, so that the others get their hints.
+  // The voters campaign one after another, in the order of their ids, which avoids a split vote. Even the first voter
+  // waits, so that the others have time to notice that the leader is down.
   const rank = replica.configuration.voters.filter((id) => id !== leader && id < replica.id).length;
   const delayMs = (rank + 0.5) * options.heartbeatIntervalMs + replica.priorityDelayMs;
   if (!replica.isVoter(replica.id)) return;
@@ -27,9 +28,11 @@ export function peerDown(replica: RaftState, peer: string): void {
 }
 
 /**
- * Call after granting a pre-vote. In a fast failover, a slow sync or a priority can make two voters ask at the same
- * moment. Each would grant the other's pre-vote and then vote for itself. So the one with the higher id drops its own
- * pre-vote, and waits. It does so once per candidate, which may be unable to win, as behind a one-way link.
+ * Avoids a split vote in a fast failover. Call it after granting a pre-vote.
+ *
+ * A slow sync or a priority can make two voters, say b and c, request pre-votes at the same moment. Each would grant
+ * the other's request and then vote for itself. So c, which has the higher id, drops its own pre-vote and waits. It
+ * waits only once per candidate, because b may be unable to win, for example behind a one-way link.
  */
 export function giveWay(replica: RaftState, candidate: string): void {
   const { fastFailover } = replica;

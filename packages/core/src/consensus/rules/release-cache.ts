@@ -1,8 +1,9 @@
 import type { RaftState } from '../state/raft-state.js';
 
 /**
- * Bytes that stay in the cache although no follower is known to need them: after an election, one may be slightly
- * behind. More would outlive the young generation of the heap, and be freed only by a full garbage collection.
+ * Bytes that stay in the cache although no follower is known to need them: after an election, a follower may be
+ * slightly behind. A larger amount would outlive the young generation of the heap, and be freed only by a full garbage
+ * collection.
  */
 export const spareCacheBytes = 256 * 1024;
 

@@ -99,7 +99,7 @@ export function replicate(replica: RaftState, leadership: Leadership): void {
   leadership.commitNotice.deadline = Number.POSITIVE_INFINITY;
   for (const [peer, progress] of leadership.progress) {
     while (sendNext(replica, leadership, peer, progress)) {
-      // Until the follower has everything, or its window is full.
+      // Repeats until the follower was sent all entries, or its window is full.
     }
   }
   if (shared.size > 0) shared.clear();

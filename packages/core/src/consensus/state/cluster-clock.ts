@@ -1,8 +1,8 @@
 /**
- * A follower's estimate of the cluster time, from which it continues if it becomes leader. The log has the time of the last
- * entry only, and would lose the idle time since.
+ * A follower's estimate of the cluster time, from which it continues if it becomes leader. The log has the time of the
+ * last entry only, and would lose the idle time since.
  *
- * Invariant: `known` is not ahead of real time on the leader's clock, and does not advance without a leader.
+ * Invariant: `known` is never ahead of the leader's cluster time, and does not advance without a leader.
  */
 export class ClusterClock {
   /** The cluster time at the last contact with a leader. */
@@ -27,7 +27,7 @@ export class ClusterClock {
     this.known = now + this.offset;
   }
 
-  /** The leader of `term` is still there. */
+  /** Records a contact with the leader of `term`. */
   contact(term: number, now: number): void {
     if (term === this.term) this.known = now + this.offset;
   }

@@ -1,7 +1,10 @@
 /** The longest time for which followers are not told of a commit. */
 export const maxCommitDelayMs = 10;
 
-/** How many commits in a row must have been followed by new entries within that time. */
+/**
+ * Writes count as steady after this many consecutive commits were each followed by new entries within
+ * `maxCommitDelayMs`.
+ */
 export const steadyCommits = 32;
 
 /**
@@ -11,7 +14,7 @@ export const steadyCommits = 32;
 export class CommitNotice {
   /** When a waiting commit index must be sent; Infinity if none waits. */
   deadline = Number.POSITIVE_INFINITY;
-  /** The first commit since the last append. */
+  /** The time of the first commit since the last append. */
   private committedAt: number | null = null;
   private streak = 0;
 
@@ -21,12 +24,13 @@ export class CommitNotice {
 
   appended(now: number): void {
     if (this.committedAt === null) return;
-    // A virtual clock that stands still says nothing about the rate, and would never reach the deadline.
+    // Count only if time has passed. A virtual clock may stand still, and a delayed commit index would then never be
+    // sent.
     if (now > this.committedAt) this.streak = now < this.committedAt + maxCommitDelayMs ? this.streak + 1 : 0;
     this.committedAt = null;
   }
 
-  /** A follower waits for the commit index, for example to complete a call. */
+  /** Stops delaying the commit index, because a follower is waiting for it, for example to complete a call. */
   expedite(): void {
     this.streak = 0;
   }

@@ -74,7 +74,7 @@ export type ReplicaEvent =
     }
   /** No contact with a leader for an election timeout. */
   | { readonly type: 'electionTimeout' }
-  /** A hint, and not the timeout, has made this follower give up on its leader. */
+  /** The follower has given up on its leader because the transport reported it as down, before the election timeout. */
   | { readonly type: 'leaderDown'; readonly leader: string }
   | { readonly type: 'diskStalled'; readonly sinceMs: number }
   | { readonly type: 'loopStalled'; readonly lateMs: number }

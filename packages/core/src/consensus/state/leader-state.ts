@@ -28,7 +28,10 @@ export class Leadership {
   round = 0;
   readonly roundStarts = new RoundStarts();
   heartbeatDeadline: number;
-  /** The leader steps down without contact with a quorum before this. A lower bound: it is recomputed when due. */
+  /**
+   * The leader steps down at this time unless it has had contact with a quorum. It is a lower bound, recomputed when
+   * reached.
+   */
   quorumDeadline: number;
   transfer: Transfer | null = null;
   /** TimeoutNow was sent in this term, so the lease is void. */
@@ -40,7 +43,7 @@ export class Leadership {
   /** The commit index advanced in this drain. Followers learn it with the next entries, or in the next drain. */
   commitHasMoved = false;
   readonly commitNotice = new CommitNotice();
-  /** Set while entries wait for followers: the progress mark, and since when it has not changed. */
+  /** Set while entries wait for followers: the value of `progressMark`, and since when it has not changed. */
   stall: { readonly mark: number; readonly since: number } | null = null;
   /** When `stall` is next updated: about once per heartbeat. */
   commitCheckAt = 0;
@@ -103,7 +106,7 @@ export class Leadership {
     for (const id of this.progress.keys()) {
       const follower = followers.find((member) => member.id === id);
       if (follower !== undefined) {
-        // Re-added, or readmitted with another incarnation: its old progress is invalid.
+        // The member was re-added, or readmitted with another incarnation: its old progress is invalid.
         const isBack = this.departures.delete(id);
         if (isBack || this.hasIncarnationMismatch(follower)) this.progress.delete(id);
       } else if (!this.departures.has(id)) {

@@ -28,13 +28,16 @@ export interface ReplicaOptions extends ConsensusTuning {
   /** The random id of this node's storage. */
   readonly incarnation: string;
   readonly random: Random;
-  /** The persisted stickiness: the most that may be promised now, and that may have been promised before a restart. */
+  /**
+   * The persisted stickiness: the longest time for which this node may promise a leader not to vote, now or before a
+   * restart.
+   */
   readonly promisedStickinessMs: number;
-  /** 0 to 100 with priority elections: the lower, the later this node campaigns. Null: no priorities. */
+  /** 0 to 100 with priority elections: the lower the value, the later this node campaigns. Null: no priorities. */
   readonly electionPriority: number | null;
 }
 
-/** When an input arrives. */
+/** The time at which an input arrives, on both clocks. */
 export interface Time {
   /** Monotonic milliseconds. */
   readonly now: number;

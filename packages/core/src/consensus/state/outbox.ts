@@ -4,7 +4,9 @@ type Mutable<T> = { readonly [K in keyof T]: T[K] extends readonly (infer E)[] ?
 /** The effects that come as lists. */
 type Lists = Mutable<Omit<Effects, 'write' | 'applyTo' | 'again'>>;
 
-/** Not frozen: mixing frozen and ordinary arrays slows the loops that run in every drain. */
+/**
+ * A shared empty array. It is not frozen: mixing frozen and ordinary arrays slows the loops that run in every drain.
+ */
 const nothing: readonly never[] = [];
 
 /** Effects that have not been drained yet. */
@@ -19,7 +21,7 @@ export class Outbox implements Lists {
   /** Work was deferred to the next drain. */
   again = false;
 
-  /** Most lists are empty in most drains, and those need neither an allocation nor a call. */
+  /** Returns and clears the effects. Empty lists, which are the common case, are not reallocated. */
   take(write: LogWrite | null, applyTo: number): Effects {
     const { messages, reads, logReads, snapshotsWanted, chunks, snapshotResponses, events, again } = this;
     this.again = false;

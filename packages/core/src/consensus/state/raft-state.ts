@@ -43,7 +43,10 @@ export class RaftState {
   promisedUntil: number;
   /** The peers that the transport has reported as down since the last message from a leader. */
   downPeers: string[] = [];
-  /** Set by a hint that the leader is down. A message from a leader, a new term or a second hint ends it. */
+  /**
+   * Set when the transport reports the leader as down. Cleared by a message from a leader, a new term, or a report that
+   * another peer is down.
+   */
   fastFailover: FastFailover | null = null;
   /** Whether this node, as leader, asks its followers for the promises that make a lease. */
   wantsLease = true;
@@ -63,7 +66,7 @@ export class RaftState {
   readonly writes: WriteQueue;
   readonly outbox = new Outbox();
   readonly clusterClock = new ClusterClock();
-  /** The result of `others`, which periodic checks ask for many times. */
+  /** Caches the result of `others`, which periodic checks call often. */
   private known: { readonly configuration: Configuration; readonly others: readonly string[] } | undefined;
 
   constructor(
@@ -93,8 +96,9 @@ export class RaftState {
   }
 
   /**
-   * The initial configuration is still the latest, and this node is its only voter. Another voter would have needed a later one to
-   * be durable here, so there is no leader to wait for, and no lease that relies on this node.
+   * Whether this node is the only voter of the initial configuration, and no later configuration exists. Another voter
+   * could only have been added by a configuration that is durable here. So there is no leader to wait for, and no lease
+   * that relies on this node.
    */
   private get hasAlwaysBeenAlone(): boolean {
     const { voters } = this.configuration;
@@ -150,7 +154,8 @@ export class RaftState {
 
   resetElectionDeadline(from = this.time.now): void {
     if (this.fastFailover !== null && from >= this.fastFailover.until) this.fastFailover = null;
-    // After a hint, a pre-vote is repeated soon: a lagging voter rejects it until it gets its own hint.
+    // In a fast failover the pre-vote is repeated soon, because a voter rejects it until it too notices that the leader
+    // is down.
     this.electionDeadline = from + (this.fastFailover === null ? this.drawElectionTimeout() : this.preVoteRetryMs);
   }
 
@@ -169,8 +174,8 @@ export class RaftState {
   }
 
   /**
-   * A removed node's elections are ignored while there is a leader (thesis 4.2.3). Without one it gets responses:
-   * entries that only it has may have re-added it, and then no other node could be elected.
+   * A removed node's elections are ignored while there is a leader (thesis 4.2.3). Without a leader, the removed node
+   * gets responses: entries that only it has may have re-added it, and then no other node could be elected.
    */
   ignoresElectionsOf(id: string): boolean {
     return this.leader !== null && this.wasRemoved(id);
@@ -202,9 +207,9 @@ export class RaftState {
 }
 
 interface FastFailover {
-  /** From then on, the ordinary election timeouts apply. */
+  /** The time at which the fast failover ends, and the ordinary election timeouts apply again. */
   readonly until: number;
-  /** The voters for which this one has already postponed its pre-vote. */
+  /** The voters for which this node has already postponed its pre-vote. */
   readonly waitedFor: Set<string>;
 }
 

@@ -43,8 +43,8 @@ export class ReadQueue {
   }
 
   /**
-   * Removes and returns the batches that a quorum has confirmed, oldest first. `roundOf` gives a voter's latest
-   * confirmed round.
+   * Removes and returns the batches of reads that a quorum has confirmed, oldest first. `roundOf` gives a voter's
+   * latest confirmed round.
    */
   confirmed(configuration: Configuration, roundOf: (id: string) => number): readonly ReadBatch[] {
     if (this.batches.length === 0) return [];

@@ -24,11 +24,11 @@ export class WriteQueue {
 
   /** The number of the latest change. Invariant: `durable ≤ submitted ≤ accepted`. */
   private accepted = 0;
-  /** The latest change to term, vote or log. Compactions do not count. */
+  /** The number of the latest change to term, vote or log. Compactions do not count. */
   private claimed = 0;
   private submitted = 0;
   private durable = 0;
-  /** The change that last touched term or vote. */
+  /** The number of the change that last touched term or vote. */
   private hardStateChange = 0;
 
   private writeId = 0;

@@ -19,7 +19,8 @@ import type { StateHashes } from './state-hashes.js';
 /** How long applying may block the event loop before it yields to timers and sockets. */
 const sliceMs = 10;
 /**
- * How long the entries of one block may block the event loop. It is longer, because a pause within a block costs more.
+ * How long the entries of one block may block the event loop. This is longer than `sliceMs`, because a pause within a
+ * block costs more.
  */
 const blockSliceMs = 20;
 const maxEntries = 4_096;
@@ -52,8 +53,8 @@ export interface ApplierParts<C, R, Q, A> extends ContextWith<'store' | 'applied
   readonly proposals: Proposals<R>;
   readonly stateHashes: StateHashes;
   /**
-   * Whether only the log cache refers to the blocks up to `index`, so that the state machine may get their bytes
-   * without a copy. Default: never.
+   * Whether only the log cache refers to the blocks up to `index`. If so, the state machine may get their bytes without
+   * a copy. Default: never.
    */
   mayLend?(index: number): boolean;
   onApplied(index: number): void;
@@ -253,8 +254,11 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * Applies only up to the target at the time the blocks are fetched: their later entries may be replaced by a new
-   * leader before that index is committed.
+   * Fetches the next blocks, and applies them up to the commit target as it was before the fetch.
+   *
+   * A block can also hold uncommitted entries. Suppose that it has entries 1 and 2, and only 1 is committed. While 1 is
+   * applied, a new leader may replace 2 and commit its own entry. Following the new target would apply the stale entry
+   * 2.
    */
   private async applyNext(): Promise<void> {
     const limit = this.target;

@@ -6,7 +6,7 @@ import type { ReplayGuard } from './replay-guard.js';
 
 type Digests = Readonly<Record<string, string>>;
 
-/** How soon a member is asked again that has not applied the barrier yet. */
+/** The delay before repeating the request to a member that has not applied the barrier yet. */
 const askAgainMs = 20;
 
 export interface CatchUpCheckParts extends DivergenceParts, ContextWith<'peerRpc' | 'conditions'> {
@@ -24,8 +24,9 @@ export class CatchUpCheck {
   }
 
   /**
-   * Compares this node's state with the voters', and stops the node if a majority has another. `digestBarrier` commits a
-   * barrier at which every member keeps its digests, and resolves to its index once this node has applied it.
+   * Compares this node's state with the voters', and stops the node if a majority has a different state.
+   * `digestBarrier` commits a barrier at which every member keeps its digests, and resolves to its index once this node
+   * has applied it.
    */
   async run(digestBarrier: () => Promise<number>): Promise<void> {
     const { replica, replayGuard } = this.parts;
@@ -65,7 +66,7 @@ export class CatchUpCheck {
         else if (!isOver) clock.setTimer(() => ask(id), askAgainMs);
         conditions.poll();
       };
-      // A member of 0.3.0 does not have the method.
+      // A member of release 0.3.0 lacks this RPC method, so an error counts as a response without digests.
       peerRpc.ask(id, 'digests', index, answered, () => answered({}));
     };
     for (const id of members) ask(id);

@@ -65,8 +65,8 @@ export class ClockProposer {
   }
 
   /**
-   * Whether to record the date. Beside other members, it waits until control entries are in use anyway, so that it
-   * never prevents a rollback.
+   * Whether to record the date. In a cluster of several members, the leader waits until control entries are already in
+   * use. Otherwise this entry would raise the feature level, and prevent a rollback to an older release.
    */
   get #isWanted(): boolean {
     const { replica, options, capabilities } = this.#parts;
@@ -98,7 +98,10 @@ export class ClockProposer {
     };
   }
 
-  /** A lone member raises the version in the same entry, so that no deadline passes under the earlier version's rules. */
+  /**
+   * Appends the entry that records the date. The only member of a cluster raises the application version in the same
+   * entry, so that no deadline expires under the earlier version's rules.
+   */
   #append(time: Time): void {
     const { replica, options, capabilities } = this.#parts;
     capabilities.use(FeatureLevel.controlEntries);

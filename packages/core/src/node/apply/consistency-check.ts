@@ -73,7 +73,10 @@ export class ConsistencyCheck {
     peerRpc.ask(leader, 'compare', stateHash, () => {});
   }
 
-  /** A quiet cluster does not reach the next regular index, so its followers compare their last state. */
+  /**
+   * An idle cluster does not reach the next index at which states are hashed, so its followers compare their current
+   * state.
+   */
   poll(now: number): void {
     const { replica, peerRpc, applied, onFailure } = this.parts;
     if (applied.current !== this.quiet.index) this.quiet = { index: applied.current, dueAt: now + quietMs };
@@ -158,7 +161,7 @@ export class ConsistencyCheck {
     return machines.length > 0 ? machines : [wholeMachine];
   }
 
-  /** The parts with the application's code in which the digests differ. */
+  /** The names of the application's state machines whose digests differ. */
   private differing(ours: string, theirs: string): readonly string[] {
     const { code, hooks } = this.parts.options;
     return code.isApplications ? (hooks.parts?.differing?.(ours, theirs) ?? [wholeMachine]) : [];

@@ -11,7 +11,7 @@ import { MigrationTrial } from './migration-trial.js';
 export interface ControlProposerParts extends ContextWith<'driver' | 'applied' | 'capabilities' | 'memberCodes'> {
   readonly clockProposer: Pick<ClockProposer, 'dateAt'>;
   readonly runner: { readonly version: number; readonly wakeTime: number | undefined };
-  /** The application version of a member's code; null while it is not reached. */
+  /** The application version of a member's code; null while the member is unreachable. */
   versionOf(id: string): number | null;
 }
 
@@ -58,7 +58,7 @@ export class ControlProposer {
     this.timer = { timer: clock.setTimer(fire, Math.max(1, Math.ceil(delayMs))), at };
   }
 
-  /** This leader has applied an entry of its own term, and its last control entry. */
+  /** Whether this leader has applied an entry of its own term, and its last control entry. */
   private get isReady(): boolean {
     const { replica, applied } = this.parts;
     if (replica.leadership === null || replica.log.termAt(applied.current) !== replica.term) return false;
@@ -86,7 +86,7 @@ export class ControlProposer {
   private rise(time: Time): Control | null {
     const { replica, runner, options, versionOf, memberCodes } = this.parts;
     if (options.applicationVersion > runner.version) {
-      // A member that is down holds the version back: it may be being rolled back.
+      // A member that is down prevents a higher version, because it may return with older code.
       const version = Math.min(...[replica.id, ...replica.others()].map((id) => versionOf(id) ?? 1));
       if (version > runner.version && this.trial.passes(wholeMachine, runner.version, version, time))
         return { kind: 'version', version };

@@ -31,7 +31,9 @@ export class DifferingMembers {
     });
   }
 
-  /** This leader has compared its state with the member's. With no `machines`, they are equal. */
+  /**
+   * Records the leader's comparison with a member. `machines` names the state machines that differ, and may be empty.
+   */
   compared(member: string, machines: readonly string[]): void {
     const others = this.#found.filter((one) => one.member !== member);
     this.#set(machines.length === 0 ? others : [...others, { member, leader: this.#parts.replica.id, machines }]);
@@ -43,7 +45,7 @@ export class DifferingMembers {
     if (this.#found.length === 0 || leader === null || now < this.#sendAt) return;
     this.#sendAt = now + sendEveryMs;
     if (leader !== replica.id) {
-      // A leader of 0.4.0 does not have the method.
+      // A leader of release 0.4.0 lacks this RPC method, so an error clears the list.
       peerRpc.ask<Difference[]>(
         leader,
         'differing',
@@ -53,13 +55,17 @@ export class DifferingMembers {
       );
       return;
     }
-    // If this node differed from the former leader, that one now differs from the leader.
+    // If this node differed from the former leader and is now the leader itself, list the former leader as the
+    // differing member.
     const current = this.#found.map((one) => (one.member === leader ? { ...one, member: one.leader, leader } : one));
     this.#set(current.filter(({ member }) => replica.others().includes(member)));
     for (const id of replica.others()) peerRpc.ask(id, 'differing', this.#found, () => {});
   }
 
-  /** Null while no members differ. It is never `unhealthy`: a probe would take the intact map out of service too. */
+  /**
+   * The health finding; null while no members differ. It is never `unhealthy`, because a health probe would then take
+   * the whole node out of service, including its intact key-value map.
+   */
   finding(): HealthFinding | null {
     if (this.#found.length === 0) return null;
     const { code } = this.#parts.options;

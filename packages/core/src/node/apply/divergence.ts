@@ -10,7 +10,9 @@ export interface DivergenceParts extends NodeContext {
   readonly replayGuard: Pick<ReplayGuard, 'diverged'> | null;
 }
 
-/** Stops a node on which the application's code has made another state than on the majority `right`. */
+/**
+ * Stops a node whose application state differs from that of the majority. `right` lists the members of that majority.
+ */
 export function stopDiverged(
   { replica, options, replayGuard, onFailure }: DivergenceParts,
   { machines, index, right }: { machines: readonly string[]; index: number; right: readonly string[] },

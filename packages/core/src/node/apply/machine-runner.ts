@@ -39,8 +39,8 @@ export class MachineRunner<C, R> {
   /** Whether an earlier process is known to have rejected the entry. */
   wasRejected = (_index: number): boolean => false;
   /**
-   * True if every call of the state machine counts as the application's code. A state machine with parts reports those
-   * calls itself.
+   * True if every call of the state machine counts as the application's code. A state machine with `VersionedParts`
+   * reports those calls itself.
    */
   private readonly tracksCalls: boolean;
   private lastCall: OwnCall | undefined;
@@ -67,7 +67,7 @@ export class MachineRunner<C, R> {
     return { part, kind, type, rejection, outcome: rejection === undefined ? succeeded : rejectedOutcome };
   }
 
-  /** By part, the digest of the application's state. */
+  /** The digest of each of the application's state machines, by name. */
   digests(): Readonly<Record<string, string>> {
     const { stateMachine, hooks } = this.options;
     if (hooks.parts?.digests !== undefined) return hooks.parts.digests();
@@ -107,7 +107,8 @@ export class MachineRunner<C, R> {
     try {
       const decoded = sharesMemory(codec) ? undefined : (hooks.decodeCommand?.(data, stateMachine) as C | undefined);
       const command = decoded ?? codec.decode(data);
-      // A member with older code does not know the command's version, and may have proposed it.
+      // Check the version again: a member with older code does not know which version the command needs, and may have
+      // proposed it.
       const needed = stateMachine.versionOf?.(command) ?? 1;
       if (needed > version) return this.tooNew(index, needed);
       if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'command', type: commandTypeOf(command) };
@@ -131,7 +132,8 @@ export class MachineRunner<C, R> {
       if (stateMachine.onWake === undefined) {
         throw failure(entry, 'it has no onWake', 'deploy the code that the leader had, and start it again');
       }
-      // Two leaders may each have appended a wake-up for the same time, or a command may have moved it.
+      // The wake-up may no longer be due: two leaders may each have appended a wake-up for the same time, or a command
+      // may have changed the wake time.
       this.readWakeTime();
       if (!((this.wakeTime ?? Number.POSITIVE_INFINITY) <= entry.clusterTime)) return undefined;
       this.outcomes.result(entry.index, undefined);
@@ -148,7 +150,7 @@ export class MachineRunner<C, R> {
       if (clock === undefined) return undefined;
       // `onClock` counts as a call, because it can expire the keys of a map that the application's state machine wraps.
       if (this.tracksCalls && hooks.onClock !== undefined) this.lastCall = { part: wholeMachine, kind: 'wake-up' };
-      // No outcome is recorded, since members of earlier releases compare theirs.
+      // No outcome is recorded for this entry. Earlier releases record none, and would report a difference.
       return this.call(entry, (context) => hooks.onClock?.({ ...context, ...clock, beforeStart: undefined }));
     }
     this.outcomes.result(entry.index, undefined);
@@ -163,7 +165,7 @@ export class MachineRunner<C, R> {
     });
   }
 
-  /** For a control entry that a persistent state machine applied before the restart. */
+  /** Replays a control entry that a persistent state machine applied before the restart. */
   replayControl({ data }: LogEntry): void {
     const control = decodeControl(data);
     if (control.kind === 'version') this.setVersion(Math.max(this.version, control.version));

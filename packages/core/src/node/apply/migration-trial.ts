@@ -3,14 +3,19 @@ import { RaftError } from '../../contracts/errors.js';
 import { TimeBudget } from '../../util/time-budget.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
-/** On the leader: tries a migration before its entry is appended. Once that is committed, a throw stops every member. */
+/**
+ * On the leader: tries a migration before its entry is appended. Once the entry is committed, a migration that throws
+ * stops every member.
+ */
 export class MigrationTrial {
   /**
-   * By part, the version whose trial has passed. A slow trial blocks the leader until it is deposed, and its entry is then
-   * lost. If each election led to another trial, no leader would ever commit one.
+   * For each state machine, the version whose trial has passed, and until when that result is valid.
+   *
+   * A slow trial can block the leader until it is deposed, and its migration entry is then lost. If every election led
+   * to another trial, no leader would ever commit the entry. So a re-elected leader reuses its result.
    */
   readonly #passed = new Map<string, { readonly version: number; readonly until: number }>();
-  /** By part, the applied index at which its migration last failed. */
+  /** For each state machine, the applied index at which its migration last failed. */
   readonly #failedAt = new Map<string, number>();
   readonly #budget: TimeBudget;
   readonly #parts: ContextWith<'applied'>;

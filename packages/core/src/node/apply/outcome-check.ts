@@ -38,7 +38,7 @@ export class OutcomeCheck {
     this.nextAt = now + compareEveryMs;
     const range = this.known({ from: this.comparedTo + 1, to: applied.current });
     const compare = (theirs: Range & { readonly checksum: number }): void => this.compare(leader, theirs, now);
-    // The first release does not have the method.
+    // The first release lacks this RPC method, so the range is skipped after an error.
     const giveUp = (): void => {
       this.comparedTo = range.to;
     };

@@ -1,6 +1,6 @@
 import { withoutParsing } from '../../util/json-text.js';
 
-/** How many entries back outcomes are known. A power of two. */
+/** The number of recent entries whose outcomes are kept. A power of two. */
 const capacity = 65_536;
 /** A large result is hashed only in part, so that the cost of a command stays bounded. */
 const maxValues = 64;
@@ -90,7 +90,10 @@ export class Outcomes {
     this.ring[index % capacity] = notApplied;
   }
 
-  /** Call at once: a later command may change an object that this one returned. */
+  /**
+   * Records a command's result. Call it right after the apply: a later command may change an object that this one
+   * returned.
+   */
   result(index: number, value: unknown): void {
     this.ring[index % capacity] = (this.hashesResults ? this.hasher.hash(value) : 0) | (1 << 31);
   }

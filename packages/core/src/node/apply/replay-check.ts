@@ -14,7 +14,10 @@ export interface ReplayCheckParts {
   digests(): Readonly<Record<string, string>>;
 }
 
-/** A call that had another outcome than before, or calls that left another state. */
+/**
+ * A difference that the replay has found: a call had a different outcome than before the restart, or calls produced a
+ * different state.
+ */
 interface Difference {
   readonly what: string;
   readonly index: number;
@@ -22,8 +25,8 @@ interface Difference {
 }
 
 /**
- * Compares the replay of the log at a start with what the entries did before the restart, and refuses one that changes the
- * state. The last recorded digest decides. Where no digest follows a call, its outcome is the only evidence.
+ * Compares the replay of the log at a start with what the entries did before the restart, and fails the start if the
+ * state differs. The last recorded digest decides. Where no digest follows a call, its outcome is the only evidence.
  */
 export class ReplayCheck {
   /** The last recorded entry. It was applied before, so it is committed. 0 if there is none. */
@@ -32,11 +35,14 @@ export class ReplayCheck {
   private readonly digests: Map<number, Readonly<Record<string, string>>>;
   private readonly lastDigestAt: number;
   private readonly budget: TimeBudget;
-  /** By part, the calls since its digest last matched. An error names them as the possible causes. */
+  /** For each state machine, the calls since its digest last matched. An error names them as the possible causes. */
   private readonly suspects = new Map<string, { readonly from: number; readonly calls: Set<string> }>();
-  /** By part, the first difference since its digest last matched. */
+  /** For each state machine, the first difference since its digest last matched. */
   private readonly differences = new Map<string, Difference>();
-  /** The kinds of call that gave another result before the last digest. If that matches, their results prove nothing. */
+  /**
+   * The kinds of call whose results differed before the last recorded digest. If that digest matches, a different
+   * result of such a call does not indicate a different state.
+   */
   private readonly otherResults = new Set<string>();
 
   /** @param unrecorded the end of a log that was written without records, as by an earlier release */
@@ -61,10 +67,10 @@ export class ReplayCheck {
     return this.outcomes.get(index) === rejectedOutcome;
   }
 
-  /** Whether the entry has a recorded outcome, and now had another. */
+  /** Whether the entry has a recorded outcome, which differs from its outcome in this replay. */
   differs(index: number, call: CallOutcome | undefined): boolean {
     const before = this.outcomes.get(index);
-    // A command that does not reach the state machine was rejected by core.
+    // Without a `call`, core has rejected the command before it reached the state machine.
     return before !== undefined && before !== (call?.outcome ?? rejectedOutcome);
   }
 

@@ -11,7 +11,10 @@ import { keptRejection } from './own-calls.js';
 import { ReplayCheck } from './replay-check.js';
 import { ReplayRecorder } from './replay-recorder.js';
 
-/** How many barriers keep their digests. Members start one after another, so few are needed at a time. */
+/**
+ * The number of recent barrier entries for which state digests are kept. Members start one after another, so few are
+ * needed at a time.
+ */
 const keptDigests = 16;
 
 export interface ReplayGuardParts {
@@ -25,14 +28,20 @@ export interface ReplayGuardParts {
 }
 
 /**
- * Keeps a restart with changed code from rewriting what was acknowledged. It follows the calls of the application's code:
- * a graceful stop takes a snapshot if there were any, and after a crash their replay is compared with their records.
- * See docs/internals/durability.md#changed-code.
+ * Keeps a restart with changed application code from altering acknowledged writes.
+ *
+ * A restart replays the log. If a deploy has changed what a command does, the replay would silently produce a different
+ * state. So the guard records each call of the application's code. If there were calls, a graceful stop takes a
+ * snapshot, which leaves nothing to replay. After a crash, the replay is compared with the records. See
+ * docs/internals/durability.md#changed-code.
  */
 export class ReplayGuard {
   /** The last entry that ran the application's code, since the start. */
   lastCallIndex = 0;
-  /** Whether the log has a command that only this node's records keep rejected. */
+  /**
+   * Whether the log has a command that the current code would accept, and that stays rejected only because this node
+   * has recorded its earlier rejection.
+   */
   hasKeptRejection = false;
   private readonly check: ReplayCheck;
   private recorder: ReplayRecorder | null;
@@ -46,7 +55,7 @@ export class ReplayGuard {
     const { storage, code, checkReplay } = parts.options;
     if (!code.isReplayed) return null;
     if (checkReplay) return new ReplayGuard(parts, await readReplayRecords(storage, parts.log));
-    // Without the check, the replay may make a state that the old records do not match.
+    // With `checkReplay` off, the replay may make a state that the old records do not match.
     await storage.batch([removeReplayRecords()]);
     return new ReplayGuard(parts, []);
   }
@@ -74,7 +83,8 @@ export class ReplayGuard {
   applied(entry: LogEntry, sessions: Pick<Sessions<unknown>, 'dropResponse'>): void {
     const call = this.parts.runner.takeCall(entry.index);
     if (this.check.differs(entry.index, call)) {
-      // Neither a retry nor the change feed may contradict what the caller was told.
+      // The replay gave a different outcome. A retry or the change feed must not show it, because the caller got the
+      // original.
       const wasRejected = this.check.wasRejected(entry.index);
       if (entry.type === EntryType.session) sessions.dropResponse(entry, wasRejected ? 'rejected' : 'lost');
       if (wasRejected) this.parts.runner.outcomes.rejection(entry.index);
@@ -120,7 +130,10 @@ export class ReplayGuard {
     this.recorder?.forget();
   }
 
-  /** This node's state differs from the majority's. Makes the next start take theirs: see `StoredStateReader`. */
+  /**
+   * This node's state differs from the majority's. Makes the next start fetch the majority's state: see
+   * `StoredStateReader`.
+   */
   diverged(): void {
     const { recorder } = this;
     this.recorder = null;

@@ -53,7 +53,7 @@ export class ReplayRecorder {
     this.record(this.digestMs < quickDigestMs);
   }
 
-  /** `mayDigest` must be false unless the state is that after the last entry that was added. */
+  /** `mayDigest` must be false unless the state is exactly the state after the last entry that was added. */
   record(mayDigest: boolean): void {
     if (this.outcomes.length > 0) {
       this.undigested = { index: this.outcomes.at(-1)![0], term: this.term, outcomes: this.outcomes };

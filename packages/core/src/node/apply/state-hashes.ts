@@ -14,7 +14,9 @@ export interface StateHash {
   readonly log: string;
   /** The result of `StateMachine.digest`; empty without one. */
   readonly state: string;
-  /** Set if `state` is empty because some state machine has no digest: the digests of the others. */
+  /**
+   * Set if `state` is empty because some state machine has no digest: the digests of the state machines that have one.
+   */
   readonly parts?: Readonly<Record<string, string>>;
   /** A checksum of this entry's result. */
   readonly result: number;
@@ -26,7 +28,7 @@ export class StateHashes {
   /** The hashes that `current` has made between the regular indexes. */
   private readonly partial = new Map<number, StateHash>();
   private checksum = 0;
-  /** The checksum covers all entries since the last hash. */
+  /** Whether the checksum covers all entries since the last hash. */
   private isComplete = false;
   private due = spacing;
 
@@ -53,8 +55,9 @@ export class StateHashes {
   }
 
   /**
-   * The hash of the current state, which is at `index`. Between the regular indexes it has only the digest, and its `log` is
-   * empty. The first release would take that for a difference, but has no hash at such an index.
+   * The hash of the current state, which is at `index`. Between the regular indexes it has only the digest, and its
+   * `log` is empty. The first release would treat an empty `log` as a difference, but it never compares at such an
+   * index.
    */
   current(index: number): StateHash | undefined {
     if (index % spacing !== 0 && !this.partial.has(index) && this.stateMachine.digest !== undefined) {

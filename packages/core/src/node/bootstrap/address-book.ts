@@ -86,7 +86,8 @@ export class AddressBook {
     const { options, clock } = this.parts;
     const now = clock.now();
     const dialled = this.known.get(id);
-    // Changing the address itself drops the messages queued for the old one.
+    // A change of address drops the queued messages, which is also reported as unreachable. So each address is kept for
+    // a minimum time.
     if (dialled === undefined || now < (this.triedUntil.get(id) ?? now)) return;
     const stated = this.stated.get(id);
     const isStatedDue = stated !== undefined && now - stated.since >= options.electionTimeoutMinMs;

@@ -11,7 +11,7 @@ const writeEvery = 10;
  * Members write the registry's bootstrap record, and a node without a cluster polls it.
  */
 export class BootstrapGuard {
-  /** Why this node must not bootstrap a cluster, with the next step; null if it may. */
+  /** Why this node must not bootstrap a cluster, with advice for the operator; null if it may. */
   obstacle: string | null;
   private isWritten = false;
   private isPending = false;
@@ -50,7 +50,7 @@ export class BootstrapGuard {
   private async write(record: BootstrapRecord, now: number): Promise<void> {
     const { replica, options, logger } = this.context;
     try {
-      // A cluster of the first release has no UUID.
+      // A cluster created by the first release has no UUID.
       await record.write(originOf(replica) || 'unknown');
       this.isWritten = true;
     } catch (error) {

@@ -58,7 +58,7 @@ export class DiscoveredPeers {
     setMaxListeners(0, this.ending.signal);
   }
 
-  /** The others, by id. */
+  /** The other nodes, by id. */
   get nodes(): readonly PeerAddress[] {
     return [...this.known.values()].sort(byId);
   }

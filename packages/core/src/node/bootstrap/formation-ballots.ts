@@ -13,12 +13,12 @@ import type { PeerAddress } from '../../contracts/transport.js';
  * lower one.
  */
 
-/** A node's initial promise. */
+/** The initial value of a node's highest proposal: lower than any real proposal. */
 export const nothingPromised: FormationProposal = Object.freeze({ id: '', members: [] });
 
 /**
- * The final promise of a node that requests to join a cluster: it will never bootstrap one. Its id is higher than any
- * other.
+ * The highest proposal of a node that requests to join a cluster: it will never bootstrap one. Its id is higher than
+ * any other.
  */
 export const neverBootstraps: FormationProposal = Object.freeze({ id: 'never', members: [] });
 
@@ -52,6 +52,6 @@ export function isLost(
 ): boolean {
   if (proposal === null) return false;
   const isMember = accepted.members.some(({ id, incarnation }) => id === from.id && incarnation === from.incarnation);
-  // A member of another cluster accepts nothing more, whichever proposal was higher.
+  // A node that has formed a cluster from another proposal will never accept this proposal, whichever id is higher.
   return isMember && (state === 'formed' ? proposal.id !== accepted.id : proposal.id > accepted.id);
 }

@@ -54,9 +54,9 @@ export interface FormationParts extends NodeContext {
 /** A peer's last reported state. */
 interface PeerState {
   readonly incarnation: string;
-  /** Whether it would bootstrap with the same members. */
+  /** Whether the peer would bootstrap with the same members. */
   readonly agrees: boolean;
-  /** The members that it has accepted or would propose; null when it belongs to a cluster. */
+  /** The members that the peer has accepted or would propose; null when it belongs to a cluster. */
   readonly intends: readonly string[] | null;
 }
 
@@ -70,7 +70,7 @@ export class Formation {
   private promised = nothingPromised;
   /** The accepted proposal can never succeed. */
   private isFreed = false;
-  /** This node's own proposal. It accepts it last. */
+  /** This node's own proposal. The node accepts it only after all other members have. */
   private proposed: FormationProposal | null = null;
   private readonly acceptances = new Set<string>();
   private highestId = '';
@@ -125,7 +125,7 @@ export class Formation {
     }
   }
 
-  /** The initial members that this node has accepted, if any. */
+  /** The initial members of the proposal that this node has accepted, if any. */
   get accepted(): readonly Member[] {
     return this.promised.members;
   }
@@ -144,7 +144,8 @@ export class Formation {
 
   /**
    * The other registered nodes that may have, or may start, a cluster without any of these initial members. Empty
-   * unless they are enough for its quorum. The ballots exclude a cluster that shares an initial member.
+   * unless they are enough for its quorum. A second cluster that shares an initial member is already prevented by
+   * `formation-ballots.ts`.
    */
   get uncleared(): readonly string[] {
     const { discovers, discoveredPeers } = this.parts;
@@ -160,7 +161,7 @@ export class Formation {
     return others.length >= majority(ours.length) ? others : [];
   }
 
-  /** This node has accepted a proposal, and can join no other while that one may succeed. */
+  /** Whether this node has accepted a proposal that may still succeed. It can accept no other meanwhile. */
   get isBound(): boolean {
     return hasAccepted(this.promised) && !this.isFreed;
   }
@@ -182,7 +183,7 @@ export class Formation {
   /** Repeats unanswered requests until the cluster exists. */
   private tick(): void {
     if (!this.forming) return;
-    // A single initial member gets no response that would advance it.
+    // If this node is the only initial member, no response will arrive to trigger the next step, so take it here.
     if (this.proposed === null && this.initialMemberIds.length === 1) this.proceed();
     const { parts, proposed, promised } = this;
     const allNodes = [
@@ -208,7 +209,10 @@ export class Formation {
     transport.send(to, { type: 'formation', phase, state, proposal, peers });
   }
 
-  /** A member that joined its cluster must not claim that a proposal it once accepted bootstrapped it. */
+  /**
+   * The proposal to report to peers. A node that joined an existing cluster reports only the id. With the members, it
+   * would wrongly claim that this proposal had bootstrapped its cluster.
+   */
   private stated(formed: boolean): FormationProposal | null {
     const { id } = this.promised;
     if (id === nothingPromised.id) return null;
@@ -295,7 +299,7 @@ export class Formation {
     return members.length > 0 && hasAccepted(this.promised) && id === this.promised.id;
   }
 
-  /** A peer is bound by a proposal that this node has abandoned. Moving past it frees the peer. */
+  /** Moves to a higher proposal id. This frees a peer that has accepted a proposal which this node has abandoned. */
   private withdraw(): void {
     if (this.writing !== null) return;
     this.promise({ id: this.nextId(), members: [] }, () => this.proceed());

@@ -8,9 +8,9 @@ import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { isSamePlace } from './discovered-peers.js';
 
-/** The requester's address. Its connection identifies it. */
+/** The requester's address. Its id comes from the connection. */
 interface JoinRequest extends Place {
-  /** The backup that it was restored from. */
+  /** The backup that the requester was restored from. */
   readonly source?: string;
 }
 
@@ -39,7 +39,7 @@ export class Joining {
     parts.peerRpc.on('join', (from, request: JoinRequest) => this.add(from, request));
   }
 
-  /** `peer` belongs to the cluster. */
+  /** Sends a join request to `peer`, which is a member of the cluster. */
   ask(peer: string): void {
     const { peerRpc, clock, logger, options, address } = this.parts;
     // Rate-limited across all members, because adding a node waits for it to catch up.
@@ -70,7 +70,7 @@ export class Joining {
     const now = address();
     if (member === undefined || (this.announced !== null && isSamePlace(this.announced, now))) return;
     if (member.address === now.address && member.port === now.port) return;
-    // A node on a wildcard address does not know its address better than the stored one.
+    // A node that listens on a wildcard does not know its real address, so the stored address is kept.
     if ((isLoopback(now) && !isLoopback(member)) || !isDialable(now.address)) return;
     this.announced = now;
     logger.info(

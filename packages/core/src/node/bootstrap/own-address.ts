@@ -9,7 +9,7 @@ import { isSamePlace } from './discovered-peers.js';
 
 export interface OwnAddressParts extends NodeContext {
   readonly leaderRpc: LeaderRpc;
-  /** What the transport advertises. */
+  /** The address that the transport advertises. */
   advertised(): Place;
 }
 

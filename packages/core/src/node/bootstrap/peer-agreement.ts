@@ -32,7 +32,7 @@ export class PeerAgreement {
 
   poll(now: number): void {
     const { replica, options, logger, onChange } = this.parts;
-    // The comparison is the largest part of an idle tick, so it is rare while a running cluster has no findings.
+    // The comparison is the main cost of an idle tick, so it runs rarely while a running cluster has no findings.
     const isCalm = this.since.size === 0 && replica.leader !== null;
     if (isCalm && now - this.comparedAt < options.electionTimeoutMaxMs) return;
     this.comparedAt = now;
@@ -60,7 +60,10 @@ export class PeerAgreement {
     );
   }
 
-  /** Registries outlive machines, and addresses are reused. An entry without a node does not affect the cluster. */
+  /**
+   * The warning for a stale registration: its machine is gone, or its address was reused. Such an entry does not affect
+   * the cluster.
+   */
   private ofLeftover(peer: string): ClusterWarning | null {
     const { replica, options, probes } = this.parts;
     const isExpected = [...replica.configuration.members, ...options.peers].some(({ id }) => id === peer);

@@ -12,7 +12,7 @@ import type { ContextWith } from '../shared/shared-parts.js';
 
 /** The requester's address. Its connection gives its id and incarnation. */
 interface RejoinRequest extends Place {
-  /** The cluster UUID and term of its data; null if it has none. */
+  /** The cluster UUID and term of the requester's data; null if it has none. */
   readonly data: { readonly origin: string; readonly term: number } | null;
 }
 
@@ -31,7 +31,7 @@ export interface RejoiningParts extends ChangingParts, ContextWith<'peerRpc'> {
 /**
  * `autoRejoin`: a node joins under an id that the cluster may know already. The leader does what an operator would:
  * `addNode` for a new or removed id, and `replaceNode` for a member that has lost its storage. Both make the node a
- * learner, so it never votes as its former self.
+ * learner, so it never votes under its former incarnation.
  */
 export class Rejoining {
   /** The leader's last reason not to add this node; empty if there is none. */
@@ -63,7 +63,7 @@ export class Rejoining {
     }
   }
 
-  /** On the leader. Resolves with the refusal. */
+  /** Handles a rejoin request on the leader. Resolves with the reason for a rejection, or with an empty string. */
   private async decide({ id, incarnation }: PeerIdentity, { address, port, data }: RejoinRequest): Promise<string> {
     const { replica, leaderRpc, options, listed } = this.parts;
     const member = memberOf(replica.configuration, id);

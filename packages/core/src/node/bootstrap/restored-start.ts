@@ -18,7 +18,7 @@ export interface RestoredStartParts extends ContextWith<'driver'> {
 
 interface Obstacle {
   readonly reason: string;
-  /** Waiting will not resolve it. */
+  /** True if waiting will not remove the obstacle. */
   readonly isConflict: boolean;
 }
 

@@ -18,7 +18,7 @@ const undescribed: DiscoveryDescription = {
   advice: 'check that the other nodes are running and registered',
 };
 
-/** The next step for the entries of nodes that are gone. */
+/** Advice for the operator on removing the registrations of nodes that no longer exist. */
 export function removalAdvice(discovery: Discovery | undefined, what: 'it' | 'them'): string {
   const described = discovery?.describe?.();
   const details = described?.removal ?? described?.where;
@@ -37,7 +37,7 @@ export class Search {
     return place !== undefined && isRemote(place) && isLoopback(this.parts.advertised());
   }
 
-  /** Why the node has no cluster yet, with the next step; null if the registry is not the reason. */
+  /** Why the node has no cluster yet, with advice for the operator; null if the registry is not the reason. */
   get why(): string | null {
     const { replica, options, discoveredPeers, guard } = this.parts;
     const { bootstrapExpect, peers, autoJoin, discovery } = options;

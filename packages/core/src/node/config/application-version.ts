@@ -2,7 +2,10 @@ import { RaftError } from '../../contracts/errors.js';
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
 
-/** The version of this node's code. A `version` that is not a positive integer is the state machine's own business. */
+/**
+ * The version of this node's code. A `version` that is not a positive integer is treated as an unrelated property, and
+ * ignored.
+ */
 export function applicationVersionOf({ version }: Pick<StateMachine, 'version'>): number {
   return typeof version === 'number' && Number.isInteger(version) && version >= 1 && version < 2 ** 32 ? version : 1;
 }
@@ -15,7 +18,7 @@ export function checkApplicationVersion(needed: number, own: number): void {
   throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { version: needed, ownVersion: own } });
 }
 
-/** @internal The same for the parts of a state machine. */
+/** @internal Like `checkApplicationVersion`, for each of a state machine's `VersionedParts`. */
 export function checkPartVersions(needed: PartVersions, own: PartVersions = {}): void {
   for (const [name, version] of Object.entries(needed)) {
     if (version <= (own[name] ?? 0)) continue;

@@ -21,7 +21,7 @@ const shortMark = 1;
 const closingBrace = 0x7d;
 const shortSeparator = Buffer.from(',"value":');
 
-/** A shorter command in the short form is parsed at once, which costs less than putting it off. */
+/** A command in the short form below this size is parsed at once, which is cheaper than parsing it lazily. */
 const leastUnparsedBytes = 1_024;
 
 /**
@@ -35,7 +35,7 @@ export class AttachedValue {
   ) {}
 }
 
-/** By the object that has the property. No command has two attachments in one object. */
+/** The attachments, keyed by the object that holds the property. No command has two attachments in one object. */
 const attached = new WeakMap<object, { readonly name: string | number; readonly value: AttachedValue }>();
 
 export const hasAttachments = (bytes: Uint8Array): boolean => bytes[0] === 0 || bytes[0] === shortMark;
@@ -46,7 +46,8 @@ export function hasShortForm(command: object, attachments: readonly Attachment[]
   if (attachments.length > 1 || form !== 'json' || path.length > 1 || path[0] !== 'value') return false;
   const names = Object.keys(command);
   if (names.pop() !== 'value' || names.length === 0) return false;
-  // The separator cannot be within a string, whose quotes are escaped.
+  // All other properties must be strings. Quotes in a string are escaped, so it cannot contain the separator before
+  // `value`.
   return names.every((name) => typeof (command as Holder)[name] === 'string');
 }
 
@@ -147,7 +148,7 @@ export function originalOf({ form, data }: AttachedValue, { prefix = '' }: Attac
   return prefix + (form === 'text' ? data : Buffer.from(data, 'latin1').toString('base64'));
 }
 
-/** It is near the start, where this is faster than `indexOf`. */
+/** Finds the separator before `value`. It is near the start, so a loop is faster than `indexOf`. */
 function separatorIn(bytes: Uint8Array): number {
   for (let at = 1; at < bytes.length; at++) {
     let matched = 0;

@@ -13,7 +13,7 @@ function encodeJson(value: unknown): Uint8Array {
 const lossOf = ({ value }: Holder): JsonLoss | null => findJsonLoss(value);
 
 /**
- * What the JSON codec makes of the holder's value, as text. Properties of `defineJsonText` are not parsed for it.
+ * The JSON text of `holder.value`, as the JSON codec writes it. Properties of `defineJsonText` are not parsed for it.
  *
  * @internal For the servers of other `@raft` packages.
  */
@@ -93,7 +93,7 @@ export function resultCodecOf<R>(codec: Codec<unknown>, given: Codec<R> | undefi
     isJson: codec.encodesAnyValue !== true,
     encode: (result) =>
       codec.encodesAnyValue === true ? Buffer.concat([byCommandCodec, codec.encode(result)]) : encodeUnchecked(result),
-    // The bytes say how they were encoded, because they may be older than the codec's declaration.
+    // The first byte selects the decoder, because a result may have been cached before the codec set `encodesAnyValue`.
     decode: (bytes) => (bytes[0] === byCommandCodec[0] ? (codec.decode(bytes.subarray(1)) as R) : decodeJson(bytes)),
   };
 }

@@ -60,7 +60,8 @@ function opaqueType(object: object): string | null {
   if (tag === '[object Object]') return null;
   const isKnown =
     isMap(object) || isSet(object) || isRegExp(object) || isNativeError(object) || ArrayBuffer.isView(object);
-  // The others, such as ArrayBuffer and Promise, have no properties. A user's class with a tag of its own has some.
+  // Other built-in types, such as ArrayBuffer and Promise, have no own properties, unlike a user's class with a custom
+  // tag.
   return isKnown || Object.keys(object).length === 0 ? tag.slice('[object '.length, -1) : null;
 }
 

@@ -7,7 +7,7 @@ import {
 } from '../../api/tuning.js';
 import { invalidOptions, type RaftNodeOptions, type ResolvedOptions, resolveOptions } from './options.js';
 
-/** A node's options as one shared object. Hot options change in place, so every part sees them. */
+/** A node's options as one shared object. Run-time changes are made in place, so every component sees them. */
 export class LiveOptions<C, R, Q, A> {
   readonly current: ResolvedOptions<C, R, Q, A>;
 
@@ -17,7 +17,7 @@ export class LiveOptions<C, R, Q, A> {
 
   /**
    * Applies `partial` and returns the changes. Throws `RAFT_INVALID_CONFIG` with every problem, including options that
-   * are not hot.
+   * need a restart.
    */
   change(partial: Partial<RaftTuning>): OptionChanges {
     const unknown = Object.keys(partial).filter((name) => !Object.hasOwn(defaultTuning, name));

@@ -14,7 +14,10 @@ import {
 } from './attachments.js';
 import { jsonTextOf } from './codecs.js';
 
-/** Attachments save a smaller command less than they cost. Their short form costs little. */
+/**
+ * The smallest command that is worth encoding with attachments. The short form has less overhead, so its limit is
+ * lower.
+ */
 const leastBytesToAttach = { long: 1_024, short: 128 };
 
 const maxOrdinaryDepth = 128;
@@ -77,7 +80,10 @@ export function fromLogForm(bytes: Buffer): ReceivedCommand {
   return attachments.length === 0 ? { command } : { command, bytes, attachments };
 }
 
-/** Whether a client's bytes may enter the log. Members trust attachments, so those must be the state machine's own choice. */
+/**
+ * Whether a client's bytes may enter the log unchanged. Members do not validate attachments, so they must be exactly
+ * those that the state machine would choose.
+ */
 export function isLogForm<C>(
   { command, bytes, attachments = none }: ReceivedCommand<C>,
   hooks: MachineHooks<C>,
@@ -89,7 +95,10 @@ export function isLogForm<C>(
   return wanted.length === attachments.length && wanted.every((one, i) => isSame(one, attachments[i]!));
 }
 
-/** JSON text can hold a number that is too large, or a nesting that exhausts the stack. The encoder decides on those. */
+/**
+ * False if parsed JSON has a number that overflowed to Infinity, or is nested so deeply that it may exhaust the stack.
+ * Such a command is passed to the encoder, which accepts or rejects it.
+ */
 function isOrdinary(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return typeof value !== 'number' || Number.isFinite(value);
   if (depth === maxOrdinaryDepth) return false;

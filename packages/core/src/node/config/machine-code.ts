@@ -5,7 +5,7 @@ import { applicationVersionOf } from './application-version.js';
 
 type AnyMachine = StateMachine<never, unknown, never, unknown>;
 
-/** In tables by part, the key of the node's state machine itself. */
+/** The key of the node's top-level state machine, in tables that are keyed by the names of `VersionedParts`. */
 export const wholeMachine = '';
 
 /** @internal */
@@ -20,7 +20,10 @@ export function machineCodeOf(machine: AnyMachine): MachineCode {
   };
 }
 
-/** @internal A property of that name that is no list of strings is the state machine's own business. */
+/**
+ * @internal The state machine's `commandTypes`. A value that is not a list of strings is treated as unrelated, and
+ * ignored.
+ */
 export function commandTypesOf({ commandTypes }: Pick<StateMachine, 'commandTypes'>): readonly string[] | undefined {
   const isList = Array.isArray(commandTypes) && commandTypes.every((type) => typeof type === 'string');
   return isList ? commandTypes.toSorted() : undefined;
@@ -32,24 +35,29 @@ export function commandTypeOf(command: unknown): string | undefined {
   return typeof type === 'string' ? type : undefined;
 }
 
-/** False if the code does not list its commands. */
+/** Whether the code lacks this command type. False if the code does not list its commands. */
 export function lacksCommand(code: Pick<MachineCode, 'commandTypes'> | undefined, part: string, type: string): boolean {
   return code?.commandTypes?.[part]?.includes(type) === false;
 }
 
 /**
- * The code of this node's state machine, and what the node states of it to the other members.
+ * The versions and commands that this node's state machine supports, and those that the node reports to the other
+ * members.
+ *
  * @internal
  */
 export class NodeCode {
   readonly own: MachineCode;
-  /** What every process that may run this member can apply. Invariant: it has nothing that `own` lacks. */
+  /**
+   * The versions and commands that are supported by every process that may run this member. Invariant: a subset of
+   * `own`.
+   */
   stated: MachineCode;
   /** Other processes that may run this member are still connecting, so no version may rise yet. */
   isSettling = false;
-  /** The parts that have not started, and for which a command waits on this node. */
+  /** The named state machines that have not started, and for which a command waits on this node. */
   wantedParts: readonly string[] = [];
-  /** Called when any of the above has changed. */
+  /** Called when any of the fields above has changed. */
   onChange = (): void => {};
   #name = '';
   #isApplications: boolean;
@@ -69,7 +77,7 @@ export class NodeCode {
     return this.#isApplications && !this.#isPlainMap;
   }
 
-  /** Whether a restart would also run that code again on old commands, which a persistent state machine does not. */
+  /** Whether a restart runs the application's code on old commands again. False for a persistent state machine. */
   get isReplayed(): boolean {
     return this.isApplications && this.#machine.lastApplied === undefined;
   }
@@ -80,7 +88,7 @@ export class NodeCode {
     this.#isApplications = true;
   }
 
-  /** How messages name a part. */
+  /** The name of a state machine, as shown in messages. */
   describe(part: string = wholeMachine): string {
     const name = part === wholeMachine ? this.#name : part;
     return name === '' ? 'the state machine' : `the state machine '${name}'`;

@@ -146,7 +146,7 @@ export function resolveOptions<C, R, Q, A>(
   return resolved;
 }
 
-/** A limit that was chosen holds for every command. */
+/** The size limit for large commands. If the user has changed `maxCommandBytes`, that limit applies to them too. */
 function largeCommandBytesOf<C, R, Q, A>(options: RaftNodeOptions<C, R, Q, A>, hooks: MachineHooks<C>): number {
   const { maxCommandBytes = defaultTuning.maxCommandBytes, transport } = options;
   if (maxCommandBytes !== defaultTuning.maxCommandBytes || hooks.isLargeCommand === undefined) return maxCommandBytes;

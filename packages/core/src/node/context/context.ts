@@ -7,12 +7,12 @@ import type { ResolvedOptions } from '../config/options.js';
 import type { Emitter } from '../loop/emitter.js';
 import type { Observers } from '../loop/observers.js';
 
-/** A node's options. Most parts do not depend on the types of its commands, results, queries and answers. */
+/** A node's options. Most components do not depend on the types of its commands, results, queries and answers. */
 export type NodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown> = ResolvedOptions<C, R, Q, A>;
 
 /**
- * What every part of a running node may use. It is built once per node. A part that also uses other parts names them in
- * an interface that extends this one.
+ * The dependencies that every component of a running node may use, built once per node. A component that needs other
+ * components lists them in an interface that extends this one.
  */
 export interface NodeContext<C = unknown, R = unknown, Q = unknown, A = unknown> {
   readonly nodeId: string;

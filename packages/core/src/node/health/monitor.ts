@@ -61,7 +61,7 @@ export class HealthMonitor {
     this.soon?.cancel();
   }
 
-  /** Runs all checks, or joins the round that is running. */
+  /** Runs all checks, or waits for the round that is running. */
   check(): Promise<void> {
     if (!this.running) return Promise.resolve();
     this.round ??= this.run(() => true).then(() => {

@@ -66,7 +66,8 @@ function located({ bootstrapper }: RunningParts, ids: readonly string[], separat
 }
 
 /**
- * Describes a missing quorum among the reachable voters with the right incarnation, with the next step; otherwise null.
+ * Describes a missing quorum among the reachable voters with the right incarnation, with advice for the operator;
+ * otherwise null.
  */
 function missingQuorum(running: RunningParts): string | null {
   const { replica, nodeMonitor, bootstrapper } = running;
@@ -209,7 +210,10 @@ const behind: Explanation = ({ replica, nodeMonitor, applied }, now) => {
   return `follows ${replica.leader} and is catching up: ${entries} committed entries are not applied yet; wait`;
 };
 
-/** Behind a slow link, the commit index in the leader's appends is as old as they are. A read index is more recent. */
+/**
+ * Explains that a follower is still receiving entries. On a slow link, appends arrive late and their commit index is
+ * out of date, so the latest read index is considered too.
+ */
 const receiving: Explanation = ({ replica, reads }) => {
   const entries = Math.max(replica.leaderCommit, reads.newest?.index ?? 0) - replica.log.lastIndex;
   if (entries <= 0) return null;

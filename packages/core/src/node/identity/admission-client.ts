@@ -53,7 +53,7 @@ export class Admission {
     return this.parts.replica.admitted;
   }
 
-  /** Also after the first configuration of a restored cluster has arrived. */
+  /** Starts requesting admission. Also called after the first configuration of a restored cluster has arrived. */
   start(): void {
     this.timer?.cancel();
     this.tick();
@@ -155,7 +155,8 @@ export class Admission {
   }
 
   /**
-   * Whether a leader counted entries that this node lacks. What an older leader counted may have been replaced since.
+   * Whether this node lacks entries that it has acknowledged to a leader. Acknowledgements to a leader of an older term
+   * prove nothing, because those entries may have been replaced since.
    */
   private hasLostEntries(counted: number, inTerm: number): boolean {
     const { replica, options } = this.parts;
@@ -196,9 +197,11 @@ export class Admission {
   }
 
   /**
-   * The voter sets whose majority can admit this node: its own and those that peers reported. A set with this node as
-   * the only voter counts only from its own data. Sets replaced by a committed change may not know of a later boot, and
-   * sets in which another incarnation votes under this id do not describe this node.
+   * The voter sets whose majority can admit this node: its own, and those that peers have reported.
+   *
+   * A set with this node as the only voter counts only if it comes from the node's own data. A set that a committed
+   * change has replaced is left out, because its members may not know of a later boot. So is a set that lists this id
+   * with another incarnation, because it does not describe this node.
    */
   private get electorates(): readonly Electorate[] {
     const { replica } = this.parts;
@@ -230,9 +233,11 @@ export class Admission {
   }
 
   /**
-   * One peer that knows a later boot is enough to reject this node. A peer that reports another incarnation or cluster
-   * may itself be wrong: half of the others can block admission once the rest have had time to respond, and it takes a
-   * majority to stop an admitted node.
+   * The error if the responses so far reject this node; otherwise null.
+   *
+   * One peer that knows a later boot is enough. A peer that reports another incarnation or cluster may itself be wrong,
+   * so more are needed. Before admission, it takes half of the other voters, once the rest have had time to respond.
+   * After admission, it takes a majority of the voters.
    */
   private rejection(): RaftError | null {
     const { replica, options } = this.parts;
@@ -240,13 +245,15 @@ export class Admission {
     const says = (id: string, ruling: AdmissionResult): boolean => this.responses.get(id) === ruling;
     const witness = [...this.responses.keys()].find((id) => says(id, 'outdated'));
     if (witness !== undefined) return outdated(self, witness);
-    // A removed node has no `memberSince` by which a lagging member could tell that its own record is the outdated one.
+    // A lagging member may still list an earlier incarnation of this node. It normally sees from the request's
+    // `memberSince` that its own configuration is out of date, but a removed node sends none. So a removed node ignores
+    // configurations that are older than its own, unless the peer reports another cluster.
     const since = configuration.removed?.includes(self) === true ? replica.log.configurationIndex : 0;
     const known = [...this.configurations].flatMap(([id, one]) =>
       one.index >= since || says(id, 'otherCluster') ? one : [],
     );
     for (const { voters } of this.granted ? [configuration] : known) {
-      // For a single voter, the non-voters also know its incarnation.
+      // If this node is the only voter, the responses of the non-voters decide, since they also know its incarnation.
       const isAlone = !this.granted && voters.length === 1 && voters[0] === self;
       const others = isAlone ? [...this.responses.keys()] : voters.filter((id) => id !== self);
       const enough = this.granted ? majority(voters.length) : Math.max(1, others.length / 2);

@@ -21,7 +21,7 @@ export interface AdmissionRequest {
   readonly formerly: readonly string[];
   /** The position of the requester's configuration, if that lists its current incarnation; otherwise null. */
   readonly memberSince: LogPosition | null;
-  /** The cluster UUID of its log; empty if it has none. */
+  /** The cluster UUID of the requester's log; empty if it has none. */
   readonly origin: string;
   /** The current boot epoch. The boot id in `life` contains the epoch at which the boot started. */
   readonly boot: number;
@@ -123,13 +123,16 @@ export class AdmissionServer {
     if (!capabilities.suffices(request.capabilities)) return this.tooOld(requester);
     capabilities.learn(requester.id, request.capabilities);
     const expected = knownBoots.incarnationOf(requester.id);
-    // The incarnation expected until now is retired, whether or not the requester knows of it.
+    // If the configuration lists another incarnation for this id, retire it, even if the requester did not name it.
     const over = expected === '' || expected === requester.incarnation ? formerly : [...formerly, expected];
     await knownBoots.accept(requester, boot, over);
     return 'accepted';
   }
 
-  /** The first release has no response for this case, so the requester waits and the reason is logged here. */
+  /**
+   * Handles a requester whose release is below the feature level in use. The first release knows no response for this
+   * case, so the requester keeps waiting and the reason is logged here.
+   */
   private tooOld({ id, life }: PeerIdentity): AdmissionResult {
     const { logger, capabilities } = this.parts;
     const fields = { peer: id, featureLevel: capabilities.stated.levelInUse };

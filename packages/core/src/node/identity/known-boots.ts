@@ -64,13 +64,13 @@ export class KnownBoots {
     const known = this.known.get(sender.id);
     if (known?.peerIdentity.life === sender.incarnation) return known.peerIdentity;
     const peerIdentity = peerIdentityOf(sender);
-    // Consensus rejects and reports the incarnation mismatch.
+    // A sender with another incarnation is passed on: the consensus layer handles and reports the mismatch.
     const expected = this.incarnationOf(peerIdentity.id);
     if (expected !== '' && expected !== peerIdentity.incarnation) return peerIdentity;
     // A configuration from before the readmission still lists the retired incarnation.
     if (known?.formerly.includes(peerIdentity.incarnation)) return null;
     if (known?.peerIdentity.incarnation === peerIdentity.incarnation && peerIdentity.boot <= known.boot) return null;
-    // It sends consensus messages, so it was admitted. A failed write stops the node through `onFailure`.
+    // The peer sends consensus messages, so it was admitted. A failed write stops the node through `onFailure`.
     this.accept(peerIdentity, peerIdentity.boot).catch(() => {});
     return peerIdentity;
   }

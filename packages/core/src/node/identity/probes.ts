@@ -5,22 +5,22 @@ import { originOf } from './admission-server.js';
 
 /** What a node reports to any peer, member or not. */
 export interface PeerReport {
-  /** The UUID of its cluster; empty when it has none, or is catching up with a new one. */
+  /** The UUID of the node's cluster; empty when it has none, or is catching up with a new one. */
   readonly origin: string;
   readonly incarnation: string;
   readonly leader: string | null;
-  /** Set while it holds back the start of a restored or recovered cluster. */
+  /** Set while the node holds back the start of a restored or recovered cluster. */
   readonly held: Omit<HeldStart, 'firstBlock'> | null;
-  /** The address at which it dials the requester. The response arrived, so that address works. */
+  /** The address at which the responder dials the requester. The response arrived, so that address works. */
   readonly dials: Place | null;
 }
 
 export interface Probe {
   /** The latest response; null before the first, after messages were lost, and from the first release, which gives none. */
   readonly report: PeerReport | null;
-  /** It has responded, and no message to it was lost since. */
+  /** The peer has responded, and no message to it was lost since. */
   readonly hasResponded: boolean;
-  /** Why messages to it are lost; null while they arrive, as far as it is known. */
+  /** Why messages to the peer are lost; null while they arrive, as far as it is known. */
   readonly loss: string | null;
 }
 
@@ -83,7 +83,7 @@ export class Probes {
     }
   }
 
-  /** Asks now. `then` runs when the response has arrived. */
+  /** Polls the peer now. `then` runs when the response has arrived. */
   ask(id: string, then?: () => void): void {
     const { peerRpc, clock, address, onResponse } = this.parts;
     const answered = (report: PeerReport | null): void => {

@@ -101,7 +101,7 @@ export class LeaderService {
         .transferNow(null, options.electionTimeoutMaxMs)
         .catch(() => driver.input(() => replica.stepDown('onLeadership failed', driver.time())));
     };
-    // It rejects only if the node stops meanwhile.
+    // The promise rejects only if the node stops meanwhile.
     this.taskDrain.before(resign, taskTimeoutMs + options.electionTimeoutMaxMs).catch(() => {});
   }
 }

@@ -35,8 +35,8 @@ export class TaskDrain {
     const { leadership } = replica;
     const deadline = clock.now() + timeoutMs;
     const resume = tasks.pause();
-    // If the pause has aborted the caller's signal, the caller is a task. Its request must go on, so the signal is
-    // dropped.
+    // If pausing the tasks has aborted the caller's signal, the caller is itself a leader task. Its request must
+    // continue, so the signal is ignored.
     const call = signal === undefined || signal.aborted ? {} : { signal };
     try {
       const waitMs = Math.max(timeoutMs / 2, timeoutMs - options.electionTimeoutMaxMs);

@@ -33,8 +33,8 @@ export interface LeadershipTasksParts extends ContextWith<'driver'> {
 }
 
 /**
- * Bounds of the exponential backoff after a task fails. Its dependency may be down for all nodes, and leadership would
- * otherwise rotate endlessly.
+ * Bounds of the exponential backoff after a task fails. A service that the task needs may be down for all nodes, and
+ * leadership would otherwise rotate endlessly.
  */
 const firstRestMs = 1_000;
 const longestRestMs = 30_000;
@@ -74,12 +74,12 @@ export class LeadershipTasks {
     this.tasks.add(task);
     if (this.running !== null) this.run(task, this.running);
     else this.poll();
-    // The lease may have to be requested first.
+    // Schedules a flush, in which the leader requests a lease if it has none.
     this.parts.driver.wake();
     return () => this.remove(task);
   }
 
-  /** A running task is not aborted. */
+  /** Unregisters the task. A run in progress is not aborted. */
   remove(task: LeadershipTask): void {
     this.tasks.delete(task);
   }
@@ -163,7 +163,7 @@ export class LeadershipTasks {
     this.running = { term: this.parts.replica.term, since, controller: new AbortController() };
     this.armLeaseTimer();
     const { running } = this;
-    // A task may end the others at once, by calling `stepDown`.
+    // A task may call `stepDown` synchronously, so check before each start that the tasks should still run.
     for (const task of this.tasks) if (this.running === running) this.run(task, running);
   }
 

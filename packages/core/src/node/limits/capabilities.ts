@@ -14,7 +14,8 @@ export interface CapabilitiesParts extends NodeContext {
 }
 
 /**
- * What every member can understand and receive. It is stored, so that a member that is down still counts after a restart.
+ * The feature level and message size limit of every member. They are stored, so that a member that is down still counts
+ * after a restart.
  *
  * Invariant: `levelInUse` never decreases. Until a level is used, a member may go back to an older release; afterwards
  * such a node is not admitted.
@@ -30,7 +31,7 @@ export class Capabilities {
     this.limit = this.smallestLimit();
   }
 
-  /** A corrupt record counts as none: the members state all of it again. */
+  /** A corrupt record counts as missing, because the members report their capabilities again. */
   async load(): Promise<void> {
     const stored = await readRecord<StoredCapabilities>(this.parts.storage, capabilitiesKey);
     this.levelInUse = stored?.levelInUse ?? FeatureLevel.initial;

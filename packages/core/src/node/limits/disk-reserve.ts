@@ -21,7 +21,7 @@ const reclaimEveryMs = 10_000;
 const MiB = 1024 * 1024;
 const firstMeasureBytes = MiB / 4;
 
-/** A small disk keeps three quarters of its space usable. */
+/** The effective reserve: at most a quarter of the disk, so that a small disk stays usable. */
 export function reserveOf({ totalBytes }: DiskSpace, diskReserveBytes: number): number {
   return Math.min(diskReserveBytes, Math.floor(totalBytes / 4));
 }
@@ -40,7 +40,7 @@ export class DiskReserve {
   private headroom = Number.POSITIVE_INFINITY;
   private written = 0;
   private admitted = 0;
-  /** Bytes written before the last poll, and how many more bring the next poll forward. */
+  /** The bytes written before the last poll of free space, and the further bytes that trigger an early poll. */
   private writtenEarlier = 0;
   private measureAfter = firstMeasureBytes;
   private polledAt = Number.NEGATIVE_INFINITY;
@@ -97,7 +97,7 @@ export class DiskReserve {
     this.review(now);
   }
 
-  /** On the leader: rejects commands or transfers leadership for disks that are low. */
+  /** On the leader: rejects commands or transfers leadership if disks are below their reserve. */
   review(now: number): void {
     const { replica, options, isPeerLow, transferTo } = this.parts;
     const low = replica.leadership === null ? [] : replica.others().filter(isPeerLow);
@@ -150,7 +150,8 @@ export class DiskReserve {
     this.headroom = reserve === 0 ? Number.POSITIVE_INFINITY : space.freeBytes - reserve;
     this.written -= writtenBefore;
     this.writtenEarlier += writtenBefore;
-    // A store fits its ballast to its size when it is polled, so a young store is polled whenever it has grown by half.
+    // A store resizes its ballast file (see `Ballast`) only when it is polled. A new store grows quickly, so poll
+    // whenever it has grown by half.
     const growth = Math.max(firstMeasureBytes, this.writtenEarlier / 2);
     this.measureAfter = Math.min(growth, this.headroom / 2 / amplification);
     // Admitted bytes not yet on disk. A follower does not count them, because forwarded commands may never come back.

@@ -13,7 +13,7 @@ export interface MemberCodesParts extends NodeContext {
   };
 }
 
-/** What the code of each member, this one included, can apply. */
+/** Tracks which state machine versions and commands each member supports, including this node. */
 export class MemberCodes {
   constructor(private readonly parts: MemberCodesParts) {}
 
@@ -31,13 +31,13 @@ export class MemberCodes {
     return options.code.isSettling || replica.others().some((id) => peers().introductionOf(id)?.isSettling === true);
   }
 
-  /** Whether the member is reached or known to be down. If it is neither, it may be about to state its code. */
+  /** Whether the member is reachable or known to be down. If it is neither, it may be about to report its versions. */
   isKnown(id: string): boolean {
     const { replica, peers } = this.parts;
     return id === replica.id || peers().isReached(id) || peers().lossOf(id) !== null;
   }
 
-  /** The members that lack the command, as far as they last said. */
+  /** The members that lack the command, according to their last reports. */
   lackingType({ part, type }: CommandNeeds): readonly string[] {
     const { replica, options, capabilities } = this.parts;
     if (type === undefined) return [];
@@ -47,9 +47,9 @@ export class MemberCodes {
   }
 
   /**
-   * The highest version of a part that a member allows. A member that is down allows no rise, because it may be being
-   * rolled back. To start a part (`isStart`), its last stated version counts, so that it does not block the first
-   * command.
+   * The highest version of the state machine `part` that a member allows. A member that is down allows no increase,
+   * because it may return with older code. To start the state machine (`isStart`), the member's last reported version
+   * counts, so that the member does not block the first command.
    */
   versionOf(id: string, part: string, isStart: boolean): number {
     const { replica, options, capabilities, peers } = this.parts;
@@ -66,18 +66,20 @@ export class MemberCodes {
     return part === wholeMachine ? id : `${id} (${this.versionOf(id, part, false) || 'not deployed'})`;
   }
 
-  /** The members that keep a part below `version`. */
+  /** The members that keep the state machine `part` below `version`. */
   below(version: number, part: string, isStart: boolean): readonly string[] {
     return this.members.filter((id) => this.versionOf(id, part, isStart) < version);
   }
 
-  /** By part, the version at which its first command would start it; 0 while some member lacks it. */
+  /**
+   * For each named state machine, the version at which its first command would start it; 0 while some member lacks it.
+   */
   startVersions(): PartVersions {
     const parts = Object.keys(this.parts.options.code.own.parts ?? {});
     return Object.fromEntries(parts.map((part) => [part, this.lowest(part, true)]));
   }
 
-  /** The parts whose versions can rise now, with the new versions. */
+  /** The named state machines whose versions can rise now, with the new versions. */
   risingParts(): PartVersions | undefined {
     const { parts } = this.parts.options.hooks;
     if (parts === undefined) return undefined;
@@ -89,14 +91,14 @@ export class MemberCodes {
   }
 
   /**
-   * The version at which a part starts now; 0 for not yet. Once it has started, no member may drop it, so a lazy part
-   * waits until a command needs it.
+   * The version at which the state machine `part` starts now; 0 for not yet. Once it has started, no member may drop
+   * it, so a `lazy` one waits until a command needs it.
    */
   private startVersion(part: string): number {
     const { replica, options, peers } = this.parts;
     const wanted = replica.others().map((id) => peers().introductionOf(id)?.wantedParts);
     if ([options.code.wantedParts, ...wanted].some((names) => names?.includes(part))) return this.lowest(part, true);
-    // A member of 0.3.0 never asks, and expects every part to start by itself.
+    // A member of release 0.3.0 never requests a start, and expects every state machine to start without a command.
     const isEager = options.hooks.parts?.lazy?.includes(part) !== true || wanted.includes(undefined);
     return isEager ? this.lowest(part, false) : 0;
   }

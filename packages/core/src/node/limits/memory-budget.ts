@@ -19,7 +19,7 @@ export class Memory {
     return replica.log.cache.heldBytes + calls.heldBytes + this.toSend;
   }
 
-  /** Whether there is room for a command of this size. An urgent one may use the reserve. */
+  /** Whether there is room for a command of this size. An urgent command may exceed `admittedShare`. */
   admits(bytes: number, isUrgent = false): boolean {
     return this.bytes + bytes <= (isUrgent ? 1 : admittedShare) * this.parts.options.maxMemoryBytes;
   }

@@ -18,7 +18,7 @@ export interface DriverHooks {
   readonly salvage: Salvage;
   /** The write is durable, after this many milliseconds. */
   written(write: LogWrite, durationMs: number): void;
-  /** `applyTo` replaces that of `effects`. */
+  /** Executes the remaining effects. The argument `applyTo` overrides `effects.applyTo`. */
   carryOut(effects: Effects, applyTo: number): void;
   /** The entries up to `index` are committed and durable. */
   applyTo(index: number): void;
@@ -93,7 +93,8 @@ export class Driver {
   private readonly awaitCallers = (): void => process.nextTick(process.nextTick, this.flushEarly);
 
   /**
-   * Flushes the commands that those callers have submitted, without waiting for the end of this event-loop iteration.
+   * Flushes the commands that callers have submitted right after a commit, without waiting for the end of this
+   * event-loop iteration.
    */
   private readonly flushEarly = (): void => {
     if (!this.scheduled || !this.mayFlushEarly) return;

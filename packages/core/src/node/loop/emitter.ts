@@ -29,7 +29,7 @@ export class Emitter {
       listeners = new Map();
       this.listeners.set(type, listeners);
     }
-    // It is only called with events of its type.
+    // The cast is safe: the listener is only called with events of its type.
     const known = listener as Listener;
     listeners.set(known, once && listeners.get(known) !== false);
   }
@@ -39,7 +39,7 @@ export class Emitter {
     if (this.listenerCount(type) === 0) this.listeners.delete(type);
   }
 
-  /** The types that have listeners; null while a stream takes all. */
+  /** The types that have listeners; null while a stream receives all events. */
   get wanted(): readonly RaftEventType[] | null {
     return this.streams.size > 0 ? null : [...this.listeners.keys()].filter((type) => this.listenerCount(type) > 0);
   }
@@ -53,7 +53,7 @@ export class Emitter {
     const observer = this.observers.current;
     if (!listeners?.size && this.streams.size === 0 && observer?.happened === undefined) return;
     const { nodeId, clusterId } = this;
-    // One member of the union: `type` and `data` belong together by the signature.
+    // The cast is safe: the method's signature ensures that `data` matches `type`.
     const event = { type, nodeId, clusterId, timestamp: this.wallNow(), data } as RaftEvent;
     observer?.happened?.(event);
     this.deliver(event);

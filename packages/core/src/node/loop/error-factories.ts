@@ -18,18 +18,18 @@ export function notLeader({ id, leader, configuration }: Replica): NotLeaderErro
   return new NotLeaderError({ nodeId: id, leaderId: leader, leaderAddress });
 }
 
-/** For callers that need this node to be the leader. */
+/** The error for callers that need this node to be the leader. */
 export function leaderElsewhere(replica: Replica): RaftError {
   return replica.leader === null ? new NoLeaderError() : notLeader(replica);
 }
 
-/** The command was meant for another term's leader. */
+/** The error for a command that was meant for another term's leader. */
 export function fenced(wanted: number, actual: number): RaftError {
   const message = `the command was for term ${wanted}, but the leader is in term ${actual}; nothing happened`;
   return new RaftError('RAFT_TERM_MISMATCH', message, { details: { wanted, actual } });
 }
 
-/** The deadline passed while the command was queued, or waited for a leader. */
+/** The error for a deadline that passed while the command was queued, or waited for a leader. */
 export function neverProposed(knowsLeader: boolean): RaftError {
   if (knowsLeader) {
     const message = 'the deadline passed before the command could be proposed; nothing happened, try again';

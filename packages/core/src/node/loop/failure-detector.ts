@@ -39,8 +39,8 @@ export function cannotCommit({ leadership, options }: Replica, now: number): boo
 }
 
 /**
- * On the leader: a majority of every set of voters is active, and entries commit. Elsewhere: the leader is active, which
- * steps down otherwise.
+ * On the leader: a majority of every set of voters is active, and entries commit. Elsewhere: the leader is active,
+ * which is enough because a leader without a quorum steps down.
  */
 export function hasQuorum(replica: Replica, now: number): boolean {
   const isActive = (id: string): boolean => statusOf(replica, id, now) === 'active';

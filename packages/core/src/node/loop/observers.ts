@@ -22,7 +22,7 @@ const notifications: readonly Notification[] = [
 export class Observers {
   /** Has only the methods that some observer implements; null without observers. */
   current: Observer | null = null;
-  /** Reads since the start. Counting costs a read far less than observing it. */
+  /** The number of reads since the start. It is a plain counter, because an observer would slow down every read. */
   reads = 0;
   private all: readonly Observer[] = [];
 

@@ -34,7 +34,10 @@ export class PeerRpc {
     this.methods.set(method, handler);
   }
 
-  /** `failed` is called if the peer responds with an error, as a release does that lacks the method. */
+  /**
+   * Sends a request. `failed` is called if the peer responds with an error, for example because its release lacks the
+   * method.
+   */
   ask<Result>(
     peer: string,
     method: string,
@@ -72,7 +75,7 @@ export class PeerRpc {
       if (error !== '') request.failed?.();
       else request.answered(JSON.parse(body) as never);
     } catch {
-      // The caller treats it as a lost response.
+      // The caller treats a malformed response as lost.
     }
     return true;
   }

@@ -6,7 +6,7 @@ import { invalidArgument } from '../../util/invalid-argument.js';
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {
   settled = false;
-  /** Memory held until it settles. */
+  /** Memory held until the call settles. */
   bytes = 0;
   /** The deadline, and the links of the queue of calls with the same timeout, which is in deadline order. */
   deadline = 0;
@@ -37,7 +37,7 @@ export abstract class Call<T> {
     public reject: (error: unknown) => void,
   ) {}
 
-  /** Called when it settles, to release its memory. */
+  /** Called when the call settles, to release its memory. */
   release(): void {}
 
   /** The error at the deadline. */
@@ -129,8 +129,8 @@ export class Calls {
   resolve<T>(call: Call<T>, value: T): void {
     if (!this.settle(call)) return;
     call.resolve(value);
-    // These functions refer to the promise, and so to its value. A list that still has the call must not keep that in
-    // memory.
+    // `resolve` and `reject` keep the promise and its value in memory. Drop them, because a list may still refer to the
+    // call.
     call.resolve = call.reject = ignore;
   }
 
@@ -214,7 +214,7 @@ export class Calls {
     return true;
   }
 
-  /** A fractional timeout is the remainder of another one and is unlikely to recur, so its queue is dropped. */
+  /** A fractional timeout is the remainder of another timeout and is unlikely to recur, so its queue is dropped. */
   private drop(queue: TimeoutQueue): void {
     queue.timer?.cancel();
     if (this.queues.get(queue.timeoutMs) === queue) this.queues.delete(queue.timeoutMs);

@@ -54,8 +54,8 @@ export class Autopilot {
   }
 
   /**
-   * Whether it responds to heartbeats in time, and is within `maxTrailingEntries` of the leader's log one heartbeat
-   * ago.
+   * Whether the learner responds to heartbeats in time, and is within `maxTrailingEntries` of the leader's log one
+   * heartbeat ago.
    */
   hasCaughtUp(id: string, now: number): boolean {
     const { replica, options, logTimes } = this.parts;

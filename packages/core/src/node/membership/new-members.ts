@@ -34,7 +34,7 @@ export class NewMembers {
     return !this.isReached(id) || this.isForeign(this.parts.peers().probes.of(id));
   }
 
-  /** `next` is what happens once it has caught up. */
+  /** The error for a new member that has not caught up in time. `next` tells the user what happens once it has. */
   notCaughtUp(id: string, next: string): RaftError {
     const { replica, peers } = this.parts;
     const lag = replica.log.lastIndex - (replica.leadership?.progress.get(id)?.match ?? 0);
@@ -60,7 +60,8 @@ export class NewMembers {
   }
 
   private isForeign({ report }: Probe): boolean {
-    // A learner that is catching up with a restored cluster has the UUID of its predecessor for a moment.
+    // A different UUID alone proves nothing: a learner that is catching up with a restored cluster briefly reports the
+    // old cluster's UUID. So also check which leader it follows.
     return (
       report !== null &&
       report.leader !== this.parts.replica.id &&

@@ -32,7 +32,10 @@ export class UnlistedMembers {
     }
   }
 
-  /** None if the registry lacks a majority of the voters: it is more likely wrong than they are gone. */
+  /**
+   * The members that the registry does not list. Empty unless it lists a majority of the voters, because the registry
+   * is then probably wrong.
+   */
   private unlisted(): string[] {
     const { replica, isListed } = this.parts;
     if (replica.leadership === null) return [];

@@ -21,9 +21,9 @@ const baselineMs = 30_000;
 
 /** Compares a peer's clocks with this node's. */
 export class ClockSkew {
-  /** A lower bound of how far its wall clock is ahead, in milliseconds, after allowing for network delay. */
+  /** A lower bound of how far the peer's wall clock is ahead, in milliseconds, after allowing for network delay. */
   wallMs = 0;
-  /** A lower bound of the fraction by which its monotonic clock runs faster; 0 for the first 30 seconds. */
+  /** A lower bound of the fraction by which the peer's monotonic clock runs faster; 0 for the first 30 seconds. */
   drift = 0;
   private first: Comparison | null = null;
 

@@ -59,7 +59,10 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
   };
 }
 
-/** Adds the versions of the application's state machines. A cluster that runs only the map gets no further fields. */
+/**
+ * Adds the versions of the application's state machines. A cluster that runs only the key-value map gets no further
+ * fields.
+ */
 function withMachines(
   members: readonly NodeInfo[],
   { nodeMonitor, runner, memberCodes }: Described,

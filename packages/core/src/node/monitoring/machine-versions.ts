@@ -2,12 +2,15 @@ import type { MachineInfo, NodeInfo } from '../../api/types.js';
 import type { MachineHooks, PartVersions } from '../../contracts/machine-hooks.js';
 import type { MemberCodes } from '../limits/member-codes.js';
 
-/** The name under which a state machine is shown if it runs in place of the map. */
+/** The name under which a state machine is shown if it runs in place of the key-value map. */
 const soleName = 'stateMachine';
 
 type Hooks = Pick<MachineHooks, 'parts' | 'access'>;
 
-/** The versions of the application's own state machines. Only the map has `access`, and it is not one of them. */
+/**
+ * The versions of the application's own state machines. The built-in key-value map, recognized by its `access` hook, is
+ * left out.
+ */
 export function ownVersions(hooks: Hooks, applicationVersion: number, parts: PartVersions = {}): PartVersions {
   return hooks.access === undefined && hooks.parts === undefined ? { [soleName]: applicationVersion } : parts;
 }
@@ -22,7 +25,8 @@ export function machinesOf(
   return [...new Set(tables.flatMap(Object.keys))].sort().map((name) => {
     const version = current[name] ?? 0;
     const latestVersion = Math.max(...tables.map((table) => table[name] ?? 0));
-    // A member that is down holds back every rise, but not the start of a state machine that it has had.
+    // A member that is down blocks every version increase. It does not block the start of a state machine that it last
+    // reported having.
     const allowedBy = ({ id, machines }: NodeInfo): number =>
       version === 0 ? memberCodes.versionOf(id, name, true) : (machines?.[name] ?? 0);
     const holders = latestVersion > version ? nodes.filter((node) => allowedBy(node) < latestVersion) : [];

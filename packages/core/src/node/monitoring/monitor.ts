@@ -80,13 +80,13 @@ export class NodeMonitor {
     return this.rates.errorShare(this.sample());
   }
 
-  /** The application version of a member's code; null while it is not reached. */
+  /** The application version of a member's code; null while the member is unreachable. */
   applicationVersionOf(id: string): number | null {
     if (id === this.parts.replica.id) return this.parts.options.code.stated.applicationVersion;
     return this.peers.isReached(id) ? (this.peers.introductionOf(id)?.applicationVersion ?? 1) : null;
   }
 
-  /** The versions of the application's state machines in a member's code; null while it is not reached. */
+  /** The versions of the application's state machines in a member's code; null while the member is unreachable. */
   machinesOf(id: string): PartVersions | null {
     const version = this.applicationVersionOf(id);
     if (version === null) return null;

@@ -8,19 +8,19 @@ import { type ClockReading, ClockSkew } from './clock-skew.js';
 export interface Introduction extends ClockReading {
   /** The version of `@raft/core`. */
   readonly version: string;
-  /** The URL of its admin API. */
+  /** The URL of the node's admin API. */
   readonly adminUrl: string | null;
   readonly appUrl?: string;
-  /** The version of its state machine. Default 1. */
+  /** The version of the node's state machine. Default 1. */
   readonly applicationVersion?: number;
   readonly parts?: PartVersions;
-  /** See `NodeCode`. Members of 0.3.0 state neither. */
+  /** See `NodeCode` for this field and the next. Members of release 0.3.0 send neither. */
   readonly wantedParts?: readonly string[];
   readonly isSettling?: boolean;
   /** A leader's cluster time. A follower that has restarted since the last entry has no other way to learn it. */
   readonly leaderTime?: { readonly term: number; readonly clusterTime: number };
   readonly capabilities?: StatedCapabilities;
-  /** Its disk is below the free-space reserve. */
+  /** The node's disk is below the free-space reserve. */
   readonly isDiskLow?: boolean;
 }
 
@@ -30,7 +30,7 @@ const refreshEveryMs = 10_000;
 
 interface Peer {
   introduction: Introduction | null;
-  /** Why messages to it are lost, and since when; null while they arrive. */
+  /** Why messages to the peer are lost, and since when; null while they arrive. */
   lost: { readonly reason: string; readonly since: number } | null;
   askedAt: number;
   respondedAt: number;
@@ -60,14 +60,15 @@ export class Peers {
     return this.peers.get(id)?.introduction ?? null;
   }
 
-  /** It has responded, and no message to it was lost since. */
+  /** Whether the member has responded, and no message to it was lost since. */
   isReached(id: string): boolean {
     const peer = this.peers.get(id);
     return peer !== undefined && peer.lost === null && peer.respondedAt > Number.NEGATIVE_INFINITY;
   }
 
   /**
-   * The versions of a member's parts. Undefined while the member is not reached, because it may be being rolled back.
+   * The versions of a member's named state machines. Undefined while the member is unreachable, because it may return
+   * with older code.
    */
   partsOf(id: string): PartVersions | undefined {
     return this.isReached(id) ? this.introductionOf(id)?.parts : undefined;
@@ -78,7 +79,9 @@ export class Peers {
     return this.peers.get(id)?.lost ?? null;
   }
 
-  /** Null while the member is not reached: an earlier comparison says nothing about its clock today. */
+  /**
+   * The member's clock skew. Null while the member is unreachable, because an earlier measurement may be out of date.
+   */
   skewOf(id: string): ClockSkew | null {
     return this.isReached(id) ? this.peers.get(id)!.skew : null;
   }
@@ -118,7 +121,7 @@ export class Peers {
   private introduced(id: string, introduction: Introduction): void {
     const peer = this.of(id);
     peer.introduction = introduction;
-    // A request of the peer gives only a lower bound, since its delay is unknown.
+    // A request of the peer gives only a lower bound of its clock offset, since the message's delay is unknown.
     if (peer.respondedAt === Number.NEGATIVE_INFINITY)
       peer.wallOffset = { low: introduction.wall - this.parts.clock.now(), high: Number.POSITIVE_INFINITY };
     this.parts.onIntroduced(id, introduction);

@@ -12,12 +12,15 @@ const defaultNextStep = 'delete keys, or give the members more heap; if the quot
 
 /** Reports the size of the state against its quota, for a state machine that has one. */
 export class QuotaMonitor {
-  /** Undefined unless the log says that the state is full. */
+  /** The cause that was last logged for a full state; undefined if no such message is current. */
   private loggedCause: string | undefined;
 
   constructor(private readonly context: NodeContext) {}
 
-  /** Undefined without a quota. A state machine that cannot tell must not stop the node, or its statistics. */
+  /**
+   * The state's size and quota. Undefined without a quota, or if `quotaUsage` throws, which must not stop the node or
+   * its statistics.
+   */
   get usage(): Usage | undefined {
     try {
       return this.context.options.stateMachine.quotaUsage?.();
@@ -26,7 +29,10 @@ export class QuotaMonitor {
     }
   }
 
-  /** A full state is only `degraded`: the node must keep its traffic, since reads and deletes go on, and every member is as full. */
+  /**
+   * A full state is only `degraded`: the node must keep its traffic, since reads and deletes go on, and every member is
+   * equally full.
+   */
   finding(): HealthFinding | null {
     const { usage } = this;
     if (usage === undefined) return null;

@@ -32,7 +32,7 @@ export async function readLog(
     const term = next <= writes.durableIndex ? log.termAt(next) : undefined;
     if (term === undefined) break;
     const blocks = await durable.read(next, limit - entries.length, maxBytes - bytes);
-    // Unless it was truncated or compacted during the read.
+    // An empty result means corruption, unless the entry was truncated or compacted during the read.
     if (blocks.length === 0 && log.matches(next, term)) throw corruptRecord(storage, `log entry ${next}`);
     for (const block of blocks) {
       for (const entry of block.entries()) entries.push(entry);

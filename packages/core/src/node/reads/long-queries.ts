@@ -1,6 +1,6 @@
 import type { Clock } from '../../contracts/clock.js';
 
-/** A read whose query did not end in its first slice. */
+/** A read whose query did not end in its first time slice. */
 interface LongQuery {
   readonly settled: boolean;
 }
@@ -40,7 +40,7 @@ export class LongQueries {
       this.waiting.delete(query);
       if (query.settled) continue;
       restart();
-      // It may have turned out short, or have to wait for something else.
+      // The restarted query may have finished at once, or be waiting for something else. The next query can then start.
       if (!this.isRunning) this.clock.defer(() => this.restartNext());
       return;
     }

@@ -32,7 +32,7 @@ export interface ReadSource extends NodeContext {
  * so all their state is in this one object and the caller's promise.
  */
 export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
-  /** What it is currently waiting for. */
+  /** What the read is waiting for. */
   stage: 'index' | 'applied' | 'turn' | 'answer' = 'applied';
   /** The result is valid only if the lease still holds when it is ready. */
   isLeased = false;
@@ -177,8 +177,8 @@ export class Consistencies {
   }
 
   /**
-   * Nothing is applied while the query runs. One that outlives its read gets an election timeout more: its result is
-   * discarded, and a query that hangs must not stop the node.
+   * Nothing is applied while the query runs. If the read ends first, as by a timeout, applying waits at most one more
+   * election timeout. The result is discarded anyway, and a query that hangs must not block the node.
    */
   private awaitQuery<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
     const { applied, calls, clock, logger, options } = this.source;

@@ -93,8 +93,8 @@ export function watchState<E>(
   const { stateMachine } = parts.options;
   let from = given ?? Math.max(applied.current, replica.restoredIndex) + 1;
   /**
-   * True while the reader has given no `from` and has got no events. It has then seen nothing that a restore could have
-   * undone.
+   * True while the reader has given no `from` and has received no events. Such a reader has seen nothing that a restore
+   * could have undone.
    */
   let isUnplaced = given === undefined;
   let watcher: Watcher | undefined;
@@ -133,7 +133,10 @@ export function watchState<E>(
       if (calls.open(call, progressIntervalMs ?? renewAfterMs, signal)) call.takeAt(0);
     });
 
-  /** Moves the events, which the suspended generator would otherwise keep in memory. The caller asserts their type. */
+  /**
+   * Moves the events out of `taken`, because the suspended generator would otherwise keep them in memory. The caller
+   * asserts their type.
+   */
   const batchOf = (taken: Taken): WatchBatch<E> => {
     const events = taken.events as readonly E[];
     taken.events = [];

@@ -37,7 +37,7 @@ export class LogRepair {
       const damaged = await this.inspectFrom(from);
       // A snapshot has replaced the entries.
       if (from < replica.log.firstIndex || from <= replica.compactableTo) return [];
-      // It was repaired for another reader meanwhile, or rewriting it does not help.
+      // The record was repaired for another reader meanwhile, or rewriting it does not help.
       if (damaged === null || damaged === before) return durable.read(from, maxEntries, maxBytes);
       before = damaged;
     }

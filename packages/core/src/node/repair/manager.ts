@@ -10,7 +10,7 @@ export interface RepairManagerParts extends ContextWith<'driver' | 'durable' | '
   snapshots(): Snapshots;
 }
 
-/** The node does not participate during this delay. */
+/** The delay before a failed repair is retried. The node does not take part in consensus meanwhile. */
 const retryAfterMs = 1_000;
 
 /** Keeps the stored log and snapshot intact while the node runs. */

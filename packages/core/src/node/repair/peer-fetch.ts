@@ -5,7 +5,10 @@ import type { ContextWith } from '../shared/shared-parts.js';
 /** Maximum bytes of entries per response; a larger block is sent alone. */
 const responseBytes = 256 * 1024;
 
-/** Requests the entries between two positions. A log that has the second has the same entries before it (§5.3). */
+/**
+ * Requests the entries between two positions. A log that contains the second position has the same entries before it
+ * (§5.3).
+ */
 interface FetchRequest {
   readonly after: LogPosition;
   readonly upTo: LogPosition;
@@ -46,7 +49,7 @@ export class PeerFetch {
     const { log } = this.parts.replica;
     const isHere = (): boolean => log.matches(after.index, after.term) && log.matches(upTo.index, upTo.term);
     if (!isHere()) return [];
-    // Base64 takes a third more.
+    // Base64 adds a third to the size.
     const maxBytes = 0.75 * this.parts.capabilities.limit.payloadBytes;
     const read = await this.parts.durable.read(
       after.index + 1,

@@ -49,7 +49,7 @@ import type { Loaded } from './load.js';
 import type { Loop, Parts, RequestParts, StateParts } from './parts.js';
 import { ReplicaEvents } from './replica-events.js';
 
-/** What the node's lifecycle provides to its parts. */
+/** What the node's lifecycle provides to its components. */
 export interface Owner<C, R, Q, A> {
   readonly options: ResolvedOptions<C, R, Q, A>;
   readonly emitter: Emitter;
@@ -57,10 +57,10 @@ export interface Owner<C, R, Q, A> {
   onHealthChanged(): void;
 }
 
-/** For callbacks into parts that are created later. It must not be called before `assemble` has returned. */
+/** For callbacks into components that are created later. It must not be called before `assemble` has returned. */
 type Later<C, R, Q, A> = () => Parts<C, R, Q, A>;
 
-/** Creates the parts of a node, from the lowest layer up, and connects them. */
+/** Creates the components of a node, from the lowest layer up, and connects them. */
 export function assemble<C, R, Q, A>(owner: Owner<C, R, Q, A>, loaded: Loaded<C, R>): Parts<C, R, Q, A> {
   const later: Later<C, R, Q, A> = () => parts;
   const loop = createLoop(owner, loaded, later);
@@ -199,7 +199,7 @@ function withState<C, R, Q, A>(
     onApplied: (index) => {
       replica.applied(index);
       below.store.pace?.markBusy();
-      // A snapshot would keep a state that has not passed the check yet.
+      // Take no snapshot during the replay check: it would persist a state that may still prove wrong.
       if (index > (replayGuard?.checksThrough ?? 0)) snapshots.consider(index);
       below.versionGate.poll();
       controls.schedule();

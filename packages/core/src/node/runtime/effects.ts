@@ -50,8 +50,8 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
   }
 
   /**
-   * Hands the effects of a flush to the parts. The lists are checked for length first: most are empty in most flushes,
-   * and even an empty loop is costly until V8 has optimized it.
+   * Hands the effects of a flush to the components. The lists are checked for length first: most are empty in most
+   * flushes, and even an empty loop is costly until V8 has optimized it.
    */
   carryOut(effects: Effects, applyTo: number): void {
     const { replica, instrumentation, conditions, leaderService, reads, snapshots } = this.parts;
@@ -90,7 +90,7 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
 
   private committedTo(index: number): void {
     const { emitter, instrumentation, replica } = this.parts;
-    // The indexes that a restored cluster has jumped over are no entries, and must not be counted.
+    // The indexes that a restored cluster has skipped have no entries, and must not be counted.
     const restoredIndex = replica.installing === null ? 0 : restoredIndexAt(replica.installing);
     const from = Math.max(this.committed + 1, restoredIndex);
     const { replayedTo } = replica.log;

@@ -42,7 +42,7 @@ export async function openData(
   return { identity, state };
 }
 
-/** There is no peer to repair the data from. */
+/** Whether there is no peer to repair the data from. */
 function isAlone({ members }: StoredState, { nodeId, peers }: NodeOptions): boolean {
   const known = members.length > 0 ? members : peers;
   return known.length > 0 && known.every(({ id }) => id === nodeId);
@@ -50,7 +50,8 @@ function isAlone({ members }: StoredState, { nodeId, peers }: NodeOptions): bool
 
 function newIdentity({ identity, log, forgot }: StoredState, options: NodeOptions): Identity {
   const { clusterId, nodeId, random } = options;
-  // Recorded even if it is unknown, because a node that has lost its hard state must not bootstrap a cluster.
+  // The former incarnation is recorded even if it is unknown, because a node that has lost its hard state must not
+  // bootstrap a cluster.
   const former = identity?.incarnation ?? memberOf(log.configuration, nodeId)?.incarnation ?? 'unknown';
   const formerly = forgot ? [...(identity?.formerly ?? []), former] : [];
   const incarnation = drawName(random, 4);

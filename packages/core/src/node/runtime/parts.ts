@@ -22,7 +22,7 @@ import type { Proposals } from '../writes/proposer.js';
 import type { VersionGate } from '../writes/version-gate.js';
 import type { ElectionCounters, ReplicaEvents } from './replica-events.js';
 
-/** The context, and the parts that any feature may use. */
+/** The context, and the components that any feature may use. */
 export interface Loop<C, R, Q, A> extends NodeContext<C, R, Q, A>, Omit<SharedParts, 'disk'> {
   readonly options: NodeOptions<C, R, Q, A>;
   readonly clock: ScopedClock;
@@ -32,7 +32,7 @@ export interface Loop<C, R, Q, A> extends NodeContext<C, R, Q, A>, Omit<SharedPa
   onHealthChanged(): void;
 }
 
-/** Adds the parts for writes and reads. */
+/** Adds the components for writes and reads. */
 export interface RequestParts<C, R, Q, A> extends Loop<C, R, Q, A>, SharedParts {
   readonly proposals: Proposals<R>;
   readonly versionGate: VersionGate<R>;
@@ -40,7 +40,7 @@ export interface RequestParts<C, R, Q, A> extends Loop<C, R, Q, A>, SharedParts 
   readonly reads: ReadIndexes;
 }
 
-/** Adds the state machine, and the parts that keep this node's data intact. */
+/** Adds the state machine, and the components that keep this node's data intact. */
 export interface StateParts<C, R, Q, A> extends RequestParts<C, R, Q, A> {
   readonly sessions: Sessions<R>;
   readonly repairManager: RepairManager;
@@ -56,7 +56,7 @@ export interface StateParts<C, R, Q, A> extends RequestParts<C, R, Q, A> {
   readonly indexJump: IndexJump;
 }
 
-/** Every part of a running node. Adds monitoring, the leader's services, and joining a cluster. */
+/** Every component of a running node. Adds monitoring, the leader's services, and joining a cluster. */
 export interface Parts<C, R, Q, A> extends StateParts<C, R, Q, A> {
   readonly nodeMonitor: NodeMonitor;
   readonly leaderService: LeaderService;

@@ -5,7 +5,7 @@ import { load } from './load.js';
 import type { Parts } from './parts.js';
 import { routes } from './router.js';
 
-/** The parts of a running node, and their start and stop. */
+/** The components of a running node, and their start and stop. */
 export interface Runtime<C, R, Q, A> extends Parts<C, R, Q, A> {
   /** See `Replica.leaseUntil`. A leader whose event loop was blocked has none, whatever its clock says. */
   leaseUntil(): number;
@@ -37,8 +37,8 @@ export async function loadRuntime<C, R, Q, A>(
 }
 
 /**
- * Replays and checks the recorded entries before the node serves, votes or takes a snapshot, so that a difference
- * changes nothing.
+ * Replays and checks the recorded entries before the node serves, votes or takes a snapshot, so that a replay that
+ * differs has no lasting effect.
  */
 async function replayRecorded<C, R, Q, A>(
   { replayGuard, applier, applied }: Parts<C, R, Q, A>,
@@ -90,7 +90,8 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
       parts.disk.poll(clock.now());
       parts.repairManager.start();
       parts.snapshots.dropCoveredEntries();
-      // A member that gets this log has no records, and would accept the command.
+      // The log has a command that stays rejected only because of this node's replay records. A member that received
+      // the entry would accept the command, so replace the log by a snapshot.
       if (parts.replayGuard?.hasKeptRejection) parts.snapshots.dropAppliedEntries();
       parts.stickiness.update();
       parts.nodeMonitor.start();

@@ -14,7 +14,7 @@ import type { RequestIds } from '../loop/request-ids.js';
 import type { Instrumentation } from '../telemetry/instrumentation.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 
-/** The parts that many features use. */
+/** The components that many features use. */
 export interface SharedParts {
   readonly driver: Driver;
   readonly durable: DurableLog;
@@ -32,5 +32,5 @@ export interface SharedParts {
   readonly proposalMetrics: ProposalMetrics;
 }
 
-/** The context, and the shared parts that a feature names. */
+/** The context, and the shared components that a feature names. */
 export type ContextWith<Names extends keyof SharedParts> = NodeContext & Pick<SharedParts, Names>;

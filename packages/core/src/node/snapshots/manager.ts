@@ -29,7 +29,7 @@ const retryAfterMs = 10_000;
 /** Tracks the latest snapshot, and coordinates taking, sending, receiving and replacing snapshots. */
 export class Snapshots {
   readonly snapshotter: Snapshotter;
-  /** Taken or installed since the start. */
+  /** The number of snapshots taken or installed since the start. */
   total = 0;
   private readonly sender: SnapshotSender;
   private readonly receiver: SnapshotReceiver;
@@ -191,7 +191,7 @@ export class Snapshots {
     this.total++;
     this.lastAt = clock.now();
     emitter.emit('snapshot.restored', { index, term });
-    // A newer one may already be installing.
+    // A newer snapshot may already be installing.
     if (index !== this.latest?.metadata.index) return;
     driver.input(() => replica.restored());
     for (const snapshot of this.replaced) if (!this.readers.has(snapshot)) this.discard(snapshot);

@@ -5,7 +5,9 @@ type Tuning = Pick<RaftTuning, 'snapshotThreshold' | 'snapshotMinBytes' | 'trail
 
 const MiB = 1024 * 1024;
 
-/** A restart takes about as long to read and replay one block, however small, as to load so many bytes of a snapshot. */
+/**
+ * A restart takes about as long to read and replay one block, however small, as to load this many bytes of a snapshot.
+ */
 const bytesPerBlock = 8 * 1024;
 /** Fewer blocks than this are replayed too quickly to justify a snapshot. */
 const leastBlocks = 8_192;
@@ -30,10 +32,11 @@ export function wantsSnapshot(replica: Replica, applied: number, tuning: Tuning,
   if (replayMs >= Math.max(leastReplayMs, leastBytes / bytesPerMs)) return true;
   const hasEntries = applied - lastIndex >= tuning.snapshotThreshold;
   if (hasEntries && hasAppliedBlocks(replica, applied, Math.max(leastBlocks, leastBytes / bytesPerBlock))) return true;
-  // A minimum of 0 asks for snapshots by entries, not for one after every write.
+  // The growth that triggers a snapshot regardless of the entry count. It has a floor, because `snapshotMinBytes: 0`
+  // would otherwise trigger a snapshot after every write.
   const aloneBytes = 2 * Math.max(leastBytes, tuning.snapshotMinBytes === 0 ? 64 * MiB : MiB / 8);
   const wanted = hasEntries ? leastBytes : aloneBytes;
-  // The first comparison spares most writes the search.
+  // This cheap check avoids the search in `bytesAfter` for most writes.
   if (log.sizes.bytes < wanted) return false;
   const unapplied = wanted === aloneBytes ? log.sizes.bytesAfter(applied) : 0;
   return log.sizes.bytesAfter(lastIndex) - unapplied >= wanted;

@@ -7,7 +7,7 @@ import type { ContextWith } from '../shared/shared-parts.js';
 interface Staging {
   readonly snapshot: SnapshotMetadata;
   readonly key: SnapshotKey;
-  /** The latest term in which it was offered. */
+  /** The latest term in which the snapshot was offered. */
   term: number;
   offset: number;
   crc: number;
@@ -94,8 +94,8 @@ export class SnapshotReceiver {
   }
 
   /**
-   * Null for a snapshot older than the one being received, unless it comes from a new leader: that one may have only
-   * the older snapshot, and the rest of the other will never be sent.
+   * Null for a snapshot older than the one being received, unless it comes from a new leader: the new leader may have
+   * only the older snapshot, and the rest of the newer snapshot will never be sent.
    */
   private async stagingFor(snapshot: SnapshotMetadata, term: number): Promise<Staging | null> {
     const current = this.staging;

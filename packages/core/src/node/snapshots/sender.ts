@@ -23,7 +23,8 @@ interface SnapshotSend {
   sent: number;
   attempts: number;
   /**
-   * Chunks that may be sent ahead. One after a timeout, because earlier chunks may still be in flight on a slow link.
+   * Chunks that may be sent ahead. Only 1 after a timeout, because earlier chunks may still be in flight on a slow
+   * link.
    */
   ahead: number;
   /** The interval between the last two responses, and the time of the last. */

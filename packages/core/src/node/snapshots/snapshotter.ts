@@ -15,7 +15,10 @@ import type { ContextWith } from '../shared/shared-parts.js';
  */
 const untimely: ReadonlySet<RaftErrorCode> = new Set(['RAFT_NO_LEADER', 'RAFT_STOPPED']);
 
-/** A snapshot rests only while the log has grown by less than this share of what it has written, so that it keeps up. */
+/**
+ * A snapshot pauses for other work only while the log's growth is below this fraction of the snapshot bytes written so
+ * far. Otherwise the log could grow faster than snapshots compact it.
+ */
 const maxLogGrowth = 0.25;
 
 /** A caller that waits for a snapshot. */
@@ -135,7 +138,8 @@ export class Snapshotter {
     }
     const durationMs = clock.now() - startedAt;
     onCompleted(snapshot, durationMs);
-    // Only now can no new send of it begin. A send in progress removes it when it ends.
+    // From here on, no new send of the previous snapshot can begin, so it can be removed. If a send is in progress,
+    // that send removes it when it ends.
     if (previous !== null && !isInUse(previous)) await store.remove(previous.key, previous.metadata.size);
     return resultOf(snapshot.metadata, durationMs);
   }
@@ -169,7 +173,7 @@ export class Snapshotter {
       }
     } catch (error) {
       close().catch(() => {});
-      // If this fails too, the next start removes them.
+      // If this fails too, the next start removes the chunks.
       if (!this.stopped) await store.remove(key, size).catch(() => {});
       throw error;
     }

@@ -5,7 +5,10 @@ export interface Flight {
   readonly sentAt: number;
 }
 
-/** Larger than any window. Beyond this, the oldest unacknowledged appends are dropped. */
+/**
+ * The most appends that are tracked per peer, more than any in-flight window holds. Beyond this, the oldest
+ * unacknowledged appends are dropped.
+ */
 const maxFlights = 1_024;
 
 /** The send times of unacknowledged appends, by peer. */

@@ -9,7 +9,7 @@ export interface Batch<R> {
   readonly firstIndex: number;
   readonly term: number;
   readonly calls: readonly ApplyCall<R>[];
-  /** The size of its commands. */
+  /** The size of the batch's commands. */
   readonly bytes: number;
   /** When the calls are abandoned because their leader is gone; Infinity while it is the leader. */
   giveUpAt: number;
@@ -88,7 +88,7 @@ export class AppendedProposals<R> {
     return over.flatMap(({ calls }) => calls);
   }
 
-  /** Whether the entries from `first` to `last`, all of `term`, settle any of them. */
+  /** Whether the entries from `first` to `last`, all of `term`, settle any of the pending calls. */
   concerns(first: number, last: number, term: number): boolean {
     const next = this.all[0];
     if (next === undefined || next.term > term) return false;

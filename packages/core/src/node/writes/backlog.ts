@@ -1,6 +1,6 @@
 /** A shorter sample would mistake a pause of the event loop or the disk for the cluster's speed. */
 const leastSampleMs = 1_500;
-/** Older progress counts half from then on, so that the estimate follows a change. */
+/** After this time, earlier progress gets half its weight, so that the estimate follows changes in throughput. */
 const halfLifeMs = 10_000;
 
 /** Estimates how long queued commands will wait, from the bytes that were applied since the queue was last empty. */

@@ -58,7 +58,7 @@ export class ClientSession<C, R> {
     let result: Promise<ApplyResult<R>> | undefined;
     const start = (window: Window): void => {
       result = this.applyIn(window, command, { ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
-      // It can fail before this method returns it.
+      // Avoids an unhandled rejection: the promise can reject before this method returns it.
       result.catch(() => {});
     };
     this.waiting.add(start);
@@ -131,6 +131,6 @@ function drawId(random: Random): string {
     Math.floor(random() * 2 ** 52)
       .toString(36)
       .padStart(11, '0');
-  // The mark tells any node that the session has an owner: see `isGeneratedId`.
+  // The prefix `~` tells any node that the session has an owner: see `isGeneratedId`.
   return `~${word()}${word()}`;
 }

@@ -33,7 +33,10 @@ export function bytesToPropose<C>(received: ReceivedCommand<C>, options: Command
   return isFit ? received.bytes! : encodeCommand(received.command, options);
 }
 
-/** Runs the state machine's `validate` on a command as `apply` would get it. Returns what it needs of the members. */
+/**
+ * Runs the state machine's `validate` on a command as `apply` would get it. Returns the version and command type that
+ * every member must support.
+ */
 export function checkCommand<C>(
   original: C,
   data: Uint8Array,
@@ -44,7 +47,7 @@ export function checkCommand<C>(
   try {
     const ofPart = hooks.check?.(original) as CommandNeeds | undefined;
     if (ofPart !== undefined) return known(ofPart, code);
-    // The usual case is not worth a round trip through the codec. `apply` checks the version again.
+    // In the common case, skip the round trip through the codec. `apply` checks the version again.
     if (stateMachine.validate === undefined && !listsTypes && !sharesMemory(codec) && isPlain(original)) {
       return stateMachine.versionOf!(original);
     }

@@ -12,15 +12,15 @@ export interface Forwarded<R> {
   readonly calls: readonly ApplyCall<R>[];
   readonly bytes: number;
   readonly sentAt: number;
-  /** The id of the probes that were sent behind it; 0 before the first. */
+  /** The id of the probes that were sent after this batch; 0 before the first. */
   probeId: number;
-  /** The transport has reported a loss of messages to the leader since. */
+  /** The transport has reported a loss of messages to the leader since the batch was sent. */
   mayBeLost: boolean;
   /** When to stop waiting for the response; Infinity while its leader is the current one and reachable. */
   giveUpAt: number;
 }
 
-/** No leader is in this term, so every release rejects the request without appending anything. */
+/** The term of a probe. No leader ever has it, so every release rejects the request without appending anything. */
 const probeTerm = Number.MAX_SAFE_INTEGER;
 
 /**

@@ -26,11 +26,14 @@ export class ProposalQueue<R> {
   /** The size of the queued commands, including those whose calls have timed out. */
   bytes = 0;
   private waiting: ApplyCall<R>[] = [];
-  /** Calls were put back behind later ones. They come one by one, so they are sorted once, before the next batch. */
+  /**
+   * True if retried calls were added after newer ones. They return one by one, so the queue is sorted only once, before
+   * the next batch.
+   */
   private isOutOfOrder = false;
   /** The number of calls at the front that were already checked for `mayForward`. */
   private checked = 0;
-  /** A timer ends the wait for more proposals. */
+  /** True while a timer is set to end the wait for more proposals. */
   private gathering = false;
 
   constructor(
@@ -105,7 +108,10 @@ export class ProposalQueue<R> {
     return taken.every(isWanted) ? taken : taken.filter(isWanted);
   }
 
-  /** A forwarded batch has one fence, so a batch ends before a command for another term. */
+  /**
+   * Where the next batch ends. A forwarded batch can require only one term, so it ends before a command that requires
+   * another.
+   */
   private batchEnd(term: number, maxBytes: number): number {
     const { waiting } = this;
     const most = Math.min(waiting.length, this.limits.replicationBatchSize, maxCommands);

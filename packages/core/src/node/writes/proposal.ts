@@ -9,7 +9,10 @@ import { Call } from '../loop/pending-calls.js';
 export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   /** `normal`, or `session` for a command that is applied once however often it is proposed. */
   type: EntryType = EntryType.normal;
-  /** What every member must have for this command: an application version, or a part with its version and type. */
+  /**
+   * What every member must have for this command: an application version, or a named state machine with its version and
+   * the command's type.
+   */
   needs: number | CommandNeeds = 1;
   /** Sent to a leader, so the command may commit. */
   proposed = false;
@@ -17,7 +20,7 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   uncertain = false;
   /** See `ApplyOptions.urgent`. */
   isUrgent = false;
-  /** Its place in the order of this node's calls. */
+  /** This call's position in the order of this node's calls. */
   position = 0;
 
   constructor(

@@ -41,7 +41,10 @@ function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
  * Invariant: no command leaves the queue while an earlier one of its lane may still return to it, so they are appended in order.
  */
 export class Proposals<R> {
-  /** Invariant: a staged command is read only while its call is in the queue, or after it was forwarded and so pinned. */
+  /**
+   * Holds the bytes of queued commands. Invariant: those bytes are read only while the call is in the queue, or after
+   * it was forwarded, which pins the buffer against reuse.
+   */
   readonly staging = new StagingBuffer();
   private readonly ordinary: Lane<R>;
   private readonly urgent: Lane<R>;
@@ -52,11 +55,14 @@ export class Proposals<R> {
   /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
   /**
-   * Ends the pause after a rejection. There is only one timer: with one per rejected batch, each retry of the two lanes
-   * would double their number.
+   * Ends the pause after a rejection. There is only one timer: each timer retries both lanes (ordinary and urgent), so
+   * a timer per rejected batch would double the number of timers at every retry.
    */
   private retryTimer: Timer | null = null;
-  /** An upper bound of the calls that left the queue and are pending; recounted at the limit. */
+  /**
+   * An upper bound of the calls that left the queue and are pending. They are counted exactly only when this reaches
+   * the limit.
+   */
   private inFlight = 0;
   /** Calls that the version gate held at the last `add`. */
   private gated = 0;
@@ -89,8 +95,9 @@ export class Proposals<R> {
   }
 
   /**
-   * The most bytes of this node's commands that are on their way to being applied. The rest waits in the queue, where it delays
-   * neither heartbeats nor urgent commands, and can still be rejected. A few nodes together fill the window of replication.
+   * The most bytes of this node's commands that are on their way to being applied. The rest waits in the queue, where
+   * it delays neither heartbeats nor urgent commands, and can still be rejected. The limit is a fraction of the
+   * leader's in-flight window, which several nodes share.
    */
   private get windowBytes(): number {
     return this.parts.options.maxInflightBytes / 4;
@@ -144,7 +151,7 @@ export class Proposals<R> {
     return this.queued + this.inFlight >= limit;
   }
 
-  /** Drops the calls that have timed out, and rejects those that would. */
+  /** Drops the calls that have timed out, and rejects those that would miss their deadlines. */
   private sweep(): void {
     const { clock, options } = this.parts;
     const now = clock.now();
@@ -217,7 +224,8 @@ export class Proposals<R> {
     const room = lane === this.urgent ? maxBytes : this.windowBytes - this.logged.bytes;
     if (room <= 0 || (lane === this.ordinary && this.logged.mayRepeatIn(term))) return none;
     let calls: readonly ApplyCall<R>[];
-    // An empty batch triggers nothing, so the calls behind it would be stuck.
+    // If every call of a batch was dropped, take the next batch. An empty batch causes no further flush, so the
+    // remaining calls would be stuck.
     do calls = this.receivable(queue.take(term, leadership !== null, Math.min(room, maxBytes)));
     while (calls.length === 0 && queue.all.length > 0);
     this.inFlight += calls.length;
@@ -236,7 +244,7 @@ export class Proposals<R> {
     const { replica, options } = this.parts;
     const outcome = replica.propose(calls, time);
     if (outcome.accepted) this.track(outcome.firstIndex, outcome.term, calls);
-    // Leadership is being transferred, or has just ended: they go to the next leader.
+    // Leadership is being transferred, or has just ended: the commands go to the next leader.
     else if (outcome.reason !== 'overloaded') this.requeue(calls);
     else this.rejectBatch(calls, overloaded('too many bytes are not committed yet', options.heartbeatIntervalMs));
   }
@@ -262,7 +270,7 @@ export class Proposals<R> {
     this.track(firstIndex, term, calls);
     // The entries were applied before the response arrived, so their results are gone.
     if (firstIndex <= appliedIndex) this.skipped(appliedIndex);
-    // That leader has been replaced, and may not know it.
+    // The responding leader has been replaced, and may not know it.
     if (term < replica.term) this.giveUpLater(this.logged.batches.filter((batch) => batch.term < replica.term));
   }
 
@@ -301,8 +309,8 @@ export class Proposals<R> {
   }
 
   /**
-   * The leader rejected them. A command that an earlier attempt may have appended is retried instead of reported as not
-   * applied.
+   * The leader has rejected these commands. A command that an earlier attempt may have appended is retried instead of
+   * reported as not applied.
    */
   private rejectBatch(calls: readonly ApplyCall<R>[], rejection: RaftError): void {
     for (const call of calls) if (!call.uncertain) this.parts.calls.reject(call, rejection);
@@ -401,8 +409,8 @@ export class Proposals<R> {
     this.logged.applied(first, term, results);
     this.resume();
     if (!this.awaitsFormerLeader(term)) return;
-    // An entry of a later term is applied, so a former leader has responded by now or will shortly. Only a command that
-    // cannot be sent again is worth that wait.
+    // An entry of a later term was applied, so a former leader's response will come shortly or never. Wait briefly for
+    // it only if the batch has a command that cannot safely be sent again.
     for (const one of this.forwarded.filter((forwarded) => forwarded.term < term)) {
       const waits = !one.mayBeLost && one.calls.some((call) => !call.settled && !call.isRepeatableIn(one.term));
       this.giveUpLater([one], waits ? 2 * this.parts.options.heartbeatIntervalMs : 0);

@@ -1,9 +1,12 @@
-/** For how many further commands one with an unknown outcome can still be retried. */
+/** A command with an unknown outcome can still be retried until this many further commands were issued. */
 const maxUncertain = 1_000;
 
 /** Assigns one client's sequence numbers, and tracks up to which the responses are no longer needed. */
 export class Window {
-  /** The unacknowledged commands by sequence number, each with the last number at which its response is needed. */
+  /**
+   * The unacknowledged commands by sequence number. Each value is the sequence number up to which the session may
+   * advance before that command's response is given up; Infinity while the command is pending.
+   */
   private readonly open = new Map<number, number>();
 
   constructor(private next: number) {}

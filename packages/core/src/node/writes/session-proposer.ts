@@ -21,7 +21,7 @@ import type { VersionGate } from './version-gate.js';
 /** Identifies a command within its session. */
 export type Numbered = Omit<SessionRequest, 'ttlMs' | 'command'>;
 
-/** Proposes the command that comes `i` places after the first. */
+/** Proposes the command at offset `i` of a batch. */
 type Propose = (i: number, command: Uint8Array, needs: ApplyCall<unknown>['needs']) => void;
 
 interface Listener {

@@ -9,14 +9,16 @@ const riseMs = 2_000;
 
 export interface VersionGateParts<R> extends ContextWith<'applied' | 'memberCodes' | 'calls'> {
   readonly runner: { readonly version: number };
-  /** The application version of a member's code; null while it is not reached. */
+  /** The application version of a member's code; null while the member is unreachable. */
   versionOf(id: string): number | null;
   release(call: ApplyCall<R>): void;
 }
 
 /** Why a command cannot enter the log. */
 interface Obstacle {
-  /** True if waiting will not help. Otherwise a member is about to state its code, or a version is about to rise. */
+  /**
+   * True if waiting will not help. Otherwise a member is about to report its versions, or a version is about to rise.
+   */
   readonly isCertain: boolean;
   readonly error: RaftError;
 }
@@ -53,13 +55,14 @@ export class VersionGate<R> {
       decided++;
     }
     this.held.splice(0, decided);
-    // Only the first waiting command asks the leader to start its part. Later ones ask when they are first.
+    // A named state machine may start only when a command needs it. Request that start for the command at the head of
+    // the queue only. Each later command gets its request when it reaches the head.
     const needs = this.held[0]?.call.needs;
     const isUnstarted = typeof needs === 'object' && this.reached(needs.part) === 0;
     this.parts.options.code.want(isUnstarted && !this.obstacleTo(needs).isCertain ? [needs.part] : []);
   }
 
-  /** The cluster's version of a part; 0 if it has not started. */
+  /** The cluster's version of the state machine `part`; 0 if it has not started. */
   private reached(part: string): number {
     const { runner, options } = this.parts;
     return part === wholeMachine ? runner.version : (options.hooks.parts?.current()[part] ?? 0);

@@ -18,7 +18,7 @@ export function certificatesCheck({ transport, clock }: NodeContext): HealthProb
     const findings = [validity(own, "this node's certificate", renewOwn, now)];
     let others = [...intermediates, ...parse(transport.authorities?.())];
     for (let issued = own; !issued.checkIssued(issued); ) {
-      // During a rotation there are several: one valid issuer is enough.
+      // During a rotation there are several issuers: one valid issuer is enough.
       const issuers = others.filter((other) => issued.checkIssued(other));
       const [best] = issuers
         .map((issuer) => ({

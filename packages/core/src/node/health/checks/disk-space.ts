@@ -6,7 +6,10 @@ const MiB = 1024 ** 2;
 const GiB = 1024 ** 3;
 const nextStep = 'free disk space, or lower snapshotMinBytes and trailingBytes';
 
-/** Less than a tenth free is `degraded`; less than a fiftieth, or than the reserve (at least 64 MiB or a quarter), is `unhealthy`. */
+/**
+ * Reports `degraded` if less than 10 % of the disk is free. Reports `unhealthy` below 2 %, or below the reserve. For
+ * this check the reserve is at least 64 MiB, but at most a quarter of the disk.
+ */
 export function diskSpaceCheck({ storage, options }: NodeContext): HealthProbe {
   return async () => {
     if (storage.diskSpace === undefined) return null;

@@ -1,7 +1,7 @@
 import type { HealthProbe } from '../../../api/health.js';
 import type { ClusterWarning } from '../../../api/types.js';
 
-/** Where the configured or discovered peers disagree with the stored membership; absent while they agree. */
+/** Reports where the configured or discovered peers disagree with the stored membership; absent while they agree. */
 export function membershipCheck(agreement: { readonly warnings: readonly ClusterWarning[] }): HealthProbe {
   return () => {
     const { warnings } = agreement;

@@ -4,7 +4,7 @@ import type { Peers } from '../../monitoring/peer-monitor.js';
 
 const nextStep = 'check that they are running, and that their addresses and ports are reachable from this node';
 
-/** Some unreachable members are `degraded`; all are `unhealthy`. */
+/** Reports `degraded` if some other members are unreachable, and `unhealthy` if all are. */
 export function transportCheck({ clock, replica }: NodeContext, peers: Peers): HealthProbe {
   return () => {
     const ids = replica.others();
