@@ -63,7 +63,7 @@ describe('a RaftError', () => {
     expect('cause' in new RaftError('RAFT_TIMEOUT', 'x')).toBe(false);
   });
 
-  it('three classifiers of retryability that contradict each other: retryable means definitely not done', () => {
+  it('an error is retryable only if the operation definitely had no effect', () => {
     const timeout = (options: object): RaftError => new RaftError('RAFT_TIMEOUT', 'x', options);
     expect(timeout({})).toMatchObject({ retryable: false, indeterminate: false });
     expect(timeout({ retryable: true })).toMatchObject({ retryable: true, indeterminate: false });
@@ -71,7 +71,7 @@ describe('a RaftError', () => {
     expect(timeout({ retryable: true, indeterminate: true })).toMatchObject({ retryable: false, indeterminate: true });
   });
 
-  it('shared error objects mutated', () => {
+  it('the fields and details of an error cannot be changed', () => {
     const details = { index: 1 };
     const errors = [new RaftError('RAFT_OVERLOADED', 'x', { details }), new NotLeaderError(notLeader)];
     for (const error of errors) {
@@ -85,14 +85,14 @@ describe('a RaftError', () => {
     expect(errors[0]!.details).toEqual({ index: 1 });
   });
 
-  it('says of a failed assertion that it is a bug to report', () => {
+  it('for a failed assertion asks the user to report a bug', () => {
     expect(RaftError.internal('x < y')).toMatchObject({ code: 'RAFT_INTERNAL', fatal: true });
     expect(RaftError.internal('x < y').message).toMatch(/bug.*x < y.*report/);
   });
 });
 
 describe('two installed copies', () => {
-  it('know each other by instanceof', async () => {
+  it("recognize each other's errors with instanceof", async () => {
     const other = await otherCopy();
     expect(other.RaftError).not.toBe(RaftError);
     const foreign = new other.RaftError('RAFT_OVERLOADED', 'x');
@@ -111,7 +111,7 @@ describe('two installed copies', () => {
   });
 });
 
-describe('from', () => {
+describe('RaftError.from', () => {
   it('returns a RaftError unchanged', () => {
     const error = new RaftError('RAFT_STOPPED', 'x');
     expect(RaftError.from(error)).toBe(error);
@@ -130,7 +130,7 @@ describe('from', () => {
   });
 });
 
-describe('JSON', () => {
+describe('the JSON form of errors', () => {
   it('carries every error to another process', () => {
     const options = fc.record({
       retryable: fc.boolean(),
@@ -148,7 +148,7 @@ describe('JSON', () => {
     );
   });
 
-  it('brings a NotLeaderError back as one', () => {
+  it('restores a NotLeaderError as an instance of that class', () => {
     for (const details of [notLeader, { nodeId: 'a', leaderId: null, leaderAddress: null }]) {
       const error = new NotLeaderError(details);
       const read = RaftError.fromJSON(JSON.parse(JSON.stringify(error)) as RaftErrorJson);
@@ -178,7 +178,7 @@ describe('JSON', () => {
     }
   });
 
-  it('keeps what an unknown code said about retrying', () => {
+  it('keeps the retry flags of an error with an unknown code', () => {
     const json = {
       code: 'RAFT_FROM_THE_FUTURE',
       message: 'x',
@@ -192,13 +192,13 @@ describe('JSON', () => {
 });
 
 describe('classifiers', () => {
-  it('accept anything', () => {
+  it('accept any value without throwing', () => {
     for (const classify of Object.values(classifiers)) {
       for (const value of anything) expect(classify(value)).toBe(false);
     }
   });
 
-  it('tell what they are named after', () => {
+  it('recognize not-leader, no-leader, fatal, retryable and indeterminate errors', () => {
     expect(isNotLeaderError(new NotLeaderError(notLeader))).toBe(true);
     expect(isNotLeaderError(new RaftError('RAFT_NO_LEADER', 'x'))).toBe(false);
     expect(isNoLeaderError(new RaftError('RAFT_NO_LEADER', 'x'))).toBe(true);
@@ -209,7 +209,7 @@ describe('classifiers', () => {
     expect(isRetryable(new RaftError('RAFT_LEADERSHIP_LOST', 'x'))).toBe(false);
   });
 
-  it('timeouts reported as failure though the command commits', () => {
+  it('a timeout of a command that may still commit is indeterminate, and not retryable', () => {
     const timedOut = new RaftError('RAFT_TIMEOUT', 'no answer', { indeterminate: true });
     expect(isIndeterminate(timedOut)).toBe(true);
     expect(isRetryable(timedOut)).toBe(false);

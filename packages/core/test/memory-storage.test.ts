@@ -6,7 +6,7 @@ const number = (n: number): Uint8Array => Uint8Array.of(0x6e, n >>> 16, (n >>> 8
 
 /** The whole contract is tested by the storage kit, in @raft/testing. */
 describe('memoryStorage', () => {
-  it('keeps what it holds over close and open, so that a restart can be tested', async () => {
+  it('keeps its data across close and open, so that a restart can be tested', async () => {
     const storage = memoryStorage();
     await storage.open();
     await storage.set(text('term'), text('7'), { sync: true });
@@ -15,14 +15,14 @@ describe('memoryStorage', () => {
     expect(await storage.get(text('term'))).toEqual(text('7'));
   });
 
-  it('is a disk of its own in each call', async () => {
+  it('returns an independent store from each call', async () => {
     const [one, other] = [memoryStorage(), memoryStorage()];
     await Promise.all([one.open(), other.open()]);
     await one.set(text('a'), text('1'));
     expect(await other.get(text('a'))).toBeUndefined();
   });
 
-  it('takes effect inside the call', () => {
+  it('applies a write synchronously', () => {
     const storage = memoryStorage();
     const done: string[] = [];
     const finished = Promise.all([
@@ -33,7 +33,7 @@ describe('memoryStorage', () => {
     return finished.then(() => expect(done).toEqual(['open', 'set', 'get 1']));
   });
 
-  it('is open once at a time, and says so', async () => {
+  it('rejects a second open while it is open', async () => {
     const storage = memoryStorage();
     await storage.open();
     await expect(storage.open()).rejects.toMatchObject({ code: 'RAFT_STORAGE_UNAVAILABLE', retryable: true });
@@ -44,7 +44,7 @@ describe('memoryStorage', () => {
     });
   });
 
-  it('keeps a log in order that grows at its end and is cut at both, between other records', async () => {
+  it('keeps keys in order while a log between other records is appended to, truncated and compacted', async () => {
     const storage = memoryStorage();
     await storage.open();
     await storage.batch(['a', 'z'].map((key) => ({ type: 'set', key: text(key), value: text(key) })));

@@ -16,7 +16,7 @@ async function waiting(wait: () => Promise<RegistryView>, lines: Line[] = []) {
   return { discovery, first: discovery.watch()[Symbol.asyncIterator]().next() };
 }
 
-it('a watch ends with its discovery although the registry hangs', async () => {
+it('a watch ends when the discovery stops, even if the registry hangs', async () => {
   const { discovery, first } = await waiting(() => never);
   await discovery.stop();
   expect((await first).done).toBe(true);

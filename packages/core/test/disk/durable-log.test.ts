@@ -40,7 +40,7 @@ class Bench {
     await this.write({ compactTo: { index, term } });
   }
 
-  /** Whatever the log holds goes, also what comes after the snapshot's place. */
+  /** Installs a snapshot, which removes all entries, including those after `index`. */
   async install(index: number): Promise<void> {
     const install = snapshotAt(index, this.term);
     this.terms = [];
@@ -72,7 +72,7 @@ const step = fc.record({
   back: fc.nat(8),
 });
 
-it('the log on the disk is the one that was written, wherever it was cut', async () => {
+it('the stored log is correct after any sequence of appends, truncations, compactions and installs', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 30 }), async (steps) => {
       const bench = new Bench();
@@ -98,7 +98,7 @@ it('a read of compacted entries returns none, not the following ones', async () 
   expect((await bench.log.read(8, 100, 1e6)).map(({ firstIndex }) => firstIndex)).toEqual([8, 9]);
 });
 
-it('a follower is sent a part of a block that is larger than a message may be now', async () => {
+it('a block above the current message size limit is sent to a follower in slices', async () => {
   const bench = new Bench();
   await bench.storage.open();
   await bench.append(9);
@@ -115,7 +115,7 @@ it('a follower is sent a part of a block that is larger than a message may be no
   ]);
 });
 
-it('a log that restarts because its snapshot is ignored has no snapshot before it', async () => {
+it('an ignored snapshot is deleted when the log is written again from index 1', async () => {
   const bench = new Bench();
   await bench.storage.open();
   await bench.install(5);

@@ -33,7 +33,7 @@ it('a snapshot of intact chunks that do not belong together is rejected', async 
   await expect(textOf(store, stored(key, 'oneTWO'))).rejects.toMatchObject(damage);
 });
 
-it('of the snapshots that a crash has left, only the bytes of the latest stay', async () => {
+it('after a crash, the chunks of all snapshots but the latest are removed', async () => {
   const keys = [4, 5, 6].map((index): SnapshotKey => ({ origin: 'own', index, term: 1 }));
   const received: SnapshotKey = { origin: 'received', index: 5, term: 1 };
   const store = await storeOf(...keys, received);

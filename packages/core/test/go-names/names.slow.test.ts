@@ -24,7 +24,7 @@ const { exported, checker } = program();
 
 const configNames = namesIn(JSON.parse(read('packages/config/schema.json')) as ConfigSchema);
 
-/** What is told apart by its text alone: routes and the fields of their bodies, metrics, files. */
+/** Names that are not symbols, and are matched as text: routes, the fields of their bodies, metrics and files. */
 const served = namesOfRoutes();
 const measured = [...read('packages/observability/src/catalogue.ts').matchAll(/^ {2}([a-z_]+): /gm)].map(
   ([, name]) => `raft_${name}`,
@@ -39,14 +39,14 @@ describe('packages/core/test/go-names/names.md', () => {
     expect({ count: names.length, sha256 }).toEqual(seedNames);
   });
 
-  test('names something for what is there, and a reason for what is dropped', () => {
+  test('gives a counterpart for each kept name, and a reason for each dropped name', () => {
     for (const { seed, here, state, where } of rows) {
       expect(here === null, seed).toBe(state === 'dropped');
       if (state === 'dropped') expect(where.split(' ').length, `${seed}: ${where}`).toBeGreaterThan(2);
     }
   });
 
-  test('claims only what its package exports', () => {
+  test('lists only names that the given package exports', () => {
     expect(alive.length).toBeGreaterThan(150);
     expect(alive.filter(({ here, where }) => !isThere(where, here!)).map(titleOf)).toEqual([]);
   });
@@ -56,7 +56,7 @@ describe('packages/core/test/go-names/names.md', () => {
     expect(rows.filter(departs).map(titleOf)).toEqual([]);
   });
 
-  test('is right about what is the same and what it is in code', () => {
+  test('has correct notes of the forms "the same as" and "in code"', () => {
     const notes = rows.map((row) => ({ ...row, other: /^(?:the same as|in code) `(.+)`$/.exec(row.note)?.[1] }));
     const wrong = notes.filter(({ other, note, here, where }) => {
       if (other === undefined) return false;
@@ -67,7 +67,7 @@ describe('packages/core/test/go-names/names.md', () => {
     expect(notes.filter(({ other }) => other !== undefined).length).toBeGreaterThan(20);
   });
 
-  test('is compared with names as they are: what is private, inherited or misspelt is not there', () => {
+  test('is checked by a lookup that finds no private, inherited or misspelt name', () => {
     expect(isThere('@raft/core', 'RaftNode.addNode')).toBe(true);
     for (const name of ['RaftNode.options', 'RaftNode.bind', 'RaftNode.adNode', 'Runtime', 'RAFT_NOTHING']) {
       expect(isThere('@raft/core', name), name).toBe(false);

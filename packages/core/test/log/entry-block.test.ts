@@ -32,7 +32,7 @@ function corrupt(bytes: Uint8Array): unknown {
 }
 
 describe('a block of entries', () => {
-  it('comes back from its bytes as it was', () => {
+  it('is unchanged after encoding and decoding', () => {
     const places = fc.record({
       index: fc.integer({ min: 1, max: 2 ** 52 }),
       term: fc.integer({ min: 0, max: 2 ** 52 }),
@@ -72,7 +72,7 @@ describe('a block of entries', () => {
     );
   });
 
-  it('can be sliced: a part is what encoding that part gives', () => {
+  it('gives a slice that equals a block encoded from the same entries', () => {
     fc.assert(
       fc.property(batches, fc.nat(11), fc.nat(11), (batch, a, b) => {
         const block = EntryBlock.encode(7, 2, times, batch);
@@ -87,12 +87,12 @@ describe('a block of entries', () => {
     );
   });
 
-  it('is itself when it is sliced as a whole', () => {
+  it('returns itself for a slice of its full range', () => {
     const block = EntryBlock.encode(7, 2, times, [{ type: 0, data: Buffer.from('x') }]);
     expect(block.slice(7, 7)).toBe(block);
   });
 
-  it('knows which types it has', () => {
+  it('reports which entry types it contains', () => {
     fc.assert(
       fc.property(batches, (batch) => {
         const block = EntryBlock.encode(1, 1, times, batch);
@@ -116,7 +116,7 @@ describe('corruption', () => {
   ];
   const { bytes } = EntryBlock.encode(5, 3, times, batch);
 
-  it('of any single byte is found, whatever it becomes', () => {
+  it('of any single byte is detected, whatever its new value', () => {
     for (let at = 0; at < bytes.length; at++) {
       for (let flip = 1; flip < 256; flip++) {
         const damaged = Buffer.from(bytes);
@@ -127,18 +127,18 @@ describe('corruption', () => {
     expect(corrupt(bytes)).toBeUndefined();
   });
 
-  it('by a missing end or an addition is found', () => {
+  it('by missing or extra bytes at the end is detected', () => {
     for (let length = 0; length < bytes.length; length++) expect(corrupt(bytes.subarray(0, length))).toBeDefined();
     expect(corrupt(Buffer.concat([bytes, Buffer.alloc(1)]))).toBeDefined();
   });
 
-  it('is an error of its own, and fatal', () => {
+  it('is reported as a fatal error with its own code', () => {
     const error = corrupt(bytes.subarray(0, 20));
     expect(error).toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
     expect(isFatal(error)).toBe(true);
   });
 
-  it('of the structure is found behind a right checksum', () => {
+  it('of the structure is detected even if the checksum is valid', () => {
     const change = (edit: (copy: Buffer) => void): unknown => {
       const copy = Buffer.from(bytes);
       edit(copy);
@@ -157,7 +157,7 @@ describe('corruption', () => {
   it.each([
     ['a log entry has type 9', 9, blockHeaderBytes],
     ['a log block has version 2', 2, 4],
-  ])('mixed versions: rejected because %s', (reason, value, offset) => {
+  ])('mixed versions: a block is rejected because %s', (reason, value, offset) => {
     const newer = Buffer.from(bytes);
     newer.writeUInt8(value, offset);
     expect(corrupt(resealed(newer))).toMatchObject({
@@ -166,7 +166,7 @@ describe('corruption', () => {
     });
   });
 
-  it('any bytes at all are read or rejected, nothing else', () => {
+  it('arbitrary bytes are either decoded or rejected, and cause no unexpected error', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 120 }), (noise) => {
         const sealed = Buffer.concat([Buffer.alloc(4), Buffer.from([1, 0, 0, 0]), Buffer.from(noise)]);
@@ -179,8 +179,8 @@ describe('corruption', () => {
   });
 });
 
-describe('a block that is read in parts', () => {
-  it('is walked a few times, not once for each part', () => {
+describe('a block that is read in several ranges', () => {
+  it('is scanned only a few times, not once per range', () => {
     const count = 200;
     const entry = { type: EntryType.normal, data: Buffer.from('x') };
     const block = EntryBlock.encode(1, 1, times, new Array<Proposal>(count).fill(entry));
@@ -192,7 +192,7 @@ describe('a block that is read in parts', () => {
     expect(lengthsRead.mock.calls.length).toBeLessThanOrEqual(3 * count);
   });
 
-  it('gives the same parts in whatever order they are asked for', () => {
+  it('returns the same entries in whatever order the ranges are read', () => {
     fc.assert(
       fc.property(batches, fc.array(fc.tuple(fc.nat(), fc.nat())), (batch, questions) => {
         const block = EntryBlock.encode(5, 1, times, batch);

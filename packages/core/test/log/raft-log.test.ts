@@ -47,7 +47,7 @@ function texts(log: RaftLog, index: number, maxEntries: number, maxBytes: number
   return blocks?.flatMap((block) => block.entries()).map(({ data }) => Buffer.from(data).toString());
 }
 
-describe('the log, against a plain array', () => {
+describe('the log, compared with an array as the model', () => {
   it('holds the same entries after any run of appends, truncations, compactions and evictions', () => {
     fc.assert(
       fc.property(operations, fc.integer({ min: 1, max: 9 }), fc.nat(400), (run, maxEntries, maxBytes) => {
@@ -120,14 +120,14 @@ describe('the log, against a plain array', () => {
     expect(log.isUpToDate({ index: 99, term: 2 })).toBe(false);
   });
 
-  it('takes no block with a gap before it, nor one that overlaps', () => {
+  it('rejects a block that leaves a gap or overlaps', () => {
     const log = new RaftLog();
     log.append(commandsAt(1, 1, 3));
     expect(() => log.append(commandsAt(5, 1))).toThrow(/after a log that ends at 3/);
     expect(() => log.append(commandsAt(3, 1))).toThrow(/after a log that ends at 3/);
   });
 
-  it('follows the configurations in it', () => {
+  it('tracks the configuration entries that it contains', () => {
     const log = new RaftLog();
     log.append(
       blockOf(1, 1, configurationEntry({ voters: ['a'] }), command('x'), configurationEntry({ voters: ['b'] })),
@@ -159,7 +159,7 @@ describe('the log, against a plain array', () => {
 });
 
 describe('the cache', () => {
-  it('keeps no more bytes than it may, but never drops what is past the limit index, nor the last block', () => {
+  it('evicts down to its byte limit, but keeps the last block and the entries after the given index', () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1, maxLength: 200 }),

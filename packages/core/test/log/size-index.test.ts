@@ -5,8 +5,8 @@ import { SizeIndex } from '../../src/log/size-index.js';
 const markBytes = 64 * 1024;
 const sizes = fc.array(fc.integer({ min: 1, max: 50_000 }), { minLength: 1, maxLength: 40 });
 
-describe('the sizes of a log', () => {
-  it('counts too many by less than 64 KiB, and never too few', () => {
+describe('the size index of a log', () => {
+  it('overestimates by less than 64 KiB, and never underestimates', () => {
     fc.assert(
       fc.property(sizes, (blocks) => {
         const index = new SizeIndex();
@@ -21,7 +21,7 @@ describe('the sizes of a log', () => {
     );
   });
 
-  it('finds an index after which there is no more than wanted', () => {
+  it('finds an index after which the log has at most the given bytes', () => {
     fc.assert(
       fc.property(sizes, fc.nat(2_000_000), (blocks, wanted) => {
         const index = new SizeIndex();
@@ -33,7 +33,7 @@ describe('the sizes of a log', () => {
     );
   });
 
-  it('finds an index up to which there are at least so many bytes, and less than 64 KiB more', () => {
+  it('finds an index up to which the log has the given bytes, with an excess below 64 KiB', () => {
     const index = new SizeIndex();
     for (let i = 1; i <= 100; i++) index.append(i, 10_000);
     index.compactTo(20);
@@ -54,7 +54,7 @@ describe('the sizes of a log', () => {
     expect(index.bytes).toBe(100_000);
   });
 
-  it('forgets what was compacted', () => {
+  it('does not count compacted entries', () => {
     const index = new SizeIndex();
     for (let i = 1; i <= 10; i++) index.append(i, markBytes);
     index.compactTo(4);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LogPosition, TermIndex } from '../../src/log/terms.js';
 
-/** What it is meant to be: an array of terms behind a start. */
+/** The reference model: a start position, and the term of each entry after it. */
 class Model {
   terms: number[] = [];
   constructor(public start: LogPosition) {}
@@ -38,8 +38,8 @@ const operations = fc.array(
   { maxLength: 40 },
 );
 
-describe('the terms of a log, against a plain array', () => {
-  it('answers everything alike after any run of appends, truncations and compactions', () => {
+describe('the term index of a log, compared with an array as the model', () => {
+  it('matches the model after any sequence of appends, truncations and compactions', () => {
     fc.assert(
       fc.property(operations, fc.nat(5), fc.nat(3), (run, index, term) => {
         const start = { index, term };
@@ -67,12 +67,12 @@ describe('the terms of a log, against a plain array', () => {
     );
   });
 
-  it('rejects a term that goes back', () => {
+  it('rejects a term below that of the last entry', () => {
     const terms = new TermIndex({ index: 3, term: 5 });
     expect(() => terms.append(1, 4)).toThrow(/term 4 after term 5/);
   });
 
-  it('refuses to forget what it does not hold', () => {
+  it('throws on a compaction to an index outside the log', () => {
     const terms = new TermIndex({ index: 3, term: 5 });
     terms.append(2, 5);
     expect(() => terms.compactTo(6)).toThrow(/which is not in the log/);

@@ -37,7 +37,7 @@ describe('bad input is rejected at once', () => {
     ['a peer without an id', { peers: [{ address: 'h', port: 1 }] }, 'peer id'],
   ])('%s', (_, wrong, problem) => {
     const cluster = new TestCluster(['a']);
-    // Deliberately not what the type says.
+    // The option has the wrong type on purpose.
     const make = (): unknown => cluster.make('a', wrong as never);
     expect(make).toThrow(expect.objectContaining({ code: 'RAFT_INVALID_CONFIG' }));
     expect(make).toThrow(problem);
@@ -99,7 +99,7 @@ it('an isolated follower reports how many voters it still reaches', async () => 
   expect(await lost).toEqual({ totalNodes: 3, healthyNodes: 1, required: 2 });
 });
 
-it('an inspection call ends when its caller aborts', async () => {
+it('an inspection call ends when its caller aborts the signal', async () => {
   await using cluster = await TestCluster.start(['a']);
   const node = await cluster.leader();
   node.addHealthCheck('slow', () => after(200).then(() => ({ level: 'healthy', message: 'at last' })));

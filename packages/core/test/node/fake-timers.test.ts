@@ -26,7 +26,7 @@ function nodeOnFakeTimers(storage = memoryStorage()) {
   });
 }
 
-it('a snapshot during which fake time has passed ends without more of it', async () => {
+it('a snapshot completes under fake timers without the test advancing them further', async () => {
   const node = nodeOnFakeTimers();
   await node.start();
   await vi.advanceTimersByTimeAsync(1_000);
@@ -35,7 +35,7 @@ it('a snapshot during which fake time has passed ends without more of it', async
   await node.stop({ graceful: false });
 });
 
-it('a rest that began in real time ends under fake timers', async () => {
+it("a snapshot's pause that began in real time still ends after fake timers are turned on", async () => {
   const rest = new Promise((resolve) => setRealTimer(systemClock, () => resolve('ended'), 20));
   vi.useFakeTimers();
   expect(await rest).toBe('ended');

@@ -50,7 +50,7 @@ it('costly commands of one block are applied over several event-loop iterations,
   expect(new Set(test.state.turns).size).toBeGreaterThanOrEqual(6);
 });
 
-it('commands are applied while a long query runs, which answers for the index at its start', async () => {
+it('commands are applied while a long query runs, and the query sees the state at its start', async () => {
   await using test = await start();
   const index = await test.node.barrier();
   const order = [];
@@ -59,7 +59,7 @@ it('commands are applied while a long query runs, which answers for the index at
   expect([await read, order]).toEqual([{ value: 0, index }, ['write', 'read']]);
 });
 
-it('long queries run one at a time, short ones do not wait, and one that throws or is aborted frees the place', async () => {
+it('long queries run one at a time, short ones do not wait, and one that throws or is aborted lets the next run', async () => {
   await using test = await start();
   const abort = new AbortController();
   const order = [];

@@ -10,7 +10,7 @@ async function fail(node: Node): Promise<void> {
   await until(() => node.state === 'failed');
 }
 
-describe('closed', () => {
+describe('the promise node.closed', () => {
   it('resolves once the node has stopped, and not before', async () => {
     const node = await new TestCluster(['a']).start('a');
     const state = node.closed.then(() => node.state);
@@ -26,7 +26,7 @@ describe('closed', () => {
     await expect(node.closed).resolves.toBeUndefined();
   });
 
-  it('rejects with the failure once the storage is free, also after a stop', async () => {
+  it('rejects with the failure once the storage is closed, also after a stop', async () => {
     const storage = memoryStorage();
     const close = vi.spyOn(storage, 'close');
     const node = await new TestCluster(['a']).start('a', { storage });
@@ -47,7 +47,7 @@ describe('closed', () => {
 });
 
 describe('a failure', () => {
-  it('makes a stop in its listener wait until the storage is closed', async () => {
+  it('makes a stop() that is called from the failure listener wait until the storage is closed', async () => {
     const storage = memoryStorage();
     const order = [];
     vi.spyOn(storage, 'close').mockImplementation(async () => {
@@ -61,7 +61,7 @@ describe('a failure', () => {
     expect(order).toEqual(['closed', 'stopped']);
   });
 
-  it('that nothing would report is a process warning, with the cause', async () => {
+  it('causes a process warning with the cause if the program would not notice it otherwise', async () => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const node = await new TestCluster(['a']).start('a');
     await fail(node);
@@ -72,7 +72,7 @@ describe('a failure', () => {
     });
   });
 
-  it.each(['logger', 'listener', 'closed'])('is no warning for a program that uses %s', async (way) => {
+  it.each(['logger', 'listener', 'closed'])('causes no process warning in a program that uses %s', async (way) => {
     const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
     const logger = { ...silentLogger, child: () => logger };
     const node = await new TestCluster(['a']).start('a', way === 'logger' ? { logger } : {});

@@ -12,7 +12,7 @@ const startAt = (cluster, id, port, peers) =>
   cluster.start(id, { peers, transport: memoryTransport({ network: cluster.network, port }) });
 
 describe('addresses', () => {
-  it('of all members change, and the cluster forms again by the corrected peers', async () => {
+  it('can all change at once, and the cluster forms again from the updated peers option', async () => {
     await using cluster = await TestCluster.start(ids);
     await cluster.node('a').apply({ add: 1 });
     for (const node of cluster.nodes.values()) await node.stop({ graceful: false });
@@ -25,7 +25,7 @@ describe('addresses', () => {
   });
 
   it.each([[peersAt([98, 99, 3])], [[]]])(
-    'of one member changes, and only that member knows (peers %#)',
+    'are updated when one member moves and only that member knows its new address (peers %#)',
     async (peers) => {
       await using cluster = await TestCluster.start(ids);
       await cluster.node('c').apply({ add: 1 });
@@ -36,14 +36,14 @@ describe('addresses', () => {
     },
   );
 
-  it('of the only member changes', async () => {
+  it('are updated when the only member moves', async () => {
     await using cluster = await TestCluster.start(['a']);
     await (await cluster.leader()).stop();
     const moved = await startAt(cluster, 'a', 1, [{ ...addressOf('a'), port: 1 }]);
     await until(() => portsOf(moved).join() === '1');
   });
 
-  it('that are wildcards are warned of', async () => {
+  it('that are wildcards cause a warning', async () => {
     await using cluster = new TestCluster(ids);
     const warn = vi.fn();
     const logger = { ...silentLogger, warn, child: () => logger };
@@ -88,7 +88,7 @@ describe('a member whose disk is lost', () => {
     expect((await cluster.node('b').read('total')).value).toBe(1);
   });
 
-  it('leads to a recovery when there is no quorum without it', async () => {
+  it('makes why() advise recoverCluster() if there is no quorum without it', async () => {
     await using cluster = await withWiped(['a', 'b']);
     await after(2_000);
     expect(cluster.node('a').why()).toMatch(/b \(memory:99\).*recoverCluster\(\)/);
@@ -96,7 +96,7 @@ describe('a member whose disk is lost', () => {
   });
 });
 
-it('adding a node that is not reached says so within seconds, and it gets its vote when it comes', async () => {
+it('adding an unreachable node fails within seconds, and the node is still promoted once it starts', async () => {
   await using cluster = await TestCluster.start(['a'], { stabilizationTimeMs: 0 });
   const node = await cluster.leader();
   const startedAt = clock.now();
@@ -137,7 +137,7 @@ it('a dry run of a membership change runs the checks, and changes nothing', asyn
   expect(cluster.node('a').configuration().index).toBe(index);
 });
 
-it('dead-server cleanup waits out a reboot, and keeps three voters', async () => {
+it('dead-server cleanup waits long enough for a reboot, and keeps three voters', async () => {
   const timing = {
     heartbeatIntervalMs: 10_000,
     electionTimeoutMinMs: 30_000,
@@ -156,8 +156,8 @@ it('dead-server cleanup waits out a reboot, and keeps three voters', async () =>
   expect(configurationOf(node).voters).toEqual(ids);
 });
 
-describe('the log', () => {
-  it('of a healthy start and restart has no warning', async () => {
+describe('logging', () => {
+  it('gives no warning during a healthy start and restart', async () => {
     const logger = { ...silentLogger, warn: vi.fn(), error: vi.fn(), child: () => logger };
     await using cluster = await TestCluster.start(ids, { logger });
     await after(1_000);
@@ -168,7 +168,7 @@ describe('the log', () => {
     expect(ids.map((id) => cluster.node(id).health().status)).toEqual(['healthy', 'healthy', 'healthy']);
   });
 
-  it('that cannot be written ends no node', async () => {
+  it('does not stop the node if the logger throws', async () => {
     const fail = () => {
       throw new Error('ENOSPC');
     };
@@ -177,7 +177,7 @@ describe('the log', () => {
     expect((await cluster.node('b').apply({ add: 1 })).value).toBe(1);
   });
 
-  it('takes a bounded number of lines, and says how many were dropped', async () => {
+  it('limits the number of lines, and reports how many were dropped', async () => {
     const sink = { ...silentLogger, warn: vi.fn(), child: () => sink };
     const logger = boundedLogger(sink, clock);
     for (let n = 0; n < 1_000; n++) logger.child({ n }).warn({}, 'a stranger was rejected');

@@ -17,7 +17,7 @@ it('a follower gets the report of another follower, with the sections that it re
   await expect(asking!.memberReport('z')).rejects.toMatchObject({ code: 'RAFT_NODE_NOT_FOUND' });
 });
 
-it('a dead leader gives no report, has no lag, and no clock to agree with', async () => {
+it('a dead former leader gives no report, has an unknown lag, and is left out of the clock check', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const dead = await cluster.leader();
   await dead.apply({ add: 1 });

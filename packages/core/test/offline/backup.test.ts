@@ -15,7 +15,7 @@ async function backupOf(total: number): Promise<Buffer[]> {
 }
 
 describe('a backup', () => {
-  it('does not make do with a snapshot that began before the last acknowledged write', async () => {
+  it('does not reuse a snapshot that began before the last acknowledged write', async () => {
     await using cluster = await TestCluster.start(['a']);
     const [node, machine] = [await cluster.leader(), cluster.machine('a')];
     await node.apply({ add: 1 });

@@ -34,7 +34,7 @@ describe('bootstrap', () => {
     expect((await cluster.node('b').read('total')).value).toBe(2);
   });
 
-  it('bootstrap twice rejected', async () => {
+  it('a second bootstrap of the same storage is rejected', async () => {
     const storage = memoryStorage();
     await RaftNode.bootstrap({ storage, nodeId: 'a', ...where('a') });
     const again = RaftNode.bootstrap({ storage, nodeId: 'a', ...where('a') });
@@ -49,7 +49,7 @@ function where(id: string): { readonly address: string; readonly port: number } 
 
 describe('a backup', () => {
   it.each([{}, compacting])(
-    'taken on any node holds what was acknowledged before, and begins another cluster',
+    'taken on any node contains all acknowledged writes, and restores to a new cluster',
     async (tuning) => {
       await using cluster = await TestCluster.start(three, tuning);
       await written(cluster, 50);
@@ -97,7 +97,7 @@ describe('a backup', () => {
     }
   });
 
-  it('can be taken without a quorum, of what this node has', async () => {
+  it("can be taken without a quorum, from the node's local state", async () => {
     await using cluster = await TestCluster.start(three);
     await written(cluster, 3);
     const follower = await cluster.follower();
@@ -118,7 +118,7 @@ describe('a backup', () => {
 
 describe('quorum-loss recovery', () => {
   it.each([{}, compacting])(
-    'keeps what the survivor has, and rejects the others until they are added',
+    "keeps the survivor's data, and rejects the others until they are added",
     async (tuning) => {
       await using cluster = await TestCluster.start(three, tuning);
       await written(cluster, 50);

@@ -8,7 +8,7 @@ import { chunksOf, streamOf, survivor } from './support.js';
 
 const abc = ['a', 'b', 'c'];
 
-/** Its events are the indexes that it has applied. */
+/** A counter whose watch events are the indexes that it has applied. */
 class Watched extends Counter {
   contexts = [];
   #notify = () => {};
@@ -103,7 +103,7 @@ describe('the indexes of a restored cluster', () => {
     expect(committed).toBeLessThan(10);
   });
 
-  it('close the cluster to a release that does not know of the jump', async () => {
+  it('keep out a node whose release does not support the index jump', async () => {
     await using cluster = await restored((await lostCluster()).backup);
     await (await cluster.start('a')).barrier();
     await cluster.node('a').stop();
@@ -114,7 +114,7 @@ describe('the indexes of a restored cluster', () => {
 });
 
 describe('a watch in a restored cluster', () => {
-  it('fails if it resumes at an index of the lost one', async () => {
+  it('fails if it resumes at an index of the lost cluster', async () => {
     const { backup, lastIndex } = await lostCluster();
     await using cluster = await restored(backup);
     const node = await cluster.start('a', { stateMachine: new Watched() });
@@ -123,7 +123,7 @@ describe('a watch in a restored cluster', () => {
     await expect(node.watch('all', { from: 1 }).next()).rejects.toMatchObject(error);
   });
 
-  it('gets no inherited event if it resumes before the jump', async () => {
+  it('gets no event of the lost cluster if it resumes before the index jump', async () => {
     await using cluster = await recovered();
     const machine = new Watched();
     const snapshot = machine.snapshot.bind(machine);
@@ -132,28 +132,34 @@ describe('a watch in a restored cluster', () => {
     await expect(node.watch('all', { from: 1 }).next()).rejects.toMatchObject({ code: 'RAFT_COMPACTED' });
   });
 
-  it.each(['a', 'c'])('works on %s if it was opened without a start before the cluster had formed', async (id) => {
-    await using cluster = await restored((await lostCluster()).backup, abc);
-    const first = (await cluster.start(id, { stateMachine: new Watched() })).watch('all').next();
-    for (const other of abc) if (other !== id) await cluster.start(other);
-    await until(() => cluster.node(id).clusterInfo().clusterSize === 3);
-    const { index } = await cluster.node(id).apply({ add: 1 });
-    expect((await first).value.events).toEqual([index]);
-  });
+  it.each(['a', 'c'])(
+    'works on %s if it was opened without a start index before the cluster had formed',
+    async (id) => {
+      await using cluster = await restored((await lostCluster()).backup, abc);
+      const first = (await cluster.start(id, { stateMachine: new Watched() })).watch('all').next();
+      for (const other of abc) if (other !== id) await cluster.start(other);
+      await until(() => cluster.node(id).clusterInfo().clusterSize === 3);
+      const { index } = await cluster.node(id).apply({ add: 1 });
+      expect((await first).value.events).toEqual([index]);
+    },
+  );
 });
 
 describe('a recovered node', () => {
-  it.each([0, 20, 35, 50, 80])('keeps its state and jumps once if it is killed %d ms after its start', async (ms) => {
-    await using cluster = await recovered();
-    const first = await cluster.start('a');
-    const { restoredIndex } = first.clusterInfo();
-    await after(ms);
-    await first.stop({ graceful: false });
-    const { value, index } = await (await cluster.start('a')).apply({ add: 1 });
-    expect(value).toBe(11);
-    expect(index - restoredIndex).toBeGreaterThan(0);
-    expect(index - restoredIndex).toBeLessThan(5);
-  });
+  it.each([0, 20, 35, 50, 80])(
+    'keeps its state and makes the index jump only once if it is killed %d ms after its start',
+    async (ms) => {
+      await using cluster = await recovered();
+      const first = await cluster.start('a');
+      const { restoredIndex } = first.clusterInfo();
+      await after(ms);
+      await first.stop({ graceful: false });
+      const { value, index } = await (await cluster.start('a')).apply({ add: 1 });
+      expect(value).toBe(11);
+      expect(index - restoredIndex).toBeGreaterThan(0);
+      expect(index - restoredIndex).toBeLessThan(5);
+    },
+  );
 
   it('stops with the cause if the snapshot fails, and has lost nothing', async () => {
     await using cluster = await recovered();

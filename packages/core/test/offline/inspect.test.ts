@@ -18,7 +18,7 @@ function everything(storage: Storage): Promise<unknown> {
   return whileOpen(storage, () => storage.getRange(new Uint8Array(0), Buffer.from([0xff])));
 }
 
-/** What a member that has stopped leaves behind: 30 commands, the last of them one of a session. */
+/** The storage of a stopped member: 30 commands, the last of them in a session. */
 async function leftBehind(tuning = {}): Promise<Storage> {
   await using cluster = await TestCluster.start(['a'], tuning);
   const node = cluster.node('a');
@@ -57,7 +57,7 @@ it('the entries are decoded', async () => {
   expect((await entriesOf(storage, { from: 5, limit: 3 })).map(({ index }) => index)).toEqual([5, 6, 7]);
 });
 
-it('what a snapshot has replaced is not shown', async () => {
+it('entries that a snapshot has replaced are not listed', async () => {
   const storage = await leftBehind(compacting);
   const { firstIndex, snapshot } = await RaftNode.inspect(storage);
   expect(firstIndex).toBeGreaterThan(1);
@@ -65,7 +65,7 @@ it('what a snapshot has replaced is not shown', async () => {
   expect((await entriesOf(storage))[0]!.index).toBe(firstIndex);
 });
 
-it.each(['changed', 'missing'])('a record that is %s is found', async (how) => {
+it.each(['changed', 'missing'])('a record that is %s is reported', async (how) => {
   const source = await leftBehind();
   const storage = await whileOpen(source, () => copyOf(source));
   const lastIndex = (await entriesOf(storage)).at(-1)!.index;

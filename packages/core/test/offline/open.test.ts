@@ -44,7 +44,7 @@ describe('readStoredLog', () => {
     return entries;
   }
 
-  it('begins and ends inside a record of several entries', async () => {
+  it('can begin and end inside a record of several entries', async () => {
     expect((await read({ from: 6, limit: 2 })).map(({ index }) => index)).toEqual([6, 7]);
   });
 

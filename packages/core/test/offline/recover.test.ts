@@ -31,7 +31,7 @@ describe('recoverCluster', () => {
     },
   );
 
-  it('begins a later epoch than its term, also when its log is of an earlier one', async () => {
+  it('starts a cluster epoch after that of the stored term, even if the log is of an earlier epoch', async () => {
     const storage = await survivor();
     const term = nextEpochTerm(1, Date.UTC(2100, 0));
     await opened(storage, () => storage.batch([setRecord(hardStateKey, { term, vote: null })]));

@@ -36,7 +36,7 @@ export async function* streamOf(chunks: readonly Uint8Array[]): AsyncGenerator<U
   yield* chunks;
 }
 
-/** The total that node `a` has when it is started on what `backup` restores into `storage`. */
+/** Restores `backup` into `storage`, starts node `a` on it, and returns its total. */
 export async function totalIn(backup: readonly Uint8Array[], storage: Storage): Promise<number> {
   await RaftNode.restore(streamOf(backup), storage);
   await using cluster = new TestCluster([]);

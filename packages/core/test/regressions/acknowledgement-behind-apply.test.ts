@@ -2,7 +2,7 @@ import { expect, it, vi } from 'vitest';
 import { memoryTransport } from '../../src/index.js';
 import { addressOf, TestCluster } from '../node/support/cluster.js';
 
-it('a follower acknowledges an entry before it applies the one whose commit came with it', async () => {
+it('a follower acknowledges an append before it applies the entries that this append commits', async () => {
   await using cluster = await TestCluster.start(['a', 'b']);
   const { nodeId } = await cluster.follower();
   await cluster.node(nodeId).stop();

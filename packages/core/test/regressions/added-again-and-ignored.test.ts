@@ -37,19 +37,19 @@ function follower(blocks: readonly EntryBlock[], committed: number): Solo {
 describe('a node that a committed change has removed', () => {
   const blocks = log(configuration(['a', 'b', 'd']), configuration(['a', 'b'], ['d']));
 
-  it('is not answered while there is a leader, whatever protects that leader otherwise', () => {
+  it('gets no response to its vote requests while there is a leader', () => {
     const solo = follower(blocks, 2);
     expect(solo.answer('d', request)).toEqual([]);
     expect(solo.replica.term).toBe(1);
   });
 
-  it('is answered when there is none: entries that only it has may have added it again', () => {
+  it('gets a response while there is no leader, because entries that only it has may have re-added it', () => {
     const solo = follower(blocks, 2);
     solo.replica.setLeader(null);
     expect(solo.answer('d', request)).toMatchObject([{ to: 'd', message: { granted: true, term: 5 } }]);
   });
 
-  it('is answered once the log, committed or not, has it again', () => {
+  it('gets a response once an entry, committed or not, has re-added it', () => {
     const again = log(configuration(['a', 'b', 'd']), configuration(['a', 'b'], ['d']), configuration(['a', 'b', 'd']));
     const solo = follower(again, 2);
     expect(solo.answer('d', request)).toMatchObject([{ to: 'd', message: { granted: true } }]);

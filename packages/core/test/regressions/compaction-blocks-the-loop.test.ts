@@ -5,7 +5,7 @@ import { TestCluster, until } from '../node/support/cluster.js';
  * The log behind a snapshot was removed in one batch. After a night of single writes these are hundreds of thousands of
  * records, for which a synchronous driver of SQLite blocked the event loop, and with it the heartbeats.
  */
-it('removes a long log a part at a time', async () => {
+it('compaction removes a long log in several batches', async () => {
   await using cluster = new TestCluster(['a'], { trailingLogs: 0, snapshotThreshold: 0 });
   const node = await cluster.start('a');
   await until(() => node.isLeader);

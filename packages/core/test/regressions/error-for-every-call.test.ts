@@ -14,7 +14,7 @@ const ends: Record<string, (calls: Calls, controller: AbortController) => unknow
   'the end of the node': (calls) => calls.rejectAll(stopped),
 };
 
-it.each(Object.entries(ends))('commands that end by %s share an error with those that got as far', async (_, end) => {
+it.each(Object.entries(ends))('commands that end by %s share an error with those at the same stage', async (_, end) => {
   const calls = new Calls(clock);
   const controller = new AbortController();
   const proposed = [true, false, false, true, false, true];
@@ -30,7 +30,7 @@ it.each(Object.entries(ends))('commands that end by %s share an error with those
   expect(new Set(errors).size).toBe(2);
 });
 
-it('reads that time out together share an error with those that asked for the same', async () => {
+it('reads that time out together share an error with those of the same kind', async () => {
   await using cluster = new TestCluster(['a', 'b', 'c']);
   const node = await cluster.start('a');
   const bounded = [10, 20].map((maxStalenessMs) => ({ consistency: 'bounded', maxStalenessMs }) as const);

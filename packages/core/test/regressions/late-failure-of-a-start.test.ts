@@ -5,7 +5,7 @@ import { TestCluster } from '../node/support/cluster.js';
 import { CountingClock } from '../node/support/counting-clock.js';
 
 /** The timers of a node whose start had failed kept the process alive, and woke it an hour later. */
-it('a start that fails at its last record leaves no timer armed', async () => {
+it('a start that fails at its last storage read leaves no timer armed', async () => {
   const clock = new CountingClock();
   await using cluster = new TestCluster(['a'], { clock });
   const storage = memoryStorage();

@@ -11,7 +11,7 @@ it("a node that has missed a member's readmission accepts it, and no older copy 
   expect(await rule(fromB)).toMatchObject({ ruling: 'forgotten' });
   expect(await rule({ ...fromB, memberSince: { index: 5, term: 2 } })).toMatchObject({ ruling: 'accepted' });
   expect(await rule({ ...fromB, life: 'b1.7.x', boot: 7, formerly: [] })).toMatchObject({ ruling: 'outdated' });
-  // Nor its consensus messages, while this node's configuration still lists it.
+  // Consensus messages of the old incarnation are dropped too, although this node's configuration still lists it.
   expect(knownBoots.identify({ id: 'b', incarnation: 'b1.7.x' })).toBeNull();
   expect(knownBoots.identify({ id: 'b', incarnation: 'b1.7.x' })).toBeNull();
   // A later boot of the member does not change this.

@@ -11,7 +11,7 @@ import { contextWith } from '../node/support/context.js';
  * Found by the simulator: a node had received half of a snapshot when its sender lost leadership. The new leader had only
  * an older snapshot, whose chunks were ignored forever.
  */
-it('takes an older snapshot from a new leader than the one that the former leader left unfinished', async () => {
+it('a follower abandons a partial snapshot of the former leader for an older snapshot of the new leader', async () => {
   const storage = memoryStorage();
   await storage.open();
   const complete: number[] = [];

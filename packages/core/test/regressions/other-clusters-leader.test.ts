@@ -3,7 +3,7 @@ import { memoryStorage, memoryTransport, RaftNode } from '../../src/index.js';
 import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.js';
 
 it.each(['lost', 'late'])(
-  'the leader of another cluster is not followed before it has said so, also when its first response is %s',
+  "a node never follows another cluster's leader, even if the response that identifies that cluster is %s",
   async (what) => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 10 });
     for (let i = 0; i < 2; i++) await (await cluster.leader()).transferLeadership();

@@ -6,7 +6,7 @@ import { planPromote } from '../../src/node/membership/changes.js';
  * Found by the simulator: a message from a storage that was wiped since arrived late, and the promotion pinned that old
  * incarnation. The node's next start was rejected.
  */
-it('a promotion pins the incarnation that has caught up', () => {
+it('a promotion records the incarnation that has caught up', () => {
   const member = { id: 'd', address: 'd', port: 1, incarnation: '' };
   const configuration = {
     members: [member],
@@ -20,7 +20,7 @@ it('a promotion pins the incarnation that has caught up', () => {
   expect(planPromote(['d'], { incarnationOf: () => undefined })(configuration)?.members).toEqual([member]);
 });
 
-it('a member that votes already stays what it was when another one is promoted with it', () => {
+it('an existing voter is unchanged when a promotion names it together with a learner', () => {
   const members = ['a', 'd'].map((id) => ({ id, address: id, port: 1, incarnation: id }));
   const configuration = { members, voters: ['a'], oldVoters: null, learners: ['d'] } as unknown as Configuration;
   const plan = planPromote(['a', 'd'], { incarnationOf: () => 'late' });

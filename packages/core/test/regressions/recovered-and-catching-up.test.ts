@@ -9,7 +9,7 @@ import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.
  * A node that joins a cluster that an older release has recovered first gets the entries from before the recovery. While it had only those, it
  * and the other members took each other for nodes of different clusters.
  */
-it('a node that has only what was before a recovery does not object to those that have more', async () => {
+it('a node that has only entries from before a recovery does not reject members with later entries', async () => {
   const term = nextEpochTerm(2, 0);
   const b = { ...fromB, life: 'b1.2.x', formerly: [], origin: 'new' };
   expect(await (await follower({ term, origin: 'old' })).rule({ ...b, term })).toMatchObject({ ruling: 'accepted' });
@@ -17,7 +17,7 @@ it('a node that has only what was before a recovery does not object to those tha
   expect(await (await follower({ origin: 'old' })).rule(b)).toMatchObject({ ruling: 'otherCluster' });
 });
 
-it('the only voter of a recovered cluster starts again while the first one that joins is catching up', async () => {
+it('the only voter of a recovered cluster starts again while the first node that joins is catching up', async () => {
   await using cluster = new TestCluster(['a'], { maxAppendEntries: 8, stabilizationTimeMs: 10 });
   const a = await cluster.start('a');
   for (let i = 0; i < 100; i++) await a.apply({ add: 1 });
@@ -42,7 +42,7 @@ it('the only voter of a recovered cluster starts again while the first one that 
   expect((await cluster.node('d').read('total')).value).toBe(100);
 });
 
-it('data that no longer have the snapshot which their log continues do not start where no other member is', async () => {
+it('the only member fails to start if its log is compacted and its snapshot is corrupt', async () => {
   await using cluster = new TestCluster([]);
   const storage = memoryStorage();
   const [, address, port] = placeOf('a');

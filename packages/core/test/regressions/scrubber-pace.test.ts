@@ -4,7 +4,7 @@ import { TestCluster } from '../node/support/cluster.js';
 
 const firstRoundMs = 60_000;
 
-it('the scrubber does not keep a node busy whose records are small', async () => {
+it('the scrubber limits its rate of reads even if the records are small', async () => {
   await using cluster = await TestCluster.start(['a']);
   for (let i = 0; i < 2_000; i++) await cluster.node('a').apply({ add: 1 });
   const getRange = vi.spyOn(cluster.storages.get('a')!, 'getRange');

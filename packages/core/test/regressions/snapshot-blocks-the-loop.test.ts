@@ -13,7 +13,7 @@ class LargeCounter extends Counter {
   }
 }
 
-/** A storage that works before it returns, as one with a synchronous driver does. */
+/** A storage that completes each operation synchronously. */
 function synchronousStorage() {
   const storage = memoryStorage();
   const sizes = new Map<string, number>();
@@ -57,8 +57,8 @@ function synchronousStorage() {
 }
 
 /**
- * With a synchronous driver every chunk was written in the same turn of the event loop: a snapshot of 64 MiB blocked
- * heartbeats for 2 s and cost a leader its leadership.
+ * With a synchronous driver every chunk was written in the same iteration of the event loop: a snapshot of 64 MiB
+ * blocked heartbeats for 2 s and cost a leader its leadership.
  */
 it('yields to the event loop every few chunks of a snapshot that is written, read or removed', async () => {
   const { storage, longest } = synchronousStorage();
@@ -66,7 +66,7 @@ it('yields to the event loop every few chunks of a snapshot that is written, rea
   const node = await cluster.start('a', { storage, stateMachine: new LargeCounter() });
   await until(() => node.isLeader);
   await node.apply({ add: 1 });
-  /** The largest part of the snapshot that one turn of the loop was given. */
+  /** The largest share of the snapshot that was processed in one event-loop iteration. */
   const partDuring = async (run: () => Promise<unknown>): Promise<number> => {
     longest.bytes = 0;
     await run();

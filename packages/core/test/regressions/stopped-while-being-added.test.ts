@@ -10,7 +10,7 @@ import { contextWith } from '../node/support/context.js';
 const started = 1_000_000;
 const { electionTimeoutMaxMs } = defaultOptions;
 
-/** Whether a node whose election times out so long after its start asks the others if it was removed. */
+/** Whether a node whose election times out `afterMs` after its start asks the others if it was removed. */
 function asks(id: string, log: RaftLog, afterMs: number): boolean {
   const options = { ...defaultOptions, incarnation: 'own', nodeId: id, random: seededRandom(1) };
   const replica = new Replica(options, log, { term: 1, vote: null }, { now: started, wall: 0 });
@@ -34,7 +34,7 @@ it('a node that is being added does not consider itself removed when the leader 
   const voters = ['a', 'b', 'c'];
   const withoutIt = filled(...logOf([1, 1], { voters, learners: [] }));
   expect(asks('d', withoutIt, electionTimeoutMaxMs)).toBe(false);
-  // It may have been removed again since.
+  // The node may have been removed again since.
   expect(asks('d', withoutIt, 11 * electionTimeoutMaxMs)).toBe(true);
   expect(configurationOf({ voters }).removed ?? []).toEqual([]);
   expect(asks('a', filled(...logOf([1, 1], { voters, learners: [] })), electionTimeoutMaxMs)).toBe(true);

@@ -4,7 +4,7 @@ import { logKey } from '../../src/disk/keys.js';
 import { cutAt } from '../../src/node/repair/peer-fetch.js';
 import { TestCluster, until } from '../node/support/cluster.js';
 
-/** The entries that stay were read from the corrupt record alone, and the node stopped. */
+/** A truncation used to read the remaining entries only from the corrupt record, which stopped the node. */
 it('a node goes on when its log is truncated in the middle of a corrupt record', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c'], { scrubBytesPerSecond: 0 });
   const { network } = cluster;

@@ -4,10 +4,10 @@ import { after } from '../node/support/clock.js';
 import { addressOf, TestCluster } from '../node/support/cluster.js';
 
 /**
- * Found by the simulator (seed 30456): what a follower had forwarded got lost without a sign, and the leader stayed the same.
- * The calls timed out, but counted forever, and the follower rejected all others.
+ * Found by the simulator (seed 30456): forwarded commands were lost unnoticed, and the leader stayed the same. The
+ * calls timed out, but counted as pending forever, and the follower rejected all others.
  */
-it('a follower takes commands again after as many as it may have were lost in flight', async () => {
+it('a follower accepts commands again after lost ones have filled its limit of pending calls and timed out', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c'], { maxPendingProposals: 4 });
   const { nodeId } = await cluster.follower();
   await cluster.node(nodeId).stop();

@@ -22,7 +22,7 @@ it('an evicted session is not opened again within its time to live, also after a
   expect(run(new SessionTable(() => {}, table.serialize()), 'order', 999)).toBe('expired');
 });
 
-it('tombstones are bounded: when all must stay there is no room, until the oldest may go', () => {
+it('while the tombstones are at their limit, no session opens until the oldest expire', () => {
   const generations = Array.from({ length: 21 }, (_, i) => [[`id ${i}`, 1]]);
   const keptUntil = generations.map((_, i) => 100 + i);
   const table = new SessionTable(() => {}, JSON.stringify({ ended: generations, keptUntil, sessions: [] }));

@@ -27,7 +27,7 @@ async function filled(count: number): Promise<Storage> {
   return storage;
 }
 
-it('is written when the last outcome is durable, and not the one before', async () => {
+it("the journal's promise `written` resolves only once the last outcome is durable", async () => {
   const storage = memoryStorage();
   await storage.open();
   const writes: (() => void)[] = [];
@@ -47,13 +47,13 @@ it('is written when the last outcome is durable, and not the one before', async 
   expect(isWritten).toBe(true);
 });
 
-it('gives every outcome in the order of the log, however many there are', async () => {
+it('the journal returns every outcome in the order of the log, however many there are', async () => {
   const journal = journalOn(await filled(2_500));
   for (let index = 1; index <= 2_500; index++) expect(await journal.read(index)).toEqual(outcomeAt(index));
   expect(await journal.read(2_501)).toBeUndefined();
 });
 
-it('forgets what a snapshot has, and nothing after it', async () => {
+it('the journal deletes the outcomes that a snapshot covers, and keeps later ones', async () => {
   const storage = await filled(6);
   journalOn(storage).forget(5);
   expect(await journalOn(storage).read(5)).toBeUndefined();

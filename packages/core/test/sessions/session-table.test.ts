@@ -30,8 +30,8 @@ function tableWith(text?: string) {
   return { table, ended, ask };
 }
 
-describe('a numbered command', () => {
-  it('is new once, and answered like the first time from then on', () => {
+describe('a command with a sequence number', () => {
+  it('is applied once, and every retry gets the first response', () => {
     const { ask } = tableWith();
     expect(ask('a', 1, 0)).toBe('new 1');
     expect(ask('a', 2, 1)).toBe('new 2');
@@ -39,7 +39,7 @@ describe('a numbered command', () => {
     expect(ask('a', 2, 3)).toBe(2);
   });
 
-  it('may come out of order', () => {
+  it('may arrive out of order', () => {
     const { ask } = tableWith();
     expect(ask('a', 3, 0)).toBe('new 1');
     expect(ask('a', 1, 0)).toBe('new 2');
@@ -61,7 +61,7 @@ describe('a numbered command', () => {
     expect(ask('a', 5, 0)).toBe(2);
   });
 
-  it('opens a session only with a number that can be one of its first', () => {
+  it('opens a session only if its sequence number is low enough to be among the first', () => {
     const { ask } = tableWith();
     expect(ask('a', 129, 0)).toBe('expired');
     expect(ask('a', 128, 0)).toBe('new 2');
@@ -70,7 +70,7 @@ describe('a numbered command', () => {
 });
 
 describe('a session', () => {
-  it('that is opened again under the same id never applies a command of the time before', () => {
+  it('that is opened again under the same id never applies a command from before it was reopened', () => {
     const { ask, table } = tableWith();
     expect(ask('a', 0, 0, { holder: 7 })).toBe('opened');
     expect(ask('a', 1, 0, { holder: 7 })).toBe('new 2');
@@ -138,9 +138,9 @@ describe('a session', () => {
     expect(ask('a', 0, 0, { holder: 8 })).toBe('opened');
     expect(ask('a', 2, 0, { holder: 7 })).toBe('resumed');
     expect(ask('a', 2, 0, { holder: 8 })).toBe('new 5');
-    // Both ask for the same under the same number: that is no repetition.
+    // Both clients send the same command with the same sequence number, which must not count as a retry.
     expect(ask('a', 2, 0, { holder: 7 })).toBe('resumed');
-    // What was done before is still told.
+    // The first client still gets the response to its earlier command.
     expect(ask('a', 1, 0, { holder: 7 })).toBe(2);
     expect(ask('a', 1, 0)).toBe(2);
   });
@@ -156,7 +156,7 @@ describe('a session', () => {
     expect(ask('a', 2, 200, { holder: 8 })).toBe('new 7');
   });
 
-  it('goes on counting behind where it was when it is resumed', () => {
+  it('continues far above its last sequence number when it is resumed', () => {
     const { table, ask } = tableWith();
     ask('a', 41, 0);
     const opening = { id: 'a', sequence: 0, holder: 7, acknowledged: 0, ttlMs, command: Buffer.alloc(0) };
@@ -164,8 +164,8 @@ describe('a session', () => {
   });
 });
 
-describe('the table', () => {
-  it('is the same after it was written and read', () => {
+describe('the session table', () => {
+  it('is unchanged after it is serialized and restored', () => {
     const { table, ask } = tableWith();
     for (let i = 1; i <= 2_500; i++) ask(`t${i}`, 1, 0);
     for (let i = 1; i <= 20; i++) ask(`s${i % 7}`, i, i * 10, { acknowledged: Math.max(0, i - 9), ttlMs: 500 });
@@ -176,7 +176,7 @@ describe('the table', () => {
     expect(copy.table.serialize()).toBe(text);
     expect(copy.table.bytes).toBe(table.bytes);
     for (let i = 1; i <= 20; i++) expect(copy.ask(`s${i % 7}`, i, 250)).toEqual(ask(`s${i % 7}`, i, 250));
-    // What has changed since was not in it.
+    // Changes after the capture do not appear in it.
     expect([...now].join('')).toBe(text);
   });
 
@@ -200,11 +200,11 @@ describe('the table', () => {
     expect(table.size + ended.length).toBe(200_000);
   });
 
-  it('ends the same sessions whatever a version of the application answers', () => {
+  it('evicts the same sessions whatever results the application returns', () => {
     expect(filled(200_000, 'x'.repeat(900)).ended).toEqual(filled(200_000, '').ended);
   });
 
-  it('forgets the oldest responses when they take too much memory, and still knows what was done', () => {
+  it('forgets the oldest responses when they take too much memory, and still knows that their commands were applied', () => {
     const { table, ended } = filled(100, 'x'.repeat(1_000_000));
     expect(ended).toEqual([]);
     expect(table.bytes).toBeLessThanOrEqual(65 * 1024 * 1024);
@@ -215,7 +215,7 @@ describe('the table', () => {
     expect(again(99)).toMatchObject({ type: 'done', outcome: { index: 99, kind: 'value' } });
   });
 
-  it('counts the same bytes whatever came and went', () => {
+  it('counts the same bytes for the same content, whichever sessions it had before', () => {
     const { table, ask } = tableWith();
     for (let i = 1; i <= 100; i++) ask(`s${i % 10}`, i, i, { acknowledged: i - 1 });
     ask('last', 1, 1_000);
@@ -226,7 +226,7 @@ describe('the table', () => {
   });
 });
 
-it('large results are kept, counted and serialized like small ones, in pieces of one each', () => {
+it('large results are kept, counted and serialized like small ones, each in its own piece of the snapshot', () => {
   const table = new SessionTable(() => {});
   const data = '"\xfe'.repeat(1_000_000);
   const requestOf = (id, sequence, acknowledged = 0) => ({

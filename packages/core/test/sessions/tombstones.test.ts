@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Tombstones } from '../../src/sessions/tombstones.js';
 
-it('remembers the last 50,000 sessions that have ended, also when it was written and read', () => {
+it('remembers the last 50,000 sessions that have ended, also after serialization', () => {
   const ended = new Tombstones();
   for (let i = 0; i < 120_000; i++) ended.add(`s${i}`, i);
   for (const ids of [ended, new Tombstones(ended.generations)]) {

@@ -43,7 +43,7 @@ test('every code is used by something to say that it failed', () => {
   expect(raftErrorCodes.filter((code) => !thrown.has(code))).toEqual([]);
 });
 
-/** As an argument or a value; not compared with one, and not in a list of those that are treated alike. */
+/** Whether the error code is used as an argument or a value, rather than in a comparison or a list of codes. */
 function isHandedOn({ parent }: ts.Node): boolean {
   if (ts.isConditionalExpression(parent) || ts.isParenthesizedExpression(parent)) return isHandedOn(parent);
   const isValue = ts.isPropertyAssignment(parent) || ts.isVariableDeclaration(parent) || ts.isReturnStatement(parent);

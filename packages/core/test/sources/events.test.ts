@@ -21,7 +21,7 @@ describe('docs/reference/events.md', () => {
   });
 });
 
-test('events defined and never emitted: there are none', () => {
+test('every declared event is emitted somewhere', () => {
   const emitted = new Set<string>();
   for (const source of sourcesIn('src')) {
     if (!source.text.includes('emit(')) continue;

@@ -72,7 +72,7 @@ it('the folders of core import only from lower layers', () => {
   expectLayers('core', layers, (file) => posix.dirname(file).replace('node/health/checks', 'node/health'));
 });
 
-it('the parts of the map import only from lower layers', () => {
+it('the modules of the map import only from lower layers', () => {
   const rows = [
     ['json.ts', 'manual-paths.ts', 'tree'],
     ['store'],
@@ -93,7 +93,7 @@ it('the parts of the map import only from lower layers', () => {
   ];
   const partOf = (file) => {
     if (/(^|\/)(index|internal|frozen)\.ts$/.test(file)) return 'entry points';
-    // The types of a feature's commands stand beside that feature, and need nothing of it.
+    // The types of a feature's commands are in its folder, but do not import the rest of the feature.
     if (/(?<!transact\/)(types|protocol|rate\/command|queue\/version)\.ts$/.test(file)) return 'messages';
     return file.includes('/') ? posix.dirname(file).replace(/^client\/.*/, 'client') : file;
   };

@@ -7,7 +7,7 @@ const rows = tableRows('packages/core/test/scenarios.md').map(([file = '', names
   names: names.split(' · '),
 }));
 
-/** What its suites and tests are called: the text that a call begins with. */
+/** The titles of a file's suites and tests: each string that is the first argument of a call. */
 function titlesIn(path: string): string[] {
   const titles: string[] = [];
   visit(readSource(path), (node) => {

@@ -20,7 +20,7 @@ describe.skipIf(!existsSync('/dev/fd')).each([
   { without: 'the addon', load: async () => unsupported() },
   { without: 'locks in the file system', load: async () => ({ tryLock: unsupported }) },
 ])('without $without', ({ load }) => {
-  test('a descriptor of the owner file excludes a store, and a file that a crash left does not', async () => {
+  test('an open owner file keeps a second store out, but a file left by a crash does not', async () => {
     const path = newPath();
     const otherThread = openSync(`${path}-owner`, 'w');
     await expect(own(path, 'file', errors, load)).rejects.toThrow('in use');

@@ -12,7 +12,7 @@ function paceAfter(...durationsMs: number[]): Pace {
 const quickOnes = Array.from({ length: 100 }, () => 0.2);
 const slowOnes = Array.from({ length: 10 }, () => 8);
 
-describe('the pace of a disk', () => {
+describe('the classification of a disk as quick or slow', () => {
   it('stays quick after an outlier, turns slow with slow operations, and recovers', () => {
     expect(paceAfter(...quickOnes, 50).isQuick).toBe(true);
     expect(paceAfter(...slowOnes).isQuick).toBe(false);
@@ -24,7 +24,7 @@ describe('the pace of a disk', () => {
     expect(paceAfter(...quickOnes.flatMap((quick) => [8, quick])).isQuick).toBe(false);
   });
 
-  it('is tried by blocking for a small share of the time, and is quick again after one quick trial', async () => {
+  it('retests a slow disk with rare blocking operations, and returns to quick after one quick result', async () => {
     vi.useFakeTimers();
     const pace = new Pace();
     let diskMs = 8;
@@ -42,7 +42,7 @@ describe('the pace of a disk', () => {
     expect(pace.run(blocking, background)).toBeUndefined();
   });
 
-  it('has the limit that it is given', () => {
+  it('uses the given time limit', () => {
     const paces = [new Pace(), new Pace(2)];
     for (const pace of paces) for (let n = 0; n < 100; n++) pace.record(1.5);
     expect(paces.map(({ isQuick }) => isQuick)).toEqual([false, true]);

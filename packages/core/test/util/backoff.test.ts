@@ -13,12 +13,12 @@ function startingAt(start) {
   return { backoff, fail };
 }
 
-it('doubles the delay up to its limit', () => {
+it('the backoff doubles the delay up to its limit', () => {
   const { fail } = startingAt(0);
   expect(Array.from({ length: 5 }, () => fail())).toEqual([100, 200, 400, 500, 500]);
 });
 
-it('starts again after a success, or after a time without failures', () => {
+it('the backoff resets after a success, or after a time without failures', () => {
   const { backoff, fail } = startingAt(0);
   fail();
   expect(fail(500)).toBe(200);
@@ -27,7 +27,7 @@ it('starts again after a success, or after a time without failures', () => {
   expect(fail()).toBe(100);
 });
 
-it('gives different delays to processes that fail in the same millisecond', () => {
+it('the backoff gives different delays to processes that fail in the same millisecond', () => {
   expect(startingAt(7.5).fail()).toBe(75);
   expect(startingAt(7.999).fail()).toBe(51);
 });

@@ -13,7 +13,7 @@ it.each([
   expect(heapBytes()).toBe(heap * MiB);
 });
 
-it.each([undefined, 0, 2 ** 64])('a container limit of %s is none', (limit) => {
+it.each([undefined, 0, 2 ** 64])('a container limit of %s counts as no limit', (limit) => {
   vi.spyOn(process, 'constrainedMemory').mockReturnValue(limit);
   expect(heapBytes()).toBeGreaterThan(384 * MiB);
 });

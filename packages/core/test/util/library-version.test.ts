@@ -15,7 +15,7 @@ function warningsFor(version: string): unknown[] {
   return warn.mock.calls.map(([message]) => message);
 }
 
-it.each(['12.0.0', '13.9.1'])('the supported version %s passes in silence', (version) => {
+it.each(['12.0.0', '13.9.1'])('the supported version %s passes without a warning', (version) => {
   expect(warningsFor(version)).toEqual([]);
 });
 

@@ -15,17 +15,20 @@ it('the table of dangerous names does not grow', () => {
   expect(rows.flat(2)).toHaveLength(245);
 });
 
-it.each(rows)('the names of %s throw only in a call that has or rejects it', (option, others) => {
-  spyOnWarnings();
-  const has = callRules.none.with({ types: { [option]: 'number' } });
-  const rejects = callRules.none.with({ rejects: { [option]: 'use another call' } });
-  for (const name of [option.toUpperCase(), ...others]) {
-    expect(() => has.check({ [name]: 1 })).toThrow(`did you mean '${option}'?`);
-    expect(() => rejects.check({ [name]: 1 })).toThrow('use another call');
-    expect(has.check({ [name]: 1, [option]: 2 })).toEqual({ [option]: 2 });
-    expect(callRules.none.check({ [name]: 1 })).toEqual({});
-  }
-});
+it.each(rows)(
+  'other names for the option %s throw only in a call that has or rejects that option',
+  (option, others) => {
+    spyOnWarnings();
+    const has = callRules.none.with({ types: { [option]: 'number' } });
+    const rejects = callRules.none.with({ rejects: { [option]: 'use another call' } });
+    for (const name of [option.toUpperCase(), ...others]) {
+      expect(() => has.check({ [name]: 1 })).toThrow(`did you mean '${option}'?`);
+      expect(() => rejects.check({ [name]: 1 })).toThrow('use another call');
+      expect(has.check({ [name]: 1, [option]: 2 })).toEqual({ [option]: 2 });
+      expect(callRules.none.check({ [name]: 1 })).toEqual({});
+    }
+  },
+);
 
 it.each([
   ['nx', false, true],

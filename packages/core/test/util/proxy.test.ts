@@ -8,7 +8,7 @@ function enable(proxyEnv: Record<string, string>): void {
   onTestFinished(() => void Reflect.deleteProperty(globalAgent.options, 'proxyEnv'));
 }
 
-it('variables alone choose no proxy', () => {
+it('proxy variables have no effect unless Node was told to use them', () => {
   vi.stubEnv('http_proxy', 'http://proxy.test');
   onTestFinished(() => void vi.unstubAllEnvs());
   expect([proxyFor('http://a.test'), viaProxy('http://a.test')]).toEqual([undefined, '']);

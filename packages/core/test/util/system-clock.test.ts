@@ -2,7 +2,7 @@ import { mock } from 'node:test';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { systemClock } from '../../src/index.js';
 
-it('a timer for longer than Node can wait waits, and does not come back a thousand times a second', async () => {
+it("a timer beyond Node's maximum delay waits, instead of firing every millisecond", async () => {
   const warnings: string[] = [];
   const onWarning = ({ name }: Error): unknown => warnings.push(name);
   process.on('warning', onWarning);

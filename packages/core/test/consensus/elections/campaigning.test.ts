@@ -21,8 +21,8 @@ function campaigns(solo: Solo, timeouts = 5): boolean {
   return asked || solo.replica.campaign !== null;
 }
 
-describe('no-campaign-while', () => {
-  it('no-campaign-while: installing a snapshot', () => {
+describe('a node does not campaign', () => {
+  it('while it installs a snapshot', () => {
     const solo = new Solo();
     const snapshot = snapshotAt(5, 1);
     solo.answer('b', { type: 'snapshotRequest', term: 1, round: 0, snapshot, offset: 0, data: Buffer.from('[]') });
@@ -34,7 +34,7 @@ describe('no-campaign-while', () => {
     expect(campaigns(solo, 1)).toBe(true);
   });
 
-  it('no-campaign-while: installing a snapshot, unless there has been no leader for ten timeouts', () => {
+  it('while it installs a snapshot, unless there has been no leader for ten timeouts', () => {
     const solo = new Solo();
     const snapshot = snapshotAt(5, 1);
     solo.answer('b', { type: 'snapshotRequest', term: 1, round: 0, snapshot, offset: 0, data: Buffer.from('[]') });
@@ -45,7 +45,7 @@ describe('no-campaign-while', () => {
     expect(campaigns(solo, 1)).toBe(true);
   });
 
-  it('no-campaign-while: own vote not yet durable', () => {
+  it('while its own vote is not durable', () => {
     const solo = new Solo();
     solo.receive('b', voteRequest());
     expect(campaigns(solo)).toBe(false);
@@ -53,7 +53,7 @@ describe('no-campaign-while', () => {
     expect(campaigns(solo, 1)).toBe(true);
   });
 
-  it('no-campaign-while: log not yet durable', () => {
+  it('while its log is not durable', () => {
     const solo = new Solo();
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1)] }));
     expect(campaigns(solo)).toBe(false);
@@ -61,20 +61,20 @@ describe('no-campaign-while', () => {
     expect(campaigns(solo, 1)).toBe(true);
   });
 
-  it('no-campaign-while: retries soon after its disk was too slow', () => {
+  it('while a slow write is pending, but tries again soon afterwards', () => {
     const solo = new Solo();
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1)] }));
     solo.timeOut();
     expect(solo.replica.electionDeadline - solo.now).toBe(150);
   });
 
-  it('no-campaign-while: learner', () => {
+  it('as a learner', () => {
     const solo = new Solo({ id: 'l', learners: ['l'] });
     expect(solo.replica.publicRole).toBe('learner');
     expect(campaigns(solo)).toBe(false);
   });
 
-  it('no-campaign-while: removed by a committed configuration', () => {
+  it('after a committed configuration has removed it', () => {
     const without = blockOf(2, 1, configurationEntry({ voters: ['b', 'c'] }));
     const solo = new Solo();
     solo.answer('b', appendRequest({ term: 1, blocks: [without], commit: 2 }));
@@ -82,7 +82,7 @@ describe('no-campaign-while', () => {
     expect(campaigns(solo)).toBe(false);
   });
 
-  it('no-campaign-while: no configuration is known', () => {
+  it('while it knows no configuration', () => {
     const cluster = new Cluster({ voters, nonMembers: ['x'] });
     cluster.advance(50_000);
     expect(cluster.network.count({ from: 'x' })).toBe(0);
@@ -90,8 +90,8 @@ describe('no-campaign-while', () => {
   });
 });
 
-describe('single-voter', () => {
-  it('single-voter: commits after its own sync, restart keeps state', () => {
+describe('the only voter of a cluster', () => {
+  it('commits after its own sync, and keeps its state across a restart', () => {
     const cluster = new Cluster({ voters: ['a'] });
     const a = cluster.elect('a');
     a.automaticSync = false;
@@ -106,7 +106,7 @@ describe('single-voter', () => {
     expect(a).toMatchObject({ role: 'leader', term: 3, applied: ['x'] });
   });
 
-  it('single-voter: stays leader, and is no leader before its own vote is durable', () => {
+  it('becomes leader only once its own vote is durable, and then stays leader', () => {
     const cluster = new Cluster({ voters: ['a'] });
     const a = cluster.node('a');
     a.automaticSync = false;
@@ -119,7 +119,7 @@ describe('single-voter', () => {
     expect(a.status).toMatchObject({ role: 'leader', term: 2 });
   });
 
-  it('single-voter: with a learner that is gone', () => {
+  it('keeps working while its learner is down', () => {
     const cluster = new Cluster({ voters: ['a'], learners: ['l'] });
     cluster.node('l').crash();
     cluster.elect('a');
@@ -129,8 +129,8 @@ describe('single-voter', () => {
   });
 });
 
-describe('learners and non-members', () => {
-  it('higher-term non-voter joins quietly: one election at most, and every voter keeps its data', () => {
+describe('elections with learners and non-members', () => {
+  it('a non-voter that joins with a higher term causes at most one election, and no voter loses data', () => {
     const cluster = new Cluster({ voters, learners: ['l'], logs: { l: [] }, terms: { l: 9 } });
     cluster.isolate('l');
     cluster.elect('a');
@@ -146,7 +146,7 @@ describe('learners and non-members', () => {
     for (const node of cluster.up) expect(node.applied).toEqual(['x', 'y']);
   });
 
-  it('higher-term non-voter joins quietly: its vote requests are ignored during contact with a leader', () => {
+  it('the vote requests of a non-voter with a higher term are ignored during contact with a leader', () => {
     const cluster = new Cluster({ voters, nonMembers: ['x'] });
     cluster.elect('a');
     for (let term = 5; term < 50; term++) {
@@ -157,14 +157,14 @@ describe('learners and non-members', () => {
     expect(cluster.network.count({ to: 'x' })).toBe(0);
   });
 
-  it('learner must vote when asked', () => {
+  it('a learner grants its vote when a candidate requests it', () => {
     const solo = new Solo({ id: 'l', learners: ['l'] });
     const [answer] = solo.answer('a', voteRequest());
     expect(answer).toMatchObject({ to: 'a', message: { granted: true, term: 2 } });
     expect(solo.disk.records.hardState).toEqual({ term: 2, vote: 'a' });
   });
 
-  it('learner must vote when asked: it may be a voter in a configuration that it does not have yet', () => {
+  it('a learner votes, because it may be a voter in a configuration that it has not received yet', () => {
     const promoted = blockOf(2, 1, configurationEntry({ voters: ['a', 'b'] }));
     const base = blockOf(1, 1, configurationEntry({ voters: ['a'], learners: ['b'] }));
     const cluster = new Cluster({ voters: ['a', 'b'], logs: { a: [base, promoted], b: [base] } });

@@ -23,7 +23,7 @@ describe.each([true, false])('contention with pre-vote %s', (preVote) => {
     }
   });
 
-  it('dueling-candidates: two that cannot reach each other compete for the same third vote', () => {
+  it('dueling-candidates: two candidates that cannot reach each other compete for the same third vote', () => {
     const cluster = new Cluster({ voters, options: { preVote } });
     cluster.network.cut('a', 'c');
     cluster.campaign('a');
@@ -51,7 +51,7 @@ describe.each([true, false])('contention with pre-vote %s', (preVote) => {
     expect(cluster.advanceUntil(() => cluster.leader !== undefined, 20_000)).toBe(true);
   });
 
-  it('leader-cycle: each node in turn, newer uncommitted entries overwritten', () => {
+  it('leader-cycle: each node can become leader, and newer uncommitted entries are overwritten', () => {
     const five = ['a', 'b', 'c', 'd', 'e'];
     const cluster = new Cluster({ voters: five, options: { preVote } });
     let last = cluster.elect('e');
@@ -73,7 +73,7 @@ describe.each([true, false])('contention with pre-vote %s', (preVote) => {
     expect(cluster.node('a').applied).toHaveLength(10);
   });
 
-  it('leader-cycle: a newer term that left no entry with the voters costs one election', () => {
+  it('leader-cycle: a node that has missed a term is elected by its second attempt at the latest', () => {
     const five = ['a', 'b', 'c', 'd', 'e'];
     const [older, newer] = [logOf([1, 1], { voters: five }), logOf([1, 2], { voters: five })];
     const base = older.slice(0, 1);
@@ -114,7 +114,7 @@ describe('timeouts', () => {
     expect(Math.max(...tenths)).toBeLessThan(140);
   });
 
-  it('randomised-timeouts: every attempt draws a new one, also as a candidate', () => {
+  it('randomised-timeouts: every attempt draws a new timeout, also as a candidate', () => {
     const solo = new Solo({ options: { preVote: false } });
     const timeouts = new Set<number>();
     for (let i = 0; i < 50; i++) {
@@ -125,7 +125,7 @@ describe('timeouts', () => {
     expect(timeouts.size).toBe(50);
   });
 
-  it('randomised-timeouts: nodes that time out together do not stay in step', () => {
+  it('randomised-timeouts: nodes that time out together time out at different times later', () => {
     const terms: number[] = [];
     for (let seed = 1; seed <= 50; seed++) {
       const cluster = new Cluster({ voters, options: { preVote: false }, seed });

@@ -8,8 +8,8 @@ function eventsOf(solo: Solo, act: () => void): unknown[] {
   return solo.last.events.filter(({ type }) => told.includes(type));
 }
 
-describe('what an election reports', () => {
-  it('the winner: role, leader, and the votes that counted', () => {
+describe('election events', () => {
+  it('the winner reports its role, the new leader and the votes that it counted', () => {
     const solo = new Solo({ voters: ['a', 'b', 'c', 'd', 'e'], learners: ['l'], options: { preVote: false } });
     expect(eventsOf(solo, () => solo.timeOut())).toEqual([
       { type: 'role', from: 'follower', to: 'candidate', term: 2, reason: 'election timed out' },
@@ -38,7 +38,7 @@ describe('what an election reports', () => {
     expect(solo.now - since).toBeGreaterThanOrEqual(1_000);
   });
 
-  it('the loser: that the election failed, by rejections or by time', () => {
+  it('the loser reports a failed election, after rejections or a timeout', () => {
     const refused = new Solo({ options: { preVote: false } });
     refused.timeOut();
     refused.sync();
@@ -53,7 +53,7 @@ describe('what an election reports', () => {
     expect(eventsOf(unheard, () => unheard.timeOut())).toContainEqual({ type: 'electionFailed', term: 2 });
   });
 
-  it('a follower: its leader once, however many messages it sends', () => {
+  it('a follower reports its leader once, however many messages the leader sends', () => {
     const solo = new Solo();
     expect(eventsOf(solo, () => solo.receive('b', heartbeat()))).toEqual([{ type: 'leader', leader: 'b', term: 2 }]);
     expect(eventsOf(solo, () => solo.receive('b', heartbeat()))).toEqual([]);
@@ -66,7 +66,7 @@ describe('what an election reports', () => {
     expect(cluster.node('a').replica.publicRole).toBe('leader');
   });
 
-  it('a leader that is told to step down: the reason', () => {
+  it('a leader that is told to step down reports the reason', () => {
     const solo = new Solo();
     solo.lead('b');
     const events = eventsOf(solo, () => solo.give((replica, time) => replica.stepDown('the disk hangs', time)));

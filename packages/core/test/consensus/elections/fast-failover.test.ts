@@ -30,13 +30,13 @@ function failover(cluster, lateMs = 0) {
   return { ms, leader: cluster.leader.id, elections: cluster.leader.term - term };
 }
 
-describe.each(['abc', 'abcde', 'abcdefg'])('after the leader of %s has died', (ids) => {
+describe.each(['abc', 'abcde', 'abcdefg'])('after the leader of the nodes %s has died', (ids) => {
   it.each([
     ['syncs of 50 to 150 ms', 100, false],
     ['syncs of 150 to 450 ms', 300, false],
     ['priorities that cancel the order of the ids', 2, true],
     ['such priorities and slow syncs', 100, true],
-  ])('one election decides with %s', (_, syncMs, hasPriorities) => {
+  ])('a single election is enough, even with %s', (_, syncMs, hasPriorities) => {
     const priorities = [...ids].map((id, i) => [id, { electionPriority: 100 - 15 * (ids.length - 1 - i) }]);
     const splits = Array.from({ length: 20 }, (_, seed) => seed).filter((seed) => {
       const random = seededRandom(seed);
@@ -49,7 +49,7 @@ describe.each(['abc', 'abcde', 'abcdefg'])('after the leader of %s has died', (i
     expect(splits).toEqual([]);
   });
 
-  it('the only voter with the last entry is elected soon after the others get their late hints', () => {
+  it('the only voter with the last entry is elected soon after the others belatedly detect the death', () => {
     const cluster = led(ids);
     cluster.network.drop({ from: 'a', where: ({ to }) => to !== 'b' });
     expect(failover(cluster, 300)).toEqual({ ms: 375, leader: 'b', elections: 1 });
@@ -62,7 +62,7 @@ it('voters wait only once for a candidate that receives no response', () => {
   expect(failover(cluster)).toEqual({ ms: 525, leader: 'c', elections: 1 });
 });
 
-it('a false hint deposes no leader, is reported once, and its pre-votes soon become rare', () => {
+it('a false peer-down hint deposes no leader, is reported once, and soon causes only rare pre-votes', () => {
   const cluster = led('abc');
   const { status } = cluster.leader;
   cluster.network.cut('a', 'b');
@@ -75,7 +75,7 @@ it('a false hint deposes no leader, is reported once, and its pre-votes soon bec
   expect(cluster.node('b').events.filter(({ type }) => type === 'leaderDown')).toHaveLength(1);
 });
 
-it('a hint about another peer ends the repeated pre-votes', () => {
+it('a peer-down hint about a second peer ends the repeated pre-votes', () => {
   const cluster = led('abc');
   cluster.isolate('b');
   hint(cluster, 'b');

@@ -52,7 +52,7 @@ describe('a member with an incarnation mismatch', () => {
     }
   });
 
-  it('is not counted', () => {
+  it('does not count towards a pre-vote majority', () => {
     const solo = knowing();
     solo.timeOut();
     receiveFrom(solo, 'b', 'second', voteResponse({ preVote: true }));

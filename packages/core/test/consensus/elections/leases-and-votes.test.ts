@@ -40,7 +40,7 @@ describe('a lease', () => {
   it.each([
     ['as long as the leader wants', 10_000, defaultOptions.leaderLeaseTimeoutMs],
     ['as long as the follower promises, less the drift of 1 %', 808, 800],
-  ])('starts with its round, however late the response is, %s', (_, stickinessMs, lengthMs) => {
+  ])('counts from the start of its heartbeat round, however late the response is, %s', (_, stickinessMs, lengthMs) => {
     const solo = new Solo();
     solo.lead('b');
     const { term, log } = solo.replica;
@@ -68,7 +68,7 @@ describe('a transfer', () => {
 });
 
 describe('a transfer that has failed', () => {
-  it('ends the term, so that the lease holds again and a late request elects nobody', () => {
+  it('starts a new term, in which the lease holds again and a late TimeoutNow has no effect', () => {
     const cluster = new Cluster({ voters: ['a', 'b', 'c'] });
     const a = cluster.elect('a');
     cluster.propose('before');
@@ -113,7 +113,7 @@ describe('a node that is compacting its log', () => {
 });
 
 describe('a corrupt log', () => {
-  it('restores entries only after the log end for which they were requested', () => {
+  it('restores fetched entries only if it still ends where it did when they were requested', () => {
     const solo = new Solo({ log: [1, 1] });
     solo.replica.log.promised = { index: 4, term: 1 };
     const lost = [commandsAt(3, 1, 2)];

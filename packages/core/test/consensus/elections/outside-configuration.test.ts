@@ -7,13 +7,13 @@ describe('a node outside its latest, not yet committed configuration may campaig
   const before = { voters: ['a', 'b', 'c'] };
   const log = logOf([1, 1], before, { 2: configurationEntry({ voters: ['b', 'c'] }) });
 
-  it('asks the voters of that configuration', () => {
+  it('requests votes from the voters of that configuration', () => {
     const solo = new Solo({ log });
     expect(solo.timeOut().map(({ to }) => to)).toEqual(['b', 'c']);
     expect(solo.replica.campaign).not.toBeNull();
   });
 
-  it('needs a majority of them, not counting its own vote', () => {
+  it('needs a majority of those voters, not counting its own vote', () => {
     const solo = new Solo({ log, options: { preVote: false } });
     solo.timeOut();
     solo.sync();
@@ -23,7 +23,7 @@ describe('a node outside its latest, not yet committed configuration may campaig
     expect(solo.replica.role).toBe('leader');
   });
 
-  it('commits by their acknowledgements, not counting its own disk', () => {
+  it('commits once those voters have acknowledged, not counting its own disk', () => {
     const cluster = new Cluster({ ...before, logs: { a: log, b: log, c: log } });
     const restore = cluster.network.drop({ from: 'c', type: 'appendResponse' });
     const a = cluster.elect('a');
@@ -34,21 +34,21 @@ describe('a node outside its latest, not yet committed configuration may campaig
     expect(a.commit).toBe(3);
   });
 
-  it('cannot when it was a learner before', () => {
+  it('does not campaign if it was a learner before', () => {
     const earlier = { voters: ['b', 'c'], learners: ['a'] };
     const solo = new Solo({ log: logOf([1, 1], earlier, { 2: configurationEntry({ voters: ['b', 'c'] }) }) });
     expect(solo.timeOut()).toEqual([]);
     expect(solo.replica.campaign).toBeNull();
   });
 
-  it('cannot once that configuration is committed', () => {
+  it('does not campaign once that configuration is committed', () => {
     const solo = new Solo({ log });
     solo.receive('b', { type: 'appendRequest', term: 1, prevIndex: 2, prevTerm: 1, commit: 2, round: 0, blocks: [] });
     expect(solo.timeOut()).toEqual([]);
     expect(solo.replica.campaign).toBeNull();
   });
 
-  it('may when it is only among the old voters of a joint configuration', () => {
+  it('campaigns if it is only among the old voters of a joint configuration', () => {
     const joint = configurationEntry({ voters: ['b', 'c'], oldVoters: ['a', 'b', 'c'] });
     const solo = new Solo({ log: logOf([1, 1], before, { 2: joint }), options: { preVote: false } });
     solo.timeOut();
@@ -95,7 +95,7 @@ describe('{1,2,3}→{4,5,6} with the joint entry on 1, 2, 4, 5, 6 and a newer en
     }
   });
 
-  it('needs the vote of 3, which does not know 4', () => {
+  it('needs the vote of node 3, whose configuration does not include node 4', () => {
     const made = cluster(newerEntries['a command']);
     made.isolate('3');
     expect(made.advanceUntil(() => made.leader !== undefined, 60_000)).toBe(false);

@@ -47,31 +47,28 @@ const topologies = {
 } as const;
 
 describe.each(Object.entries(topologies))('partial-connectivity: %s', (_name, { links, able }) => {
-  it.each(five)(
-    'no stable leader under partial connectivity: one stays, in bounded terms, with %s leading before',
-    (first) => {
-      const cluster = new Cluster({ voters: five });
-      cluster.elect(first);
-      connectOnly(cluster, links);
-      cluster.advance(30_000);
-      const { leader } = cluster;
-      expect(able).toContain(leader?.id);
-      const { term } = leader!;
-      expect(term).toBeLessThanOrEqual(12);
-      const elections = timesElected(cluster);
-      for (let i = 0; i < 20; i++) {
-        cluster.propose(`x${i}`);
-        cluster.advance(5_000);
-      }
-      expect(cluster.leader?.status).toMatchObject({ id: leader!.id, term });
-      expect(timesElected(cluster)).toBe(elections);
-      expect(leader!.applied).toHaveLength(20);
-      cluster.network.heal();
+  it.each(five)('one leader becomes stable within a bounded number of terms (former leader: %s)', (first) => {
+    const cluster = new Cluster({ voters: five });
+    cluster.elect(first);
+    connectOnly(cluster, links);
+    cluster.advance(30_000);
+    const { leader } = cluster;
+    expect(able).toContain(leader?.id);
+    const { term } = leader!;
+    expect(term).toBeLessThanOrEqual(12);
+    const elections = timesElected(cluster);
+    for (let i = 0; i < 20; i++) {
+      cluster.propose(`x${i}`);
       cluster.advance(5_000);
-      expect(cluster.leader?.status).toMatchObject({ id: leader!.id, term });
-      for (const node of cluster.up) expect(node.applied).toHaveLength(20);
-    },
-  );
+    }
+    expect(cluster.leader?.status).toMatchObject({ id: leader!.id, term });
+    expect(timesElected(cluster)).toBe(elections);
+    expect(leader!.applied).toHaveLength(20);
+    cluster.network.heal();
+    cluster.advance(5_000);
+    expect(cluster.leader?.status).toMatchObject({ id: leader!.id, term });
+    for (const node of cluster.up) expect(node.applied).toHaveLength(20);
+  });
 });
 
 describe('one-way-isolation', () => {
@@ -131,7 +128,7 @@ describe('quorum', () => {
     return { cluster, a: cluster.elect('a') };
   }
 
-  it('quorum-loss step-down: within two election timeouts, and what was pending stays undecided', () => {
+  it('a leader that loses its quorum steps down within two election timeouts, without applying its pending write', () => {
     const { cluster, a } = leading();
     cluster.isolate('a');
     const since = cluster.now;
@@ -176,7 +173,7 @@ describe('quorum', () => {
     expect(a.reads.get(1)).toBeNull();
   });
 
-  it('quorum-loss: learners do not keep a leader in office', () => {
+  it('a leader that reaches only learners steps down', () => {
     const cluster = new Cluster({ voters: ['a', 'b', 'c'], learners: ['l', 'm'] });
     cluster.elect('a');
     for (const id of ['b', 'c']) cluster.node(id).crash();
@@ -184,7 +181,7 @@ describe('quorum', () => {
     expect(cluster.leader).toBeUndefined();
   });
 
-  it('quorum-active: stays leader for 100 timeouts', () => {
+  it('a leader with an active quorum stays leader for 100 timeouts', () => {
     const { cluster } = leading();
     cluster.node('c').crash();
     cluster.advance(100 * timeout);
@@ -192,14 +189,14 @@ describe('quorum', () => {
     expect(timesElected(cluster)).toBe(1);
   });
 
-  it('quorum-active: stays leader with slow responses', () => {
+  it('a leader whose quorum responds slowly stays leader', () => {
     const { cluster } = leading();
     cluster.network.latency = () => 400;
     cluster.advance(100 * timeout);
     expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
   });
 
-  it('without check-quorum a leader stays, and yields to a newer term', () => {
+  it('without check-quorum, a leader without a quorum steps down only when it sees a newer term', () => {
     const cluster = new Cluster({ voters: ['a', 'b', 'c'], options: { checkQuorum: false } });
     cluster.elect('a');
     cluster.isolate('a');

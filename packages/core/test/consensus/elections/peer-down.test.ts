@@ -21,12 +21,12 @@ function after(steps, shape = {}) {
   };
 }
 
-it('followers of a dead leader campaign in turn, and vote', () => {
+it('followers of a dead leader campaign one after another, and grant votes', () => {
   expect(after([waiving, 'a'])).toMatchObject({ beats: 0.5, votes: true });
   expect(after([waiving, 'a'], { id: 'c' }).beats).toBe(1.5);
 });
 
-it('a follower promises nothing to a leader that waives its lease, but stays loyal', () => {
+it('if the leader needs no lease, a follower promises no stickiness but still grants no vote', () => {
   expect(new Solo({ id: 'b' }).answer('a', waiving)[0].message.stickinessMs).toBe(0);
   expect(after([waiving]).votes).toBe(false);
 });
@@ -39,19 +39,19 @@ it.each([
   ['it is about a follower', [waiving, 'c'], {}],
   ['another peer seems down too', [waiving, 'c', 'a'], {}],
   ['pre-vote is off', [waiving, 'a'], { options: { preVote: false } }],
-])('a hint has no effect if %s', (_, steps, shape) => {
+])('a peer-down hint has no effect if %s', (_, steps, shape) => {
   expect(after(steps, shape)).toMatchObject({ isEarly: false, votes: false });
 });
 
-it('a hint takes effect if the leader has sent a message since another peer was down', () => {
+it('a hint that the leader is down takes effect if the leader has sent a message since another peer was down', () => {
   expect(after([waiving, 'c', waiving, 'a'])).toMatchObject({ isEarly: true, votes: true });
 });
 
-it('a later hint about another peer cancels the early campaign', () => {
+it('a hint that a second peer is down cancels the early campaign', () => {
   expect(after([waiving, 'a', 'c']).isEarly).toBe(false);
 });
 
-it('a lower priority still campaigns later', () => {
+it('after a peer-down hint, a node with a lower priority still campaigns later', () => {
   const beatsOf = (id, electionPriority) => after([waiving, 'a'], { id, options: { electionPriority } }).beats;
   expect(beatsOf('c', 100)).toBeLessThan(beatsOf('b', 0));
 });

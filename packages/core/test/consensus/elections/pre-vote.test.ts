@@ -11,7 +11,7 @@ function ledBy(id: string, preVote = true): Cluster {
 }
 
 describe('pre-vote', () => {
-  it('prevote-no-state-change: being asked changes neither term, vote nor deadline and writes nothing', () => {
+  it('prevote-no-state-change: receiving a request changes neither term, vote nor deadline and writes nothing', () => {
     const solo = new Solo();
     const { electionDeadline } = solo.replica;
     solo.now = 900;
@@ -21,7 +21,7 @@ describe('pre-vote', () => {
     expect(solo.replica).toMatchObject({ term: 1, vote: null, role: 'follower', leader: null, electionDeadline });
   });
 
-  it('prevote-no-state-change: asking changes neither term nor vote and writes nothing', () => {
+  it('prevote-no-state-change: sending a request changes neither term nor vote and writes nothing', () => {
     const solo = new Solo();
     const sent = solo.timeOut();
     expect(sent.map(({ message }) => message)).toEqual(Array(2).fill(voteRequest({ preVote: true, term: 2 })));
@@ -29,7 +29,7 @@ describe('pre-vote', () => {
     expect(solo.replica).toMatchObject({ term: 1, vote: null, role: 'follower' });
   });
 
-  it('prevote-rejected: a log that lags behind', () => {
+  it("prevote-rejected: the candidate's log lags behind", () => {
     const log = logOf([1, 1, 1], { voters });
     const cluster = new Cluster({ voters, logs: { a: log.slice(0, 2), b: log, c: log } });
     cluster.campaign('a');
@@ -57,7 +57,7 @@ describe('pre-vote', () => {
     expect(solo.replica.electionDeadline).toBeGreaterThan(solo.now);
   });
 
-  it('disruptive-rejoin: term and leader are unchanged', () => {
+  it('a node that rejoins after a partition changes neither term nor leader', () => {
     const cluster = ledBy('a');
     cluster.isolate('c');
     cluster.advance(100_000);
@@ -70,7 +70,7 @@ describe('pre-vote', () => {
     expect(cluster.node('a').events.filter(({ type }) => type === 'role')).toHaveLength(2);
   });
 
-  it('stuck-candidate-freed: a candidate with a newer term and an older log follows again', () => {
+  it('stuck-candidate-freed: a candidate with a newer term and an older log becomes a follower again', () => {
     const cluster = ledBy('a', false);
     cluster.isolate('c');
     cluster.advance(20_000);
@@ -85,7 +85,7 @@ describe('pre-vote', () => {
     for (const node of cluster.up) expect(node.applied).toEqual(['x', 'y', 'z']);
   });
 
-  it('stuck-candidate-freed: its requests are ignored during leader contact, and disrupt nothing', () => {
+  it("stuck-candidate-freed: the candidate's requests are ignored during leader contact, and disrupt nothing", () => {
     const cluster = ledBy('a', false);
     cluster.network.drop({ to: 'c' });
     cluster.network.drop({ from: 'c', type: ['appendResponse', 'heartbeatResponse'] });
@@ -95,24 +95,27 @@ describe('pre-vote', () => {
 
   const mixtures = Array.from({ length: 8 }, (_, bits) => voters.filter((_id, i) => (bits & (1 << i)) !== 0));
 
-  it.each(mixtures.map((on) => ({ on })))('prevote-migration: a mixed cluster with pre-vote on $on', ({ on }) => {
-    const nodeOptions = Object.fromEntries(voters.map((id) => [id, { preVote: on.includes(id) }]));
-    const cluster = new Cluster({ voters, nodeOptions });
-    cluster.elect('a');
-    for (const id of voters) {
-      cluster.isolate(id);
-      cluster.advance(15_000);
-      cluster.propose(`without ${id}`);
-      cluster.rejoin(id);
-      cluster.advance(15_000);
-      cluster.propose(`with ${id}`);
-    }
-    const everything = voters.flatMap((id) => [`without ${id}`, `with ${id}`]);
-    for (const node of cluster.up) expect(node.applied).toEqual(everything);
-    expect(cluster.leader!.term).toBeLessThan(100);
-  });
+  it.each(mixtures.map((on) => ({ on })))(
+    'prevote-migration: the cluster survives partitions with pre-vote enabled only on $on',
+    ({ on }) => {
+      const nodeOptions = Object.fromEntries(voters.map((id) => [id, { preVote: on.includes(id) }]));
+      const cluster = new Cluster({ voters, nodeOptions });
+      cluster.elect('a');
+      for (const id of voters) {
+        cluster.isolate(id);
+        cluster.advance(15_000);
+        cluster.propose(`without ${id}`);
+        cluster.rejoin(id);
+        cluster.advance(15_000);
+        cluster.propose(`with ${id}`);
+      }
+      const everything = voters.flatMap((id) => [`without ${id}`, `with ${id}`]);
+      for (const node of cluster.up) expect(node.applied).toEqual(everything);
+      expect(cluster.leader!.term).toBeLessThan(100);
+    },
+  );
 
-  it('prevote-migration: a node with a newer term and an older log does not keep the others from a leader', () => {
+  it('prevote-migration: a node with a newer term and an older log does not keep the others from electing a leader', () => {
     const log = logOf([1, 1, 2], { voters });
     const cluster = new Cluster({ voters, logs: { a: log, b: log, c: log.slice(0, 2) }, terms: { c: 9 } });
     cluster.node('a').crash();
@@ -120,7 +123,7 @@ describe('pre-vote', () => {
     expect(cluster.leader!.id).toBe('b');
   });
 
-  it.each(['b', 'c'])('smaller-term-node-completes-election: with %s timing out first', (first) => {
+  it.each(['b', 'c'])('an election completes although one node has a lower term (%s times out first)', (first) => {
     const log = logOf([1, 1], { voters });
     const cluster = new Cluster({ voters, logs: { a: log, b: log, c: log }, terms: { a: 3, b: 3, c: 1 } });
     cluster.node('a').crash();
@@ -132,14 +135,14 @@ describe('pre-vote', () => {
     expect(cluster.node('c').applied).toContain('x');
   });
 
-  it('smaller-term-node-completes-election: the higher term is adopted from the rejection', () => {
+  it('a node with a lower term adopts the higher term from a rejection', () => {
     const solo = new Solo({ term: 1 });
     solo.timeOut();
     solo.receive('b', voteResponse({ preVote: true, granted: false, term: 3 }));
     expect(solo.replica).toMatchObject({ term: 3, role: 'follower', campaign: null });
   });
 
-  it('asks again after a timeout when the responses were lost', () => {
+  it('is repeated after a timeout when the responses were lost', () => {
     const cluster = new Cluster({ voters });
     const restore = cluster.network.drop({ type: 'voteResponse' });
     cluster.advance(10_000);
@@ -148,7 +151,7 @@ describe('pre-vote', () => {
     expect(cluster.advanceUntil(() => cluster.leader !== undefined, 5_000)).toBe(true);
   });
 
-  it('overtakes a lagging candidate without waiting for it', () => {
+  it('an up-to-date node is elected after a lagging node has campaigned first', () => {
     const full = [...logOf([1], { voters }), commandsAt(2, 1)];
     const cluster = new Cluster({ voters, logs: { a: full, b: full }, nodeOptions: { c: { preVote: false } } });
     cluster.campaign('c');

@@ -54,7 +54,7 @@ function messagesOf(term: number): ConsensusMessage[] {
 
 const leaderMessages = ['appendRequest', 'heartbeatRequest', 'snapshotRequest'];
 
-describe.each(Object.entries(roles))('term-update-any-role: %s', (_role, make) => {
+describe.each(Object.entries(roles))('a node that sees a newer term (role: %s)', (_role, make) => {
   it.each(messagesOf(9).map((message) => ({ message, type: message.type })))('adopts the term of a $type', (row) => {
     const solo = make();
     solo.receive('c', row.message);
@@ -80,35 +80,38 @@ describe.each(Object.entries(roles))('term-update-any-role: %s', (_role, make) =
   });
 });
 
-describe('stale-term-ignored: with the current term in the reply', () => {
+describe('a message of an older term', () => {
   const stale = messagesOf(3).filter(({ type }) => type !== 'readIndexRequest');
 
   function aged(): Solo {
     return new Solo({ log: [1, 4], term: 8 });
   }
 
-  it.each(stale.map((message) => ({ message, type: message.type })))('$type', ({ message, type }) => {
-    const solo = aged();
-    const { electionDeadline } = solo.replica;
-    const sent = solo.answer('b', message);
-    expect(solo.replica).toMatchObject({ term: 8, vote: null, leader: null, commit: 0, electionDeadline });
-    expect(solo.replica.log.lastIndex).toBe(2);
-    expect(solo.last.write).toBeNull();
-    if (!type.endsWith('Request')) {
-      expect(sent).toEqual([]);
-      return;
-    }
-    expect(sent).toHaveLength(1);
-    expect(sent[0]).toMatchObject({ to: 'b', message: { type: type.replace('Request', 'Response'), term: 8 } });
-  });
+  it.each(stale.map((message) => ({ message, type: message.type })))(
+    'is ignored, and any reply has the current term: $type',
+    ({ message, type }) => {
+      const solo = aged();
+      const { electionDeadline } = solo.replica;
+      const sent = solo.answer('b', message);
+      expect(solo.replica).toMatchObject({ term: 8, vote: null, leader: null, commit: 0, electionDeadline });
+      expect(solo.replica.log.lastIndex).toBe(2);
+      expect(solo.last.write).toBeNull();
+      if (!type.endsWith('Request')) {
+        expect(sent).toEqual([]);
+        return;
+      }
+      expect(sent).toHaveLength(1);
+      expect(sent[0]).toMatchObject({ to: 'b', message: { type: type.replace('Request', 'Response'), term: 8 } });
+    },
+  );
 
-  it('timeoutNowRequest', () => {
+  it('is ignored if it is a timeoutNowRequest', () => {
     const solo = aged();
     expect(solo.answer('b', { type: 'timeoutNowRequest', term: 3 })).toEqual([]);
     expect(solo.replica).toMatchObject({ term: 8, role: 'follower' });
   });
 
-  it('tells a leader of an older term that it is deposed', () => {
+  it('from a former leader gets a reply that deposes it', () => {
     const solo = new Solo();
     solo.lead('b');
     const [answer] = aged().answer('a', heartbeat({ term: solo.replica.term }));
@@ -116,7 +119,7 @@ describe('stale-term-ignored: with the current term in the reply', () => {
     expect(solo.replica).toMatchObject({ term: 8, role: 'follower', leader: null });
   });
 
-  it('rejects the votes and entries of an older term', () => {
+  it('is rejected if it requests a vote or carries entries', () => {
     const solo = aged();
     expect(solo.answer('b', voteRequest({ term: 3, lastIndex: 9, lastTerm: 9 }))[0]?.message).toMatchObject({
       granted: false,

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { appendRequest, Cluster, commandsAt, heartbeat, Solo, voteRequest, voteResponse } from '../harness/index.js';
 
-describe('known defects: votes and terms', () => {
-  it('vote not durable before the reply', () => {
+describe('safety of votes and terms', () => {
+  it('a vote is sent only once it is durable', () => {
     const solo = new Solo();
     expect(solo.receive('b', voteRequest())).toEqual([]);
     expect(solo.last.write?.hardState).toEqual({ term: 2, vote: 'b' });
     expect(solo.sync()).toEqual([{ to: 'b', message: voteResponse() }]);
   });
 
-  it('term not durable before a rejection that states it', () => {
+  it('a rejection is sent only once its term is durable', () => {
     const solo = new Solo({ log: [1, 2, 2] });
     expect(solo.receive('b', voteRequest({ term: 7 }))).toEqual([]);
     expect(solo.sync()[0]?.message).toEqual(voteResponse({ term: 7, granted: false }));
     expect(solo.disk.records.hardState).toEqual({ term: 7, vote: null });
   });
 
-  it('two non-atomic writes for term and vote', () => {
+  it('term and vote are stored in one write', () => {
     const solo = new Solo();
     solo.receive('b', voteRequest({ term: 9 }));
     expect(solo.disk.pending).toMatchObject({ id: 1, hardState: { term: 9, vote: 'b' } });
@@ -24,7 +24,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.disk.pending).toBeNull();
   });
 
-  it('a vote granted although its write failed', () => {
+  it('a vote whose write never completes is never sent', () => {
     const solo = new Solo();
     solo.receive('b', voteRequest());
     const later = [heartbeat({ term: 1 }), voteRequest(), voteRequest({ term: 1 }), appendRequest({ term: 1 })];
@@ -35,7 +35,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.answer('c', voteRequest())[0]?.message).toMatchObject({ granted: true });
   });
 
-  it('a vote forgotten in a restart', () => {
+  it('a vote is remembered after a restart', () => {
     const solo = new Solo();
     solo.answer('b', voteRequest());
     solo.restart();
@@ -43,22 +43,22 @@ describe('known defects: votes and terms', () => {
     expect(solo.answer('b', voteRequest())[0]?.message).toMatchObject({ term: 2, granted: true });
   });
 
-  it('a candidate that asks for votes before its own vote is durable', () => {
+  it('a candidate requests votes only once its own vote is durable', () => {
     const solo = new Solo({ options: { preVote: false } });
     expect(solo.timeOut()).toEqual([]);
     expect(solo.last.write?.hardState).toEqual({ term: 2, vote: 'a' });
     expect(solo.sync().map(({ to }) => to)).toEqual(['b', 'c']);
   });
 
-  /** Found by the simulator (seed 2310): it could be a learner by the time the request was sent. */
-  it('votes asked for after the election is over', () => {
+  /** Found by the simulator (seed 2310): the candidate could be a learner by the time the request was sent. */
+  it('vote requests that wait for a write are dropped when the election ends', () => {
     const solo = new Solo({ options: { preVote: false } });
     solo.timeOut();
     solo.receive('b', heartbeat({ term: 2 }));
     expect(solo.sync().map(({ message }) => message.type)).not.toContain('voteRequest');
   });
 
-  it('a vote based on the remainder of a corrupt log', () => {
+  it('a node that has lost entries to corruption grants no vote until it has them again', () => {
     const solo = new Solo({ log: [1, 1] });
     solo.replica.log.promised = { index: 3, term: 1 };
     const complete = voteRequest({ lastIndex: 9, lastTerm: 1 });
@@ -69,7 +69,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.answer('c', { ...complete, term: 4, transfer: true })[0]?.message).toMatchObject({ granted: true });
   });
 
-  it('a candidate that counts its own vote before it is durable', () => {
+  it('a candidate counts its own vote only once it is durable', () => {
     const solo = new Solo({ voters: ['a'], options: { preVote: false } });
     solo.timeOut();
     expect(solo.replica.role).toBe('candidate');
@@ -77,7 +77,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.replica.role).toBe('leader');
   });
 
-  it('judges a candidate by its whole log, durable or not', () => {
+  it("a voter compares the candidate's log with its own whole log, durable or not", () => {
     const solo = new Solo();
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1)] }));
     expect(solo.disk.pending?.blocks).toHaveLength(1);
@@ -85,14 +85,14 @@ describe('known defects: votes and terms', () => {
     expect(solo.syncAll().at(-1)?.message).toEqual(voteResponse({ term: 2, granted: false }));
   });
 
-  it('a fixed node id with privileges', () => {
+  it('any voter can be elected, whatever its id', () => {
     for (const id of ['a', 'b', 'c']) {
       const cluster = new Cluster({ voters: ['a', 'b', 'c'] });
       expect(cluster.elect(id).role).toBe('leader');
     }
   });
 
-  it('vote comparison with AND for OR', () => {
+  it('a shorter log with a newer last term gets the vote, and a longer log with an older term does not', () => {
     const newerAndShorter = { lastTerm: 3, lastIndex: 1 };
     const olderAndLonger = { lastTerm: 1, lastIndex: 9 };
     const granted = (log: object): unknown => {
@@ -103,7 +103,7 @@ describe('known defects: votes and terms', () => {
     expect(granted(olderAndLonger)).toMatchObject({ granted: false });
   });
 
-  it('votes of non-members counted', () => {
+  it('votes of learners and non-members are not counted', () => {
     const solo = new Solo({ voters: ['a', 'b', 'c', 'd', 'e'], learners: ['l'], options: { preVote: false } });
     solo.timeOut();
     solo.sync();
@@ -113,7 +113,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.replica.role).toBe('leader');
   });
 
-  it('votes counted twice', () => {
+  it('a repeated vote is counted once', () => {
     const solo = new Solo({ voters: ['a', 'b', 'c', 'd', 'e'], options: { preVote: false } });
     solo.timeOut();
     solo.sync();
@@ -121,7 +121,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.replica.role).toBe('candidate');
   });
 
-  it('quorum computed over those who answered', () => {
+  it('a candidate needs a majority of all voters, not only of those that responded', () => {
     const solo = new Solo({ voters: ['a', 'b', 'c', 'd', 'e'] });
     solo.timeOut();
     solo.receive('b', voteResponse({ preVote: true }));
@@ -133,7 +133,7 @@ describe('known defects: votes and terms', () => {
     expect(solo.replica.role).toBe('candidate');
   });
 
-  it('candidate does not yield to a leader of its own term', () => {
+  it('a candidate follows a leader of its own term', () => {
     for (const message of [heartbeat({ term: 2 }), appendRequest({ term: 2 })]) {
       const solo = new Solo({ options: { preVote: false } });
       solo.timeOut();
@@ -145,7 +145,7 @@ describe('known defects: votes and terms', () => {
     }
   });
 
-  it('an election that waits for every reply', () => {
+  it('a candidate wins with a majority, without waiting for the other voters', () => {
     const cluster = new Cluster({ voters: ['a', 'b', 'c', 'd', 'e'] });
     cluster.isolate('d');
     cluster.node('e').crash();

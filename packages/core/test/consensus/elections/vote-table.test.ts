@@ -27,7 +27,7 @@ const table = logs.flatMap((log) =>
   earlierVotes.flatMap((vote) => terms.map((term) => ({ ...log, ...vote, ...term }))),
 );
 
-/** §5.2 and §5.4.1, written down once more. */
+/** An independent implementation of the voting rules of §5.2 and §5.4.1. */
 function deserves({ term, free, complete }: (typeof table)[number]): boolean {
   return complete && (term > ownTerm || (term === ownTerm && free));
 }
@@ -41,9 +41,9 @@ function vote(row: (typeof table)[number], preVote: boolean): { solo: Solo; answ
 }
 
 describe('vote-table: every combination of voted-for and log freshness', () => {
-  it('has every combination', () => expect(table).toHaveLength(45));
+  it('the table of cases is complete', () => expect(table).toHaveLength(45));
 
-  it.each(table)('a vote for $log in $age, having voted for $voted', (row) => {
+  it.each(table)('follows the rules on a vote for $log in $age, having voted for $voted', (row) => {
     const { solo, answer } = vote(row, false);
     const term = Math.max(row.term, ownTerm);
     const granted = deserves(row);
@@ -52,7 +52,7 @@ describe('vote-table: every combination of voted-for and log freshness', () => {
     expect(solo.disk.records.hardState).toEqual({ term, vote: granted ? 'b' : kept });
   });
 
-  it.each(table)('a pre-vote for $log in $age, having voted for $voted', (row) => {
+  it.each(table)('follows the rules on a pre-vote for $log in $age, having voted for $voted', (row) => {
     const { solo, answer } = vote(row, true);
     const granted = deserves(row);
     expect(answer).toEqual({ type: 'voteResponse', term: granted ? row.term : ownTerm, preVote: true, granted });

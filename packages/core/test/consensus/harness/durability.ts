@@ -37,7 +37,7 @@ export function checkDurable({ id, disk, replica }: SimNode, { to, message }: En
       return;
     case 'readIndexRequest':
     case 'readIndexResponse':
-      // They promise nothing about the term.
+      // These messages promise nothing about the term.
       return;
   }
 }

@@ -25,7 +25,7 @@ export class Invariants {
 
   constructor(private readonly nodes: ReadonlyMap<string, SimNode>) {}
 
-  /** An input was taken. */
+  /** Checks a node after it has processed an input. */
   stepped(node: SimNode, before: Before): void {
     const { id, replica } = node;
     const { term, vote, commit, log } = replica;

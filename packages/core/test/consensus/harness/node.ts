@@ -67,7 +67,7 @@ export class SimNode {
     this.up = true;
   }
 
-  /** What tests mostly ask about. */
+  /** The fields that most tests assert on. */
   get status(): { id: string; role: Replica['role']; term: number; vote: string | null; leader: string | null } {
     const { role, term, vote, leader } = this.replica;
     return { id: this.id, role, term, vote, leader };
@@ -112,7 +112,7 @@ export class SimNode {
 
   tick(): void {
     this.give((replica, time) => replica.tick(time));
-    // What is due may lie in the effects: a driver that ticks carries them out before it sleeps again.
+    // A deadline that is still due may need a drain, which a real driver also does before it sleeps.
     if (this.replica.deadline <= this.world.time.now) this.carryOut(this.replica.drain());
   }
 

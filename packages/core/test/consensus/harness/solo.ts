@@ -40,7 +40,7 @@ export class Solo {
     const hardState: HardState = { term: shape.term ?? blocks.at(-1)?.term ?? 0, vote };
     this.disk = new VirtualDisk({ hardState, snapshot: null, start: { index: 0, term: 0 }, blocks: [...blocks] });
     this.restart();
-    // A new node has promised no stickiness.
+    // A new node has not promised any leader to withhold its vote.
     this.replica.stickyUntil = Number.NEGATIVE_INFINITY;
   }
 
@@ -74,7 +74,7 @@ export class Solo {
     return this.give((replica, time) => replica.receive(parseBootId(from, ''), message, time));
   }
 
-  /** What a message is answered with, once everything that it needs is durable. */
+  /** Delivers a message, completes all writes, and returns the responses. */
   answer(from: string, message: ConsensusMessage): readonly Sent[] {
     return [...this.receive(from, message), ...this.syncAll()];
   }
@@ -109,7 +109,7 @@ export class Solo {
     return outcome!;
   }
 
-  /** Is elected by the votes of `voters`, and makes everything durable. Returns what it then sends. */
+  /** Gets the replica elected by the votes of `voters`, and makes everything durable. Returns what it then sends. */
   lead(...voters: readonly string[]): readonly Sent[] {
     this.timeOut();
     const { term } = this.replica;

@@ -38,30 +38,27 @@ it("a member's acknowledgements do not count for the incarnation with which it w
   expect(a.replica.leadership!.incarnationOf('c')).toBeUndefined();
 });
 
-describe('a removed server disturbing the cluster', () => {
-  it.each(Object.entries(protections))(
-    'removed node keeps campaigning, cluster undisturbed for 1,000 timeouts: %s',
-    (_name, options) => {
-      const cluster = new Cluster({ voters: [...voters, 'd'], options });
-      const a = cluster.elect('a');
-      // It comes back when the leader has given up telling it of its removal.
-      cluster.isolate('d');
-      expect(change(a, voters).accepted).toBe(true);
-      cluster.advance(60_000);
-      cluster.rejoin('d');
-      const { term } = a;
-      let asked = 0;
-      for (let i = 0; i < 1_000; i++) {
-        cluster.advance(timeout);
-        asked += cluster.network.count({ from: 'd', type: 'voteRequest' });
-        cluster.network.sent.length = 0;
-      }
-      expect(asked).toBeGreaterThanOrEqual(3_000);
-      expect(cluster.leader?.status).toMatchObject({ id: 'a', term });
-      cluster.propose('still here');
-      for (const id of voters) expect(cluster.node(id).applied).toEqual(['still here']);
-    },
-  );
+describe('a removed node that keeps campaigning', () => {
+  it.each(Object.entries(protections))('does not disturb the cluster for 1,000 timeouts: %s', (_name, options) => {
+    const cluster = new Cluster({ voters: [...voters, 'd'], options });
+    const a = cluster.elect('a');
+    // Node d comes back after the leader has given up telling it of its removal.
+    cluster.isolate('d');
+    expect(change(a, voters).accepted).toBe(true);
+    cluster.advance(60_000);
+    cluster.rejoin('d');
+    const { term } = a;
+    let asked = 0;
+    for (let i = 0; i < 1_000; i++) {
+      cluster.advance(timeout);
+      asked += cluster.network.count({ from: 'd', type: 'voteRequest' });
+      cluster.network.sent.length = 0;
+    }
+    expect(asked).toBeGreaterThanOrEqual(3_000);
+    expect(cluster.leader?.status).toMatchObject({ id: 'a', term });
+    cluster.propose('still here');
+    for (const id of voters) expect(cluster.node(id).applied).toEqual(['still here']);
+  });
 });
 
 describe('a leader that removes itself while callers write', () => {
@@ -111,8 +108,8 @@ describe('a leader that removes itself while callers write', () => {
   });
 });
 
-describe('known defects: membership', () => {
-  it('single-server change before an own-term commit', () => {
+describe('safety of membership changes', () => {
+  it('a leader rejects a change until it has committed an entry of its own term', () => {
     const solo = new Solo();
     solo.lead('b');
     const { members } = configurationOf({ voters: ['a', 'b'] });
@@ -132,7 +129,7 @@ describe('known defects: membership', () => {
     expect(ask()).toMatchObject({ accepted: true });
   });
 
-  it('apply before the configuration takes effect: an entry that brings voters needs their acknowledgements', () => {
+  it('an entry that adds voters commits only with their acknowledgements', () => {
     const cluster = new Cluster({ voters: ['a'], learners: ['b', 'c'] });
     const a = cluster.elect('a');
     cluster.propose('before');

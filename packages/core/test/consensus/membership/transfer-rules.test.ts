@@ -13,7 +13,7 @@ const timeoutNow = { type: 'timeoutNowRequest', term: 2 } as const;
 const receiversOf = (type: string, sent: readonly Sent[]) =>
   sent.filter(({ message }) => message.type === type).map(({ to }) => to);
 
-/** Its log ends at 3; `b` has acknowledged 2, and `c` all of it. */
+/** A leader whose log ends at 3; `b` has acknowledged 2, and `c` all of it. */
 function leader(): Solo {
   const solo = new Solo({ learners: ['d'] });
   solo.lead('b');
@@ -27,7 +27,7 @@ function leader(): Solo {
 const transfer = (solo: Solo, target: string | null) => solo.replica.transferLeadership(target, solo.time);
 
 describe('a leader that transfers leadership', () => {
-  it('tells the target once, when it has the complete log, and rejects proposals meanwhile', () => {
+  it('sends TimeoutNow once, when the target has the complete log, and rejects proposals meanwhile', () => {
     const solo = leader();
     transfer(solo, 'b');
     expect(receiversOf('timeoutNowRequest', solo.tick())).toEqual([]);

@@ -20,7 +20,7 @@ describe.each(Object.entries(withoutVote))('a transfer to a voter that is %s', (
     expect(solo.propose('x')).toMatchObject({ accepted: true });
   });
 
-  it('blocks that change while it is in progress', () => {
+  it('blocks that membership change if the transfer began first', () => {
     const solo = leading();
     expect(solo.replica.transferLeadership('c', solo.time)).toMatchObject({ accepted: true });
     expect(solo.replica.changeMembership(target, solo.time)).toEqual({ accepted: false, reason: 'transferring' });

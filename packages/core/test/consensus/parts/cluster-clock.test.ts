@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ClusterClock } from '../../../src/consensus/state/cluster-clock.js';
 
-it('does not continue the clock of a leader that is older than the last entry', () => {
+it('the cluster time of a leader is not used if the last entry is of a later term', () => {
   const clock = new ClusterClock();
   clock.observe(3, 60_000, 10);
   clock.contact(3, 510);

@@ -11,7 +11,7 @@ import {
 } from '../../../src/log/configuration.js';
 import { configurationOf, member } from '../harness/index.js';
 
-/** Told apart by its only voter. */
+/** A configuration that is identified by its only voter. */
 const configuration = (n: number): Configuration => configurationOf({ voters: [`v${n}`] });
 
 const operations = fc.array(
@@ -23,8 +23,8 @@ const operations = fc.array(
   { maxLength: 60 },
 );
 
-describe('the configurations of a log, against a plain list', () => {
-  it('knows the one in effect, the one at any index, and what a truncation goes back to', () => {
+describe('the configurations of a log, compared with a list as the model', () => {
+  it('give the current configuration and the one at any index, also after a truncation', () => {
     fc.assert(
       fc.property(operations, fc.nat(5), (run, base) => {
         const history = new ConfigurationHistory({ index: base, configuration: configuration(0) });
@@ -58,7 +58,7 @@ describe('the configurations of a log, against a plain list', () => {
     );
   });
 
-  it('configuration not rolled back with its entry', () => {
+  it('a configuration is rolled back when its entry is truncated', () => {
     const history = new ConfigurationHistory();
     history.append(1, configuration(1));
     history.append(5, configuration(2));
@@ -67,7 +67,7 @@ describe('the configurations of a log, against a plain list', () => {
     expect(history.last.configuration).toEqual(configuration(1));
   });
 
-  it('rolled back to a compacted entry', () => {
+  it('a truncation can roll back to a configuration whose entry was compacted', () => {
     const history = new ConfigurationHistory();
     history.append(1, configuration(1));
     history.append(5, configuration(2));
@@ -77,18 +77,18 @@ describe('the configurations of a log, against a plain list', () => {
     expect(history).toMatchObject({ last: { index: 5, configuration: configuration(2) } });
   });
 
-  it('never goes back behind its base', () => {
+  it('a truncation never removes the base configuration', () => {
     const history = new ConfigurationHistory({ index: 5, configuration: configuration(1) });
     expect(history.truncateFrom(1)).toBe(false);
     expect(history.last.configuration).toEqual(configuration(1));
   });
 
-  it('takes configurations in order only', () => {
+  it('a configuration that is appended out of order is rejected', () => {
     const history = new ConfigurationHistory({ index: 5, configuration: configuration(1) });
     expect(() => history.append(5, configuration(2))).toThrow(/configuration 5 after 5/);
   });
 
-  it('starts empty', () => {
+  it('the history starts empty', () => {
     expect(new ConfigurationHistory().last.configuration).toBe(emptyConfiguration);
     expect(isVoter(emptyConfiguration, 'a')).toBe(false);
   });
@@ -97,7 +97,7 @@ describe('the configurations of a log, against a plain list', () => {
 describe('a configuration as bytes', () => {
   const ids = fc.uniqueArray(fc.string({ minLength: 1, maxLength: 8 }), { maxLength: 5 });
 
-  it('comes back as it was, and equal ones are equal bytes', () => {
+  it('survives a round trip, and equal configurations give equal bytes', () => {
     fc.assert(
       fc.property(ids, fc.option(ids, { nil: undefined }), ids, (voters, oldVoters, learners) => {
         const shape = oldVoters === undefined ? { voters, learners } : { voters, oldVoters, learners };
@@ -108,14 +108,14 @@ describe('a configuration as bytes', () => {
     );
   });
 
-  it('is rejected when it is something else', () => {
+  it('is rejected if the bytes are not a valid configuration', () => {
     const odd = [null, 5, [], {}, { members: [], voters: [1], oldVoters: null, learners: [] }];
     for (const value of odd) {
       expect(() => decodeConfiguration(Buffer.from(JSON.stringify(value)))).toThrow(/this release does not know/);
     }
   });
 
-  it('sorts the first voters', () => {
+  it('has its initial voters sorted', () => {
     expect(votersOnly([member('c'), member('a'), member('b')]).voters).toEqual(['a', 'b', 'c']);
   });
 });

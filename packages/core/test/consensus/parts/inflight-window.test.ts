@@ -15,7 +15,7 @@ const operations = fc.array(
   { maxLength: 300 },
 );
 
-describe('the in-flight window, against a plain list', () => {
+describe('the in-flight window, compared with a list as the model', () => {
   it('counts and bounds what is in flight', () => {
     fc.assert(
       fc.property(
@@ -52,7 +52,7 @@ describe('the in-flight window, against a plain list', () => {
     );
   });
 
-  it('lets one message of any size go alone', () => {
+  it('admits a message of any size while it is empty', () => {
     const window = new InflightWindow(4, 100);
     expect(window.admits(1_000_000)).toBe(true);
     window.add(1, 1_000_000);
@@ -67,7 +67,7 @@ describe('the progress of a follower', () => {
     expect(new Progress(8, 0, new InflightWindow(4, 100))).toMatchObject({ state: 'probe', match: 0, next: 8 });
   });
 
-  it('forgets what was sent and read whenever it starts over', () => {
+  it('discards appends in flight and fetched entries whenever it is reset', () => {
     for (const startOver of [
       (progress: Progress) => progress.becomeProbe(),
       (progress: Progress) => progress.becomeReplicate(),

@@ -25,14 +25,14 @@ function isQuorum(shape: Shape, accepted: (id: string) => boolean): boolean {
 }
 
 describe('quorums, against brute force', () => {
-  it('two majorities always overlap, and one voter fewer is none', () => {
+  it('two majorities always overlap, and one voter fewer is not a majority', () => {
     for (let n = 1; n <= 20; n++) {
       expect(majority(n) * 2).toBeGreaterThan(n);
       expect((majority(n) - 1) * 2).toBeLessThanOrEqual(n);
     }
   });
 
-  it('the value that a majority has reached is the largest such value', () => {
+  it('the majority value is the largest value that a majority has reached', () => {
     fc.assert(
       fc.property(someVoters, values, (voters, of) => {
         const reachedBy = (id: string): number => of[ids.indexOf(id)]!;
@@ -44,11 +44,11 @@ describe('quorums, against brute force', () => {
     );
   });
 
-  it('is 0 without voters', () => {
+  it('the majority value is 0 without voters', () => {
     expect(majorityValue([], () => 9)).toBe(0);
   });
 
-  it('the value that a quorum has reached is the largest that is reached in every set', () => {
+  it('the quorum value is the largest value that a majority of every voter set has reached', () => {
     fc.assert(
       fc.property(configurations, values, (shape, of) => {
         const reachedBy = (id: string): number => of[ids.indexOf(id)]!;
@@ -71,7 +71,7 @@ describe('quorums, against brute force', () => {
     );
   });
 
-  it('votes of others change nothing', () => {
+  it('votes of non-voters change nothing', () => {
     fc.assert(
       fc.property(configurations, ballots, (shape, ballot) => {
         const votes = new Map<string, boolean>();

@@ -61,7 +61,7 @@ const operations = fc.array(
 );
 
 describe('the write queue', () => {
-  it('never calls anything durable that is not on the disk, and ends with the log on the disk', () => {
+  it('reports entries as durable only once they are on disk, and eventually writes the whole log', () => {
     fc.assert(
       fc.property(operations, (run) => {
         const bench = new Bench();
@@ -96,7 +96,7 @@ describe('the write queue', () => {
     );
   });
 
-  it('makes one write at a time, of everything that waits', () => {
+  it('makes one write at a time, which contains all waiting changes', () => {
     const bench = new Bench();
     bench.append(1);
     bench.submit();
@@ -113,7 +113,7 @@ describe('the write queue', () => {
     expect(bench.disk.pending).toBeNull();
   });
 
-  it('disregards a completion that it does not wait for', () => {
+  it('ignores the completion of a write that is not in flight', () => {
     const bench = new Bench();
     bench.append(1);
     bench.submit();
@@ -143,7 +143,7 @@ describe('the write queue', () => {
     expect(bench.released()).toHaveLength(1);
   });
 
-  it('drops acknowledgements of what was overwritten or replaced, and nothing else', () => {
+  it('drops acknowledgements of overwritten or replaced entries, and no other message', () => {
     const bench = new Bench();
     bench.append(3);
     for (const index of [1, 2, 3]) bench.queue.afterAll(`l${index}`, appendResponse({ index }), index);
@@ -177,7 +177,7 @@ describe('the write queue', () => {
     ]);
   });
 
-  it('keeps the newest term and vote of those that wait, in one record', () => {
+  it('writes only the newest of several waiting changes to term and vote', () => {
     const queue = new WriteQueue(0);
     queue.setHardState({ term: 1, vote: null });
     queue.setHardState({ term: 2, vote: 'b' });

@@ -7,7 +7,7 @@ it.each([
   ['a voter in an older term', 'heartbeatRequest', { termsBehind: 1 }],
   ['a voter of four', 'heartbeatRequest', { voters: [...'abcd'] }],
   ['a voter, before a commit in this term,', undefined, { acknowledged: [] }],
-])('the request of %s is followed by %s', (_, type, shape) => {
+])("after a read index request from %s the leader's first message is %s", (_, type, shape) => {
   const { from = 'b', termsBehind = 0, voters = [...'abc'], acknowledged = [...'bc'] } = shape;
   const solo = new Solo({ voters, learners: ['l'] });
   solo.lead('b', 'c');

@@ -91,7 +91,7 @@ describe('read index', () => {
     expect(a.reads.get(1)).toBe(3);
   });
 
-  it('is confirmed by an append that left after the round began as well', () => {
+  it('is also confirmed by an append that was sent after the round began', () => {
     const { cluster, a } = led();
     cluster.network.drop({ type: 'heartbeatResponse' });
     a.read(1);
@@ -117,8 +117,8 @@ describe('read index', () => {
   });
 });
 
-describe('known defects: reads', () => {
-  it('a new leader reading before its own no-op committed', () => {
+describe('safety of reads', () => {
+  it('a new leader serves no read before its no-op entry is committed', () => {
     const cluster = new Cluster({ voters });
     cluster.network.drop({ type: 'appendResponse' });
     const a = cluster.elect('a');
@@ -128,7 +128,7 @@ describe('known defects: reads', () => {
     expect(a.reads.size).toBe(0);
   });
 
-  it('a new leader reading before its own no-op committed: it sees what its predecessor had acknowledged', () => {
+  it("a new leader's read sees the writes that its predecessor acknowledged", () => {
     const { cluster } = led();
     const quiet = cluster.network.drop({ type: 'appendRequest', where: ({ message }) => isEmpty(message) });
     const acknowledged = cluster.propose('y');
@@ -147,7 +147,7 @@ describe('known defects: reads', () => {
     expect(b.reads.get(1)).toBeGreaterThanOrEqual(acknowledged);
   });
 
-  it('a read index reused after a pause', () => {
+  it('a leader that was replaced during a pause does not reuse its last read index', () => {
     const { cluster, a } = led();
     a.read(1);
     cluster.settle();
@@ -161,7 +161,7 @@ describe('known defects: reads', () => {
     expect(a.reads.get(2)).toBeNull();
   });
 
-  it('a read index reused after a pause: answers to an earlier round confirm nothing', () => {
+  it('responses to an earlier heartbeat round do not confirm a read', () => {
     const { cluster, a } = led();
     const restore = cluster.network.hold({ type: 'heartbeatResponse' });
     cluster.advance(200);
@@ -175,7 +175,7 @@ describe('known defects: reads', () => {
     expect(a.reads.size).toBe(0);
   });
 
-  it('a read index reused after a pause: late appends confirm nothing', () => {
+  it('responses to earlier appends do not confirm a read', () => {
     const { cluster, a } = led();
     const restore = cluster.network.hold({ from: 'b', type: 'appendResponse' });
     cluster.network.drop({ from: 'c' });
@@ -190,7 +190,7 @@ describe('known defects: reads', () => {
     expect(a.reads.size).toBe(0);
   });
 
-  it('verify-then-read races: what was acknowledged before the read is always covered', () => {
+  it('the read index covers every write that was acknowledged before the read', () => {
     const { cluster, a } = led();
     const restore = cluster.network.hold({ type: ['appendResponse', 'heartbeatResponse'] });
     a.propose('y');

@@ -129,7 +129,7 @@ function run({ log = own, request, answer, terms, commit = 0 }: Row): void {
   expect(solo.replica.commit).toBe(commit);
 }
 
-describe('append-entries table', () => {
+describe('a follower updates its log by the AppendEntries rules', () => {
   describe('mismatch', () => void it.each(mismatch)('$name', run));
   describe('overlap', () => void it.each(overlap)('$name', run));
   describe('conflict', () => void it.each(conflict)('$name', run));
@@ -149,12 +149,13 @@ describe('append-entries table', () => {
   });
 });
 
-describe('known defects: log', () => {
+describe('safety of the log', () => {
   const three = [commandsAt(2, 2), commandsAt(3, 2), commandsAt(4, 2)];
 
-  it('entry 1 can never be replaced', () => run(conflict.find(({ name }) => name === 'from entry 1 on')!));
+  it('a conflicting entry is replaced even at index 1', () =>
+    run(conflict.find(({ name }) => name === 'from entry 1 on')!));
 
-  it('duplicate append of an entry already there', () => {
+  it('a duplicate append is acknowledged without a write', () => {
     const solo = new Solo();
     solo.answer('b', appendRequest({ blocks: three }));
     const again = solo.receive('b', appendRequest({ blocks: three }));
@@ -162,7 +163,7 @@ describe('known defects: log', () => {
     expect(again).toMatchObject([{ message: { accepted: true, index: 4 } }]);
   });
 
-  it('truncation by a stale append', () => {
+  it('a delayed, shorter append does not truncate the log', () => {
     const solo = new Solo();
     solo.answer('b', appendRequest({ blocks: three }));
     for (const late of [three.slice(0, 1), three.slice(0, 2), []]) solo.answer('b', appendRequest({ blocks: late }));
@@ -170,7 +171,7 @@ describe('known defects: log', () => {
     expect(solo.last.events).toEqual([]);
   });
 
-  it('the whole log rewritten on each append', () => {
+  it('an overlapping append writes only the new entries', () => {
     const solo = new Solo();
     solo.answer('b', appendRequest({ blocks: three }));
     solo.receive('b', appendRequest({ blocks: [...three, commandsAt(5, 2)] }));
@@ -178,7 +179,7 @@ describe('known defects: log', () => {
     expect(solo.last.write!.blocks.map(({ firstIndex, lastIndex }) => [firstIndex, lastIndex])).toEqual([[5, 5]]);
   });
 
-  it('log not reloaded on restart', () => {
+  it('the log is loaded again after a restart', () => {
     const solo = new Solo();
     solo.answer('b', appendRequest({ blocks: three }));
     solo.restart();
@@ -187,13 +188,13 @@ describe('known defects: log', () => {
     expect(solo.answer('b', appendRequest({ prevIndex: 4, prevTerm: 2 }))).toMatchObject([{ message: { index: 4 } }]);
   });
 
-  it('follower commits to its own last index', () => {
+  it("a follower commits only up to the last entry that is known to match the leader's", () => {
     const solo = new Solo({ log: [1, 1, 1, 1] });
     solo.answer('b', appendRequest({ prevIndex: 2, prevTerm: 1, commit: 4 }));
     expect(solo.replica.commit).toBe(2);
   });
 
-  it('commits by a heartbeat only what the leader knows to be here', () => {
+  it('a heartbeat carries commit index 0 to followers that have acknowledged nothing', () => {
     const solo = new Solo();
     solo.lead('b');
     solo.give((replica, time) => replica.tick(time));

@@ -33,7 +33,7 @@ describe('under steady writes', () => {
     for (const node of cluster.up) expect(node.applied.at(-1)).toBe('x');
   });
 
-  it('a pause ends the delays', () => {
+  it('after a pause in the writes, the commit index is sent without delay again', () => {
     const cluster = afterWrites(1);
     cluster.advance(maxCommitDelayMs);
     cluster.propose('x');

@@ -10,13 +10,13 @@ function led(options: TestOptions = {}): Cluster {
 }
 
 describe('commitment', () => {
-  it('idle cluster converges commit without further writes', () => {
+  it('followers of an idle cluster learn the commit index without further writes', () => {
     const cluster = led();
     cluster.propose('x');
     for (const node of cluster.up) expect(node).toMatchObject({ commit: 3, applied: ['x'] });
   });
 
-  it('idle cluster converges commit also when the message that tells it is lost', () => {
+  it('followers of an idle cluster learn the commit index even if its first message is lost', () => {
     const cluster = led();
     const restore = cluster.network.drop({
       type: 'appendRequest',
@@ -53,7 +53,7 @@ describe('commitment', () => {
     expect(a.commit).toBe(3);
   });
 
-  it('others may commit what the leader has not durable yet; it applies later', () => {
+  it('followers can commit an entry before it is durable on the leader, which applies it later', () => {
     const cluster = led();
     const a = cluster.node('a');
     a.automaticSync = false;
@@ -64,20 +64,20 @@ describe('commitment', () => {
     expect(a.applied).toEqual(['x']);
   });
 
-  it('single node never commits', () => {
+  it('a single node commits and applies its commands', () => {
     const cluster = new Cluster({ voters: ['a'] });
     cluster.elect('a');
     cluster.propose('x', 'y');
     expect(cluster.node('a').applied).toEqual(['x', 'y']);
   });
 
-  it('followers never apply', () => {
+  it('followers apply committed commands', () => {
     const cluster = led();
     cluster.propose('x', 'y', 'z');
     for (const id of ['b', 'c']) expect(cluster.node(id).applied).toEqual(['x', 'y', 'z']);
   });
 
-  it('acknowledged before commit: what is to be applied is never past the commit index', () => {
+  it('no entry beyond the commit index is applied', () => {
     const cluster = led();
     cluster.network.drop({ type: 'appendResponse' });
     cluster.propose('x');
@@ -93,7 +93,7 @@ describe('commitment', () => {
     expect(cluster.node('a').commit).toBe(2);
   });
 
-  it('commits with the slowest minority away, and not with a majority away', () => {
+  it('entries commit while a minority is unreachable, but not while a majority is', () => {
     const five = new Cluster({ voters: [...voters, 'd', 'e'] });
     five.elect('a');
     for (const id of ['d', 'e']) five.node(id).crash();
@@ -111,7 +111,7 @@ describe('commitment', () => {
 describe('uncommitted limit', () => {
   const limit = { maxUncommittedBytes: 2_000 };
 
-  it('uncommitted limit: past it proposals are rejected, and taken again once it resets', () => {
+  it('proposals are rejected above the limit, and accepted again after entries commit', () => {
     const cluster = led(limit);
     const restore = cluster.network.drop({ type: 'appendResponse' });
     const a = cluster.node('a');
@@ -131,7 +131,7 @@ describe('uncommitted limit', () => {
     expect(a.applied.some((text) => text.startsWith('refused'))).toBe(false);
   });
 
-  it('uncommitted limit: a batch is taken as a whole or rejected as a whole', () => {
+  it('uncommitted limit: a batch is accepted as a whole or rejected as a whole', () => {
     const cluster = led(limit);
     cluster.network.drop({ type: 'appendResponse' });
     const a = cluster.node('a');
@@ -165,7 +165,7 @@ describe('slow follower', () => {
     return { cluster, tookMs: cluster.now - start };
   }
 
-  it('slow follower does not slow commit: the others within 10 %', () => {
+  it('slow follower does not slow commit by more than 10 %', () => {
     const even = run(3);
     const slow = run(2_500);
     expect(slow.tookMs).toBeLessThanOrEqual(even.tookMs * 1.1);

@@ -10,7 +10,7 @@ function led(): Cluster {
 }
 
 describe('late and disordered messages', () => {
-  it('delayed append from earlier: of the same term, it takes nothing back', () => {
+  it('a delayed append of the current term removes no entries', () => {
     const cluster = led();
     const restore = cluster.network.duplicate({ type: 'appendRequest' });
     for (let i = 0; i < 5; i++) cluster.propose(`x${i}`);
@@ -22,7 +22,7 @@ describe('late and disordered messages', () => {
     expect(cluster.node('b').events.filter(({ type }) => type === 'truncated')).toEqual([]);
   });
 
-  it('delayed append from earlier: of an older term, it is rejected', () => {
+  it('a delayed append of an older term is rejected', () => {
     const cluster = led();
     cluster.isolate('b');
     cluster.propose('x');
@@ -38,7 +38,7 @@ describe('late and disordered messages', () => {
     expect(cluster.network.sent.at(-1)).toMatchObject({ from: 'b', to: 'a', message: { term: 3, accepted: false } });
   });
 
-  it('delayed append from earlier: held back through an election and let go afterwards', () => {
+  it('appends that are delayed until after an election do not change the applied commands', () => {
     const cluster = led();
     const restore = cluster.network.hold({ to: 'c', type: 'appendRequest' });
     cluster.propose('x');
@@ -63,7 +63,7 @@ describe('late and disordered messages', () => {
     expect(progress.window).toMatchObject({ count: 0, bytes: 0 });
   });
 
-  it('reordered responses: an old rejection does not send a follower back', () => {
+  it("reordered responses: an old rejection does not reset a follower's progress", () => {
     const cluster = led();
     const before = cluster.network.sent.length;
     const { term } = cluster.leader!;
@@ -84,7 +84,7 @@ describe('late and disordered messages', () => {
     for (const node of cluster.up) expect(node.applied).toEqual(['x0', 'x1', 'x2', 'x3']);
   });
 
-  it('everything twice, in any order, changes nothing', () => {
+  it('duplicating and reordering all messages does not change the result', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const random = seededRandom(seed);
       const cluster = new Cluster({ voters, seed });
@@ -105,14 +105,14 @@ describe('late and disordered messages', () => {
   });
 });
 
-describe('known defects: acknowledgement', () => {
-  it('acknowledgement before sync', () => {
+describe('safety of acknowledgements', () => {
+  it('an entry is acknowledged only after it is synced', () => {
     const solo = new Solo();
     expect(solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1)] }))).toEqual([]);
     expect(solo.sync()).toMatchObject([{ to: 'b', message: { type: 'appendResponse', accepted: true, index: 2 } }]);
   });
 
-  it('acknowledgement before sync: of entries that are in memory and sent again', () => {
+  it('a resent entry is not acknowledged while it is only in memory', () => {
     const solo = new Solo();
     const request = appendRequest({ term: 1, blocks: [commandsAt(2, 1)] });
     solo.receive('b', request);
@@ -121,7 +121,7 @@ describe('known defects: acknowledgement', () => {
     expect(solo.syncAll()).toMatchObject([{ message: { index: 2 } }]);
   });
 
-  it('acknowledgement before sync: of a write that began before the entries came', () => {
+  it('a write that began before an entry arrived does not acknowledge that entry', () => {
     const solo = new Solo();
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1)] }));
     solo.receive('b', appendRequest({ term: 1, prevIndex: 2, prevTerm: 1, blocks: [commandsAt(3, 1)] }));
@@ -129,7 +129,7 @@ describe('known defects: acknowledgement', () => {
     expect(solo.sync()).toMatchObject([{ message: { index: 3 } }]);
   });
 
-  it('acknowledgement after a failed append', () => {
+  it('an entry whose write never completes is neither acknowledged nor applied', () => {
     const solo = new Solo();
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1)] }));
     const later = [
@@ -142,7 +142,7 @@ describe('known defects: acknowledgement', () => {
     expect(solo.replica.log.lastIndex).toBe(1);
   });
 
-  it('an acknowledgement of entries that were overwritten before they were durable', () => {
+  it('entries that were overwritten before they were durable are not acknowledged', () => {
     const solo = new Solo();
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1, 3)] }));
     solo.receive('c', appendRequest({ term: 2, blocks: [commandsAt(2, 2)] }));
@@ -150,7 +150,7 @@ describe('known defects: acknowledgement', () => {
     expect(sent).toMatchObject([{ to: 'c', message: { term: 2, accepted: true, index: 2 } }]);
   });
 
-  it("a completion for an old term's entry counted for the new one at the same index", () => {
+  it('the write of an overwritten entry does not make its replacement count as durable', () => {
     const solo = new Solo();
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1, 3)] }));
     solo.receive('c', appendRequest({ term: 2, blocks: [commandsAt(2, 2, 3)], commit: 4 }));
@@ -161,7 +161,7 @@ describe('known defects: acknowledgement', () => {
     expect(solo.last.applyTo).toBe(4);
   });
 
-  it("a completion for a follower's entry counted for the one it wrote as leader at the same index", () => {
+  it('a completion with the wrong write id does not advance the durable index', () => {
     const solo = new Solo({ voters: ['a', 'b'] });
     solo.receive('b', appendRequest({ term: 1, blocks: [commandsAt(2, 1)] }));
     const { id } = solo.disk.pending!;
@@ -170,14 +170,14 @@ describe('known defects: acknowledgement', () => {
     expect(solo.replica.writes.durableIndex).toBe(1);
   });
 
-  it('an append that empties the log is told apart from one that fails', () => {
+  it('an append that replaces the whole log is accepted', () => {
     const solo = new Solo({ log: [1, 1, 1] });
     const sent = solo.answer('b', appendRequest({ term: 2, prevIndex: 0, prevTerm: 0, blocks: [commandsAt(1, 2)] }));
     expect(sent).toMatchObject([{ message: { accepted: true, index: 1 } }]);
     expect(solo.disk.lastIndex).toBe(1);
   });
 
-  it('several acknowledgements to one leader leave as one', () => {
+  it('several acknowledgements to one leader are merged into one message', () => {
     const cluster = led();
     const b = cluster.node('b');
     b.automaticSync = false;

@@ -41,7 +41,7 @@ describe('figure-7: logs converge within a bounded number of probes', () => {
     ['d', 0],
     ['e', 1],
     ['f', 1],
-  ])('follower %s rejects %i times', (id, rejections) => {
+  ])('follower %s rejects %i appends before its log matches', (id, rejections) => {
     const { network } = led();
     const isRejection = ({ message }: { message: unknown }): boolean => !(message as AppendResponse).accepted;
     expect(network.count({ from: id, type: 'appendResponse', where: isRejection })).toBe(rejections);
@@ -72,7 +72,7 @@ describe('figure-7: logs converge within a bounded number of probes', () => {
   });
 });
 
-describe('figure-8: a leader does not commit by counting what an earlier term left', () => {
+describe('figure-8: a leader does not commit entries of earlier terms by counting replicas', () => {
   const voters = ['1', '2', '3', '4', '5'];
   const base = logOf([1], { voters });
   const options = { maxAppendEntries: 1 };
@@ -94,7 +94,7 @@ describe('figure-8: a leader does not commit by counting what an earlier term le
     return cluster;
   }
 
-  /** The entry at `index` on its way to a node that has all before it. */
+  /** Matches the append that carries entry `index` to a node that has all earlier entries. */
   const carries = (cluster: Cluster, index: number): Filter => ({
     type: 'appendRequest',
     where: ({ to, message }) =>
@@ -139,7 +139,7 @@ describe('figure-8: a leader does not commit by counting what an earlier term le
     for (const node of cluster.up) expect(node.logTerms.slice(0, 3)).toEqual([1, 2, 4]);
   });
 
-  it('commits inherited entries by counting', () => {
+  it("entries of an earlier term stay uncommitted while the leader's no-op is not replicated", () => {
     const three = ['a', 'b', 'c'];
     const log = logOf([1, 1, 1], { voters: three });
     const cluster = new Cluster({ voters: three, options, logs: { a: log } });
@@ -150,7 +150,7 @@ describe('figure-8: a leader does not commit by counting what an earlier term le
     expect(a.commit).toBe(0);
   });
 
-  it('stops forever at an inherited entry', () => {
+  it("entries of an earlier term commit together with the leader's no-op", () => {
     const three = ['a', 'b', 'c'];
     const log = logOf([1, 1, 1], { voters: three });
     const cluster = new Cluster({ voters: three, logs: { a: log, b: log, c: log } });

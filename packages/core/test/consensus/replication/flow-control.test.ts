@@ -21,7 +21,7 @@ function withBlocks(cluster: Cluster): number {
 }
 
 describe('the in-flight window', () => {
-  it('in-flight window full and all dropped: flow resumes', () => {
+  it('replication resumes after a full window of appends was lost', () => {
     const cluster = led({ maxInflightAppends: 4, maxAppendEntries: 1 });
     const restore = cluster.network.drop({ ...toC });
     const before = withBlocks(cluster);
@@ -36,7 +36,7 @@ describe('the in-flight window', () => {
     expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
   });
 
-  it('in-flight window: all responses dropped', () => {
+  it('replication resumes after all responses were lost', () => {
     const cluster = led({ maxInflightAppends: 4, maxAppendEntries: 1 });
     const restore = cluster.network.drop({ from: 'c', type: 'appendResponse' });
     for (let i = 0; i < 20; i++) cluster.propose(`x${i}`);
@@ -44,7 +44,7 @@ describe('the in-flight window', () => {
     expect(cluster.advanceUntil(() => cluster.node('c').applied.length === 20, 3_000)).toBe(true);
   });
 
-  it('in-flight window: moves on with every response', () => {
+  it('advances with every response', () => {
     const cluster = led({ maxInflightAppends: 3, maxAppendEntries: 1 });
     const restore = cluster.network.hold({ from: 'c', type: 'appendResponse' });
     const before = withBlocks(cluster);
@@ -58,7 +58,7 @@ describe('the in-flight window', () => {
     expect(cluster.node('c').applied).toHaveLength(10);
   });
 
-  it('window of one: no append leaves before the one before it was answered', () => {
+  it('with a window of one, each append waits for the response to the previous append', () => {
     const cluster = led({ maxInflightAppends: 1, maxAppendEntries: 1 });
     cluster.network.hold({ from: 'c', type: 'appendResponse' });
     const before = withBlocks(cluster);
@@ -66,7 +66,7 @@ describe('the in-flight window', () => {
     expect(withBlocks(cluster) - before).toBe(1);
   });
 
-  it('window in bytes: no more than fits is in flight', () => {
+  it('window in bytes: the appends in flight stay within the limit', () => {
     const cluster = led({ maxInflightBytes: 1_000, maxAppendBytes: 300 });
     const restore = cluster.network.hold({ from: 'c', type: 'appendResponse' });
     for (let i = 0; i < 20; i++) cluster.propose(`${i}`.padStart(200, '.'));
@@ -79,7 +79,7 @@ describe('the in-flight window', () => {
     expect(cluster.node('c').applied).toHaveLength(20);
   });
 
-  it('window in bytes: one larger entry still goes, alone', () => {
+  it('window in bytes: an entry above the limit is sent alone', () => {
     const cluster = led({ maxInflightBytes: 1_000, maxAppendBytes: 300 });
     const restore = cluster.network.hold({ from: 'c', type: 'appendResponse' });
     for (const text of ['large'.padEnd(5_000, '.'), 'small']) cluster.propose(text);
@@ -107,7 +107,7 @@ describe('the in-flight window', () => {
 });
 
 describe('probing', () => {
-  it('probe recovers when caught up', () => {
+  it('replication resumes after a probe of a follower that is up to date', () => {
     const cluster = led({});
     cluster.node('a').unreachable('c');
     const progress = progressOf(cluster, 'c');
@@ -116,7 +116,7 @@ describe('probing', () => {
     expect(progress).toMatchObject({ state: 'replicate', match: 2, next: 3 });
   });
 
-  it('probe recovers when it lags behind', () => {
+  it('replication resumes after a probe of a follower that lags behind', () => {
     const cluster = led({});
     cluster.isolate('c');
     for (let i = 0; i < 5; i++) cluster.propose(`x${i}`);
@@ -180,7 +180,7 @@ describe('a slow link', () => {
     let carried = 0;
     while (c.lastIndex < a.lastIndex && carried < 100) {
       cluster.advance(1_200);
-      // One append with entries goes through at a time, and whatever is small before the next one.
+      // Delivers one append with entries, and all small messages up to the next such append.
       cluster.release({}, (held) => {
         queue.push(...held);
         const next = queue.findIndex(isLarge);

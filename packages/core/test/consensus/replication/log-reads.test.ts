@@ -50,7 +50,7 @@ describe('entries that left the cache', () => {
     expect(reads()).toBeLessThanOrEqual(6);
   });
 
-  it('are read once for each append, also when the window has room for a part only', () => {
+  it('are read once for each append, also when the window has room for only some of them', () => {
     const { cluster, a, progress } = lagging({ maxInflightBytes: 120 });
     cluster.rejoin('c');
     cluster.advanceUntil(() => progress.state === 'replicate', 1_000);
@@ -80,7 +80,7 @@ describe('entries that left the cache', () => {
     expect(cluster.node('c').disk.lastIndex).toBe(a.lastIndex);
   });
 
-  it('were read for an earlier leadership and replaced since: they are not sent', () => {
+  it('are not sent if they were read in an earlier term and have been replaced since', () => {
     const { cluster, a } = lagging();
     const read = a.disk.read.bind(a.disk);
     let late = 2;
@@ -91,7 +91,7 @@ describe('entries that left the cache', () => {
     expect(cluster.node('c').applied).toEqual(a.applied);
   });
 
-  it('a storage read error sent as an empty log', () => {
+  it('a disk read that returns no entries causes no empty append', () => {
     const { cluster, a } = lagging();
     a.disk.read = () => [];
     let answers = 0;

@@ -20,8 +20,8 @@ function snapshotsSent(cluster: Cluster): number {
   return cluster.network.count({ type: 'snapshotRequest' });
 }
 
-describe('a follower that needs what is compacted', () => {
-  it('behind compaction: gets the snapshot and the entries after it', () => {
+describe('a follower that needs compacted entries', () => {
+  it('gets the snapshot and the entries after it', () => {
     const { cluster, a, c } = behindCompaction();
     cluster.propose('after');
     cluster.rejoin('c');
@@ -33,7 +33,7 @@ describe('a follower that needs what is compacted', () => {
     expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
   });
 
-  it('behind compaction: entries kept behind the snapshot make it unnecessary', () => {
+  it('needs no snapshot if the leader has kept enough trailing entries', () => {
     const { cluster, a, c } = behindCompaction(10);
     cluster.rejoin('c');
     cluster.advance(2_000);
@@ -41,7 +41,7 @@ describe('a follower that needs what is compacted', () => {
     expect(snapshotsSent(cluster)).toBe(0);
   });
 
-  it('behind compaction: the snapshot comes in chunks, each asked for', () => {
+  it('receives the snapshot in chunks, and requests each chunk', () => {
     const { cluster, a, c } = behindCompaction();
     a.chunkBytes = 16;
     cluster.rejoin('c');
@@ -73,14 +73,14 @@ describe('a follower that needs what is compacted', () => {
     for (let i = 0; i < 500; i++) {
       a.propose(`load ${i}`);
       cluster.advance(5);
-      // Also what it needs next is compacted again and again.
+      // Keeps compacting the entries that the follower needs next.
       if (i % 50 === 49) a.takeSnapshot(20);
     }
     expect(a.lastIndex - c.lastIndex).toBeLessThan(10);
     expect(c.applied.length).toBeGreaterThan(450);
   });
 
-  it('behind compaction: a learner too', () => {
+  it('gets the snapshot also if it is a learner', () => {
     const cluster = new Cluster({ voters, learners: ['l'] });
     cluster.isolate('l');
     const a = cluster.elect('a');
@@ -106,7 +106,7 @@ describe('a follower that needs what is compacted', () => {
     expect(c.applied.at(-1)).toBe('after');
   });
 
-  it('leader loses its followers right after compaction', () => {
+  it('up-to-date followers keep replicating after a compaction, without a snapshot', () => {
     const cluster = new Cluster({ voters });
     const a = cluster.elect('a');
     for (let i = 0; i < 10; i++) cluster.propose(`x${i}`);
@@ -120,7 +120,7 @@ describe('a follower that needs what is compacted', () => {
     }
   });
 
-  it('leader loses its followers right after compaction: with appends in flight', () => {
+  it('catches up if the leader compacts while appends are in flight', () => {
     const cluster = new Cluster({ voters });
     const a = cluster.elect('a');
     cluster.network.latency = ({ to, from }) => (to === 'c' || from === 'c' ? 700 : 1);
@@ -134,7 +134,7 @@ describe('a follower that needs what is compacted', () => {
     expect(cluster.leader?.status).toMatchObject({ id: 'a', term: 2 });
   });
 
-  it('snapshot slower than a timeout reinstalled forever', () => {
+  it('a snapshot is sent only once, even if restoring it takes many election timeouts', () => {
     const { cluster, a, c } = behindCompaction();
     c.automaticRestore = false;
     cluster.rejoin('c');
@@ -150,7 +150,7 @@ describe('a follower that needs what is compacted', () => {
     expect(c.applied).toEqual(a.applied);
   });
 
-  it('membership inside a snapshot', () => {
+  it('a new member learns the membership from a snapshot, and keeps it across a restart', () => {
     const cluster = new Cluster({ voters, nonMembers: ['d'] });
     const a = cluster.elect('a');
     a.proposeEntries([configurationEntry({ voters: [...voters, 'd'] })]);

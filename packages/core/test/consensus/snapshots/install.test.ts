@@ -36,7 +36,7 @@ const installed = (snapshotIndex: number): unknown => ({
 });
 
 describe('installing a snapshot', () => {
-  it('replaces the log, and says so once that is durable', () => {
+  it('replaces the log, and acknowledges once that is durable', () => {
     const solo = following();
     const { wanted, sent } = install(solo, snapshotAt(9, 2));
     expect(wanted).toBe(true);
@@ -48,7 +48,7 @@ describe('installing a snapshot', () => {
     expect(solo.last.applyTo).toBe(9);
   });
 
-  it('acknowledged and discarded', () => {
+  it('an installed snapshot survives a restart once it is acknowledged', () => {
     const solo = following();
     install(solo, snapshotAt(9, 2));
     solo.restart();
@@ -80,7 +80,7 @@ describe('installing a snapshot', () => {
     expect(solo.answer('b', next)).toMatchObject([{ message: { accepted: true, index: 10 } }]);
   });
 
-  it('older and same-index snapshots ignored: what is committed here needs no snapshot', () => {
+  it('a snapshot of entries that are already committed is ignored', () => {
     for (const index of [2, 3]) {
       const solo = following();
       solo.answer('b', appendRequest({ prevIndex: 3, commit: 3 }));
@@ -91,7 +91,7 @@ describe('installing a snapshot', () => {
     }
   });
 
-  it('older and same-index snapshots ignored: also when they were received in full meanwhile', () => {
+  it('a completely received snapshot is ignored if its entries were committed meanwhile', () => {
     const solo = following();
     solo.answer('b', appendRequest({ prevIndex: 3, commit: 3 }));
     expect(install(solo, snapshotAt(3, 1))).toMatchObject({ wanted: false });
@@ -99,7 +99,7 @@ describe('installing a snapshot', () => {
     expect(solo.replica).toMatchObject({ installing: null, commit: 3 });
   });
 
-  it('older and same-index snapshots ignored: also when the entries are compacted here', () => {
+  it('a snapshot of entries that are already compacted is ignored', () => {
     const solo = following();
     install(solo, snapshotAt(9, 2));
     solo.syncAll();
@@ -156,7 +156,7 @@ describe('installing a snapshot', () => {
     expect(solo.replica.electionDeadline).toBeGreaterThanOrEqual(1_900);
   });
 
-  it('an acknowledgement of entries does not swallow the response to a snapshot', () => {
+  it('an acknowledgement of entries does not replace the response to a snapshot', () => {
     const solo = following();
     solo.receive('b', appendRequest({ prevIndex: 3, blocks: [commandsAt(4, 2)] }));
     solo.receive('b', appendRequest({ prevIndex: 4, prevTerm: 2, blocks: [commandsAt(5, 2)] }));
@@ -168,7 +168,7 @@ describe('installing a snapshot', () => {
 });
 
 describe('the response to a snapshot', () => {
-  it('moves a follower on, also while it is being probed again', () => {
+  it("advances the follower's progress, also while it is being probed again", () => {
     const solo = new Solo({ log: [1, 1, 1] });
     solo.lead('b');
     solo.receive('b', appendResponse({ accepted: false, index: 3, hintIndex: 0, hintTerm: 0 }));
@@ -180,8 +180,8 @@ describe('the response to a snapshot', () => {
   });
 });
 
-describe('known defects: configurations and snapshots', () => {
-  it('stale configuration surviving an install', () => {
+describe('configurations and snapshots', () => {
+  it('an installed snapshot replaces the configuration of the old log', () => {
     const change = configurationEntry({ voters: ['a', 'b', 'x', 'y'] });
     const solo = new Solo({ log: logOf([1, 1], { voters: ['a', 'b', 'c'] }, { 2: change }) });
     solo.answer('b', heartbeat({ term: 2 }));
@@ -194,7 +194,7 @@ describe('known defects: configurations and snapshots', () => {
     expect(solo.replica.configuration.voters).toEqual(['a', 'b']);
   });
 
-  it('uncommitted configuration in a snapshot', () => {
+  it("the configuration at a snapshot's index does not include later changes", () => {
     const change = configurationEntry({ voters: ['a', 'b'] });
     const { log } = new Solo({ log: logOf([1, 1, 1], { voters: ['a', 'b', 'c'] }, { 3: change }) }).replica;
     expect(log.configuration.voters).toEqual(['a', 'b']);
@@ -217,7 +217,7 @@ describe('known defects: configurations and snapshots', () => {
     expect(solo.replica.configuration.voters).toEqual(['a', 'b']);
   });
 
-  it('log and snapshot with a gap at start', () => {
+  it('appending entries after a gap throws', () => {
     const solo = following();
     expect(() => solo.replica.log.append(commandsAt(5, 2))).toThrow(/entries from 5 after a log that ends at 3/);
   });

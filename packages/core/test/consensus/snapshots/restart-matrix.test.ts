@@ -15,37 +15,40 @@ function end(node: SimNode, ending: (typeof endings)[number]): void {
 }
 
 describe('restart matrix', () => {
-  it.each(matrix)('restart matrix: $who, $ending, with a snapshot: $snapshot', ({ ids, ending, snapshot }) => {
-    const cluster = new Cluster({ voters, learners: ['l'] });
-    cluster.elect('a');
-    for (let i = 0; i < 10; i++) cluster.propose(`x${i}`);
-    if (snapshot) for (const node of cluster.up) node.takeSnapshot(2);
-    cluster.propose('acknowledged');
-    const nodes = ids.map((id) => cluster.node(id));
-    for (const node of nodes) node.automaticSync = false;
-    cluster.node('a').propose('under way');
-    cluster.settle();
-    const before = cluster.up.map((node) => ({ node, term: node.term, acknowledged: [...node.applied] }));
-    const vote = cluster.node('a').disk.records.hardState;
-    for (const node of nodes) {
-      end(node, ending);
-      node.automaticSync = true;
-    }
-    cluster.advance(5_000);
-    for (const node of nodes) node.restart();
-    expect(cluster.node('a').disk.records.hardState.term).toBeGreaterThanOrEqual(vote.term);
-    expect(cluster.advanceUntil(() => cluster.leader !== undefined, 20_000)).toBe(true);
-    cluster.propose('after');
-    cluster.advance(5_000);
-    for (const { node, term, acknowledged } of before) {
-      expect(node.term).toBeGreaterThanOrEqual(term);
-      expect(node.applied.slice(0, acknowledged.length)).toEqual(acknowledged);
-      expect(node.applied).toEqual(cluster.leader!.applied);
-      expect(node.applied.at(-1)).toBe('after');
-    }
-  });
+  it.each(matrix)(
+    'no acknowledged command is lost: $who, $ending, with a snapshot: $snapshot',
+    ({ ids, ending, snapshot }) => {
+      const cluster = new Cluster({ voters, learners: ['l'] });
+      cluster.elect('a');
+      for (let i = 0; i < 10; i++) cluster.propose(`x${i}`);
+      if (snapshot) for (const node of cluster.up) node.takeSnapshot(2);
+      cluster.propose('acknowledged');
+      const nodes = ids.map((id) => cluster.node(id));
+      for (const node of nodes) node.automaticSync = false;
+      cluster.node('a').propose('under way');
+      cluster.settle();
+      const before = cluster.up.map((node) => ({ node, term: node.term, acknowledged: [...node.applied] }));
+      const vote = cluster.node('a').disk.records.hardState;
+      for (const node of nodes) {
+        end(node, ending);
+        node.automaticSync = true;
+      }
+      cluster.advance(5_000);
+      for (const node of nodes) node.restart();
+      expect(cluster.node('a').disk.records.hardState.term).toBeGreaterThanOrEqual(vote.term);
+      expect(cluster.advanceUntil(() => cluster.leader !== undefined, 20_000)).toBe(true);
+      cluster.propose('after');
+      cluster.advance(5_000);
+      for (const { node, term, acknowledged } of before) {
+        expect(node.term).toBeGreaterThanOrEqual(term);
+        expect(node.applied.slice(0, acknowledged.length)).toEqual(acknowledged);
+        expect(node.applied).toEqual(cluster.leader!.applied);
+        expect(node.applied.at(-1)).toBe('after');
+      }
+    },
+  );
 
-  it('comes back with the vote it gave, in every ending', () => {
+  it('a node remembers its vote, however it was stopped', () => {
     for (const ending of endings) {
       const cluster = new Cluster({ voters });
       cluster.elect('a');
@@ -57,31 +60,34 @@ describe('restart matrix', () => {
     }
   });
 
-  it('a node that restarts is no leader, and knows none', () => {
+  it('a node that restarts is a follower, and knows no leader', () => {
     const cluster = new Cluster({ voters: ['a'] });
     cluster.elect('a');
     cluster.node('a').restart();
     expect(cluster.node('a').status).toMatchObject({ role: 'follower', leader: null });
   });
 
-  it.each(['lost', 'durable'] as const)('partial snapshot loaded after a crash: the install was %s', (pendingWrite) => {
-    const cluster = new Cluster({ voters });
-    const a = cluster.elect('a');
-    cluster.isolate('c');
-    for (let i = 0; i < 10; i++) cluster.propose(`x${i}`);
-    cluster.advance(2_000);
-    a.takeSnapshot();
-    const c = cluster.node('c');
-    c.automaticSync = false;
-    cluster.rejoin('c');
-    cluster.advance(1_000);
-    expect(c.disk.pending).toMatchObject({ install: { index: 12 } });
-    c.crash({ pendingWrite });
-    c.restart();
-    expect(c.applied).toEqual(pendingWrite === 'durable' ? a.applied : []);
-    c.automaticSync = true;
-    a.snapshotFailed('c');
-    cluster.advance(5_000);
-    expect(c.applied).toEqual(a.applied);
-  });
+  it.each(['lost', 'durable'] as const)(
+    'a crash during an install leaves the whole snapshot or none of it (the write was %s)',
+    (pendingWrite) => {
+      const cluster = new Cluster({ voters });
+      const a = cluster.elect('a');
+      cluster.isolate('c');
+      for (let i = 0; i < 10; i++) cluster.propose(`x${i}`);
+      cluster.advance(2_000);
+      a.takeSnapshot();
+      const c = cluster.node('c');
+      c.automaticSync = false;
+      cluster.rejoin('c');
+      cluster.advance(1_000);
+      expect(c.disk.pending).toMatchObject({ install: { index: 12 } });
+      c.crash({ pendingWrite });
+      c.restart();
+      expect(c.applied).toEqual(pendingWrite === 'durable' ? a.applied : []);
+      c.automaticSync = true;
+      a.snapshotFailed('c');
+      cluster.advance(5_000);
+      expect(c.applied).toEqual(a.applied);
+    },
+  );
 });

@@ -76,7 +76,7 @@ function sessionsAfter(...steps: readonly number[]): string {
   return sessions.serialize();
 }
 
-it('sessions end at the same entry on every member, however it cuts the log into pieces', () => {
+it('sessions expire at the same entry on every member, however each member batches the log', () => {
   expect(sessionsAfter(4)).toBe(sessionsAfter(1, 2, 3, 4));
   expect(sessionsAfter(4)).not.toContain('"id":"short"');
 });
@@ -100,7 +100,7 @@ it('a snapshot settles the calls whose entries it replaced, and the state keeps 
   expect(await applier.capture(() => true)).toMatchObject({ index: 5, term: 1, clusterTime: 77 });
 });
 
-it('nothing is captured once the node stops', async () => {
+it('no state is captured for a snapshot once the node stops', async () => {
   const { applier } = await restored();
   await applier.stop();
   await expect(applier.capture(() => true)).rejects.toMatchObject({ code: 'RAFT_STOPPED' });

@@ -3,7 +3,7 @@ import { after, until } from '../support/clock.js';
 import { TestCluster } from '../support/cluster.js';
 
 describe('the state machine', () => {
-  it('two appliers apply twice: it is given one entry at a time, each once and in order', async () => {
+  it('gets each entry exactly once, in order, and one at a time', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const atOnce: number[] = [];
@@ -29,7 +29,7 @@ describe('the state machine', () => {
     }
   });
 
-  it('tells the index of what a reader has seen, also in the middle of a batch', async () => {
+  it('a read returns the index of the state that it saw, even in the middle of a batch', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = cluster.node('a');
     const first = (await node.apply({ add: 1 })).index;
@@ -53,7 +53,7 @@ describe('the state machine', () => {
     await batch;
   });
 
-  it('snapshot build blocks heartbeats: one that takes ten election timeouts disrupts no other node', async () => {
+  it('a snapshot that takes ten election timeouts disrupts no other node', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const { term } = leader;

@@ -11,7 +11,7 @@ describe('validate', () => {
     [({ at }) => at.getTime(), 'getTime is not a function'],
     [() => false, 'returned false'],
     [() => Promise.reject(new Error('late')), 'must be synchronous'],
-  ])('gets the decoded command, and keeps it out of the log: %#', async (validate, message) => {
+  ])('gets the decoded command, and keeps an invalid one out of the log: %#', async (validate, message) => {
     await using cluster = await TestCluster.start(['a'], { stateMachine: counter({ validate }) });
     const node = cluster.node('a');
     const index = await node.barrier();
@@ -27,7 +27,7 @@ describe('validate', () => {
   });
 });
 
-it('a command that stops every node is skipped once its error is followed on all of them', async () => {
+it('a command that stops every node is skipped once all nodes list it in skipEntries', async () => {
   await using cluster = await TestCluster.start(['a', 'b']);
   const restart = async (options) => {
     await Promise.all(cluster.ids.map((id) => cluster.node(id).stop({ graceful: false })));

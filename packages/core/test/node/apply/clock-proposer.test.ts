@@ -45,6 +45,6 @@ it.each([
     [5, 5],
     [5, 5],
   ],
-])('only more than half of the clocks confirm a date: the others at %j give %j', (others, bounds) => {
+])('the date bounds need a majority of the clocks: peer offsets %j give the bounds %j', (others, bounds) => {
   expect(boundsWith(others)).toEqual(bounds);
 });

@@ -48,7 +48,7 @@ async function clusterOf(machineOf: (id: string) => Counter, logger = silentLogg
   return cluster;
 }
 
-/** Enough for a few comparisons. */
+/** Applies enough commands for a few comparisons of state hashes. */
 async function work(cluster: TestCluster): Promise<void> {
   for (let round = 0; round < 4; round++) {
     const leader = await cluster.leader();
@@ -114,7 +114,7 @@ describe('members that have applied the same entries', () => {
     expect(statesOf(cluster)).toEqual({ a: 'running', b: 'running', c: 'running' });
   });
 
-  it.each(three)('keep running without %s if that has a different state', async (id) => {
+  it.each(three)('keep running, except %s, which stops because its state differs', async (id) => {
     await using cluster = await clusterOf((other) => (other === id ? new Twice() : new Summed()));
     const node = cluster.node(id);
     const working = work(cluster);
@@ -124,7 +124,7 @@ describe('members that have applied the same entries', () => {
     expect(Object.values(statesOf(cluster)).sort()).toEqual(['failed', 'running', 'running']);
   });
 
-  it('are only reported if just their results differ', async () => {
+  it('keep running, and log the difference, if only their results differ', async () => {
     const reports: unknown[] = [];
     const error = (fields: unknown): void => void reports.push(fields);
     const logger: Logger = { ...silentLogger, error, child: () => logger };
@@ -141,7 +141,7 @@ it('a member with different results is still detected when its state differs', a
   expect(statesOf(cluster)).toEqual({ a: 'running', b: 'failed', c: 'running' });
 });
 
-describe('a comparison', () => {
+describe('a comparison of state hashes', () => {
   it('stops the member that differs, and not one that could not respond', () => {
     expect(stoppedAmong({ a: 'x', b: 'x', c: 'x', d: 'y', e: null })).toEqual(['d']);
   });

@@ -85,7 +85,7 @@ describe('with a persistent state machine', () => {
     expect(kept).toMatchObject({ total: 4, applies: 3 });
   });
 
-  it('a restart does not take it back to the latest snapshot', async () => {
+  it('a restart does not reset the state to the latest snapshot', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });
@@ -212,7 +212,7 @@ describe('with a persistent state machine', () => {
     }
   });
 
-  it('is given nothing twice after a recovery with a corrupt snapshot', async () => {
+  it('no entry is applied twice after a recovery with a corrupt snapshot', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });
@@ -247,7 +247,7 @@ describe('with a persistent state machine', () => {
     expect((await restored.read('total')).value).toBe(1);
   });
 
-  it('results are kept on the disk only until the log before them is gone', async () => {
+  it('results are kept on the disk only until their entries are compacted', async () => {
     const tiny = { snapshotThreshold: 20, snapshotMinBytes: 0, trailingLogs: 0, trailingBytes: 1 };
     const kept = emptyStore();
     await using cluster = new TestCluster(['a'], tiny);

@@ -13,7 +13,7 @@ it.each([
   [{ ok: true, version: 7, existed: false }],
   [{ b: { 2: 'x', 1: [null, 0.5] }, a: undefined }],
   [Object.fromEntries(Array.from({ length: 100 }, (_, i) => [`key${i}`, i]))],
-])('a plain object has the hash of its values: %#', (result) => {
+])('a plain object is hashed by its values: %#', (result) => {
   expect(hashOf(result)).toBe(hashOf(Object.values(result)));
   expect(hashOf(result)).not.toBe(hashOf([0, ...Object.values(result)]));
 });

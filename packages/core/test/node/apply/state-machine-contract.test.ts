@@ -37,32 +37,35 @@ async function collect(stream) {
 }
 
 describe('an asynchronous query', () => {
-  it.each([false, true])('overlaps no apply, and starves none (asynchronous apply: %s)', async (isAsync) => {
-    const { state, stateMachine } = bank({ isAsync });
-    await using cluster = await TestCluster.start(['a'], { stateMachine });
-    const node = await cluster.leader();
-    const sums = new Set();
-    let isWriting = true;
-    const readers = ['local', 'local', 'linearizable'].map(async (consistency, i) => {
-      await after(i * 2);
-      while (isWriting) sums.add((await node.read(null, { consistency })).value);
-    });
-    const startedAt = clock.now();
-    const writes = [];
-    for (let n = 0; n < 100; n++) {
-      writes.push(node.apply({}), node.apply({}));
-      await after(1);
-    }
-    await Promise.all(writes);
-    const tookMs = clock.now() - startedAt;
-    isWriting = false;
-    await Promise.all(readers);
-    expect([...sums]).toEqual([100]);
-    expect(state).toMatchObject({ overlaps: 0, b: 200 });
-    expect(tookMs).toBeLessThan(130);
-  });
+  it.each([false, true])(
+    'never runs during an apply, and does not starve applies (asynchronous apply: %s)',
+    async (isAsync) => {
+      const { state, stateMachine } = bank({ isAsync });
+      await using cluster = await TestCluster.start(['a'], { stateMachine });
+      const node = await cluster.leader();
+      const sums = new Set();
+      let isWriting = true;
+      const readers = ['local', 'local', 'linearizable'].map(async (consistency, i) => {
+        await after(i * 2);
+        while (isWriting) sums.add((await node.read(null, { consistency })).value);
+      });
+      const startedAt = clock.now();
+      const writes = [];
+      for (let n = 0; n < 100; n++) {
+        writes.push(node.apply({}), node.apply({}));
+        await after(1);
+      }
+      await Promise.all(writes);
+      const tookMs = clock.now() - startedAt;
+      isWriting = false;
+      await Promise.all(readers);
+      expect([...sums]).toEqual([100]);
+      expect(state).toMatchObject({ overlaps: 0, b: 200 });
+      expect(tookMs).toBeLessThan(130);
+    },
+  );
 
-  it('overlaps no restore', async () => {
+  it('never runs during a restore', async () => {
     const { state, stateMachine } = bank({ queryMs: 1_000 });
     await using cluster = new TestCluster(['a', 'b', 'c'], { trailingLogs: 0, trailingBytes: 0 });
     await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', { stateMachine })]);
@@ -110,7 +113,7 @@ describe('buffers', () => {
   });
 
   it.each([['text'], [new ArrayBuffer(4)]])(
-    'that are no Uint8Array fail the snapshot, and its stream is closed (%o)',
+    'that are not a Uint8Array fail the snapshot, and its stream is closed (%o)',
     async (part) => {
       await using cluster = await TestCluster.start(['a']);
       const node = await cluster.leader();
@@ -133,7 +136,7 @@ describe('buffers', () => {
 });
 
 describe('CommandRejected', () => {
-  /** As the first release has it. */
+  /** The class as the first release defines it, without the brand symbol. */
   const Unbranded = class CommandRejected extends Error {
     name = 'CommandRejected';
     reason = 'no';
@@ -159,7 +162,7 @@ describe('CommandRejected', () => {
     expect(node.state).toBe('running');
   });
 
-  it('is no instance of its subclasses, and other errors are none of it', () => {
+  it('is not an instance of its subclasses, and instanceof does not match other errors', () => {
     class Overdrawn extends CommandRejected {}
     expect(new CommandRejected('no')).not.toBeInstanceOf(Overdrawn);
     expect(new Overdrawn('no')).toBeInstanceOf(Overdrawn);
@@ -213,7 +216,7 @@ describe('the input of a restore', () => {
 });
 
 describe('an error of one call', () => {
-  it('is a timeout when no time is left, and nothing happens', async () => {
+  it('is a timeout when no time is left, and the call has no effect', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     for (const timeoutMs of [0, -3]) {
@@ -273,7 +276,7 @@ describe('leader tasks without stickiness', () => {
     expect(most).toBe(1);
   });
 
-  it('are reported when only the followers have none', async () => {
+  it('cause one warning if the leader has stickiness and its followers have none', async () => {
     const logger = { ...silentLogger, warn: vi.fn(), child: () => logger };
     await using cluster = new TestCluster(['a', 'b', 'c'], { leaderStickinessMs: 0 });
     await Promise.all([

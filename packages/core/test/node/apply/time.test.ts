@@ -42,24 +42,27 @@ it("apply gets the leader's wall time", async () => {
   expect([wallTime >= before, wallTime <= clock.wallNow()]).toEqual([true, true]);
 });
 
-describe('idle time', () => {
-  it.each(['transfer', 'crash', 'restart of the followers, then crash'])('survives a %s', async (change) => {
-    await using cluster = await clusterOf(['a', 'b', 'c']);
-    const leader = await cluster.leader();
-    const follower = (await cluster.follower()).nodeId;
-    const [before, started] = [await timeOn(leader), clock.now()];
-    await after(61_000);
-    for (const id of change.startsWith('restart') ? cluster.ids.filter((one) => one !== leader.nodeId) : []) {
-      await cluster.node(id).stop();
-      await cluster.start(id, { stateMachine: alarms() });
-      await after(1_500);
-    }
-    await (change === 'transfer' ? leader.transferLeadership() : leader.stop({ graceful: false }));
-    await until(() => cluster.node(follower).leader !== null && cluster.node(follower).leader !== leader.nodeId);
-    const passed = (await timeOn(cluster.node(follower))) - before;
-    expect(passed).toBeGreaterThan(clock.now() - started - 1_000);
-    expect(passed).toBeLessThanOrEqual(clock.now() - started + 10);
-  });
+describe('the cluster time of an idle cluster', () => {
+  it.each(['transfer', 'crash', 'restart of the followers, then crash'])(
+    'keeps the time since the last entry after a %s',
+    async (change) => {
+      await using cluster = await clusterOf(['a', 'b', 'c']);
+      const leader = await cluster.leader();
+      const follower = (await cluster.follower()).nodeId;
+      const [before, started] = [await timeOn(leader), clock.now()];
+      await after(61_000);
+      for (const id of change.startsWith('restart') ? cluster.ids.filter((one) => one !== leader.nodeId) : []) {
+        await cluster.node(id).stop();
+        await cluster.start(id, { stateMachine: alarms() });
+        await after(1_500);
+      }
+      await (change === 'transfer' ? leader.transferLeadership() : leader.stop({ graceful: false }));
+      await until(() => cluster.node(follower).leader !== null && cluster.node(follower).leader !== leader.nodeId);
+      const passed = (await timeOn(cluster.node(follower))) - before;
+      expect(passed).toBeGreaterThan(clock.now() - started - 1_000);
+      expect(passed).toBeLessThanOrEqual(clock.now() - started + 10);
+    },
+  );
 
   it('does not include the time without a quorum', async () => {
     await using cluster = await clusterOf(['a', 'b']);
@@ -73,7 +76,7 @@ describe('idle time', () => {
 });
 
 describe('a state machine that asks to be woken', () => {
-  it('is woken on time, identically on every member, with one entry for each time and a few that record the time', async () => {
+  it('is woken on time, identically on every member, with one entry for each wake-up and a few that record the cluster time', async () => {
     await using cluster = await clusterOf(['a', 'b', 'c']);
     const node = await cluster.follower();
     await node.apply(5_000);
@@ -102,7 +105,7 @@ describe('a state machine that asks to be woken', () => {
     expect((await cluster.node('a').read()).value).toHaveLength(2);
   });
 
-  it('and never moves its time gets one entry per heartbeat', async () => {
+  it('gets one wake-up per heartbeat if it never changes its wake time', async () => {
     await using cluster = await clusterOf(['a'], () => ({ ...alarms(), nextWakeTime: () => 0 }));
     await after(1_500);
     expect(cluster.node('a').stats().commitIndex).toBeGreaterThan(20);
@@ -119,7 +122,7 @@ describe('a state machine that asks to be woken', () => {
     expect(cluster.node('a').failure.message).toMatch(/failed on entry \d+: bug/);
   });
 
-  it('needs both methods', () => {
+  it('must have both nextWakeTime and onWake', () => {
     expect(() => new TestCluster(['a']).make('a', { stateMachine: { ...alarms(), onWake: undefined } })).toThrow(
       'or neither',
     );

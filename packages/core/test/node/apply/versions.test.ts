@@ -55,7 +55,7 @@ const totals = (cluster) => Promise.all([...cluster.nodes.values()].map(async (n
 const versions = (cluster) => [...cluster.nodes.values()].map((node) => node.clusterInfo().applicationVersion);
 
 describe('a rolling deploy', () => {
-  it('rejects new commands before the log until the last member has the version, and can be rolled back until then', async () => {
+  it('keeps new commands out of the log until the last member has the version, and can be rolled back until then', async () => {
     await using cluster = await clusterOf({ a: 1, b: 1, c: 1 });
     await cluster.node('a').apply('add');
     await deploy(cluster, 'a', machine(2));
@@ -97,7 +97,7 @@ describe('a rolling deploy', () => {
     expect(await totals(cluster)).toEqual([0, 0, 0]);
   });
 
-  it('does not raise the version while a member is down, and says which', async () => {
+  it('does not raise the version while a member is down, and names that member', async () => {
     await using cluster = await clusterOf({ a: 1, b: 2, c: 2 });
     await cluster.node('a').apply('add');
     await cluster.node('c').stop();
@@ -108,7 +108,7 @@ describe('a rolling deploy', () => {
     expect((await cluster.node('a').apply('bonus')).value).toBe(1_020);
   });
 
-  it('rises to the lowest version, and counts learners', async () => {
+  it("raises the cluster's version to the lowest version of all members, including learners", async () => {
     await using cluster = await clusterOf({ a: 4, b: 3 });
     await until(() => versions(cluster).join() === '3,3');
     await cluster.start('c', { peers: [], stateMachine: machine(3) });
@@ -119,7 +119,7 @@ describe('a rolling deploy', () => {
   });
 });
 
-it('a new cluster takes the newest commands at once, in the order of the calls', async () => {
+it('a new cluster accepts commands of the newest version at once, in the order of the calls', async () => {
   await using cluster = await clusterOf({ a: 2, b: 2, c: 2 });
   const results = await cluster.node('b').applyMany(['bonus', 'add', 'bonus']);
   expect(results.map(({ value }) => value.value)).toEqual([1_000, 1_010, 2_010]);
@@ -140,7 +140,7 @@ it('a state machine without a version causes no entry or snapshot that the first
 
 describe('after the version has risen', () => {
   it.each(['log', 'snapshot'])(
-    'old code stops at the %s and says what to deploy, and new code starts again',
+    'a node with old code stops when it reads the %s and says what to deploy, and new code starts again',
     async (source) => {
       await using cluster = await clusterOf({ a: 2, b: 2, c: 2 });
       await cluster.node('c').apply('bonus');
@@ -168,18 +168,21 @@ describe('after the version has risen', () => {
     expect([(await cluster.node('b').apply('add')).value, joining.state.calls]).toEqual([1_010, ['restored 2 as 2']]);
   });
 
-  it.each([false, true])('a persistent state machine keeps it over a restart (snapshot: %s)', async (hasSnapshot) => {
-    await using cluster = new TestCluster(['a']);
-    const disk = { total: 0, calls: [] };
-    await deploy(cluster, 'a', machine(2, disk));
-    await cluster.node('a').apply('bonus');
-    if (hasSnapshot) await cluster.node('a').snapshot();
-    await cluster.node('a').apply('add');
-    await deploy(cluster, 'a', machine(2, disk));
-    expect([(await cluster.node('a').apply('add')).value, disk.calls]).toEqual([1_020, ['1 to 2']]);
-  });
+  it.each([false, true])(
+    'a persistent state machine keeps the version across a restart (snapshot: %s)',
+    async (hasSnapshot) => {
+      await using cluster = new TestCluster(['a']);
+      const disk = { total: 0, calls: [] };
+      await deploy(cluster, 'a', machine(2, disk));
+      await cluster.node('a').apply('bonus');
+      if (hasSnapshot) await cluster.node('a').snapshot();
+      await cluster.node('a').apply('add');
+      await deploy(cluster, 'a', machine(2, disk));
+      expect([(await cluster.node('a').apply('add')).value, disk.calls]).toEqual([1_020, ['1 to 2']]);
+    },
+  );
 
-  it('a backup has it', async () => {
+  it('a backup contains the version', async () => {
     await using cluster = await clusterOf({ a: 2 });
     await cluster.node('a').apply('bonus');
     await using restored = new TestCluster(['a']);

@@ -4,7 +4,7 @@ import { AddressBook } from '../../../src/node/bootstrap/address-book.js';
 import { addressOf } from '../support/cluster.js';
 import { contextWith } from '../support/context.js';
 
-it('a member with two addresses is tried for a while at one before the other', () => {
+it('a member with two addresses is dialled at the first for a while, and then at the second', () => {
   const configuration = votersOnly([{ ...addressOf('b'), incarnation: 'b1' }]);
   const dialled: string[] = [];
   let now = 0;

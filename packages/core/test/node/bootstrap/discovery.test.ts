@@ -57,7 +57,7 @@ describe('a cluster that bootstraps from a registry', () => {
     expect([...cluster.nodes.values()].every((node) => node.leader === null)).toBe(true);
   });
 
-  it('has all of them as voters', async () => {
+  it('has all registered nodes as voters', async () => {
     const { cluster } = await discovering(['d', 'b', 'e', 'a', 'c'], 5);
     await using _ = cluster;
     await cluster.leader();
@@ -65,7 +65,7 @@ describe('a cluster that bootstraps from a registry', () => {
     expect((await cluster.node('e').apply({ add: 2 })).value).toBe(2);
   });
 
-  it('is one cluster also when a sixth comes in between and not everybody sees everybody', async () => {
+  it('stays one cluster if a sixth node registers meanwhile and the nodes see different lists', async () => {
     const registry = new MemoryRegistry();
     const { cluster, start } = await discovering([], 5, registry);
     await using _ = cluster;
@@ -77,7 +77,7 @@ describe('a cluster that bootstraps from a registry', () => {
     expect(new Set([...cluster.nodes.values()].map((node) => node.leader)).size).toBe(1);
   });
 
-  it('is not joined by nodes that do not ask, and a removed node does not come back by itself', async () => {
+  it('is not joined by nodes that do not request to join, and a removed node does not come back by itself', async () => {
     const { cluster, registry } = await discovering(['a', 'b', 'c'], 3);
     await using _ = cluster;
     await cluster.start('d', { discovery: memoryDiscovery({ registry }), autoJoin: false });
@@ -119,7 +119,7 @@ describe('an unavailable registry', () => {
     },
   };
 
-  it('discovery deciding quorum size: nobody is kept from starting, and the voters stay who they are', async () => {
+  it('an outage of the registry prevents no start, and does not change the voters', async () => {
     const cluster = new TestCluster(['a', 'b', 'c'], { discovery: away });
     await using _ = cluster;
     await Promise.all(['a', 'b', 'c'].map((id) => cluster.start(id)));

@@ -13,7 +13,7 @@ const seeds = Array.from({ length: Number(process.env.RAFT_FORMATION_ORDERS ?? r
 const timeout = 60_000 + 200 * seeds.length;
 
 describe('the bootstrap of a cluster by three nodes out of four', { timeout }, () => {
-  it('happens once or not at all, and happens when all see the same', async () => {
+  it('happens at most once, and succeeds when all nodes see the same peers', async () => {
     let founded = 0;
     for (const seed of seeds) {
       const initialMembers = new InitialMembers(seededRandom(seed), ['a', 'b', 'c', 'd'], 3);
@@ -28,7 +28,7 @@ describe('the bootstrap of a cluster by three nodes out of four', { timeout }, (
     expect(founded).toBeLessThan(seeds.length * 0.9);
   });
 
-  it('happens once or not at all also when one of them loses its disk meanwhile', async () => {
+  it('happens at most once, even if a node loses its disk meanwhile', async () => {
     for (const seed of seeds.filter((seed) => seed % 3 === 0)) {
       const initialMembers = new InitialMembers(seededRandom(seed), ['a', 'b', 'c', 'd'], 3);
       await initialMembers.disturb(300);
@@ -54,7 +54,7 @@ describe('an initial member that loses its disk during the bootstrap', () => {
     expect([...(await wipedInTheMiddle('c')).clusters]).toEqual(['a0,b0,c1']);
   });
 
-  it('is waited for when it was the proposer, until the others are wiped as well', async () => {
+  it('blocks the bootstrap if it was the proposer, until the others are wiped as well', async () => {
     const initialMembers = await wipedInTheMiddle('a');
     const others = initialMembers.nodes.slice(1);
     expect(initialMembers.clusters.size).toBe(0);
@@ -88,12 +88,12 @@ describe('a member without contact with a leader', () => {
   }
   const without = ['b', 'c', 'd', 'e'];
 
-  it('is removed once a majority of the voters says so', () => {
+  it('considers itself removed once a majority of the voters no longer lists it', () => {
     const { isOut } = member();
     expect(['b', 'b', 'c', 'f', 'd'].map((id) => isOut(id, without))).toEqual([false, false, false, false, true]);
   });
 
-  it('is not removed if one of them lists it again, or a leader made contact meanwhile', () => {
+  it('does not consider itself removed if a voter lists it again, or a leader made contact meanwhile', () => {
     const { formation, isOut } = member();
     const said = [isOut('b', without), isOut('c', without), isOut('c', ['a', ...without]), isOut('d', without)];
     formation.onLeaderContact();

@@ -64,7 +64,7 @@ describe('one backup, restored on every node', () => {
     expect((await cluster.node('c').apply({ add: 1 })).value).toBe(4);
   });
 
-  it('leaves out a node with another backup, which says so', async () => {
+  it('leaves out a node with another backup, and that node reports the reason', async () => {
     const { older, newer } = await backups();
     await using cluster = new TestCluster(ids);
     for (const id of ids) await restore(cluster, id, id === 'a' ? older : newer);
@@ -76,7 +76,7 @@ describe('one backup, restored on every node', () => {
     expect(cluster.node('a').why()).toMatch(/cannot start, because another cluster is running on b, c/);
   });
 
-  it('starts nothing where two nodes have different backups', async () => {
+  it('starts no cluster if two nodes have different backups', async () => {
     const { older, newer } = await backups();
     await using cluster = new TestCluster(['a', 'b']);
     await restore(cluster, 'a', older);
@@ -92,7 +92,7 @@ describe('a backup restored on one node', () => {
     ['a', 'before'],
     ['c', 'before'],
     ['c', 'after'],
-  ])('(%s) lets the others be added, started %s that', async (id, when) => {
+  ])('(%s) forms a cluster with empty nodes that are started %s addNode is called', async (id, when) => {
     const { newer } = await backups();
     await using cluster = new TestCluster(ids, { stabilizationTimeMs: 0 });
     await restore(cluster, id, newer);
@@ -110,7 +110,7 @@ describe('a backup restored on one node', () => {
     expect((await cluster.node('b').read('total')).value).toBe(3);
   });
 
-  it('does not start beside the cluster that its peers run', async () => {
+  it('starts no second cluster if its peers already run one', async () => {
     await using cluster = await TestCluster.start(ids);
     const backup = await backupOf(await cluster.leader());
     await cluster.node('a').stop();
@@ -178,7 +178,7 @@ describe('bootstrapExpect 1', () => {
     expect((await cluster.node('b').read('total')).value).toBe(first === null ? 0 : 1);
   });
 
-  it('waits for a listed node that does not answer, and says so', async () => {
+  it('waits for a listed node that does not answer, and reports the reason', async () => {
     const registry = new MemoryRegistry();
     await using cluster = new TestCluster(ids, { peers: [], bootstrapExpect: 1, stabilizationTimeMs: 0 });
     await (await cluster.start('c', slow(registry, 0))).apply({ add: 1 });
@@ -212,7 +212,7 @@ describe('peers that disagree with the membership', () => {
     });
   });
 
-  it('are a notice after an ordinary change, which leaves the node healthy', async () => {
+  it('cause only a notice after a membership change, which leaves the node healthy', async () => {
     await using cluster = await TestCluster.start(ids, { stabilizationTimeMs: 0 });
     const node = cluster.node('a');
     await cluster.start('d', { peers: [] });

@@ -49,7 +49,7 @@ class ScaledCluster extends TestCluster {
     return this.node(id).configuration().configuration.voters;
   }
 
-  /** All of them run, and are the only members, as voters with their present storage. */
+  /** Waits until exactly these nodes are the members, and all run as voters with their current storage. */
   async settles(ids: readonly string[]): Promise<void> {
     const isSettled = (id: string): boolean => {
       const { voters, oldVoters, members } = this.node(id).configuration().configuration;
@@ -85,7 +85,7 @@ describe('a cluster that follows its registry', () => {
     await cluster.settles(five);
   });
 
-  it('removes nobody who responds, whatever the registry says', async () => {
+  it('removes no member that responds, whatever the registry says', async () => {
     await using cluster = await ScaledCluster.of(five);
     for (const id of five) {
       cluster.registry.remove(id);
@@ -94,7 +94,7 @@ describe('a cluster that follows its registry', () => {
     }
   });
 
-  it('removes no silent member that is listed, nor any if the registry lacks a majority', async () => {
+  it('keeps an unresponsive member if it is registered, or if the registry lacks a majority of the voters', async () => {
     await using cluster = await ScaledCluster.of(five);
     cluster.network.isolate('e');
     await after(6_000);
@@ -120,7 +120,7 @@ describe('a cluster that follows its registry', () => {
     await cluster.settles(three);
   });
 
-  it('does not take a removed node back if the leader lacks autoRejoin, and the node says so', async () => {
+  it('does not take a removed node back if the leader lacks autoRejoin, and the node reports the reason', async () => {
     await using cluster = await ScaledCluster.of(five, { autoRejoin: false });
     await cluster.down(['e']);
     await cluster.settles([...three, 'd']);
@@ -153,7 +153,7 @@ describe('a member that has lost its storage', () => {
     expect(cluster.machine('a').total).toBe(7);
   });
 
-  it('does not complete a quorum, so a write that only an absent member has is kept', async () => {
+  it('does not count towards a quorum, so a write that only an absent member has is kept', async () => {
     await using cluster = await ScaledCluster.of(three);
     await cluster.down(['c']);
     await cluster.leader();
@@ -219,23 +219,23 @@ it.each([
   [{ autoRejoin: true }, 'autoRejoin needs discovery and autoJoin'],
   [{ removeUnlistedAfterMs: 1 }, 'removeUnlistedAfterMs needs discovery'],
   [{ removeUnlistedAfterMs: -1 }, 'removeUnlistedAfterMs cannot be -1'],
-])('%o is rejected', (options, problem) => {
+])('the configuration %o is rejected', (options, problem) => {
   expect(() => new TestCluster([]).make('a', options)).toThrow(problem);
 });
 
-describe('a registry that doubts or hides nodes', () => {
+describe('a registry that marks nodes as probably down, or omits them', () => {
   const suspect = (registry: MemoryRegistry, id: string): void =>
     registry.put({ ...(registry.list().find((node) => node.id === id) ?? addressOf(id)), isSuspected: true });
   const withoutRecord = ({ registry }: ScaledCluster) => ({ discovery: memoryDiscovery({ registry }) });
 
-  it('new nodes join a cluster whose members are all suspected', async () => {
+  it('new nodes join a cluster whose members are all marked as down', async () => {
     await using cluster = await ScaledCluster.of(['a', 'x', 'y']);
     for (const id of ['a', 'x', 'y']) suspect(cluster.registry, id);
     for (const id of ['b', 'c', 'd']) await cluster.up([id], withoutRecord(cluster));
     await cluster.settles(['a', 'b', 'c', 'd', 'x', 'y']);
   });
 
-  it('new nodes wait for suspected nodes that could be a cluster, but not for a single one', async () => {
+  it('new nodes wait if the nodes marked as down are enough for a cluster, but not for a single such node', async () => {
     await using cluster = new ScaledCluster();
     for (const id of ['a', 'b']) suspect(cluster.registry, id);
     await cluster.up(['c', 'd', 'e']);
@@ -245,7 +245,7 @@ describe('a registry that doubts or hides nodes', () => {
     await cluster.settles(['c', 'd', 'e']);
   });
 
-  it('a member that is suspected and silent is removed like an unlisted one', async () => {
+  it('an unresponsive member that is marked as down is removed like an unregistered member', async () => {
     await using cluster = await ScaledCluster.of(five);
     await cluster.down(['e']);
     suspect(cluster.registry, 'e');

@@ -13,7 +13,7 @@ const readOnly = (registry: MemoryRegistry): Discovery => ({
 
 const membersOn = (cluster: TestCluster, id: string) => cluster.node(id).configuration().configuration.members;
 
-it('a node that finds too few others says where it looks, in why() and once in its log', async () => {
+it('a node that finds too few others names the registry, in why() and once in its log', async () => {
   await using cluster = new TestCluster([]);
   const lines: Line[] = [];
   const describe = () => ({ where: 'the zone', advice: 'check the name' });
@@ -26,7 +26,7 @@ it('a node that finds too few others says where it looks, in why() and once in i
   expect(joining.why()).toContain('b found no other node in the registry');
 });
 
-it("why() has the registry's error", async () => {
+it("why() includes the registry's error", async () => {
   await using cluster = new TestCluster([]);
   const discovery = { ...readOnly(new MemoryRegistry()), start: () => Promise.reject(new Error('403 Forbidden')) };
   const node = await cluster.start('a', { discovery, bootstrapExpect: 3 });

@@ -75,7 +75,7 @@ describe('cached results', () => {
     ['by default', json, undefined],
     ['with a codec for commands only', rawCodec, undefined],
     ['with resultCodec: jsonCodec()', general, json],
-  ])('are the unchecked JSON of the first release %s', (_, codec, given) => {
+  ])('are encoded as JSON without a check for loss, as in the first release, %s', (_, codec, given) => {
     const results = resultCodecOf(codec, given);
     expect(textOf(results.encode(lossy))).toBe('{"m":{},"n":null}');
     expect(results.decode(Buffer.from('{"a":1}'))).toEqual({ a: 1 });
@@ -90,7 +90,7 @@ describe('cached results', () => {
     expect(before.decode(since.encode(lossy))).toEqual(lossy);
   });
 
-  it('of a node follow a codec that encodes any value', async () => {
+  it("are encoded by the node's command codec if it has encodesAnyValue", async () => {
     await using cluster = await TestCluster.start(['a'], { codec: general as Codec<Add> });
     const session = cluster.node('a').session();
     expect((await session.apply({ add: Number.POSITIVE_INFINITY })).value).toBe(Number.POSITIVE_INFINITY);

@@ -7,7 +7,7 @@ import type { Add } from '../support/counter.js';
 type Options = Partial<RaftNodeOptions<Add, number, 'total', number>>;
 
 describe('enableReadIndex: false', () => {
-  it('has linearizable reads write an entry, and see everything before it', async () => {
+  it('makes a linearizable read append an entry, and see all earlier writes', async () => {
     for (const enableReadIndex of [true, false]) {
       await using cluster = await TestCluster.start(['a', 'b', 'c'], { enableReadIndex });
       const leader = await cluster.leader();
@@ -43,8 +43,8 @@ describe('silentEvents', () => {
   });
 });
 
-describe('a transport with short messages', () => {
-  it('is rejected where a command, a batch or a part of a snapshot would not fit', () => {
+describe('a transport with a low message size limit', () => {
+  it('is rejected if a command, a batch or a snapshot chunk would not fit', () => {
     const transport = { ...memoryTransport({ network: new MemoryNetwork(), port: 1 }), maxMessageBytes: 300_000 };
     const fitting = { maxCommandBytes: 200_000, maxAppendBytes: 200_000, snapshotChunkBytes: 200_000 };
     expect(new TestCluster(['a']).make('a', { transport, ...fitting }).state).toBe('created');
@@ -69,14 +69,14 @@ describe('stepDownOnRemove', () => {
     return clock.now() - removedAt;
   }
 
-  it('spares the others the wait for their election timeout', async () => {
+  it('lets the others elect a leader without waiting for their election timeout', async () => {
     expect(await vacancy(true)).toBeLessThan(1_000);
     expect(await vacancy(false)).toBeGreaterThan(4_000);
   });
 });
 
 describe('maxBatchDelayMs', () => {
-  it('gathers what comes meanwhile into one write', async () => {
+  it('batches the commands that arrive during the delay into one write', async () => {
     for (const [maxBatchDelayMs, entries] of [
       [0, 1],
       [20, 3],
@@ -97,7 +97,7 @@ describe('maxBatchDelayMs', () => {
 });
 
 describe('snapshotTimeoutMs', () => {
-  it('ends the wait for a snapshot, which goes on', async () => {
+  it("ends the caller's wait, while the snapshot continues", async () => {
     await using cluster = await TestCluster.start(['a'], { snapshotTimeoutMs: 50 });
     const node = await cluster.leader();
     await node.apply({ add: 1 });
@@ -117,7 +117,7 @@ describe('snapshotTimeoutMs', () => {
 });
 
 describe('a node that needs a snapshot', () => {
-  /** How long it takes to bring one in ten chunks of 64 bytes to a new member. */
+  /** How long it takes to send a snapshot in ten chunks of 64 bytes to a new member. */
   async function transfer(options: Options): Promise<number> {
     const settings = { snapshotChunkBytes: 64, trailingLogs: 0, stabilizationTimeMs: 0, ...options };
     await using cluster = await TestCluster.start(['a'], settings);
@@ -156,7 +156,7 @@ describe('compactionIntervalMs', () => {
     return leader.stats().logEntries;
   }
 
-  it('drops what a snapshot had to leave, and with 0 nothing ever', async () => {
+  it('compacts the entries that were kept for a lagging follower, and 0 turns compaction off', async () => {
     expect(await entriesLeft(1_000)).toBe(0);
     expect(await entriesLeft(3_600_000)).toBeGreaterThan(5);
     expect(await entriesLeft(0)).toBeGreaterThan(10);

@@ -56,7 +56,7 @@ describe('updateConfig', () => {
     expect(leader.why()).toContain('has no leader');
   });
 
-  it('is decided for every option', () => {
+  it('every tuning option states whether it can change at run time', () => {
     expect(Object.keys(isHotOption).sort()).toEqual(Object.keys(defaultTuning).sort());
   });
 });

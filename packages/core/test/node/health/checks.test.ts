@@ -57,7 +57,7 @@ describe('the check of certificates', () => {
     ['2034-12-31', 'healthy'],
     ['2035-02-25', 'degraded'],
     ['2035-03-06', 'unhealthy'],
-  ])('on %s is %s', async (date, level) => {
+  ])('on the date %s reports %s', async (date, level) => {
     expect(await levelOf(at(date))).toBe(level);
   });
 
@@ -65,7 +65,7 @@ describe('the check of certificates', () => {
     ['2027-01-31', 'healthy'],
     ['2027-03-31', 'degraded'],
     ['2027-04-30', 'unhealthy'],
-  ])('on %s is %s because of the issuer, in the chain or among the authorities', async (date, level) => {
+  ])('on the date %s reports %s because of the issuer, in the chain or among the authorities', async (date, level) => {
     expect(await levelOf(at(date, `${issued}\n${authority}`))).toBe(level);
     const transport = { certificate: () => issued, authorities: () => `${certificate}\n${authority}` } as Transport;
     expect(await levelOf(checkOn(date, transport))).toBe(level);
@@ -137,7 +137,7 @@ describe('the check of the transport', () => {
   });
 });
 
-it('lagging node under sustained load is reported: a lag counts once it has lasted, here or on a member', async () => {
+it('replication lag on this node or another member is reported only once it has lasted', async () => {
   const level = (applyLagMs: number, lagMs: number) => {
     const info = { nodes: [{ id: 'b', lag: 7, lagMs }], commitIndex: 9, lastApplied: 2 } as unknown as ClusterInfo;
     return levelOf(replicationLagCheck({ clusterInfo: () => info, applyLagMs: () => applyLagMs }));

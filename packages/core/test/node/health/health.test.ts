@@ -5,7 +5,7 @@ import { TestCluster, until } from '../support/cluster.js';
 const names = ['raft-node', 'quorum', 'storage', 'transport', 'replication-lag', 'event-loop', 'clock', 'memory'];
 
 describe('the health of a node', () => {
-  it('is what its checks find, each with a message', async () => {
+  it('consists of the results of its checks, each with a message', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await until(() => leader.stats().healthyNodes === 3 && leader.clusterInfo().nodes.every(({ version }) => version));
@@ -31,7 +31,7 @@ describe('the health of a node', () => {
     expect(node.health().hasQuorum).toBe(true);
   });
 
-  it('health that is constant: a node that does not run says why it is not healthy', async () => {
+  it('a node that is not running is unhealthy, and gives the reason', async () => {
     await using cluster = new TestCluster(['a']);
     const node = cluster.make('a');
     expect(node.health()).toMatchObject({ healthy: false, checks: [{ message: expect.stringContaining('start()') }] });
@@ -71,7 +71,7 @@ describe('the health of a node', () => {
 });
 
 describe('the storage check', () => {
-  it('writes, reads and removes a record, and finds what is wrong with that', async () => {
+  it('writes, reads and removes a record, and is unhealthy if it reads different data', async () => {
     const storage = memoryStorage();
     await using cluster = new TestCluster(['a'], { storage, healthCheckIntervalMs: 0 });
     const node = await cluster.start('a');
@@ -89,7 +89,7 @@ describe('the storage check', () => {
     expect(await storageCheck()).toMatchObject({ level: 'healthy' });
   });
 
-  it('stops the node when a write has failed: nothing is retried into success', async () => {
+  it('stops the node when a write fails, instead of retrying the write', async () => {
     const storage = memoryStorage();
     await using cluster = new TestCluster(['a'], { storage, healthCheckIntervalMs: 0 });
     const node = await cluster.start('a');

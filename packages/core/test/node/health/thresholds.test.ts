@@ -12,7 +12,7 @@ function statuses(rounds: readonly HealthLevel[]): HealthLevel[] {
   });
 }
 
-it('a node is unhealthy after three failures in a row, and well again after two successes', () => {
+it('a node is unhealthy after three failures in a row, and healthy again after two successes', () => {
   const [up, down, half] = ['healthy', 'unhealthy', 'degraded'] as const;
   expect(statuses([up, down, down, up])).toEqual([up, half, half, up]);
   expect(statuses([down, down, down, up, down, up, up])).toEqual([half, half, down, down, down, down, up]);

@@ -75,7 +75,7 @@ describe('ClusterManager', () => {
     expect(manager.clusterSize()).toBe(4);
   });
 
-  it('counts a voter that is silent as lost, worse the longer it is', async () => {
+  it('counts an unresponsive voter as unhealthy, with a status that worsens over time', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const lost = (await cluster.follower()).nodeId;

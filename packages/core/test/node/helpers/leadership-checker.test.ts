@@ -110,7 +110,7 @@ describe('requireQuorum', () => {
     expect((error as RaftError).message).toContain('has no contact with a leader');
   });
 
-  it('says of a node without a cluster that it has none', async () => {
+  it('on a node without a cluster reports that there is no cluster', async () => {
     await using cluster = new TestCluster(['a']);
     const checker = new LeadershipChecker(await cluster.start('a', { peers: [] }));
     const error = thrown(() => checker.requireQuorum());
@@ -149,7 +149,7 @@ describe('requireQuorum', () => {
 });
 
 describe('a NoQuorumError', () => {
-  it('is immutable, and arrives in another process as what it was', () => {
+  it('is immutable, and keeps its class and details when it is serialized', () => {
     for (const details of [
       { required: 3, available: 1, missing: ['a', 'b'] },
       { required: 2, available: null, missing: null },

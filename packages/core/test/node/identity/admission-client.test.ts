@@ -13,7 +13,7 @@ describe('a node that starts', () => {
     });
   });
 
-  it('waits while fewer have accepted it, whatever the others say', async () => {
+  it('waits while less than a majority has accepted it, whatever the others respond', async () => {
     const responses = { b: 'accepted', c: 'unsure', d: 'unsure', e: 'forgotten' } as const;
     expect(await startingNode(responses)).toEqual({ wasAdmittedAtOnce: false, isAdmitted: false });
   });
@@ -27,7 +27,7 @@ describe('a node that starts', () => {
     expect(await startingNode(accepting, uncertain, { d: { configuration: two } })).toMatchObject({ isAdmitted: true });
   });
 
-  it('of a recovered cluster is admitted by that cluster, regardless of the former one', async () => {
+  it('in a recovered cluster is admitted by that cluster, regardless of the former one', async () => {
     const former = { voters: ['a', 'b'], oldVoters: null, index: 5_000, committedIndex: 5_000 };
     const responses = { b: 'accepted', c: 'accepted', d: 'unsure' } as const;
     const term = nextEpochTerm(2, 0);
@@ -55,7 +55,7 @@ describe('a node that starts', () => {
     ['anything in a term that it does not know', { counted: 1, term: 3 }, 'RAFT_IDENTITY_CONFLICT'],
     ['what it has', { counted: 5, term: 2 }, undefined],
     ['more in a term that is over', { counted: 6, term: 1 }, undefined],
-  ])('and of which a leader has counted %s', async (_, said, rejection) => {
+  ])('is rejected only if it has lost acknowledged entries: the leader has counted %s', async (_, said, rejection) => {
     const everybody = { b: 'accepted', c: 'accepted', d: 'accepted', e: 'accepted' } as const;
     const found = await startingNode(everybody, said);
     expect(found.rejection).toBe(rejection);

@@ -11,11 +11,14 @@ describe('a node that starts under a joint configuration', () => {
     ['the new voters only', { b: 'accepted', c: 'accepted' }, false],
     ['the old voters only', { d: 'accepted', e: 'accepted' }, false],
     ['both sets', { b: 'accepted', d: 'accepted' }, true],
-  ] as const)('and is accepted by a majority of %s', async (_, responses, isAdmitted) => {
-    expect(await startingNode(responses, { configuration: joint })).toMatchObject({ isAdmitted });
-  });
+  ] as const)(
+    'needs a majority of both voter sets to be admitted: accepted by %s',
+    async (_, responses, isAdmitted) => {
+      expect(await startingNode(responses, { configuration: joint })).toMatchObject({ isAdmitted });
+    },
+  );
 
-  it('is not admitted by one whose old voters have another incarnation of it', async () => {
+  it('is not admitted if the old voters list another incarnation of it', async () => {
     const configuration = { ...joint, voters: ['b', 'c', 'd'], oldVoters: ['a', 'b', 'c'] };
     const responses = { b: 'accepted', c: 'accepted' } as const;
     expect(await startingNode(responses, { configuration, incarnation: 'data' })).toMatchObject({
@@ -26,7 +29,7 @@ describe('a node that starts under a joint configuration', () => {
     });
   });
 
-  it('is told both sets of voters', () => {
+  it('receives both voter sets in the admission response', () => {
     const { voters, oldVoters } = joint;
     const { replica } = new Solo({ log: [blockOf(1, 1, configurationEntry({ voters, oldVoters }))] });
     expect(electorateOf(replica)).toMatchObject({ voters, oldVoters });

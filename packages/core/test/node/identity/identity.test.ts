@@ -11,7 +11,7 @@ async function write(cluster: TestCluster, count: number): Promise<void> {
   for (let i = 0; i < count; i++) await leader.apply({ add: 1 });
 }
 
-/** The data of a follower as they are now. */
+/** Copies a follower's current data. */
 async function copied(cluster: TestCluster): Promise<{ readonly id: string; readonly copy: Storage }> {
   const { nodeId: id } = await cluster.follower();
   return { id, copy: await copyOf(cluster.storages.get(id)!) };
@@ -57,7 +57,7 @@ describe('an old copy of the data', () => {
     expect((await cluster.node(id).read('total')).value).toBe(3);
   });
 
-  it('is rejected by the leader that has counted what it lacks', async () => {
+  it('is rejected by a leader to which the node has acknowledged entries that the copy lacks', async () => {
     await using cluster = await TestCluster.start(three);
     const leader = await cluster.leader();
     await write(cluster, 1);
@@ -76,7 +76,7 @@ describe('an old copy of the data', () => {
   });
 });
 
-it('the only voter, wiped, is rejected by those that do not vote', async () => {
+it('the only voter is rejected by the learners after its storage was wiped', async () => {
   await using cluster = await TestCluster.start(['a']);
   await cluster.start('b', { peers: [] });
   await cluster.node('a').addNode(...placeOf('b'), { learner: true });
@@ -85,8 +85,8 @@ it('the only voter, wiped, is rejected by those that do not vote', async () => {
   expect(await rejectionOf(wiped)).toMatchObject(conflict);
 });
 
-describe('a start', () => {
-  it('of all but one is enough', async () => {
+describe('admission at a start', () => {
+  it('succeeds while one member stays down', async () => {
     await using cluster = await TestCluster.start(three);
     await write(cluster, 5);
     await Promise.all(three.map((id) => cluster.node(id).stop({ graceful: false })));
@@ -95,7 +95,7 @@ describe('a start', () => {
     expect((await cluster.node('a').apply({ add: 1 })).value).toBe(6);
   });
 
-  it('that is repeated disrupts nothing, and raises the boot epoch each time', async () => {
+  it('raises the boot epoch at each restart, and disrupts no other node', async () => {
     await using cluster = await TestCluster.start(three);
     const { nodeId: id } = await cluster.follower();
     for (let i = 0; i < 10; i++) {
@@ -106,7 +106,7 @@ describe('a start', () => {
     expect((await cluster.node(id).read('total')).value).toBe(10);
   });
 
-  it('of a node that reaches only one other is accepted through it', async () => {
+  it('succeeds for a node that reaches only one member, which relays the request', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c', 'd', 'e']);
     await write(cluster, 1);
     const leader = await cluster.leader();
@@ -119,7 +119,7 @@ describe('a start', () => {
     expect((await restarted.read('total')).value).toBe(2);
   });
 
-  it('of the only voter needs no other node', async () => {
+  it('needs no other node if the starting node is the only voter', async () => {
     await using cluster = await TestCluster.start(['a']);
     await write(cluster, 1);
     await cluster.node('a').stop();

@@ -6,7 +6,7 @@ import { KnownBoots } from '../../../src/node/identity/known-boots.js';
 import { addressOf } from '../support/cluster.js';
 import { contextWith } from '../support/context.js';
 
-it('only the latest non-members are remembered, and all members', async () => {
+it('the boots of all members are remembered, but only those of the latest non-members', async () => {
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([{ ...addressOf('m'), incarnation: 'm1' }]) };
@@ -22,7 +22,7 @@ it('only the latest non-members are remembered, and all members', async () => {
   expect(keys).not.toContain('pstranger-149');
 });
 
-it('a node is accepted once that is durable, and its older copies are known after a restart', async () => {
+it("a peer's boot is accepted once it is stored, and older copies of its data are detected after a restart", async () => {
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([]) };

@@ -4,7 +4,7 @@ import { OwnBoot } from '../../../src/node/identity/own-boot.js';
 import { after } from '../support/clock.js';
 import { contextWith } from '../support/context.js';
 
-it('a boot and its epoch are announced only once they are durable', async () => {
+it("a node's boot id and boot epoch are announced only once they are durable", async () => {
   const writes: (() => void)[] = [];
   const storage = { batch: () => new Promise<void>((done) => writes.push(done)) } as unknown as Storage;
   const life = { name: 'data.4.run', boot: 4 };

@@ -32,8 +32,8 @@ it('a node processes no consensus message before it is admitted, or while its lo
   expect(isHeard()).toBe(false);
 });
 
-/** Its term would be adopted irreversibly, which would put the node's own cluster in a past epoch. */
-it('a node without a log ignores the candidate of a recovered cluster until that has identified its cluster', () => {
+/** The candidate's term would be adopted irreversibly, which would put the node's own cluster in a past epoch. */
+it('a node without a log ignores the candidate of a recovered cluster until the candidate has identified its cluster', () => {
   const configuration = votersOnly([]);
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
   const replica = { id: 'a', term: 2, configuration, log, admitted: true, repairing: false, others: () => [] };
@@ -44,7 +44,7 @@ it('a node without a log ignores the candidate of a recovered cluster until that
   expect([3, nextEpochTerm(2, 0)].map(hears)).toEqual([true, false]);
 });
 
-/** Found by the simulator: its last entries were dropped, so it could not transfer leadership. */
+/** Found by the simulator: the leader's last entries were dropped, so it could not transfer leadership. */
 it("a leader's messages are still accepted, in its term, once the entry that removes it is appended", () => {
   const configuration = votersOnly([{ ...addressOf('a'), incarnation: 'a' }]);
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };

@@ -32,13 +32,13 @@ it('a write succeeds within a tenth of the election timeout after the leader has
   expect(await failoverMs({})).toBeLessThanOrEqual(100);
 });
 
-it('the follower that campaigns logs that a hint has started the election', async () => {
+it('the follower that campaigns logs that a peer-down hint has started the election', async () => {
   const lines = [];
   await failoverMs({ logger: recordingLogger(lines) });
   expect(lines.filter(({ message }) => message.endsWith('starting an election early'))).toHaveLength(1);
 });
 
-it('the followers wait for the end of a lease', async () => {
+it('after the leader has died, the followers wait for its lease to end', async () => {
   expect(await failoverMs({ enableLeasedReads: true })).toBeGreaterThanOrEqual(900);
   const startTask = (leader) => new Promise((started) => leader.onLeadership(async () => started()));
   expect(await failoverMs({}, startTask)).toBeGreaterThanOrEqual(900);

@@ -53,7 +53,7 @@ it('a request that a lost leader may have executed is indeterminate when no othe
   expect(await call).toMatchObject({ code: 'RAFT_TIMEOUT', indeterminate: true });
 });
 
-it('it is also indeterminate when the next node turns out not to be the leader', async () => {
+it('a request that a lost leader may have executed is indeterminate if the next node turns out not to be the leader', async () => {
   const { leaderRpc, asked } = follower();
   const call = leaderRpc.call('removeNode', {}, 1_000, true).catch((error: unknown) => error);
   await after(10);
@@ -65,7 +65,7 @@ it('it is also indeterminate when the next node turns out not to be the leader',
   expect(await call).toMatchObject({ indeterminate: true });
 });
 
-it('only the leader that was asked can answer', async () => {
+it('a response is accepted only from the leader that got the request', async () => {
   const { leaderRpc } = follower();
   const call = leaderRpc.call('barrier', {}, 1_000, true);
   await after(10);

@@ -24,7 +24,7 @@ async function nodeThatPromised(promisedStickinessMs: number) {
   return { storage, options, change };
 }
 
-it('a longer stickiness is promised only once it is durable', async () => {
+it('a longer leader stickiness is promised only once it is durable', async () => {
   const { storage, options, change } = await nodeThatPromised(100);
   change(500);
   expect(options.promisedStickinessMs).toBe(100);

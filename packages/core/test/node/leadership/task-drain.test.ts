@@ -42,20 +42,23 @@ describe('a leader that resigns', () => {
     ...resignations,
     ["a follower's transferLeadership", (_, follower) => follower.transferLeadership()],
     ["a follower's removeNode", ({ nodeId }, follower) => follower.removeNode(nodeId)],
-  ])('by %s lets its task finish, with the lease, before the next begins', async (_, resign) => {
-    await using cluster = await TestCluster.start(ids);
-    const leases: boolean[] = [];
-    const { steps, leader, follower } = await withTasks(cluster, async (node, { term, holdsLease }) => {
-      await after(1_500);
-      leases.push(holdsLease());
-      await node.apply({ add: 1 }, { term });
-    });
-    await resign(leader, follower);
-    await until(() => steps.length === 3);
-    expect(steps).toEqual(['begins', 'ends', 'begins']);
-    expect(leases).toEqual([true]);
-    expect(leader.isLeader).toBe(false);
-  });
+  ])(
+    "by %s keeps its lease until its task finishes, and only then does the next leader's task begin",
+    async (_, resign) => {
+      await using cluster = await TestCluster.start(ids);
+      const leases: boolean[] = [];
+      const { steps, leader, follower } = await withTasks(cluster, async (node, { term, holdsLease }) => {
+        await after(1_500);
+        leases.push(holdsLease());
+        await node.apply({ add: 1 }, { term });
+      });
+      await resign(leader, follower);
+      await until(() => steps.length === 3);
+      expect(steps).toEqual(['begins', 'ends', 'begins']);
+      expect(leases).toEqual([true]);
+      expect(leader.isLeader).toBe(false);
+    },
+  );
 
   it.each(resignations)('by %s from within a task waits for the other tasks only', async (_, resign) => {
     await using cluster = await TestCluster.start(ids);
@@ -72,7 +75,7 @@ describe('a leader that resigns', () => {
     expect(tookMs).toBeLessThan(1_000);
   });
 
-  it('stops waiting for a task that joins the stop', async () => {
+  it('stops waiting for a task that itself waits for the stop', async () => {
     await using cluster = await TestCluster.start(ids);
     const { leader } = await withTasks(cluster, (node) => after(50).then(() => node.stop()));
     const start = clock.now();
@@ -111,7 +114,7 @@ describe('a leader that resigns', () => {
   });
 });
 
-describe('a leader that stays', () => {
+describe('a leader that keeps its leadership', () => {
   it('restarts its task after a failed transfer, and not before the transfer has ended', async () => {
     await using cluster = await TestCluster.start(ids);
     const { steps, leader, follower } = await withTasks(cluster, () => after(5));

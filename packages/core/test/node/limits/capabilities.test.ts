@@ -61,7 +61,7 @@ describe('the cluster feature level', () => {
     expect((await cluster.start('a')).clusterInfo().featureLevel).toBe(4);
   });
 
-  it('keeps an older release out once it is in use', async () => {
+  it('rejects a node of an older release once a newer level is in use', async () => {
     const logger = { ...silentLogger, error: vi.fn(), child: () => logger };
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { logger });
     const a = cluster.node('a');
@@ -109,7 +109,7 @@ describe('message size limits that differ between members', () => {
   }
 
   it.each(['a', 'b'])(
-    'reject a command that one cannot receive, and cut batches to fit (leader %s)',
+    'reject a command that some member cannot receive, and cut batches to fit (leader %s)',
     async (leader) => {
       await using cluster = await mixed(leader);
       const padded = (bytes) => ({ add: 1, pad: 'x'.repeat(bytes) });
@@ -159,7 +159,7 @@ it.each([
   expect(node.configuration().configuration.members).toHaveLength(2);
 });
 
-it('a leader whose entries do not arrive says so, steps down, and lets another member commit', async () => {
+it('a leader whose entries do not arrive reports it, steps down, and lets another member commit', async () => {
   await using cluster = new TestCluster(['a', 'b', 'c']);
   let isBroken = false;
   const transport = transportOf(cluster, 'a', (message) =>

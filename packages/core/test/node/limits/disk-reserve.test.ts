@@ -28,7 +28,7 @@ async function withDisks(ids, totalBytes, overrides = {}) {
 }
 
 describe('below the free-space reserve', () => {
-  it('writes are rejected, reads, membership changes and snapshots go on, and room ends it', async () => {
+  it('writes are rejected until space is freed, while reads, membership changes and snapshots continue', async () => {
     await using cluster = await withDisks(['a', 'b', 'c'], 1024 * MiB);
     const node = cluster.node('b');
     await node.apply({ add: 1 });
@@ -59,7 +59,7 @@ describe('below the free-space reserve', () => {
     expect((await cluster.node('a').read('total')).value).toBe(5);
   });
 
-  it('a follower serves reads, also while the leader is low too', async () => {
+  it("a follower serves reads, also while the leader's disk is below the reserve too", async () => {
     await using cluster = await withDisks(['a', 'b', 'c'], 1024 * MiB);
     cluster.taken.b = 1000 * MiB;
     for (let total = 1; total <= 3; total++) {
@@ -85,7 +85,7 @@ describe('below the free-space reserve', () => {
     expect(most).toBeLessThan(6.5 * MiB);
   });
 
-  it('is set by diskReserveBytes', async () => {
+  it('the size of the reserve follows diskReserveBytes', async () => {
     await using cluster = await withDisks(['a'], 1024 * MiB, { diskReserveBytes: 10 * MiB });
     cluster.taken.a = 1000 * MiB;
     await after(1_500);
@@ -116,7 +116,7 @@ describe('snapshots and compaction', () => {
     expect(cluster.node('a').latestSnapshot.index).toBeGreaterThan(8);
   });
 
-  it('drop soon after a start what an earlier run has left', async () => {
+  it('remove the compactable entries of an earlier run soon after a start', async () => {
     await using cluster = await TestCluster.start(['a']);
     await cluster.node('a').apply(large);
     const { index } = await cluster.node('a').snapshot();

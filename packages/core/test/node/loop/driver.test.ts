@@ -27,7 +27,7 @@ function setUp(leadership: object | null) {
   return { driver, replica, transport, steps, finish };
 }
 
-it('a follower applies only after its messages have left', () => {
+it('a follower applies only after its messages were sent', () => {
   const { driver, finish } = setUp(null);
   driver.wake();
   expect(finish()).toEqual(['sent', 'applied 5']);
@@ -60,7 +60,7 @@ it.each([
   ['a lone entry', { commit: 4, prevIndex: 4, blocks: [{ lastIndex: 5 }] }, true],
   ['several entries', { commit: 4, prevIndex: 4, blocks: [{ lastIndex: 6 }] }, false],
   ['an entry behind uncommitted ones', { commit: 3, prevIndex: 4, blocks: [{ lastIndex: 5 }] }, false],
-])('only a lone entry is written at once: %s', (_, request, isAtOnce) => {
+])('a follower flushes at once only for a single entry that follows committed ones: %s', (_, request, isAtOnce) => {
   const { driver, replica } = setUp(null);
   const drain = vi.spyOn(replica, 'drain');
   driver.receive({}, { type: 'appendRequest', ...request });

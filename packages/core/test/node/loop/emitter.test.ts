@@ -76,7 +76,7 @@ describe('events', () => {
     expect(heard.filter((one) => one !== 'rejects').sort()).toEqual(['again', 'again', 'stays', 'stays']);
   });
 
-  it('end for a reader when the node does, and at once after that', async () => {
+  it('stop streaming when the node stops, and a stream that is opened later ends at once', async () => {
     const ended = new TestCluster(['a']).make('a');
     const before = ended.events().next();
     await ended.stop();
@@ -97,7 +97,7 @@ describe('events', () => {
     expect(heard.events.at(-1)).toMatchObject({ type: 'node.stopped' });
   });
 
-  it('report when a member fails and comes back, and when the quorum does', async () => {
+  it('report when a member fails and comes back, and when the quorum is lost and regained', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { checkQuorum: false });
     const heardBy = await recorded(cluster);
     const leader = await cluster.leader();
@@ -180,7 +180,7 @@ describe('events', () => {
     expect(heardBy(follower).of('snapshot.restored')[0]).toMatchObject({ index, term });
   });
 
-  it('report that entries were replaced that were never committed', async () => {
+  it('report that uncommitted entries were replaced', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     const heardBy = await recorded(cluster);
     const old = await cluster.leader();

@@ -32,7 +32,7 @@ describe('without a leader', () => {
   it.each([
     ['belongs to no cluster', { peers: [] }],
     ['waits for the others', {}],
-  ])('a node that %s has nothing to take a snapshot of, and none has failed', async (_, overrides) => {
+  ])('a node that %s rejects a snapshot request, without reporting a failed snapshot', async (_, overrides) => {
     await using cluster = new TestCluster(['a', 'b', 'c'], overrides);
     const node = await cluster.start('a');
     const failures: string[] = [];
@@ -44,7 +44,7 @@ describe('without a leader', () => {
   });
 });
 
-it('a snapshot that a stopping node gives up has not failed', async () => {
+it('a snapshot that is abandoned because the node stops is not reported as failed', async () => {
   const errors: string[] = [];
   const logger: Logger = { ...silentLogger, error: (_, message) => void errors.push(message), child: () => logger };
   await using cluster = await TestCluster.start(['a'], { logger, snapshotChunkBytes: 1_024 });
@@ -95,7 +95,7 @@ describe('a transfer of leadership', () => {
     await expect(leader.transferLeadership()).rejects.toMatchObject({ code: 'RAFT_NO_AVAILABLE_PEERS' });
   });
 
-  it('is the only one at a time, no change of the membership begins meanwhile, and another may follow', async () => {
+  it('blocks other transfers and membership changes until it has ended', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -112,7 +112,7 @@ describe('a transfer of leadership', () => {
 });
 
 describe('a new member', () => {
-  it('that never comes up does not get its vote in time', async () => {
+  it('that never starts is not promoted, and the call times out', async () => {
     await using cluster = await TestCluster.start(['a']);
     const added = cluster.node('a').addNode(...placeOf('d'), { timeoutMs: 500 });
     await expect(added).rejects.toMatchObject({ code: 'RAFT_CATCH_UP_TIMEOUT', details: { lag: expect.any(Number) } });
@@ -120,7 +120,7 @@ describe('a new member', () => {
 });
 
 describe('a node', () => {
-  it('does not start over a log that does not belong to its state machine', async () => {
+  it('does not start with a log that does not belong to its state machine', async () => {
     const machine = Object.assign(new Counter(), { lastApplied: () => 7 });
     await using cluster = new TestCluster(['a'], { stateMachine: machine });
     await expect(cluster.start('a')).rejects.toMatchObject({ code: 'RAFT_LOG_INCONSISTENT', fatal: true });

@@ -14,7 +14,7 @@ it('a slow reader of events misses the oldest, and at most 10,000 are buffered',
   expect(await stream.next()).toMatchObject({ value: { data: { term: 6 } } });
 });
 
-it('a reader of events that has left gets no more', async () => {
+it('an event stream that was closed yields no more events', async () => {
   const { events, emit } = emitter();
   const stream = events.stream();
   emit(1);

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { clock } from '../support/clock.js';
 import { placeOf, TestCluster, until } from '../support/cluster.js';
 
-describe('promotion gate: a new member', () => {
-  it('gets its vote once it has been healthy for stabilizationTimeMs', async () => {
+describe('promotion of a new member', () => {
+  it('happens once the member has been healthy for stabilizationTimeMs', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 5_000 });
     await cluster.start('d', { peers: [] });
     const leader = await cluster.leader();
@@ -13,7 +13,7 @@ describe('promotion gate: a new member', () => {
     expect(leader.configuration().configuration.voters).toEqual(['a', 'b', 'c', 'd']);
   });
 
-  it('restarts the wait if it was unresponsive meanwhile', async () => {
+  it('restarts the wait if the member was unresponsive meanwhile', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 5_000 });
     await cluster.start('d', { peers: [] });
     const leader = await cluster.leader();
@@ -35,7 +35,7 @@ describe('promotion gate: a new member', () => {
 describe('deadServerCleanup', () => {
   const cleanup = { deadServerCleanup: true, autoRemoveAfterMs: 3_000 };
 
-  it('is off: a member that has failed stays', async () => {
+  it('keeps a failed member while the option is off', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { autoRemoveAfterMs: 3_000 });
     const leader = await cluster.leader();
     const follower = await cluster.follower();

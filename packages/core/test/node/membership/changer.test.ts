@@ -10,7 +10,7 @@ const voters = (cluster: TestCluster, id: string): readonly string[] =>
   cluster.node(id).configuration().configuration.voters;
 
 describe('membership', () => {
-  it('adds a node that catches up and then votes, asked for on any node', async () => {
+  it('adds a node that catches up and then votes, whichever node gets the request', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     for (let i = 0; i < 20; i++) await cluster.node('a').apply({ add: 1 });
     await cluster.start('d', { peers: [] });
@@ -22,7 +22,7 @@ describe('membership', () => {
     expect(await cluster.node('a').addNode(...placeOf('d'))).toEqual({ index });
   });
 
-  it('keeps a learner a learner until it is promoted, and takes a vote back', async () => {
+  it('gives a learner no vote until it is promoted, and can demote it again', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.start('d', { peers: [] });
     await cluster.node('a').addNode(...placeOf('d'), { learner: true });
@@ -67,7 +67,7 @@ describe('membership', () => {
     expect(clock.now() - startedAt).toBeLessThan(1_000);
   });
 
-  it('leave() removing two: a leader that removes itself knows that it is out, and nobody else is', async () => {
+  it('a leader that removes itself stops with RAFT_NODE_REMOVED, and the other voters remain', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.removeNode(leader.nodeId);
@@ -92,7 +92,7 @@ describe('membership', () => {
     expect((await cluster.node('e').apply({ add: 1 })).value).toBe(2);
   });
 
-  it('removal of the last quorum allowed: rejected, and so is what is stale or not there', async () => {
+  it('rejects a removal that would lose the quorum, a stale expectedIndex, and an unknown or duplicate id', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const [first, second] = ['a', 'b', 'c'].filter((id) => id !== leader.nodeId) as [string, string];
@@ -110,7 +110,7 @@ describe('membership', () => {
     expect(voters(cluster, leader.nodeId)).toEqual([leader.nodeId, second].sort());
   });
 
-  it('is refused to a follower that asks for the impossible, and goes on', async () => {
+  it('rejects an invalid address that is given to a follower, which keeps working', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').apply({ add: 1 });
     const follower = await cluster.follower();
@@ -141,7 +141,7 @@ describe('membership', () => {
     expect((await cluster.node('d').apply({ add: 1 })).value).toBe(2);
   });
 
-  it('is told to a node that was removed while it was down, also when it had just been added', async () => {
+  it('a node that was removed while it was down learns of it at its restart, even if it had just been added', async () => {
     for (const isNew of [false, true]) {
       await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 10 });
       await cluster.node('a').apply({ add: 1 });
@@ -162,14 +162,14 @@ describe('membership', () => {
     }
   });
 
-  it('does not take a node out and in again in one step', async () => {
+  it('rejects a change that removes and adds the same node', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const change = { add: [addressOf('b')], remove: ['b'] };
     await expect(cluster.node('a').replaceNodes(change)).rejects.toMatchObject({ code: 'RAFT_INVALID_PEER' });
     expect(voters(cluster, 'a')).toEqual(['a', 'b', 'c']);
   });
 
-  it('replaces nothing when somebody else has changed the members since, also where nobody is added', async () => {
+  it('rejects a replacement if the membership has changed meanwhile, even if it adds no node', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c', 'd', 'e']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -184,7 +184,7 @@ describe('membership', () => {
     expect(voters(cluster, leader.nodeId)).toHaveLength(5);
   });
 
-  it('gives a learner its vote when it is added once more', async () => {
+  it('promotes a learner that is added again as a voter', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 10 });
     const leader = await cluster.leader();
     await cluster.start('d', { peers: [] });
@@ -193,7 +193,7 @@ describe('membership', () => {
     expect(voters(cluster, leader.nodeId)).toContain('d');
   });
 
-  it('keeps a learner a learner that was to get its vote, when it is demoted', async () => {
+  it('cancels the pending promotion of a learner that is demoted', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 300 });
     const leader = await cluster.leader();
     await cluster.start('d', { peers: [] });
@@ -203,7 +203,7 @@ describe('membership', () => {
     expect(voters(cluster, leader.nodeId)).not.toContain('d');
   });
 
-  it('can be given up on the leader, and says that it may be done', async () => {
+  it('a change that its caller aborts on the leader fails with an indeterminate error', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const giveUp = new AbortController();
@@ -213,7 +213,7 @@ describe('membership', () => {
     await expect(added).rejects.toMatchObject({ indeterminate: true });
   });
 
-  it('that changes nothing is confirmed by a majority, not by a leader that may have been replaced', async () => {
+  it('a request that changes nothing still needs a majority, because the leader may have been replaced', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -237,7 +237,7 @@ describe('membership', () => {
 });
 
 describe('a transfer of leadership', () => {
-  it('transfer that only steps down: leadership goes to the node that was named, or to any, and no write is lost', async () => {
+  it('makes the named node the leader, or any voter if none is named, and loses no write', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     let running = true;
     let written = 0;
@@ -266,7 +266,7 @@ describe('a transfer of leadership', () => {
     await expect(leader.transferLeadership(first)).rejects.toMatchObject({ code: 'RAFT_TRANSFER_FAILED' });
   });
 
-  it('transfer flag never cleared: one to a node that is down is given up, and writes go on', async () => {
+  it('is aborted if its target is down, and writes continue', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const [first] = ['a', 'b', 'c'].filter((id) => id !== leader.nodeId) as [string];
@@ -299,7 +299,7 @@ describe('a transfer of leadership', () => {
     expect(clock.now() - startedAt).toBeLessThan(1_000);
   });
 
-  it('goes on when its caller gives up, who is told so', async () => {
+  it('continues after its caller aborts, and the caller gets an indeterminate error', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const giveUp = new AbortController();

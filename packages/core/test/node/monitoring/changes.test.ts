@@ -13,7 +13,7 @@ function follow(node, options) {
 
 const shown = ({ seen }) => seen.map(({ type, command }) => command?.add ?? type);
 
-it('yields what took effect, from any index on any node, until the node stops', async () => {
+it('changes() yields the commands that took effect, from any index on any node, until the node stops', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const node = await cluster.follower();
   const { index, term } = await node.apply({ add: 1 });
@@ -30,7 +30,7 @@ it('yields what took effect, from any index on any node, until the node stops', 
   expect(await live.done).toMatchObject({ code: 'RAFT_STOPPED' });
 });
 
-it('ends with the reason of its signal', async () => {
+it('changes() throws the reason of its aborted signal', async () => {
   await using cluster = await TestCluster.start(['a']);
   const stop = new AbortController();
   const reader = follow(cluster.node('a'), { signal: stop.signal });
@@ -38,7 +38,7 @@ it('ends with the reason of its signal', async () => {
   expect(await reader.done).toBe('enough');
 });
 
-it('says when a snapshot has replaced the history: compacted, received, or restored at a start', async () => {
+it('changes() reports when a snapshot has replaced the history: compacted, received, or restored at a start', async () => {
   await using cluster = await TestCluster.start(['a'], { trailingLogs: 0 });
   const node = cluster.node('a');
   await node.apply({ add: 1 });
@@ -57,7 +57,7 @@ it('says when a snapshot has replaced the history: compacted, received, or resto
   }
 });
 
-it('includes a rise of the version and a wake-up', async () => {
+it('changes() includes version changes and wake-ups', async () => {
   let wakeTime = 500;
   const onWake = () => {
     wakeTime = undefined;
@@ -69,7 +69,7 @@ it('includes a rise of the version and a wake-up', async () => {
   expect(reader.seen).toMatchObject([{ type: 'version', version: 2 }, { type: 'wake' }]);
 });
 
-it('a reader that falls further behind than outcomes are kept is told, and misses nothing after that', async () => {
+it('a reader that falls behind the retained outcomes is notified of the gap, and misses no later change', async () => {
   await using cluster = await TestCluster.start(['a'], { snapshotThreshold: 1_000_000 });
   const node = cluster.node('a');
   for (let n = 0; n < 17; n++) await node.applyMany(Array(4_000).fill({ add: 1 }));

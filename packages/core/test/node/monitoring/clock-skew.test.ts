@@ -4,7 +4,7 @@ import { ClockSkew } from '../../../src/node/monitoring/clock-skew.js';
 const reading = (now: number, wall: number, startedAt = 1) => ({ now, wall, startedAt });
 
 describe('another node’s clocks', () => {
-  it('are ahead by the offset that the round trip does not explain', () => {
+  it('count as ahead only by the offset that exceeds the network delay', () => {
     const skew = new ClockSkew();
     skew.compare(reading(0, 10_300), reading(0, 10_000), 200);
     expect(skew.wallMs).toBe(300);
@@ -14,7 +14,7 @@ describe('another node’s clocks', () => {
     expect(skew.wallMs).toBe(-1_800);
   });
 
-  it('drift when one runs faster for half a minute', () => {
+  it('are reported as drifting after running faster for half a minute', () => {
     const skew = new ClockSkew();
     skew.compare(reading(500, 0), reading(1_000, 0), 2);
     skew.compare(reading(11_500, 0), reading(11_000, 0), 2);

@@ -3,7 +3,7 @@ import { memoryStorage, type Storage, systemClock } from '../../../src/index.js'
 import { after } from '../support/clock.js';
 import { TestCluster, until } from '../support/cluster.js';
 
-/** Takes its time for every write. */
+/** A storage that delays every write by `delayMs`. */
 function slowStorage(delayMs: number): Storage {
   const storage = memoryStorage();
   const { batch } = storage;
@@ -30,7 +30,7 @@ describe('stats()', () => {
     expect(follower.stats()).not.toHaveProperty('leaderCommitIndex');
   });
 
-  it('statistics that are never set: every metric follows what it measures', async () => {
+  it('every metric changes with the activity that it measures', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c'], { trailingLogs: 0 });
     const node = cluster.make('a', { storage: slowStorage(2) });
     for (const id of ['b', 'c']) cluster.storages.set(id, slowStorage(2));
@@ -79,12 +79,12 @@ describe('stats()', () => {
     await until(() => node.stats().loopDelayP99Ms > 0);
     const end = performance.now() + 60;
     while (performance.now() < end) {
-      // Computes for too long.
+      // Blocks the event loop.
     }
     await until(() => node.stats().loopDelayP99Ms > 40);
   });
 
-  it('forgets speeds and durations after the period that they are about', async () => {
+  it('drops rates and latencies once their period has passed', async () => {
     await using cluster = await TestCluster.start(['a'], { statsPeriodMs: 5_000 });
     const node = cluster.node('a');
     await node.apply({ add: 1 });
@@ -96,7 +96,7 @@ describe('stats()', () => {
     expect(node.stats().storageSyncP99Ms).toBe(0);
   });
 
-  it('knows the size of the log', async () => {
+  it('reports the size of the log', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = cluster.node('a');
     await until(() => node.isLeader);
@@ -106,7 +106,7 @@ describe('stats()', () => {
     expect(node.stats().logSize).toBeGreaterThan(logSize + 10 * '{"add":1}'.length);
   });
 
-  it('reports a node without a quorum as suspected, and a stopped one as not the leader', async () => {
+  it("gives a node without a quorum the status 'suspected', and does not report a stopped node as leader", async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     cluster.network.isolate(leader.nodeId);

@@ -3,16 +3,16 @@ import { memoryStorage, type Storage, systemClock } from '../../../src/index.js'
 import { after } from '../support/clock.js';
 import { TestCluster, until } from '../support/cluster.js';
 
-/** Computes for so long that nothing else happens. */
+/** Blocks the event loop for `ms`. */
 function block(ms: number): void {
   const end = performance.now() + ms;
   while (performance.now() < end) {
-    // The event loop waits.
+    // Busy wait.
   }
 }
 
 describe('event loop blocked for three election timeouts', () => {
-  it('steps down as the first thing on waking, before it answers a leased read', async () => {
+  it('makes the leader step down before it answers a leased read', async () => {
     const options = { clock: systemClock, loopStallTimeoutMs: 300, enableLeasedReads: true };
     await using cluster = await TestCluster.start(['a'], options);
     const node = cluster.node('a');
@@ -82,7 +82,7 @@ describe('maxMemoryBytes', () => {
     await node.apply({ add: 1 });
   });
 
-  it('is part of the health: past it a node is degraded', async () => {
+  it("makes the node's health degraded when it is exceeded", async () => {
     const storage = memoryStorage();
     await using cluster = await TestCluster.start(['a'], { ...limits, storage, healthCheckIntervalMs: 0 });
     const node = cluster.node('a');

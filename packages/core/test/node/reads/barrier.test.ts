@@ -8,7 +8,7 @@ type Node = RaftNode<Add, number, 'total', number>;
 
 describe('barrier', () => {
   it.each([true, false])(
-    'reflects all writes before it, also after the leader that took it is gone (%s)',
+    'reflects all writes before it, also after the leader that accepted it is gone (%s)',
     async (read) => {
       // `a` still believes that it is the leader, and is later sent one entry at a time.
       const options = { checkQuorum: false, maxAppendEntries: 1, enableReadIndex: false };
@@ -31,7 +31,7 @@ describe('barrier', () => {
     const leader = await cluster.leader();
     const follower = await cluster.follower();
     await follower.apply({ add: 1 });
-    // The leader takes its time, and then the follower does not come to apply the entry.
+    // The leader is slow, and then the follower does not apply the entry in time.
     const storage = cluster.storages.get(leader.nodeId)!;
     const { batch } = storage;
     storage.batch = async (...given) => {
@@ -45,7 +45,7 @@ describe('barrier', () => {
     expect(clock.now() - startedAt).toBeLessThanOrEqual(201);
   });
 
-  it('waits for a transfer that fails, and not for another leader', async () => {
+  it('completes soon after a leadership transfer fails, without waiting for another leader', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });

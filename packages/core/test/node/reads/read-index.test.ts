@@ -26,7 +26,7 @@ describe('a leased read', () => {
     await expect(answer).rejects.toMatchObject({ retryable: true });
   });
 
-  it('whose response outlives the lease is not given', async () => {
+  it('returns no result if the lease ends while the query runs', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], leased);
     const old = await cluster.leader();
     await old.apply({ add: 1 });
@@ -39,7 +39,7 @@ describe('a leased read', () => {
     await expect(read).rejects.toMatchObject({ retryable: true });
   });
 
-  it('has to be asked for in the options', async () => {
+  it("must be enabled in the node's options", async () => {
     await using cluster = await TestCluster.start(['a']);
     const leader = await cluster.leader();
     await expect(leader.read('total', { consistency: 'lease' })).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
@@ -57,7 +57,7 @@ function slow(transport: Transport, delayMs: number): Transport {
 }
 
 describe('a linearizable read', () => {
-  it('is answered on every node where a response takes longer than a few heartbeats', async () => {
+  it('is answered on every node even if responses take longer than a few heartbeats', async () => {
     const ids = ['a', 'b', 'c'];
     await using cluster = new TestCluster(ids);
     const transportOf = (id: string): Transport =>
@@ -68,7 +68,7 @@ describe('a linearizable read', () => {
     expect(answers.map(({ value }) => value)).toEqual([3, 3, 3]);
   });
 
-  it('local reads called linearizable: a leader that was replaced and does not know it gives no response', async () => {
+  it('is not served by a leader that was replaced and does not know it', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { checkQuorum: false });
     const old = await cluster.leader();
     await old.apply({ add: 1 });
@@ -87,7 +87,7 @@ describe('a linearizable read', () => {
 });
 
 describe('a bounded read', () => {
-  it('is answered on any node, and again without the leader while it is fresh', async () => {
+  it('is answered on any node, and again without the leader while the state is fresh enough', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -109,7 +109,7 @@ describe('a bounded read', () => {
     await expect(follower.read('total', bounded)).rejects.toMatchObject({ code: 'RAFT_STALE_READ' });
   });
 
-  it("bounded staleness measured against the node's own commit: rejected where nobody can say how old the state is", async () => {
+  it('is rejected if the node cannot determine how stale its state is', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const follower = await cluster.follower();
     cluster.network.isolate(follower.nodeId);
@@ -135,7 +135,7 @@ describe('on a node that applies slowly', () => {
     ],
   ];
 
-  it.each(reads)('%s sees what others were told is done', async (_, onLeader, read) => {
+  it.each(reads)('%s sees the writes that another node has acknowledged', async (_, onLeader, read) => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], leased);
     const [leader, follower] = [await cluster.leader(), await cluster.follower()];
     await follower.apply({ add: 1 });
@@ -162,7 +162,7 @@ describe('a local read', () => {
   });
 });
 
-/** Takes its time for each change, and answers whether it is in the middle of one. */
+/** A slow state machine, whose query shows whether a change is in progress. */
 class Stepwise implements StateMachine<Add, number, 'total', number> {
   changes = 0;
   private isWhole = true;
@@ -236,7 +236,7 @@ it('a response comes with the index of the state that it was read from', async (
 });
 
 describe('a state machine that does not answer', () => {
-  it('lets a read end at its deadline, and with the node', async () => {
+  it('does not keep a read from ending at its deadline, or when the node stops', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     Object.assign(cluster.machine('a'), { query: () => new Promise<never>(() => {}) });
@@ -264,7 +264,7 @@ describe('a barrier', () => {
 });
 
 describe('a leadership task', () => {
-  it("two leaders' work overlapping: it runs on the leader only, and its signal aborts with leadership", async () => {
+  it('runs only on the leader, and its signal aborts when leadership ends', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.leader();
     const running = new Map<string, number>();
@@ -348,7 +348,7 @@ it('a leadership task that throws ends leadership also when nobody can take over
 });
 
 describe('a priority', () => {
-  it('decides who campaigns first', async () => {
+  it('decides which node campaigns first', async () => {
     const ids = ['a', 'b', 'c'];
     for (let round = 0; round < 3; round++) {
       await using cluster = new TestCluster(ids, { priorityElection: true });

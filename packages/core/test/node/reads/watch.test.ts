@@ -41,7 +41,7 @@ async function started() {
 }
 
 describe('watch', () => {
-  it('starts at the call, not at the first read, and holds nothing until then', async () => {
+  it('starts at the call, not at the first read, and holds no resources before the first read', async () => {
     await using cluster = await started();
     await cluster.a.apply('x0');
     const watch = cluster.a.watch('x');

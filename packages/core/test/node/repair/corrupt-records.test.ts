@@ -41,7 +41,7 @@ it('a corrupt record that is overwritten entirely causes no error', async () => 
   expect(await storage.getRange(logStart, logEnd)).toHaveLength(60);
 });
 
-it('ignored records stay until entries replace them, and none is left behind those entries', async () => {
+it('ignored records stay until entries replace them, and none remains after those entries', async () => {
   const storage = await logWith(60);
   const durable = new DurableLog(storage, true);
   durable.distrustFrom(0);
@@ -54,7 +54,7 @@ it('ignored records stay until entries replace them, and none is left behind tho
   expect(await storage.getRange(logStart, logEnd)).toHaveLength(1);
 });
 
-it('one corrupt response of a session command hides no other', async () => {
+it('a corrupt stored response of one session command leaves the other responses readable', async () => {
   const storage = corruptRecordStorage();
   await storage.open();
   const journal = new OutcomeJournal(storage, true, () => {});

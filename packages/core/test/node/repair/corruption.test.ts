@@ -16,7 +16,7 @@ const compacting = {
 
 type Harm = (storage: Storage, records: KeyValue[]) => Promise<void>;
 
-/** One bit of the record that `pick` gives, among those under `prefix`. */
+/** Flips one bit of the record that `pick` gives, among those under `prefix`. */
 function flipped(prefix: string, pick: (records: KeyValue[]) => KeyValue | undefined): Harm {
   return async (storage, records) => {
     const { key, value } = pick(records.filter((record) => record.key[0] === prefix.charCodeAt(0)))!;

@@ -87,7 +87,7 @@ it('entries that were replaced while they were read are not served', async () =>
   expect(await answered).toEqual([]);
 });
 
-it('entries that were replaced while others were asked for them do not come back', async () => {
+it('entries that are fetched from peers are discarded if the log has replaced them meanwhile', async () => {
   const ours = [block(1, 1, 1), block(2, 1, 1), block(3, 1, 1)];
   const other: AdmissionResponse = async () => {
     replica.log.truncateFrom(2);
@@ -99,7 +99,7 @@ it('entries that were replaced while others were asked for them do not come back
   expect(await entries()).not.toContain('2 of term 1');
 });
 
-it('a truncation gets nothing for a corrupt record whose entries were replaced meanwhile', async () => {
+it('a truncation salvages no entries from a corrupt record if they were replaced meanwhile', async () => {
   const { repair, replica } = await nodeWith([block(1, 1, 1), block(2, 1, 2)], []);
   expect(await repair.salvage({ first: 2, last: 3 })).toMatchObject([{ firstIndex: 2, lastIndex: 3, term: 1 }]);
   replica.log.truncateFrom(3);
@@ -108,7 +108,7 @@ it('a truncation gets nothing for a corrupt record whose entries were replaced m
   expect(await repair.salvage({ first: 2, last: 3 })).toBeNull();
 });
 
-it('what a truncation keeps of a corrupt record comes from the others when it is not in memory', async () => {
+it('a truncation inside a corrupt record fetches the remaining entries from peers if they are not cached', async () => {
   const theirs = [block(1, 1, 1), block(2, 1, 2), block(4, 2, 1)];
   const { repair } = await nodeWith(theirs, [], [(await nodeWith(theirs)).answer]);
   expect(await repair.salvage({ first: 2, last: 3 })).toMatchObject([{ firstIndex: 2, lastIndex: 3, term: 1 }]);

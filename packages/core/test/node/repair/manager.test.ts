@@ -5,7 +5,7 @@ import { placeOf, TestCluster, until } from '../support/cluster.js';
 import { corruptRecordStorage } from '../support/corrupt-record-storage.js';
 
 const three = ['a', 'b', 'c'];
-/** Nothing stays in memory, so that the disk is asked. */
+/** Turns the cache off, so that entries are read from disk. */
 const forgetful = { logCacheBytes: 0, scrubBytesPerSecond: 0 };
 /** For tests in which minutes pass: they would otherwise spend their time on heartbeats. */
 const unhurried = { heartbeatIntervalMs: 150, electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000 };
@@ -22,7 +22,7 @@ async function recordsUnder(storage: Storage, prefix: string): Promise<KeyValue[
   return storage.getRange(start, Buffer.from([start[0]! + 1]));
 }
 
-/** Flips a bit in the middle one of the records, or in one so many after it, while the node runs. */
+/** Flips a bit in the middle record, or `later` records after it, while the node runs. */
 async function damage(storage: Storage, prefix: string, later = 0): Promise<Uint8Array> {
   const records = await recordsUnder(storage, prefix);
   const { key, value } = records[(records.length >> 1) + later]!;
@@ -130,7 +130,7 @@ describe('a corrupt record whose entries are neither in memory nor applied', () 
   });
 });
 
-it('a record that is corrupted after it was read once is found the next time', async () => {
+it('a record that is corrupted after it was read once is detected by the next read', async () => {
   await using cluster = await TestCluster.start(three, { ...unhurried, logCacheBytes: 0 });
   await written(cluster, 20);
   await after(130_000);
@@ -140,7 +140,7 @@ it('a record that is corrupted after it was read once is found the next time', a
   expect(await isGone(storage, damaged)).toBe(true);
 });
 
-it('a corrupt record that only a snapshot can replace waits for one that succeeds', async () => {
+it('a corrupt record that only a snapshot can replace waits for a successful snapshot', async () => {
   await using cluster = await TestCluster.start(['a'], { ...unhurried, logCacheBytes: 0 });
   await written(cluster, 20);
   const machine = cluster.machine('a');
@@ -203,7 +203,7 @@ describe('a snapshot that is corrupted while its node runs', () => {
     expect((await cluster.node(late).read('total')).value).toBe(56);
   });
 
-  it('is replaced when the scrubber finds it, also where nobody writes', async () => {
+  it('is replaced when the scrubber finds it, even in an idle cluster', async () => {
     await using cluster = await TestCluster.start(three, { ...unhurried, ...compacting });
     await written(cluster, 50);
     const follower = await cluster.follower();

@@ -50,13 +50,13 @@ it('a node that has lost its bootstrap record continues with a new incarnation',
   expect(identity.formerly).toEqual([before.incarnation]);
 });
 
-it('a persistent state machine may be ahead of a corrupt log, until that is as long again', async () => {
+it('a persistent state machine may be ahead of a corrupt log, until the log has regained its length', async () => {
   const { storage, restart } = await bench();
   const { durable } = await restart();
   for (const index of [1, 2, 3, 4]) await append(durable, index);
   expect((await restart()).isCorrupt).toBe(false);
   await storage.delete(logKey(2));
-  // A new leader never had the others.
+  // A new leader, which never had the lost entries, writes its own entry 2.
   await append((await restart()).durable, 2, 2);
   const { durable: replaced, log, isCorrupt } = await restart();
   expect({ isWhole: log.isWhole, isCorrupt }).toEqual({ isWhole: true, isCorrupt: true });

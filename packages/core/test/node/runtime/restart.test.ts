@@ -4,7 +4,7 @@ import { addressOf, TestCluster, until } from '../support/cluster.js';
 const tiny = { snapshotThreshold: 20, snapshotMinBytes: 0, trailingLogs: 5, trailingBytes: 1, snapshotChunkBytes: 16 };
 
 describe('a restart', () => {
-  it('of everybody keeps what was applied, with and without a snapshot', async () => {
+  it('of all nodes keeps the applied state, with and without a snapshot', async () => {
     for (const overrides of [{}, tiny]) {
       await using cluster = await TestCluster.start(['a', 'b', 'c'], overrides);
       for (let i = 0; i < 60; i++) await cluster.node('b').apply({ add: 1 });
@@ -27,7 +27,7 @@ describe('a restart', () => {
     expect(last).toBeGreaterThanOrEqual(logEntries);
   });
 
-  it('of one catches up from the log', async () => {
+  it('of one node lets it catch up from the log', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').apply({ add: 1 });
     const follower = await cluster.follower();
@@ -38,7 +38,7 @@ describe('a restart', () => {
     expect(cluster.machine(follower.nodeId).restores).toBe(0);
   });
 
-  it('of one that is behind compaction catches up from a snapshot in chunks', async () => {
+  it('of a node that needs compacted entries lets it catch up from a snapshot, in chunks', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], tiny);
     await cluster.node('a').apply({ add: 1 });
     const follower = await cluster.follower();
@@ -80,7 +80,7 @@ describe('a corrupt record', () => {
     ['s', 'snapshot'],
     ['m', 'end of the log'],
     ['i', 'identity'],
-  ])('under key %s is reported by name, and nothing is dropped', async (prefix, name) => {
+  ])('under key %s fails the start with an error that names it, and is not deleted', async (prefix, name) => {
     await using cluster = await TestCluster.start(['a'], tiny);
     const node = await cluster.leader();
     for (let i = 0; i < 50; i++) await node.apply({ add: 1 });
@@ -122,7 +122,7 @@ describe('the formation of a cluster', () => {
     await expect(cluster.node('a').apply({ add: 1 }, { timeoutMs: 300 })).rejects.toMatchObject({ retryable: true });
   });
 
-  it('a wiped node voting again under its old name: it is rejected, and told what to do', async () => {
+  it('a wiped node that starts under its old id is rejected, with advice', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').apply({ add: 1 });
     const follower = await cluster.follower();

@@ -10,7 +10,7 @@ type Node = RaftNode<Add, number, 'total', number>;
 const add = { add: 1 };
 const stranger = ['z', 'memory', 999] as const;
 
-/** What is begun on the leader, after the others can no longer be reached where that is asked for. */
+/** The operations that are started on the leader. With `alone`, the leader is first cut off from the others. */
 const work: readonly [what: string, alone: boolean, begin: (node: Node) => readonly Promise<unknown>[]][] = [
   ['commands that nobody can commit', true, (node) => Array.from({ length: 100 }, () => node.apply(add))],
   ['sessions that are being opened', true, (node) => [node.session().apply(add), node.session({ id: 's' }).apply(add)]],
@@ -22,7 +22,7 @@ const work: readonly [what: string, alone: boolean, begin: (node: Node) => reado
   ['a transfer of leadership', true, (node) => [node.transferLeadership()]],
 ];
 
-it.each(work)('stop during %s: everything settles, and no timer is left', async (_what, alone, begin) => {
+it.each(work)('stop during %s: all calls settle, and no timer is left', async (_what, alone, begin) => {
   await using cluster = new TestCluster(['a', 'b', 'c']);
   const counting = new CountingClock();
   await Promise.all(['a', 'b', 'c'].map((id) => cluster.start(id, id === 'a' ? { clock: counting } : {})));
@@ -38,7 +38,7 @@ it.each(work)('stop during %s: everything settles, and no timer is left', async 
   expect(node.state).toBe('stopped');
 });
 
-it('stop during election: everything settles, and no timer is left', async () => {
+it('stop during election: all calls settle, and no timer is left', async () => {
   await using cluster = new TestCluster(['a', 'b', 'c'], { preVote: false });
   const counting = new CountingClock();
   await Promise.all(['a', 'b', 'c'].map((id) => cluster.start(id, id === 'a' ? { clock: counting } : {})));
@@ -52,7 +52,7 @@ it('stop during election: everything settles, and no timer is left', async () =>
   expect(counting.armed).toBe(0);
 });
 
-it('stop during start: everything settles, and no timer is left', async () => {
+it('stop during start: all calls settle, and no timer is left', async () => {
   await using cluster = new TestCluster(['a', 'b', 'c']);
   const counting = new CountingClock();
   const node = cluster.make('a', { clock: counting });
@@ -65,7 +65,7 @@ it('stop during start: everything settles, and no timer is left', async () => {
   expect(counting.armed).toBe(0);
 });
 
-it('stop during a write that hangs: everything settles, and it says that the storage hangs', async () => {
+it('stop during a write that hangs: all calls settle, and the error says that the storage hangs', async () => {
   const storage = memoryStorage();
   const cluster = new TestCluster(['a']);
   cluster.storages.set('a', storage);

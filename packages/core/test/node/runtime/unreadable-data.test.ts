@@ -149,7 +149,7 @@ describe('a log record that goes missing', () => {
     expect(cluster.machine('c').seen).toEqual(indexes);
   });
 
-  it.each([1, 4, 7])('is an error for those who list the log (entry %i of 7)', async (lost) => {
+  it.each([1, 4, 7])('makes listing the log fail (entry %i of 7)', async (lost) => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     while ((await node.apply({ add: 1 })).index < 7);
@@ -177,7 +177,7 @@ describe('a store that reports lost writes', () => {
     });
   }
 
-  it('elects no leader on its short log, and is repaired by the member that has the writes', async () => {
+  it('does not help to elect a leader that lacks the writes, and is repaired by the member that has the writes', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { stabilizationTimeMs: 0 });
     const [a, b, c] = cluster.nodes.values();
     await a.transferLeadership('a');
@@ -213,7 +213,7 @@ describe('a store that reports lost writes', () => {
 });
 
 describe('a power cut with syncWrites off', () => {
-  it('that brings back a truncated entry does not get it applied', async () => {
+  it('that brings back a truncated entry does not cause that entry to be applied', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { syncWrites: false });
     const old = await cluster.leader();
     await old.apply({ add: 1 });
@@ -254,7 +254,7 @@ describe('a power cut with syncWrites off', () => {
     expect((await (await cluster.start('a')).read('total')).value).toBe(2);
   });
 
-  it('cannot take a vote back', async () => {
+  it('does not lose a vote', async () => {
     await using cluster = new TestCluster(['a'], { syncWrites: false });
     const storage = memoryStorage();
     const { batch } = storage;

@@ -61,7 +61,7 @@ it('a snapshot that is being read stays until it was read to its end, also when 
   await expect(store.readFrom(latest, 0)).rejects.toMatchObject(damage);
 });
 
-it('a snapshot that a received one replaces stays until the state machine has the state of the other', async () => {
+it('an old snapshot stays on disk until the state machine has restored the received one', async () => {
   const { store, latest, snapshots } = await bench();
   const install = snapshotAt(9, 2);
   const reading = snapshots.inspect(0);
@@ -74,7 +74,7 @@ it('a snapshot that a received one replaces stays until the state machine has th
   await expect(store.readFrom(latest, 0)).rejects.toMatchObject(damage);
 });
 
-it('a snapshot whose successor is not durable yet is what a restart finds, also when its own state came late', async () => {
+it('if two snapshots are installed in a row, the first stays on disk until the second is restored', async () => {
   const { store, latest, snapshots } = await bench();
   const [first, second] = [snapshotAt(9, 2), snapshotAt(12, 2)];
   await store.putChunk(receivedKey(first), 0, Buffer.from('one'));
@@ -89,7 +89,7 @@ it('a snapshot whose successor is not durable yet is what a restart finds, also 
   for (const gone of [latest, received]) await expect(store.readFrom(gone, 0)).rejects.toMatchObject(damage);
 });
 
-it('nothing stays of a snapshot that another node’s has overtaken while it was made the latest', async () => {
+it("a node's own snapshot is deleted if a newer one arrives while it is being published", async () => {
   const { store, snapshots } = await bench();
   const { publish } = store;
   store.publish = async (...given) => {
@@ -121,7 +121,7 @@ it('a node stops writing its own snapshot, and releases the captured state, when
   await expect(store.readFrom(own, 0)).rejects.toMatchObject(damage);
 });
 
-it('nothing stays of a received snapshot that is not wanted any more', async () => {
+it('a received snapshot that is no longer needed is deleted', async () => {
   const { store, snapshots } = await bench();
   const metadata = snapshotAt(7, 2, { checksum: crc32('[]') });
   const chunks = [{ from: 'b', request: snapshotRequest({ snapshot: metadata }) }];
@@ -130,7 +130,7 @@ it('nothing stays of a received snapshot that is not wanted any more', async () 
   await expect(store.readFrom({ key: receivedKey(metadata), metadata }, 0)).rejects.toMatchObject(damage);
 });
 
-it('a snapshot that has changed in flight is received again from its beginning', async () => {
+it('a snapshot that was corrupted in transit is received again from its beginning', async () => {
   const heard: string[] = [];
   const receiver = new SnapshotReceiver(
     contextWith({

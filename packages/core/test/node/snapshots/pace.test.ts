@@ -9,7 +9,10 @@ vi.mock('../../../src/util/system-clock.js', async (original) => ({
 const parts = 40;
 const partBytes = 16 * 1024;
 
-/** A lone node whose clock, after the start, moves only by work and by rests. Each part of a snapshot takes a millisecond to make. */
+/**
+ * A lone node whose clock, after the start, moves only by work and by pauses. Each chunk of a snapshot takes a
+ * millisecond to make.
+ */
 async function start() {
   const state = {
     now: undefined,
@@ -58,13 +61,13 @@ async function start() {
   return { node, state, [Symbol.asyncDispose]: () => node.stop({ graceful: false }) };
 }
 
-it('a snapshot of a busy node takes a quarter of the time, and writes complete in its rests', async () => {
+it('a snapshot of a busy node runs for a quarter of the time, and writes complete in its pauses', async () => {
   await using test = await start();
   await test.node.snapshot();
   expect(test.state.rests).toEqual(Array(parts / 2 - 1).fill(6));
 });
 
-it('a snapshot of an idle node does not rest, but yields after each slice', async () => {
+it('a snapshot of an idle node does not pause, but yields after each slice', async () => {
   await using test = await start();
   test.state.now += 200;
   await test.node.snapshot();
@@ -72,23 +75,23 @@ it('a snapshot of an idle node does not rest, but yields after each slice', asyn
   expect(new Set(test.state.turnsOfParts).size).toBeGreaterThanOrEqual(parts / 2);
 });
 
-it('a snapshot does not rest while the log grows nearly as fast', async () => {
+it('a snapshot does not pause while the log grows nearly as fast as the snapshot is written', async () => {
   await using test = await start();
   test.state.onPart = () => test.node.apply('x'.repeat(partBytes / 2));
   await test.node.snapshot();
   expect(test.state.rests).toEqual([]);
 });
 
-it('a stop ends the rest of a snapshot, which then runs at full speed', async () => {
+it('a stop ends the pause of a snapshot, which then runs at full speed', async () => {
   await using test = await start();
-  // This rest would end only after the stop.
+  // This pause would end only after the stop.
   test.state.onRest = () => test.node.stop();
   await test.node.snapshot().catch(() => {});
   await test.node.stop();
   expect(test.state.rests).toHaveLength(1);
 });
 
-it('a backup of a busy node rests after each chunk, and briefly after a slow reader', async () => {
+it('a backup of a busy node pauses after each chunk, but only briefly if its reader is slow', async () => {
   await using test = await start();
   const readingMs = [5, 5, 5, 60];
   for await (const chunk of test.node.backup()) {

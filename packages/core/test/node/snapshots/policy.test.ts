@@ -14,15 +14,15 @@ function leaderWith(...followers: readonly object[]): Replica {
   return { log, leadership: { progress: new Map(followers.entries()) } } as unknown as Replica;
 }
 
-describe('behind a snapshot, the log', () => {
-  it('keeps its tail, and what a live follower still needs', () => {
+describe('after a snapshot, the log', () => {
+  it('keeps its trailing entries, and those that a live follower still needs', () => {
     const live = { state: 'replicate', match: 5, lastContact: 60 };
     const silent = { state: 'replicate', match: 1, lastContact: 40 };
     expect(compactionTarget(leaderWith(), 15, tuning, liveAfter)).toBe(13);
     expect(compactionTarget(leaderWith(live, silent), 15, tuning, liveAfter)).toBe(5);
   });
 
-  it('keeps what follows the snapshot that a follower is receiving', () => {
+  it('keeps the entries after the snapshot that a follower is receiving', () => {
     const receiving = { state: 'snapshot', match: 0, snapshotIndex: 8, lastContact: 60 };
     expect(compactionTarget(leaderWith(receiving), 15, tuning, liveAfter)).toBe(8);
   });
@@ -34,7 +34,7 @@ describe('behind a snapshot, the log', () => {
   });
 });
 
-it('a snapshot is due after enough entries, and after as many bytes as the last one had', () => {
+it('a snapshot is due after enough entries, and after as many bytes as the last snapshot had', () => {
   const replica = leaderWith();
   expect(wantsSnapshot(replica, 9, tuning)).toBe(false);
   expect(wantsSnapshot(replica, 10, tuning)).toBe(true);
@@ -56,13 +56,13 @@ describe('writes that come one at a time', () => {
     return { log };
   }
 
-  it('cause a snapshot at the threshold, which the same entries in large batches do not', () => {
+  it('trigger a snapshot at the entry threshold, unlike the same entries in large batches', () => {
     expect(wantsSnapshot(logOf(12_000), 9_999, defaults)).toBe(false);
     expect(wantsSnapshot(logOf(12_000), 10_000, defaults)).toBe(true);
     expect(wantsSnapshot(logOf(120, 100), 12_000, defaults)).toBe(false);
   });
 
-  it('cause fewer snapshots of a large state, or with a high minimum', () => {
+  it('cause fewer snapshots of a large state, or with a high snapshotMinBytes', () => {
     const replica = logOf(40_000);
     expect(wantsSnapshot(replica, 40_000, { ...defaults, snapshotMinBytes: 2 ** 30 })).toBe(false);
     replica.log.snapshotTaken(snapshotAt(5_000, 1, { size: 2 ** 28 }));

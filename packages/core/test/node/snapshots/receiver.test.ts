@@ -5,7 +5,7 @@ import { snapshotAt } from '../../consensus/harness/index.js';
 import { after } from '../support/clock.js';
 import { contextWith } from '../support/context.js';
 
-it('chunks that a hanging disk does not take are not kept, and the sender is asked for them later', async () => {
+it('while the disk hangs, excess chunks are dropped and requested again later', async () => {
   const snapshot = snapshotAt(5, 2, { size: 400 });
   let go = (): void => {};
   const hangs = new Promise<void>((resolve) => {

@@ -33,7 +33,7 @@ function bench() {
   return { replica, sent, answer, failed };
 }
 
-it('chunks that were lost are sent again from where the receiver is, one at first', async () => {
+it("lost chunks are resent from the receiver's offset, starting with a single chunk", async () => {
   const { sent, answer } = bench();
   expect(await sent()).toEqual([0, 4, 8, 12]);
   answer(4);
@@ -45,7 +45,7 @@ it('chunks that were lost are sent again from where the receiver is, one at firs
   expect(await sent()).toEqual([0, 4, 8, 12]);
 });
 
-it('a receiver that stays silent is given up, and one that answers is not', async () => {
+it('a send is abandoned if the receiver stays silent, but not while it responds', async () => {
   const { sent, answer, failed } = bench();
   await sent(900);
   answer(4);
@@ -58,7 +58,7 @@ it('a receiver that stays silent is given up, and one that answers is not', asyn
   expect(await sent(5_000)).toEqual([]);
 });
 
-it('a link on which a chunk takes longer than an election is not flooded', async () => {
+it('a link on which a chunk takes longer than an election timeout is not flooded', async () => {
   const { sent, answer } = bench();
   let count = 0;
   /** Chunks that are in flight: one arrives every 300 ms. */

@@ -2,7 +2,7 @@ import { memoryStorage, type Storage } from '../../../src/index.js';
 
 const everything = [new Uint8Array(0), Buffer.from([0xff])] as const;
 
-/** What a tool that knows nothing of the node copies of its storage, which is open. */
+/** Copies the records of an open storage, as an external backup tool would. */
 export async function copyOf(storage: Storage): Promise<Storage> {
   const copy = memoryStorage();
   await copy.open();

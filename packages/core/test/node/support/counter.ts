@@ -4,7 +4,7 @@ export interface Add {
   readonly add: number;
 }
 
-/** Adds numbers up; rejects negative ones, and fails on NaN as a broken state machine would. */
+/** A state machine that sums numbers; rejects negative ones, and fails on NaN as a broken state machine would. */
 export class Counter implements StateMachine<Add, number, 'total', number> {
   total = 0;
   readonly seen: number[] = [];

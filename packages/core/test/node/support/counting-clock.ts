@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../../../src/index.js';
 import { clock } from './clock.js';
 
-/** The time of the tests, which counts the timers that one user of it has armed. */
+/** The virtual clock of the tests, with a count of the timers that were set through this instance. */
 export class CountingClock implements Clock {
   armed = 0;
   now = (): number => clock.now();

@@ -83,7 +83,7 @@ class InitialMember {
     formation.start();
   }
 
-  /** Its disk keeps some first part of what was written and not synced. */
+  /** Crashes the node. Its disk keeps a random prefix of the unsynced writes. */
   async crash(random: Random): Promise<void> {
     this.record = this.writes.slice(0, drawBelow(random, this.writes.length + 1)).at(-1)?.value ?? this.record;
     if (!this.isDurable && random() < 0.5) this.cluster = null;
@@ -130,12 +130,12 @@ export class InitialMembers {
     for (let i = 0; i < steps; i++) await this.step();
   }
 
-  /** One of them loses its disk: with more, nothing would be left to tell one cluster from another. */
+  /** Wipes the disk of one node. If more were wiped, nothing would be left to tell one cluster from another. */
   async wipe(): Promise<void> {
     await this.someone().wipe();
   }
 
-  /** Everybody sees the same, and every message arrives; until nothing more happens, or `isEnough`. */
+  /** Gives all nodes the same view, and delivers every message until nothing more happens or `isEnough` is true. */
   async settle(isEnough: () => boolean = () => false): Promise<void> {
     for (const node of this.nodes) node.view = this.nodes.slice(0, this.expected).map(({ id }) => addressOf(id));
     for (let round = 0; round < 40; round++) {
@@ -181,7 +181,7 @@ export class InitialMembers {
     receiver.formation.receive({ id: from.id, incarnation, boot: 1, life: incarnation }, message);
   }
 
-  /** As many as expected, out of all there are: without the first, who would propose, or without the last. */
+  /** A random view of the peers: all nodes except either the first, which would be the proposer, or the last. */
   private someView(): readonly PeerAddress[] {
     const missing = this.random() < 0.5 ? 0 : this.nodes.length - 1;
     return this.nodes.filter((_, at) => at !== missing).map(({ id }) => addressOf(id));

@@ -15,7 +15,7 @@ describe('a histogram', () => {
     );
   });
 
-  it('counts a batch as so many values', () => {
+  it('counts each value of a batch', () => {
     const histogram = new Histogram();
     histogram.record(1, 98);
     histogram.record(100, 2);
@@ -24,7 +24,7 @@ describe('a histogram', () => {
     expect(histogram.percentile(0.99)).toBeGreaterThan(90);
   });
 
-  it('is 0 while there is nothing, and forgets after two periods', () => {
+  it('reports 0 while it is empty, and drops values after two periods', () => {
     const histogram = new Histogram();
     expect([histogram.mean, histogram.percentile(0.5)]).toEqual([0, 0]);
     histogram.record(10);
@@ -34,7 +34,7 @@ describe('a histogram', () => {
     expect([histogram.mean, histogram.percentile(0.5)]).toEqual([0, 0]);
   });
 
-  it('takes what is too short or too long as the shortest and the longest', () => {
+  it('clamps values that are outside its range', () => {
     const histogram = new Histogram();
     histogram.record(0);
     histogram.record(-1);

@@ -21,7 +21,7 @@ class Recorder {
 }
 
 describe('an observer', () => {
-  it('receives writes, appends, commits, applies, calls and reads in batches', async () => {
+  it('is notified of writes, appends, commits, applies, calls and reads in batches', async () => {
     const recorder = new Recorder();
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { enableLeasedReads: true });
     const leader = await cluster.leader();
@@ -92,7 +92,7 @@ describe('an observer', () => {
     ]);
   });
 
-  it('that throws is logged, and harms neither the node nor the others', async () => {
+  it('that throws is logged, and harms neither the node nor the other observers', async () => {
     const lines: unknown[] = [];
     const recorder = new Recorder();
     await using cluster = new TestCluster(['a'], { logger: loggerTo(lines) });
@@ -110,7 +110,7 @@ describe('an observer', () => {
 });
 
 describe('a command with a trace', () => {
-  it('is followed through every step on every node, and the others are not', async () => {
+  it('is reported at every step on every node, unlike commands without a trace', async () => {
     const steps = new Map<string, TracedStep[]>();
     await using cluster = new TestCluster(['a', 'b', 'c']);
     for (const id of ['a', 'b', 'c']) {
@@ -139,7 +139,7 @@ describe('a command with a trace', () => {
     }
   });
 
-  it('takes each step together with the others of its batch', async () => {
+  it('is reported together with the other traced commands of its batch', async () => {
     const batches: string[] = [];
     const observer: Observer = {
       traced: (steps) => batches.push(steps.map(({ step, requestId }) => `${step} ${requestId}`).join(', ')),
@@ -151,7 +151,7 @@ describe('a command with a trace', () => {
     expect(batches.sort()).toEqual(['append x, append y', 'apply x, apply y', 'commit x, commit y']);
   });
 
-  it('is found by its request id in the lines of every node', async () => {
+  it('is found by its request id in the log lines of every node', async () => {
     const lines = new Map(['a', 'b', 'c'].map((id) => [id, [] as Record<string, unknown>[]]));
     await using cluster = new TestCluster(['a', 'b', 'c']);
     for (const [id, written] of lines) await cluster.start(id, { logger: loggerTo(written) });
@@ -180,7 +180,7 @@ describe('a command with a trace', () => {
   });
 });
 
-it('with logRaftDetails every message is a line', async () => {
+it('with logRaftDetails every message is logged', async () => {
   const lines: Record<string, unknown>[] = [];
   await using cluster = new TestCluster(['a', 'b', 'c']);
   await Promise.all([cluster.start('a', { logger: loggerTo(lines) }), cluster.start('b'), cluster.start('c')]);
@@ -208,7 +208,7 @@ function loggerTo(lines: unknown[], bindings: Readonly<Record<string, unknown>> 
   };
 }
 
-it('a replay of the log repeats no step of a trace and no event, and later entries have theirs', async () => {
+it('replayed entries report no trace steps or events again, but new entries do', async () => {
   await using cluster = await TestCluster.start(['a'], { sessionTtlMs: 50 });
   const first = await cluster.leader();
   await first.session({ id: 'idle' }).apply({ add: 1 });

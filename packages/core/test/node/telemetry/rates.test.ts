@@ -3,7 +3,7 @@ import { IndexTimes } from '../../../src/node/telemetry/index-times.js';
 import { Rates } from '../../../src/node/telemetry/rates.js';
 
 describe('rates', () => {
-  it('are what was counted in the last period, and in the last minute', () => {
+  it('are computed over the last period, and the error rate over the last minute', () => {
     const rates = new Rates({ at: 0, applied: 0, failed: 0 }, { statsPeriodMs: 10_000 });
     const at = (second: number) => ({
       at: second * 1_000,
@@ -18,21 +18,21 @@ describe('rates', () => {
     expect(rates.errorShare(at(200))).toBe(0);
   });
 
-  it('reach back over a period that is longer than a minute', () => {
+  it('can cover a period that is longer than a minute', () => {
     const rates = new Rates({ at: 0, applied: 0, failed: 0 }, { statsPeriodMs: 300_000 });
     const at = (second: number) => ({ at: second * 1_000, applied: Math.min(second, 60), failed: 0 });
     for (let second = 1; second <= 240; second++) rates.poll(at(second));
     expect(rates.perSecond(at(240))).toBe(60 / 240);
   });
 
-  it('do not explode in the first moment', () => {
+  it('are not inflated right after the start', () => {
     const rates = new Rates({ at: 0, applied: 0, failed: 0 }, { statsPeriodMs: 10_000 });
     expect(rates.perSecond({ at: 1, applied: 7, failed: 0 })).toBe(7);
   });
 });
 
-describe('the times of an index', () => {
-  it('report for how long there has been something after a position', () => {
+describe('the recorded times of a growing index', () => {
+  it('give the time since the index passed a position', () => {
     const times = new IndexTimes();
     times.poll(10, 1_000);
     times.poll(10, 2_000);
@@ -42,7 +42,7 @@ describe('the times of an index', () => {
     expect(times.since(5, 9_000)).toBe(8_000);
   });
 
-  it('stay few, and lose precision only', () => {
+  it('are bounded in number, at the cost of precision', () => {
     const times = new IndexTimes();
     for (let index = 1; index <= 100_000; index++) times.poll(index, index);
     for (const lag of [1, 10, 1_000, 50_000, 99_000]) {

@@ -36,8 +36,8 @@ async function start(via: 'leader' | 'follower') {
   return { node, session, timed, [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose]() };
 }
 
-describe.each(['leader', 'follower'] as const)('a burst on the %s', (via) => {
-  it('is applied once and whole if it fits into its deadline', async () => {
+describe.each(['leader', 'follower'] as const)('a burst of commands on the %s', (via) => {
+  it('is applied completely and exactly once if its deadline allows', async () => {
     await using test = await start(via);
     const { term, commitIndex } = test.node.clusterInfo();
     const results = await Promise.all(Array.from({ length: 200 }, () => test.session.apply(large)));

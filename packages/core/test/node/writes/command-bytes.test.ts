@@ -47,7 +47,7 @@ describe.each([
 ])(
   'with a caller that reuses its buffer, a state machine that changes commands and a transport that %s',
   (_, copies) => {
-    it.each(['leader', 'follower'])('every node applies what the %s was given', async (role) => {
+    it.each(['leader', 'follower'])('every node applies the original bytes that the %s was given', async (role) => {
       const { cluster, command, expectAll } = await start(copies);
       await using _cluster = cluster;
       const node = await cluster[role]();

@@ -8,7 +8,7 @@ it.each([
   ['memory is short', [6, 6], 'RAFT_OVERLOADED'],
   ['one is too large', [9, 1], 'RAFT_COMMAND_TOO_LARGE'],
   ['there is room', [5, 5], undefined],
-])('commands of another node are taken or rejected as a whole: %s', (_, sizes, code) => {
+])('forwarded commands are accepted or rejected as a whole: %s', (_, sizes, code) => {
   const answers: ProposeResponse[] = [];
   let proposed = 0;
   const propose = (commands: readonly unknown[]) => {

@@ -24,7 +24,7 @@ async function start() {
   return { cluster, network, leader, follower, third, [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose]() };
 }
 
-/** Each adds 1, so the results show the order. */
+/** Each command adds 1, so the results show the order. */
 const addMany = async (target, options = {}) =>
   (await Promise.all(range(20).map(() => target.apply({ add: 1, padding }, options)))).map(({ value }) => value);
 
@@ -63,7 +63,7 @@ describe('the commands of a follower keep their order', () => {
     expect([...(await first), ...(await second)]).toEqual(range(40));
   });
 
-  it('when they are fenced, and the follower repeats a lost one', async () => {
+  it('when they require a specific term, and the follower resends a lost command', async () => {
     await using test = await start();
     test.network.drops = dropsOnce('proposeRequest', 2);
     const commands = range(20).map(() => ({ add: 1, padding }));
@@ -95,7 +95,7 @@ it('a retry that must be in order is rejected after a later command, unless it w
 });
 
 it.each([{}, { id: 'chosen' }])(
-  'finding out about one command of the session %j leaves the others known',
+  'retrying one command of the session %j by its sequence number keeps the responses to the others',
   async (options) => {
     await using test = await start();
     const session = test.follower.session(options);

@@ -39,7 +39,7 @@ describe('without a quorum', () => {
     expect((await leader.apply({ add: 1 })).value).toBe(1);
   }, 120_000);
 
-  it('commands in the log whose callers have given up take no room from others', async () => {
+  it('appended commands whose calls have ended do not count against the limit of pending calls', async () => {
     await using cluster = await TestCluster.start(abc, { maxPendingProposals: 10 });
     const leader = await cluster.leader();
     cluster.network.isolate(leader.nodeId);
@@ -48,7 +48,7 @@ describe('without a quorum', () => {
     expect((await leader.apply({ add: 1 })).value).toBe(11);
   });
 
-  it('a session that is not open yet lets no more commands wait than its node does', async () => {
+  it("commands that wait for a session to open are bounded by the node's limit of pending calls", async () => {
     await using cluster = new TestCluster(abc, { maxPendingProposals: 10 });
     const session = (await cluster.start('a')).session();
     for (let round = 0; round < 2; round++) {
@@ -57,7 +57,7 @@ describe('without a quorum', () => {
     }
   });
 
-  it('a call for this node alone is rejected at once, however many wait for a leader', async () => {
+  it('a call that may not be forwarded is rejected at once, however many others wait for a leader', async () => {
     await using cluster = new TestCluster(abc);
     const node = await cluster.start('a');
     const waiting = outcomes(many(10_000, () => node.apply({ add: 1 }, { timeoutMs: 1_000 })));
@@ -68,7 +68,7 @@ describe('without a quorum', () => {
 });
 
 describe('an overloaded node', () => {
-  it('rejects more, also while the commands are on their way to the leader', async () => {
+  it('rejects further commands, also while the pending ones are being forwarded', async () => {
     await using cluster = await TestCluster.start(abc, { maxPendingProposals: 10 });
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -118,7 +118,7 @@ describe('an overloaded node', () => {
 });
 
 describe('a command that is too large', () => {
-  it('for the leader only is rejected with its limit, and those beside it are not', async () => {
+  it("only for the leader is rejected with the leader's limit, and the rest of its batch is applied", async () => {
     await using cluster = new TestCluster(abc);
     for (const id of abc) await cluster.start(id, { maxCommandBytes: id === 'b' ? 1_000 : 100 });
     const [a, b] = [cluster.node('a'), cluster.node('b')];

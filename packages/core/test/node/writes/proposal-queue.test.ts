@@ -20,14 +20,14 @@ function queueOf() {
   return { queue, add, seen };
 }
 
-it('a command larger than a batch goes alone, and does not hold up the others', () => {
+it('a command larger than a batch is sent alone, and does not hold up the others', () => {
   const { queue, add } = queueOf();
   for (const bytes of [60, 5, 5, 1]) add(bytes);
   const batches = [1, 2, 3].map(() => queue.take(1, true, 42).map(({ data }) => data.length));
   expect(batches).toEqual([[60], [5, 5], [1]]);
 });
 
-it('every batch is waited for, and only until it is full or its first command has waited long enough', async () => {
+it('each batch is delayed until it is full or its first command has waited long enough', async () => {
   const { queue, add, seen } = queueOf();
   for (const round of [1, 2]) {
     add(1);

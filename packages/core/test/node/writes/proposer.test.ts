@@ -27,7 +27,7 @@ const limits = {
 
 const notLeader = new NotLeaderError({ nodeId: 'l', leaderId: null, leaderAddress: null });
 
-/** The commands of a follower of `l`, which answers as the test says. */
+/** The proposal handling of a follower. The test supplies the responses of its leader `l`. */
 class Follower {
   readonly sent: ProposeRequest[] = [];
   /** Whether another flush was requested. */
@@ -49,7 +49,7 @@ class Follower {
     );
   }
 
-  /** Resolves with what the command ends with. */
+  /** Resolves with the command's result or error. */
   apply(text: string, { type = EntryType.normal, fence }: { type?: EntryType; fence?: number } = {}): Promise<unknown> {
     return new Promise((resolve) => {
       const call = new ApplyCall<number>(Buffer.from(text), '', fence, true, () => true, resolve, resolve);
@@ -112,7 +112,7 @@ describe('commands that are forwarded', () => {
     ]);
   });
 
-  it('do not share the fate of a fenced one in their batch', async () => {
+  it("are sent again if their batch was rejected because of another command's term", async () => {
     const follower = new Follower();
     void follower.apply('free');
     const refused = follower.apply('fenced', { fence: 4 });
@@ -130,14 +130,14 @@ describe('commands that are forwarded', () => {
     expect(follower.sent.flatMap(({ commands }) => commands)).toHaveLength(1);
   });
 
-  it('wait while a quarter of maxInflightBytes is not applied', () => {
+  it('wait while unapplied commands take a quarter of maxInflightBytes', () => {
     const follower = new Follower();
     for (let i = 0; i < 10; i++) void follower.apply('x'.repeat(400));
     follower.acceptAll();
     expect(follower.sent.flatMap(({ commands }) => commands)).toHaveLength(3);
   });
 
-  it('stay here when they are meant for a term that is over, also for one without a leader', async () => {
+  it('are not sent if they are fenced to a past term, even a term without a leader', async () => {
     const follower = new Follower();
     const refused = [0, 3].map((fence) => follower.apply('x', { fence }));
     follower.forward();
@@ -145,7 +145,7 @@ describe('commands that are forwarded', () => {
     expect(follower.sent).toEqual([]);
   });
 
-  it('all leave, however many batches they are', () => {
+  it('are all sent, however many batches they need', () => {
     const follower = new Follower();
     for (let i = 0; i < 25; i++) void follower.apply('x');
     follower.acceptAll();
@@ -172,7 +172,7 @@ describe('commands that are forwarded', () => {
     expect(follower.sent.at(-1)!.commands.map(({ data }) => Buffer.from(data).toString())).toEqual(['1', '2']);
   });
 
-  it('end when their entries were applied before the response came', async () => {
+  it('fail at once as indeterminate if their entries were applied before the response came', async () => {
     const follower = new Follower();
     const startedAt = clock.now();
     const ended = follower.apply('x');
@@ -192,14 +192,14 @@ it('only the node that a command was forwarded to can respond to it', async () =
 });
 
 describe('a command that may be in a log already', () => {
-  it('is not reported as rejected when its retry is', async () => {
+  it('is not reported as rejected when only its retry is rejected', async () => {
     const follower = new Follower();
     const { ended } = await follower.repeated();
     follower.refused(overloaded('it is busy', 10));
     expect(await ended).toMatchObject({ code: 'RAFT_TIMEOUT', indeterminate: true });
   });
 
-  it('may still commit when its repetition is too large for the next leader', async () => {
+  it('may still commit when its retry is too large for the next leader', async () => {
     const follower = new Follower();
     const { ended } = await follower.repeated();
     follower.refused(tooLarge(1, -100));

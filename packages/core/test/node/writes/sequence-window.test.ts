@@ -25,7 +25,7 @@ it('keeps an indeterminate command unacknowledged for a thousand sequence number
   expect(window.acknowledged).toBe(slow - 1);
 });
 
-it('counts those thousand from the error, however many were pending then', () => {
+it('counts the thousand sequence numbers from an indeterminate error, however many commands were pending then', () => {
   const window = new Window(1);
   for (const sequence of Array.from({ length: 5_000 }, () => window.take())) window.ended(sequence, false);
   window.ended(window.take(), true);

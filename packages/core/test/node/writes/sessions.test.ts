@@ -15,7 +15,7 @@ describe('a client session', () => {
     expect(new Set(results.map(({ index }) => index)).size).toBe(300);
   });
 
-  it('forwarded proposal across a leader change: exactly one effect with a session', async () => {
+  it('applies a forwarded command exactly once across a leader change', async () => {
     await using cluster = await TestCluster.start(abc);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -60,7 +60,7 @@ describe('a client session', () => {
     expect(await node.apply({ add: 1 }, { session: { id: 's', sequence: 2 } })).toMatchObject({ value: 2, index });
   });
 
-  it('settles by the deadline of each caller, with nothing done, while there is no leader', async () => {
+  it('fails each call at its own deadline, without effect, while there is no leader', async () => {
     await using cluster = new TestCluster(abc);
     const node = await cluster.start('a');
     const session = node.session();
@@ -92,14 +92,14 @@ describe('a client session', () => {
     await using cluster = await TestCluster.start(['a'], { maxPendingProposals: 1 });
     const node = await cluster.leader();
     const session = node.session();
-    // Opening a session is urgent, so the reserve has to be taken too.
+    // Opening a session is an urgent command, so the extra room for urgent commands must be filled too.
     const before = [node.apply({ add: 1 }), node.apply({ add: 1 }, { urgent: true })];
     await expect(session.apply({ add: 1 })).rejects.toMatchObject({ code: 'RAFT_OVERLOADED' });
     await Promise.all(before);
     expect((await session.apply({ add: 1 })).value).toBe(3);
   });
 
-  it('settles when the node stops', async () => {
+  it('settles its pending calls when the node stops', async () => {
     await using cluster = await TestCluster.start(abc);
     const leader = await cluster.leader();
     const session = leader.session();
@@ -117,7 +117,7 @@ describe('a client session', () => {
 });
 
 describe('a command with a caller-assigned sequence number', () => {
-  it('duplicate apply on retry: it is done once, and answered alike by every node', async () => {
+  it('is applied once despite retries, and gets the same response from every node', async () => {
     await using cluster = await TestCluster.start(abc);
     const session = { id: '0191-client', sequence: 1 };
     const first = await cluster.node('a').apply({ add: 5 }, { session });
@@ -126,7 +126,7 @@ describe('a command with a caller-assigned sequence number', () => {
     expect((await cluster.node('c').read('total')).value).toBe(6);
   });
 
-  it('is done once when it is sent many times at once', async () => {
+  it('is applied once when it is sent many times at once', async () => {
     await using cluster = await TestCluster.start(abc);
     const session = { id: 'impatient', sequence: 1 };
     const answers = await Promise.all(
@@ -155,14 +155,14 @@ describe('a command with a caller-assigned sequence number', () => {
     ['s', 0],
     ['s', 1.5],
     ['s', 2 ** 48],
-  ])('is rejected as %j number %d', async (id, sequence) => {
+  ])('is rejected if its session id %j or its sequence number %d is invalid', async (id, sequence) => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     const refused = { code: 'RAFT_INVALID_COMMAND' };
     await expect(node.apply({ add: 1 }, { session: { id, sequence } })).rejects.toMatchObject(refused);
   });
 
-  it('is done once each when several are applied together', async () => {
+  it('is applied exactly once also when several are submitted together', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     const commands = [{ add: 1 }, { add: 2 }, { add: 3 }];
@@ -183,7 +183,7 @@ describe('a command with a caller-assigned sequence number', () => {
 });
 
 describe('an expired session', () => {
-  it('is told so on every node, and nothing is applied a second time', async () => {
+  it('is reported as expired on every node, and nothing is applied a second time', async () => {
     await using cluster = await TestCluster.start(abc, { sessionTtlMs: 50 });
     const events: RaftEvent[] = [];
     cluster.node('b').on('session.expired', (event) => events.push(event));
@@ -239,7 +239,7 @@ describe('sessions survive', () => {
     }
   });
 
-  it('on a node that gets them with a snapshot from another', async () => {
+  it('the transfer to another node in a snapshot', async () => {
     await using cluster = await TestCluster.start(abc, tiny);
     const follower = await cluster.follower();
     await follower.stop();

@@ -54,7 +54,7 @@ describe('apply', () => {
     });
   });
 
-  it('is fenced by a term, here and through a follower', async () => {
+  it('checks the term option, on the leader and through a follower', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const follower = await cluster.follower();
@@ -86,7 +86,7 @@ describe('apply', () => {
     await expect(node.apply({ add: 1 })).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
   });
 
-  it('rejects what is too large before it is proposed', async () => {
+  it('rejects a command that is too large before it is proposed', async () => {
     await using cluster = await TestCluster.start(['a'], { maxCommandBytes: 9 });
     const node = await cluster.leader();
     await expect(node.apply({ add: 1_234_567_890 })).rejects.toMatchObject({ code: 'RAFT_COMMAND_TOO_LARGE' });
@@ -104,8 +104,8 @@ describe('apply', () => {
   });
 });
 
-describe('a deadline', () => {
-  it('without a leader says that nothing happened', async () => {
+describe('a timeout error', () => {
+  it('without a leader says that the command had no effect', async () => {
     await using cluster = new TestCluster(['a', 'b', 'c']);
     const node = await cluster.start('a');
     await expect(node.apply({ add: 1 }, { timeoutMs: 50 })).rejects.toMatchObject({
@@ -126,7 +126,7 @@ describe('a deadline', () => {
     });
   });
 
-  it('of a read is always safe to repeat', async () => {
+  it('of a read is always retryable', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     cluster.network.isolate(leader.nodeId);
@@ -145,7 +145,7 @@ describe('a signal', () => {
     await expect(node.apply({ add: 1 }, { signal: controller.signal })).rejects.toThrow('changed my mind');
   });
 
-  it('is indeterminate afterwards', async () => {
+  it('gives an indeterminate error if it aborts after the command was proposed', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     cluster.network.isolate(leader.nodeId);
@@ -155,7 +155,7 @@ describe('a signal', () => {
     await expect(applied).rejects.toMatchObject({ code: 'RAFT_TIMEOUT', indeterminate: true });
   });
 
-  it('ends calls also when others with it have come to their end before', async () => {
+  it('still aborts a call after earlier calls with the same signal have finished', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const controller = new AbortController();
@@ -169,7 +169,7 @@ describe('a signal', () => {
 });
 
 describe('a leader that is cut off', () => {
-  it('a waiter matched by index only: what it had appended settles as the others decide, never as its own success', async () => {
+  it('fails a command with RAFT_LEADERSHIP_LOST if the new leader overwrites its entry', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const old = await cluster.leader();
     cluster.network.isolate(old.nodeId);
@@ -185,7 +185,7 @@ describe('a leader that is cut off', () => {
 });
 
 describe('stop', () => {
-  it('promises that never settle: it settles everything, closes, and can be repeated', async () => {
+  it('settles all pending calls, closes the node, and can be called again', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     cluster.network.isolate(leader.nodeId);
@@ -223,26 +223,29 @@ describe('stop', () => {
 describe('start failure', () => {
   const fail = (): Promise<never> => Promise.reject(new Error('broken on purpose'));
 
-  it.each(['store', 'transport', 'state machine'])('start failure of the %s closes the rest', async (broken) => {
-    await using cluster = new TestCluster(['a']);
-    const storage = memoryStorage();
-    const { open } = storage;
-    cluster.storages.set('a', storage);
-    const transport = memoryTransport({ network: cluster.network, port: addressOf('a').port });
-    if (broken === 'store') storage.open = fail;
-    if (broken === 'transport') transport.start = fail;
-    const stateMachine = Object.assign(new Counter(), broken === 'state machine' && { lastApplied: fail });
-    const node = cluster.make('a', { transport, stateMachine });
-    await expect(node.start()).rejects.toThrow('broken on purpose');
-    expect(node.state).toBe('failed');
-    // Store and port are free again.
-    storage.open = open;
-    const next = await cluster.start('a');
-    expect((await next.apply({ add: 1 })).value).toBe(1);
-  });
+  it.each(['store', 'transport', 'state machine'])(
+    'start failure of the %s closes the other components',
+    async (broken) => {
+      await using cluster = new TestCluster(['a']);
+      const storage = memoryStorage();
+      const { open } = storage;
+      cluster.storages.set('a', storage);
+      const transport = memoryTransport({ network: cluster.network, port: addressOf('a').port });
+      if (broken === 'store') storage.open = fail;
+      if (broken === 'transport') transport.start = fail;
+      const stateMachine = Object.assign(new Counter(), broken === 'state machine' && { lastApplied: fail });
+      const node = cluster.make('a', { transport, stateMachine });
+      await expect(node.start()).rejects.toThrow('broken on purpose');
+      expect(node.state).toBe('failed');
+      // Store and port are free again.
+      storage.open = open;
+      const next = await cluster.start('a');
+      expect((await next.apply({ add: 1 })).value).toBe(1);
+    },
+  );
 });
 
-it('a node that could not start leaves alone what another one uses', async () => {
+it('a failed start does not close a storage or transport that another node uses', async () => {
   await using cluster = await TestCluster.start(['a']);
   const network = cluster.network;
   const used = memoryTransport({ network, port: addressOf('b').port });
@@ -256,7 +259,7 @@ it('a node that could not start leaves alone what another one uses', async () =>
 });
 
 describe('a store that hangs', () => {
-  it('a leader with a hung disk that keeps its followers by heartbeats: it gives up leadership, and they go on', async () => {
+  it('makes its leader step down, so that the other nodes can continue', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });
@@ -278,7 +281,7 @@ describe('a store that hangs', () => {
 });
 
 describe('a store that fails', () => {
-  it('ends the node without an acknowledgement, and the others go on', async () => {
+  it('stops the node without acknowledging the write, and the others go on', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     const storage = cluster.storages.get(leader.nodeId)!;

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { StagingBuffer } from '../../../src/node/writes/staging-buffer.js';
 
-it('uses its memory again after a rewind', () => {
+it('the staging buffer reuses its memory after a rewind', () => {
   const staging = new StagingBuffer();
   const first = staging.copy(Uint8Array.of(1));
   staging.rewind();
@@ -9,7 +9,7 @@ it('uses its memory again after a rewind', () => {
   expect([...first]).toEqual([2]);
 });
 
-it('never overwrites a pinned copy', () => {
+it('the staging buffer never overwrites a pinned copy', () => {
   const staging = new StagingBuffer();
   const pinned = staging.copy(Uint8Array.of(1));
   staging.pin();

@@ -28,7 +28,7 @@ function applyCall(settle: (error: unknown) => void = () => {}): ApplyCall<numbe
   );
 }
 
-/** One whose deadline has passed; counts how often somebody still looks at it. */
+/** Makes waiters whose deadlines have passed, and counts how often they are still examined. */
 function lateWaiters(count: number) {
   const seen = { looks: 0 };
   const waiter = {
@@ -41,7 +41,7 @@ function lateWaiters(count: number) {
   return { seen, waiters: Array<typeof waiter>(count).fill(waiter) };
 }
 
-describe('reads that are over', () => {
+describe('reads that have timed out', () => {
   it('are dropped while there is no leader', async () => {
     const reads = new ReadIndexes(contextWith({ options: times }), () => {}, new RequestIds(() => 0));
     const { seen, waiters } = lateWaiters(100);
@@ -66,7 +66,7 @@ describe('reads that are over', () => {
 });
 
 describe('a read that the leader could not answer', () => {
-  it('is asked again', async () => {
+  it('is retried', async () => {
     const reads = new ReadIndexes(contextWith({ options: times }), () => {}, new RequestIds(() => 0));
     const asked: number[] = [];
     const replica = { leader: 'l', readIndex: (id: number) => asked.push(id) } as unknown as Replica;
@@ -81,7 +81,7 @@ describe('a read that the leader could not answer', () => {
   });
 });
 
-it('what was left of a timeout leaves no timer behind when the call settles', () => {
+it('a call whose timeout is the remainder of another timeout leaves no timer when it settles', () => {
   const counting = new CountingClock();
   const calls = new Calls(counting);
   for (let i = 0; i < 100; i++) {
@@ -103,7 +103,7 @@ it('calls give back their memory when they settle', () => {
 });
 
 describe('commands that are in a log', () => {
-  /** Three of term 1, from index 5 on, and which of them were lost. */
+  /** Three commands of term 1, from index 5 on, and which of them were lost. */
   function three() {
     const lost: [number, boolean][] = [];
     const calls = [1, 2, 3].map(() => applyCall());
@@ -114,7 +114,7 @@ describe('commands that are in a log', () => {
     return { logged, lost };
   }
 
-  it.each([2, 5])('never happen once an entry of a later term is applied at index %i', (index) => {
+  it.each([2, 5])('are reported as not applied once an entry of a later term is applied at index %i', (index) => {
     const { logged, lost } = three();
     expect(logged.concerns(index, index, 1)).toBe(index === 5);
     expect(logged.concerns(index, index, 2)).toBe(true);
@@ -156,7 +156,7 @@ describe('commands that are in a log', () => {
     expect(call.data).toHaveLength(0);
   });
 
-  it('never happen either when entries of an older term have taken their places', () => {
+  it('stay pending if entries of an older term have their indexes, and fail once a later term is applied', () => {
     const { logged, lost } = three();
     logged.add(5, 2, []);
     logged.applied(5, 0, [0, 0, 0, 0]);
@@ -165,7 +165,7 @@ describe('commands that are in a log', () => {
     expect(lost).toEqual([5, 6, 7].map((at) => [at, false]));
   });
 
-  it('are lost once, in part to a snapshot and in part to another entry', () => {
+  it('are each reported as lost once, if a snapshot replaces some and another entry replaces the rest', () => {
     const { logged, lost } = three();
     logged.skipped(5);
     logged.applied(6, 2, [0]);
@@ -176,13 +176,13 @@ describe('commands that are in a log', () => {
     ]);
   });
 
-  it('may have happened when a snapshot took their place', () => {
+  it('have an unknown outcome if a snapshot replaces their entries', () => {
     const { logged, lost } = three();
     logged.skipped(6);
     expect(lost).toEqual([5, 6].map((at) => [at, true]));
   });
 
-  it('are counted once, whatever follows them', () => {
+  it('are counted once in the metrics when they are applied, even if later batches wait', () => {
     const counts: number[] = [];
     const proposalMetrics = { finished: (count: number) => counts.push(count) } as unknown as ProposalMetrics;
     const calls = new Calls(clock);
@@ -197,7 +197,7 @@ describe('commands that are in a log', () => {
     calls.rejectAll(new Error('over') as never);
   });
 
-  it('are given up soon when the leader that took them had been replaced already', async () => {
+  it('fail soon if the leader that accepted them had been replaced already', async () => {
     const proposalMetrics = { accepted: () => {}, forwarded: () => {} } as unknown as ProposalMetrics;
     const calls = new Calls(clock);
     const sent: number[] = [];
