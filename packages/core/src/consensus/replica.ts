@@ -259,6 +259,11 @@ export class Replica extends RaftState {
     Object.assign(this.options, { promisedStickinessMs: ms });
   }
 
+  /** A leadership transfer without a target chooses one of these peers only if no other voter has acknowledged an entry. */
+  avoidAsLeaders(peers: readonly string[]): void {
+    this.avoidedLeaders = peers;
+  }
+
   /** Appends are cut to this size from now on, so that every member can receive them. */
   limitAppends(maxAppendBytes: number): void {
     Object.assign(this.options, { maxAppendBytes });

@@ -6,6 +6,13 @@ import { becomeFollower, becomeLeader } from './roles.js';
 
 /** The election timeout has passed without a leader. */
 export function campaignTimedOut(replica: RaftState): void {
+  if (replica.fastFailover !== null && replica.campaign?.votes.size === 1) {
+    // No voter has responded to the early pre-vote, so the network may be down and the leader alive. Repeating the
+    // pre-vote would depose that leader if the links between its followers return first.
+    replica.fastFailover = null;
+    replica.resetElectionDeadline(replica.leaderHeardAt);
+    return;
+  }
   if (replica.role === 'candidate') replica.emit({ type: 'electionFailed', term: replica.term });
   const startedAt = replica.campaign?.startedAt ?? replica.time.now;
   replica.resetElectionDeadline();

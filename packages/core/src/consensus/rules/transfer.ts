@@ -47,7 +47,8 @@ function furthestVoter(replica: RaftState, leadership: Leadership): string | nul
   const ids = [...leadership.progress.keys()].sort();
   const next = ids.filter((id) => id > replica.id);
   for (const id of [...next, ...ids.slice(0, ids.length - next.length)]) {
-    const { match, lastContact } = leadership.progress.get(id)!;
+    const { match: actual, lastContact } = leadership.progress.get(id)!;
+    const match = replica.avoidedLeaders.includes(id) ? Math.min(actual, 1) : actual;
     if (!replica.configuration.voters.includes(id) || lastContact < since || match <= bestMatch) continue;
     best = id;
     bestMatch = match;

@@ -62,6 +62,8 @@ export class RaftState {
   askedToCampaign = false;
   /** How often in a row this node has stepped down because it could not commit. */
   commitStalls = 0;
+  /** The peers that would reject writes as leader, because they are low on disk space. */
+  avoidedLeaders: readonly string[] = [];
   time: Time;
   readonly writes: WriteQueue;
   readonly outbox = new Outbox();

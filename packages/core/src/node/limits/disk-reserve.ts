@@ -101,14 +101,18 @@ export class DiskReserve {
   review(now: number): void {
     const { replica, options, isPeerLow, transferTo } = this.parts;
     const low = replica.leadership === null ? [] : replica.others().filter(isPeerLow);
+    replica.avoidAsLeaders(low);
     if (low.length === 0 && !this.isLow && this.blocking.length === 0) return;
     const isUsable = (id: string): boolean => !low.includes(id) && statusOf(replica, id, now) === 'active';
     const hasQuorum = quorumLack(replica.configuration, isUsable) === null;
     this.blocking = hasQuorum ? [] : low.filter((id) => replica.isVoter(id));
     if (!this.isLow || replica.leadership === null || now < this.transferAt) return;
-    if (quorumLack(replica.configuration, (id) => id !== replica.id && isUsable(id)) !== null) return;
+    // Just after an election every peer counts as active, even the dead leader. An acknowledgement shows that it lives.
+    const { progress } = replica.leadership;
+    const isTarget = (id: string): boolean => (progress.get(id)?.match ?? 0) > 0 && isUsable(id);
+    if (quorumLack(replica.configuration, isTarget) !== null) return;
     this.transferAt = now + 2 * options.electionTimeoutMaxMs;
-    transferTo(replica.configuration.voters.find((id) => id !== replica.id && isUsable(id))!);
+    transferTo(replica.configuration.voters.find(isTarget)!);
   }
 
   async stop(): Promise<void> {

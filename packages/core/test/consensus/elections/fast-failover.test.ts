@@ -77,10 +77,18 @@ it('a false peer-down hint deposes no leader, is reported once, and soon causes 
 
 it('a peer-down hint about a second peer ends the repeated pre-votes', () => {
   const cluster = led('abc');
-  cluster.isolate('b');
+  cluster.network.cut('a', 'b');
   hint(cluster, 'b');
   cluster.advance(100);
   hint(cluster, 'b', 'c');
   cluster.advance(700);
+  expect(preVotesOf(cluster, 'b')).toBe(1);
+});
+
+it('a follower does not repeat an early pre-vote that no voter has answered', () => {
+  const cluster = led('abc');
+  cluster.isolate('b');
+  hint(cluster, 'b');
+  cluster.advance(800);
   expect(preVotesOf(cluster, 'b')).toBe(1);
 });

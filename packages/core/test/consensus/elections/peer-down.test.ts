@@ -55,3 +55,14 @@ it('after a peer-down hint, a node with a lower priority still campaigns later',
   const beatsOf = (id, electionPriority) => after([waiving, 'a'], { id, options: { electionPriority } }).beats;
   expect(beatsOf('c', 100)).toBeLessThan(beatsOf('b', 0));
 });
+
+it.each([
+  ['postpones its campaign for a lower id whose pre-vote it grants', preVote, 3.5],
+  ['does not wait for a lower id whose log is outdated', { ...preVote, lastIndex: 0, lastTerm: 0 }, 1.5],
+])('after a hint, a follower %s', (_, request, heartbeats) => {
+  const solo = new Solo({ id: 'c' });
+  solo.answer('a', waiving);
+  solo.give((replica, time) => replica.peerDown('a', time));
+  solo.answer('b', request);
+  expect(solo.replica.electionDeadline).toBe(heartbeats * solo.replica.options.heartbeatIntervalMs);
+});

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { Solo } from '../harness/solo.js';
 
 it.each([
@@ -17,3 +17,28 @@ it.each([
   const [first] = solo.answer(from, { type: 'readIndexRequest', term: term - termsBehind, id: 1 });
   expect(first?.message.type).toBe(type);
 });
+
+it.each([
+  ['b', 'readIndexResponse'],
+  ['c', 'heartbeatRequest'],
+  ['d', 'heartbeatRequest'],
+])(
+  'while the voters change from a, b, c to a, b, d, the leader a follows a read request of %s with %s',
+  (from, type) => {
+    const solo = new Solo({ learners: ['d'] });
+    solo.lead('b', 'c');
+    const { term, log, configuration } = solo.replica;
+    solo.answer('b', {
+      type: 'appendResponse',
+      term,
+      round: 0,
+      accepted: true,
+      hintIndex: 0,
+      hintTerm: 0,
+      index: log.lastIndex,
+    });
+    const joint = { ...configuration, voters: [...'abd'], oldVoters: [...'abc'] };
+    vi.spyOn(solo.replica, 'configuration', 'get').mockReturnValue(joint);
+    expect(solo.answer(from, { type: 'readIndexRequest', term, id: 1 })[0].message.type).toBe(type);
+  },
+);

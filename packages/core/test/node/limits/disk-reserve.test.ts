@@ -59,6 +59,25 @@ describe('below the free-space reserve', () => {
     expect((await cluster.node('a').read('total')).value).toBe(5);
   });
 
+  it('a follower is not chosen by a leadership transfer without a target', async () => {
+    await using cluster = await withDisks(['a', 'b', 'c'], 1024 * MiB);
+    cluster.taken.b = 1000 * MiB;
+    await after(1_500);
+    await cluster.node('a').stepDown();
+    expect(cluster.node('a').leader).toBe('c');
+  });
+
+  it('a newly elected leader transfers leadership to a live voter, not to one that has just died', async () => {
+    await using cluster = await withDisks([...'abcde'], 1024 * MiB);
+    await cluster.node('e').transferLeadership('e');
+    cluster.taken.b = 1000 * MiB;
+    await after(1_500);
+    await cluster.node('a').stop({ graceful: false });
+    await cluster.node('e').transferLeadership('b');
+    await after(150);
+    expect(cluster.node('e').leader).toBe('c');
+  });
+
   it("a follower serves reads, also while the leader's disk is below the reserve too", async () => {
     await using cluster = await withDisks(['a', 'b', 'c'], 1024 * MiB);
     cluster.taken.b = 1000 * MiB;
