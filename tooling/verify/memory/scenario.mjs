@@ -98,7 +98,8 @@ async function exercise(cluster, kind, figures) {
   const sent = await leader().call('sentSnapshots');
   follower.signal('SIGSTOP');
   await leader().call('growLog');
-  await leader().call('post', '/snapshot', {});
+  // The first request may join an automatic snapshot that began before the log grew.
+  for (let i = 0; i < 2; i++) await leader().call('post', '/snapshot', {});
   follower.signal('SIGCONT');
   await catchUp();
   if ((await leader().call('sentSnapshots')) === sent) throw new Error('the follower needed no snapshot');
