@@ -1,7 +1,5 @@
 /** `npm run release`: turns the changesets into versions and changelogs, and publishes what the registry lacks. */
 import { execFileSync } from 'node:child_process';
-import { rmSync } from 'node:fs';
-import { join } from 'node:path';
 import { readArguments, rejectArguments } from './lib/arguments.mjs';
 import { build } from './lib/build.mjs';
 import { packages } from './lib/packages.mjs';
@@ -40,9 +38,8 @@ async function release() {
   if (values['dry-run']) return;
 
   requireCommittedSources();
-  // A build that is restored from the cache leaves the output of other sources behind.
-  for (const { path } of missing) rmSync(join(path, 'dist'), { recursive: true, force: true });
-  await build();
+  // What is published is compiled from these sources, whatever the cache holds.
+  await build(['--force']);
   await applyVersions(plan);
   for (const source of missing) await publish(source, scope);
   const next = plan.changesets.length > 0 ? ' Commit the versions and changelogs, then run: npx changeset tag' : '';

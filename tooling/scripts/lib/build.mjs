@@ -14,14 +14,19 @@ export function buildCommand(args) {
     PATH: [join(root, 'node_modules', '.bin'), dirname(process.execPath), process.env.PATH].join(delimiter),
     // The build starts Node many times and connects to nothing. Loading certificates triples the time of a start.
     NODE_EXTRA_CA_CERTS: '',
+    RAFT_BUILD_STARTED: String(Date.now()),
     TURBO_TELEMETRY_DISABLED: '1',
     TURBO_CONCURRENCY: String(availableParallelism()),
   };
   return { ...localTool('turbo/bin/turbo', ['run', 'build', ...args]), env };
 }
 
-/** Builds what has changed. It prints nothing, because the output of the command that follows may be parsed. */
-export async function build() {
-  const { code, output } = await runCaptured(buildCommand([]));
+/**
+ * Builds what has changed. It prints nothing to stdout, because the output of the command that follows may be parsed.
+ * @param {string[]} [args] Those of `turbo run`.
+ */
+export async function build(args = []) {
+  process.stderr.write('building the packages\n');
+  const { code, output } = await runCaptured(buildCommand(args));
   if (code !== 0) throw new Error(`${output}The build failed.`);
 }
