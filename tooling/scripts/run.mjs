@@ -39,7 +39,12 @@ async function runTarget(name, targetArgs) {
     throw new Error(`usage: node tooling/scripts/run.mjs <pnpm|${targetNames.join('|')}> [arguments]`);
   }
   const drivers = typeof target.drivers === 'function' ? target.drivers(targetArgs) : (target.drivers ?? []);
-  await setUp({ force: name === 'setup', drivers, afterInstall: target.needsBuild ? build : undefined });
+  await setUp({
+    force: name === 'setup',
+    drivers,
+    optimization: target.optimization,
+    afterInstall: target.needsBuild ? build : undefined,
+  });
   const command = target.command?.(targetArgs);
   return command === undefined ? 0 : runInherited(command);
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withLock } from './lock.mjs';
 import { pnpm } from './pnpm.mjs';
@@ -7,31 +7,51 @@ import { root } from './workspace.mjs';
 
 /** Records the last installation. It is in node_modules, so that it is removed with it. */
 const stampFile = join(root, 'node_modules', '.setup-stamp');
+/** Exists if an installation may have compiled native modules without optimization. */
+const unoptimizedFile = join(root, 'node_modules', '.unoptimized');
+
+/** SQLite compiles in less than half the time. pnpm must not keep this slower build for other checkouts. */
+const withoutOptimization = { CFLAGS: '-O0', CXXFLAGS: '-O0', pnpm_config_side_effects_cache_readonly: 'true' };
 
 /**
  * Brings the workspace up to date, one process at a time: installs when the manifests or the lockfile have changed
  * since the last successful install, then runs `afterInstall`. Of the SQLite drivers, which may have to be compiled, it
  * builds only `drivers`.
- * @param {{ force?: boolean, drivers: string[], afterInstall?: (() => Promise<void>) | undefined }} options
+ * @param {object} options
+ * @param {boolean} [options.force]
+ * @param {string[]} options.drivers
+ * @param {import('./targets.mjs').Target['optimization']} [options.optimization]
+ * @param {(() => Promise<void>) | undefined} [options.afterInstall]
  */
-export async function setUp({ force = false, drivers, afterInstall }) {
+export async function setUp({ force = false, drivers, optimization, afterInstall }) {
   const work = async () => {
+    if (optimization === 'required' && existsSync(unoptimizedFile)) {
+      process.stderr.write('removing node_modules, which `npm test` has installed without optimization\n');
+      rmSync(stampFile, { force: true });
+      // First the modules, so that an interruption cannot leave them without their mark.
+      for (const path of ['node_modules/.pnpm', 'node_modules'])
+        rmSync(join(root, path), { recursive: true, force: true });
+    }
     const [installed, ...built] = existsSync(stampFile) ? readFileSync(stampFile, 'utf8').split('\n') : [];
     const missing = drivers.filter((name) => !built.includes(name));
-    if (force || installed !== fingerprint() || missing.length > 0) await install(drivers);
+    if (force || installed !== fingerprint() || missing.length > 0) await install(drivers, optimization !== 'skipped');
     await afterInstall?.();
   };
   await withLock(root, work, () => process.stderr.write('waiting for another process to finish its set-up\n'));
 }
 
-/** @param {string[]} drivers */
-async function install(drivers) {
-  const note = drivers.length > 0 ? `; ${drivers.join(' and ')} may compile, which takes a few minutes` : '';
+/** @param {string[]} drivers @param {boolean} optimizes */
+async function install(drivers, optimizes) {
+  const note = drivers.length > 0 ? `; ${drivers.join(' and ')} may compile, which takes a minute or more` : '';
   process.stderr.write(`installing dependencies${note}\n`);
-  const env = { pnpm_config_allow_builds: JSON.stringify(allowedBuilds(drivers)) };
+  mkdirSync(join(root, 'node_modules'), { recursive: true });
+  if (!optimizes) writeFileSync(unoptimizedFile, '');
+  const env = {
+    pnpm_config_allow_builds: JSON.stringify(allowedBuilds(drivers)),
+    ...(!optimizes && withoutOptimization),
+  };
   const { code, output } = await pnpm(['install', '--frozen-lockfile'], env);
   if (code !== 0) throw new Error(`${output}\nThe installation failed (exit code ${code}).`);
-  mkdirSync(join(root, 'node_modules'), { recursive: true });
   writeFileSync(stampFile, [fingerprint(), ...drivers].join('\n'));
 }
 

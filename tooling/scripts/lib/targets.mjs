@@ -10,6 +10,7 @@ import { root } from './workspace.mjs';
  * @typedef {object} Target
  * @property {boolean} needsBuild
  * @property {string[] | ((args: string[]) => string[])} [drivers] The SQLite drivers that it needs, which may have to be compiled.
+ * @property {'skipped' | 'required'} [optimization] Of the drivers. By default, an existing build is kept, and a new one is optimized.
  * @property {(args: string[]) => Command} [command]
  */
 
@@ -25,13 +26,14 @@ export const targets = {
   sim: script('packages/testing/dist/simulator/cli.js'),
   'sim:mutants': { ...script('tooling/mutants/run.mjs'), drivers: oneDriver },
   chaos: { ...script('tooling/chaos/run.mjs'), drivers: oneDriver },
-  bench: { ...script('tooling/bench/run.mjs'), drivers: allDrivers },
+  bench: { ...script('tooling/bench/run.mjs'), drivers: allDrivers, optimization: 'required' },
   verify: { ...script('tooling/verify/run.mjs'), drivers: allDrivers },
   pin: { ...script('tooling/compat/pin.mjs'), needsBuild: false, drivers: allDrivers },
-  test: { needsBuild: true, drivers: oneDriver, command: (args) => vitest('quick', args) },
+  test: { needsBuild: true, drivers: oneDriver, optimization: 'skipped', command: (args) => vitest('quick', args) },
   'test:package': {
     needsBuild: true,
     drivers: oneDriver,
+    optimization: 'skipped',
     command: (args) => ({ ...vitest('quick', args), cwd: process.cwd() }),
   },
   'test:all': { needsBuild: true, drivers: allDrivers, command: (args) => vitest('all', args) },
