@@ -48,9 +48,6 @@ importers:
       lmdb:
         specifier: ^3.5.9
         version: 3.5.9
-      mutative:
-        specifier: ^2.0.0
-        version: 2.0.0
       node-forge:
         specifier: ^1.4.0
         version: 1.4.5
@@ -921,9 +918,6 @@ importers:
       devalue:
         specifier: ^6.0.4
         version: 6.0.4
-      mutative:
-        specifier: ^2.0.0
-        version: 2.0.0
     devDependencies:
       '@raft/core':
         specifier: workspace:*
@@ -4772,10 +4766,6 @@ packages:
   multer@2.5.0:
     resolution: {integrity: sha512-BsqOzYGVq49JcW2IzoSAxeKYRevb+dGGPPWleOR8Lrlk4igwxu1/9pwSXlByhCb7MVZDrNJFC0IBP5/O5nLYRw==}
     engines: {node: '>= 10.16.0'}
-
-  mutative@2.0.0:
-    resolution: {integrity: sha512-HCb6TyEvwUChR3K+sssLk2LqEAOobSlu1ZATUvoa7Kh952kzhyX+huPddmIFc0LYEctFRJb0+ioQybKMkFLO6A==}
-    engines: {node: '>=14.0'}
 
   mz@2.7.0:
     resolution: {integrity: sha512-z81GNO7nnYMEhrGh9LeymoE4+Yr0Wn5McHIZMK5cfQCl+NDX08sCZgUc9/6MHni9IWuFLm1Z3HTCXu2z9fN62Q==}
@@ -9629,8 +9619,6 @@ snapshots:
       append-field: 1.0.0
       busboy: 1.6.0
       type-is: 1.6.18
-
-  mutative@2.0.0: {}
 
   mz@2.7.0:
     dependencies:
