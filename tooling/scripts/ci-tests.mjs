@@ -5,7 +5,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runInherited } from '../processes/command.mjs';
-import { onNewerNode } from './lib/newer-node.mjs';
 import { vitest } from './lib/targets.mjs';
 import { testFiles } from './lib/test-files.mjs';
 import { readReport, reportFileOf, totalsOf, withRerun } from './lib/test-totals.mjs';
@@ -14,6 +13,8 @@ const [set] = process.argv.slice(2);
 if (set !== 'quick' && set !== 'slow') throw new Error('usage: node tooling/scripts/ci-tests.mjs quick|slow');
 /** More failed files than this are not the fault of a busy machine. */
 const maxReruns = 12;
+/** Its tests of proxies are skipped on Node 20, which cannot use one. */
+const needsNewerNode = 'tooling/test/secrets.slow.test.ts';
 
 const slowFiles = testFiles.filter((file) => file.endsWith('.slow.test.ts'));
 let report = await (set === 'quick' ? run(npmRun('test', [])) : runSlow(slowFiles, []));
@@ -29,7 +30,7 @@ process.exitCode = totalsOf(report).failed === 0 ? 0 : 1;
 /** Runs each file on its version of Node. @param {string[]} files @param {string[]} flags */
 async function runSlow(files, flags) {
   const node = process.env.RAFT_NEWER_NODE ?? process.execPath;
-  const newer = files.filter((file) => onNewerNode.some((start) => file.startsWith(start)));
+  const newer = files.filter((file) => file === needsNewerNode);
   const others = files.filter((file) => !newer.includes(file));
   const reports = others.length === 0 ? [] : [await run(npmRun('test:all', [...others, ...flags]))];
   if (newer.length > 0) {

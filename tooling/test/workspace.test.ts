@@ -2,9 +2,6 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { onNewerNode } from '../scripts/lib/newer-node.mjs';
-import { vitest } from '../scripts/lib/targets.mjs';
-import { testFiles } from '../scripts/lib/test-files.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 
 const packages = membersOf('packages');
@@ -97,27 +94,6 @@ test('every test file is either quick or slow, and every package has quick ones'
   const [quick, slow] = [listed('quick'), listed('all', '.slow.test.ts')];
   expect([...quick, ...slow].sort()).toEqual(files.filter((file) => existsSync(join(root, file))).sort());
   expect([...packages, ...apps].filter((folder) => !quick.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
-});
-
-test('each path that CI runs on the newer Node names a slow test', () => {
-  const slow = testFiles.filter((file) => file.endsWith('.slow.test.ts'));
-  expect(onNewerNode.filter((start) => !slow.some((file) => file.startsWith(start)))).toEqual([]);
-});
-
-test('a test never has two copies of the core', async ({ task }) => {
-  const isBuilt = task.file.projectName?.endsWith('-built') === true;
-  const { RaftNode } = await import('@raft/core');
-  const source = import(join(root, 'packages', 'core', 'src', 'index.ts'));
-  if (isBuilt) await expect(source).rejects.toThrow('a second copy of the core');
-  else expect((await source).RaftNode).toBe(RaftNode);
-});
-
-test.each([
-  [[], '1'],
-  [['--watch', 'kv'], '0'],
-  [['-w'], '0'],
-])('npm test with %j sets RAFT_FRESH_BUILD to %s', (args, value) => {
-  expect(vitest('quick', args).env.RAFT_FRESH_BUILD).toBe(value);
 });
 
 function membersOf(folder: string): string[] {

@@ -74,10 +74,7 @@ function script(path) {
 
 /** @param {'quick' | 'all'} set @param {string[]} args */
 export function vitest(set, args) {
-  // In watch mode, the first edit makes the build stale.
-  const isWatching = args.some((arg) => /^(-w|--watch)\b/.test(arg));
-  const env = { RAFT_TESTS: set, RAFT_FRESH_BUILD: isWatching ? '0' : '1' };
-  return { ...localTool('vitest/vitest.mjs', ['run', ...args]), env };
+  return { ...localTool('vitest/vitest.mjs', ['run', ...args]), env: { RAFT_TESTS: set } };
 }
 
 /** @param {string[]} args */
