@@ -4,6 +4,7 @@ import { packages } from '../../scripts/lib/packages.mjs';
 import { forTarball, tarballName } from '../../scripts/lib/tarballs.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { checkBundles, programText } from './bundles.mjs';
+import { runFailover } from './failover.mjs';
 import { runGettingStarted } from './getting-started.mjs';
 import { runLoaders } from './loaders.mjs';
 import { printedLines } from './manual.mjs';
@@ -146,13 +147,18 @@ export async function alone({ site, node, manager }, source) {
 }
 
 /**
- * The getting-started program under other runtimes, and with the newest SQLite driver, which Node 20 must decline.
+ * The getting-started program and a failover under other runtimes. Then that program with the newest SQLite driver, which Node 20 must decline.
  * @param {Route} route
  */
 export async function otherRuntimes(route) {
   const project = projectWithTarballs(route, 'runtimes');
   await project.run(printedLines(`minimal ${route.manager}`));
-  for (const runtime of ['bun', 'deno run -A']) await runGettingStarted(project, { runtime });
+  const service = projectWithTarballs(route, 'runtimes-map');
+  await service.run(printedLines(`map ${route.manager}`));
+  for (const runtime of ['bun', 'deno run -A']) {
+    await runGettingStarted(project, { runtime });
+    await runFailover(service, runtime);
+  }
   await project.run(`${add(route.manager)} better-sqlite3@13`);
   await runGettingStarted(project, { runtime: 'node --no-experimental-sqlite' });
   const onNode20 = await project.run(`! "${(await nodeOf(20)).file}" "${join(route.site.tools, 'tsx')}" node.mts 1`);
