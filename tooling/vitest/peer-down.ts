@@ -1,12 +1,9 @@
 import { once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { heartbeat, TestNode } from '@raft/testing/transport';
-import { grpcTransport } from '@raft/transport-grpc';
-import { tcpTransport } from '@raft/transport-tcp';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 
 const host = '127.0.0.1';
-const patiently = { timeout: 20_000 };
 
 /** A node behind a proxy, with the hints that it has got. */
 async function start(make, nodeId) {
@@ -33,10 +30,11 @@ async function start(make, nodeId) {
 async function reaches(from, to) {
   const before = to.node.received.length;
   const send = () => from.node.transport.send(to.node.id, heartbeat(1)) ?? to.node.received.length;
-  await expect.poll(send, patiently).toBeGreaterThan(before);
+  await expect.poll(send).toBeGreaterThan(before);
 }
 
-describe.each(Object.entries({ tcpTransport, grpcTransport }))('%s', (_, make) => {
+/** Defines the tests of `onPeerDown` for the transport that `make` creates. */
+export function testPeerDown(make) {
   async function connected() {
     const [a, b] = await Promise.all(['a', 'b'].map((id) => start(make, id)));
     a.node.knows(b.node, b.address);
@@ -48,7 +46,7 @@ describe.each(Object.entries({ tcpTransport, grpcTransport }))('%s', (_, make) =
   test('hints that a peer has ended, without a message to send', async () => {
     const { a, b } = await connected();
     await b.node.stop();
-    await expect.poll(() => a.hints, patiently).toEqual(['b']);
+    await expect.poll(() => a.hints).toEqual(['b']);
   });
 
   test('gives no hint when all connections are reset', async () => {
@@ -63,9 +61,9 @@ describe.each(Object.entries({ tcpTransport, grpcTransport }))('%s', (_, make) =
     const { a, b } = await connected();
     b.close();
     const send = () => a.node.transport.send('b', heartbeat(1)) ?? a.node.reachability.length;
-    await expect.poll(send, patiently).toBeGreaterThan(4);
+    await expect.poll(send).toBeGreaterThan(4);
     expect(a.hints).toEqual([]);
     await b.node.stop();
-    await expect.poll(() => a.hints, patiently).toEqual(['b']);
+    await expect.poll(() => a.hints).toEqual(['b']);
   });
-});
+}

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { outputOf } from '../processes/command.mjs';
+import { outputOf } from '../../../tooling/processes/command.mjs';
 
 const MiB = 1024 * 1024;
 /** CI names Node 24, whose young generation is four times that of Node 20. */
