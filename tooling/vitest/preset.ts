@@ -15,7 +15,7 @@ export default defineConfig({
   oxc: { target: 'es2023' },
   test: {
     include: ['test/**/*.test.ts', 'src/**/*.test.ts'],
-    // `npm test` leaves out the files that need a server, a browser, a second SQLite driver or long-running processes.
+    // `npm test` leaves out the slow files: see docs/internals/testing.md.
     exclude: process.env.RAFT_TESTS === 'quick' ? ['**/*.slow.test.ts'] : [],
     environment: 'node',
     pool: 'forks',
@@ -25,6 +25,8 @@ export default defineConfig({
     env: { NODE_EXTRA_CA_CERTS: '' },
     testTimeout: 60_000,
     hookTimeout: 60_000,
+    // The default of one second is too short for a busy machine.
+    expect: { poll: { timeout: 30_000 } },
     // More than the cores of a small machine, because many tests wait for other processes and for timers.
     maxWorkers: 4,
     restoreMocks: true,

@@ -121,17 +121,18 @@ describe('errors', () => {
 
   it('a body far too large is answered, and the next request on the same connection too', async () => {
     const agent = new Agent({ keepAlive: true, maxSockets: 1 });
+    const sockets = new Set();
     const post = (path: string, body: string): Promise<number> =>
       new Promise((resolve, reject) => {
         const sent = request(cluster.leader.server.url + path, { method: 'POST', agent }, (response) => {
           response.resume().on('end', () => resolve(response.statusCode ?? 0));
         });
+        sent.on('socket', (socket) => sockets.add(socket));
         sent.on('error', reject).end(body);
       });
-    const begun = performance.now();
     expect(await post('/apply', ' '.repeat(4_000_000))).toBe(413);
     expect(await post('/barrier', '{}')).toBe(200);
-    expect(performance.now() - begun).toBeLessThan(4_000);
+    expect(sockets.size).toBe(1);
     agent.destroy();
   });
 

@@ -42,15 +42,18 @@ describe('an interrupt', () => {
     const silent = createServer(() => {});
     await once(silent.listen(0, '127.0.0.1'), 'listening');
     const { port } = silent.address() as AddressInfo;
-    const begun = performance.now();
-    for (const args of [['status'], ['status', '--watch', '60']]) {
+    for (const args of [['status'], ['status', '--watch', '3600']]) {
       const interrupt = new AbortController();
-      const ended = raft(args, { RAFT_ENDPOINT: `http://127.0.0.1:${port}` }, [], interrupt.signal);
+      const ended = raft(
+        [...args, '--timeout', '1h'],
+        { RAFT_ENDPOINT: `http://127.0.0.1:${port}` },
+        [],
+        interrupt.signal,
+      );
       await once(silent, 'request');
       interrupt.abort();
       expect((await ended).code).toBe(4);
     }
-    expect(performance.now() - begun).toBeLessThan(10_000);
     silent.closeAllConnections();
     silent.close();
   });

@@ -7,14 +7,35 @@ const MiB = 1024 * 1024;
 const large = 'x'.repeat(200_000);
 const times = (length, make) => Array.from({ length }, (_, i) => make(i));
 const get = (id) => ['read', id, 30_000, [{ type: 'get', key: 'large' }], {}];
-const settle = () => new Promise((resolve) => setTimeout(resolve, 100));
-const until = (check) => vi.waitFor(check, { timeout: 30_000, interval: 10 });
+
+/** Advances the fake time by 10 ms, after the server has done its work, which it spreads over event-loop iterations. */
+async function tick() {
+  for (let i = 0; i < 20; i++) await new Promise(setImmediate);
+  vi.advanceTimersByTime(10);
+}
+
+async function settle() {
+  for (let i = 0; i < 10; i++) await tick();
+}
+
+async function until(check) {
+  for (let ticks = 0; ; ticks++) {
+    try {
+      return await check();
+    } catch (error) {
+      if (ticks === 1_000) throw error;
+    }
+    await tick();
+  }
+}
 
 async function start(options = {}) {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval', 'Date', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
   const parts = { stateMachine: new KvStateMachine(), storage: memoryStorage() };
   const transport = memoryTransport({ network: new MemoryNetwork(), port: 1 });
   const node = new RaftNode({ nodeId: 'a', peers: [{ id: 'a', address: 'memory', port: 1 }], transport, ...parts });
-  await node.start();
+  await Promise.all([node.start(), until(() => expect(node.isLeader).toBe(true))]);
   onTestFinished(() => node.stop({ graceful: false }));
   const kv = new KvClient(node);
   await kv.txn({ then: [{ type: 'set', key: 'large', value: large }] });
@@ -93,7 +114,7 @@ it('runs no query for a client that does not read, and refuses it at its deadlin
   slow.send(times(8, get));
   await until(() => expect(slow.unsentBytes).toBeGreaterThan(MiB));
   const query = vi.spyOn(node.options.stateMachine, 'query');
-  // On a slow machine, some of the first gets run only after the drain. A key of its own tells this one from them.
+  // Some of the first gets may run only after the drain. A key of its own tells this one from them.
   slow.send([['read', 100, 30, [{ type: 'get', key: 'late' }], {}]]);
   await settle();
   slow.drain();

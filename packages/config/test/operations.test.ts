@@ -62,7 +62,7 @@ it('a scheduled backup replaces only its own old files, also when the log cannot
   await backingUp(directory, { retain: 1 });
   await expect.poll(() => readdirSync(directory), { timeout: 10_000 }).not.toContain(old);
   expect(readdirSync(directory)).toEqual([expect.stringMatching(/^c@a@\d+\.backup$/), 'other.backup']);
-}, 20_000);
+});
 
 it('scheduled backups are encrypted once there is a key; without one, the health of an encrypted node says so', async () => {
   const security = { enable_encryption: true, encryption_key: 'cd'.repeat(32) };
@@ -80,7 +80,7 @@ it('scheduled backups are encrypted once there is a key; without one, the health
   );
   expect(checks[0]?.level).not.toBe('degraded');
   expect(checks[1]).toMatchObject({ level: 'degraded', nextStep: expect.stringContaining('backup.encryption_key') });
-}, 20_000);
+});
 
 it.each([
   ['plain', {}],

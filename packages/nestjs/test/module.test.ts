@@ -126,7 +126,7 @@ it('at shutdown is not ready, takes no more jobs, and waits for a running one on
   const closed = vi.fn();
   const closing = patient.close().then(closed);
   await hasty.close();
-  await vi.waitFor(async () => expect(await health.check()).toMatchObject({ raft: { status: 'down' } }));
+  await expect.poll(() => health.check()).toMatchObject({ raft: { status: 'down' } });
   expect(closed).not.toHaveBeenCalled();
   finish.abort();
   await closing;

@@ -35,7 +35,7 @@ async function dial(node: TestNode, port: number): Promise<Socket> {
   onTestFinished(() => dials.mockRestore());
   node.transport.addPeer({ id: 'silent', address: '127.0.0.1', port });
   node.transport.send('silent', heartbeat(1));
-  await vi.waitFor(() => expect(dials).toHaveBeenCalled());
+  await expect.poll(() => dials).toHaveBeenCalled();
   return dials.mock.contexts[0] as Socket;
 }
 

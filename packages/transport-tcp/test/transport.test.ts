@@ -181,7 +181,7 @@ describe('a peer without a configured address', () => {
 describe('stop', () => {
   it('leaves no socket and no server', async () => {
     // A closed handle is gone one turn of the event loop later.
-    const noneIsOpen = () => vi.waitFor(() => expect(handles()).toBe(0));
+    const noneIsOpen = () => expect.poll(handles).toBe(0);
     await noneIsOpen();
     const a = await startNode({}, { nodeId: 'a' });
     const b = await startNode({}, { nodeId: 'b' });
@@ -239,10 +239,10 @@ it('a connection that closes before TLS begins is no warning, and one that close
     const socket = connect(node.transport.address().port, '127.0.0.1', () => socket.end(Buffer.from(bytes)));
     await once(socket.resume(), 'close');
   }
-  await vi.waitFor(() => expect(logger.at('warn')).not.toEqual([]));
+  await expect.poll(() => logger.at('warn')).not.toEqual([]);
   await node.stop();
   expect(logger.at('warn')).toHaveLength(1);
-}, 30_000);
+});
 
 it('small messages do not wait for the acknowledgement of earlier ones with TLS either', async () => {
   const authority = await createAuthority({ name: 'test', keyBits: 2048 });

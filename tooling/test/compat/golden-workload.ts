@@ -37,14 +37,14 @@ export function goldenWorkloads(release: string) {
   }
 
   /** Starts today's code on the store. `skip` lets time pass at once. */
-  async function start(name: string, { storage, expected } = copy(name)) {
+  async function start(name: string, { storage, expected } = copy(name), time = systemClock) {
     let skipped = 0;
     // The date continues from the last entry, so that the age of the archive does not count as downtime.
-    const ageMs = systemClock.wallNow() - expected.calls.at(-1)!.entry.wallTime;
+    const ageMs = time.wallNow() - expected.calls.at(-1)!.entry.wallTime;
     const clock = {
       ...systemClock,
-      now: () => systemClock.now() + skipped,
-      wallNow: () => systemClock.wallNow() - ageMs + skipped,
+      now: () => time.now() + skipped,
+      wallNow: () => time.wallNow() - ageMs + skipped,
     };
     const machine = await workloads[name]!.machine(load);
     const calls = recordCalls(machine.stateMachine);

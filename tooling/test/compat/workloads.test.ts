@@ -1,13 +1,16 @@
 import { createReadStream, truncateSync } from 'node:fs';
 import { join } from 'node:path';
 import { counter, lock, queue } from '@raft/coordination';
-import { EntryType, memoryStorage, RaftNode } from '@raft/core';
+import { EntryType, memoryStorage, RaftNode, systemClock } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { describe, expect, test } from 'vitest';
 import { releasesWith } from '../../compat/releases.mjs';
 import { bookOnce, defineBank } from '../../compat/workloads/bank.mjs';
 import { ownerOf, recordCalls, tagged } from '../../compat/workloads/recording.mjs';
 import { goldenWorkloads, load, workloadsOf } from './golden-workload.js';
+
+/** The recorded answers hold only until a stored delay or lease ends, which can be within milliseconds. */
+const stoppedTime = { ...systemClock, now: () => 0, wallNow: () => 0 };
 
 describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (release) => {
   const { copy, start } = goldenWorkloads(release);
@@ -39,7 +42,7 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
   });
 
   test.each(names)('%s replays from its snapshot with the same results, digests and answers', async (name) => {
-    const { node, calls, expected } = await start(name);
+    const { node, calls, expected } = await start(name, copy(name), stoppedTime);
     const replayed = calls.filter(({ entry }) => entry.index <= expected.lastIndex);
     expect(replayed).toMatchObject(expected.calls.filter(({ entry }) => entry.index > expected.snapshotIndex));
     for (const { query, answer } of expected.answers) {
@@ -49,10 +52,10 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
 
   test.each(names)("%s has the same answers after today's snapshot and a restart", async (name) => {
     const golden = copy(name);
-    const first = await start(name, golden);
+    const first = await start(name, golden, stoppedTime);
     await first.node.snapshot();
     await first.node.stop();
-    const { node } = await start(name, golden);
+    const { node } = await start(name, golden, stoppedTime);
     for (const { query, answer } of golden.expected.answers) {
       expect({ query, answer: tagged((await node.read(query as never)).value) }).toMatchObject({ query, answer });
     }
