@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { repeatableFiles, testFiles } from '../scripts/lib/test-files.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 
 const packages = membersOf('packages');
@@ -94,6 +95,10 @@ test('every test file is either quick or slow, and every package has quick ones'
   const [quick, slow] = [listed('quick'), listed('all', '.slow.test.ts')];
   expect([...quick, ...slow].sort()).toEqual(files.filter((file) => existsSync(join(root, file))).sort());
   expect([...packages, ...apps].filter((folder) => !quick.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
+});
+
+test('every slow file that is listed as repeatable exists', () => {
+  expect(repeatableFiles.filter((file) => !testFiles.includes(file))).toEqual([]);
 });
 
 function membersOf(folder: string): string[] {

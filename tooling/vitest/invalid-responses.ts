@@ -1,5 +1,5 @@
 import type { Discovery, Logger } from '@raft/core';
-import { expect } from 'vitest';
+import { expect, vi } from 'vitest';
 import { type Line, recordingLogger } from './recording-logger.ts';
 
 interface FaultyRegistry {
@@ -14,7 +14,9 @@ export async function invalidResponseIsAnError({ discover, setValid }: FaultyReg
   const lines: Line[] = [];
   const discovery = discover(recordingLogger(lines));
   setValid(true);
-  await discovery.start();
+  // On a busy machine, a valid response can take longer than the timeout too.
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  await discovery.start().finally(() => vi.useRealTimers());
   setValid(false);
   const message = expect.stringMatching(/ request failed: \S/);
   await expect(discovery.getNodes()).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE', message });

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { connect, createServer } from 'node:net';
+import { connect, createServer, type Socket } from 'node:net';
 import { heartbeat, TestNode } from '@raft/testing/transport';
 import { expect, onTestFinished, test } from 'vitest';
 
@@ -8,13 +8,13 @@ const host = '127.0.0.1';
 /** A node behind a proxy, with the hints that it has got. */
 async function start(make, nodeId) {
   const transport = make({ host, port: 0 });
-  const hints = [];
+  const hints: string[] = [];
   const listen = transport.start.bind(transport);
   transport.start = (context) => listen({ ...context, onPeerDown: (id) => hints.push(id) });
   const node = new TestNode({ clusterId: 'c', nodeId, incarnation: nodeId }, transport);
   await node.start();
   const { port } = transport.address();
-  const sockets = [];
+  const sockets: Socket[] = [];
   const proxy = createServer((front) => {
     const pair = [front, connect(port, host)];
     for (const [i, one] of pair.entries()) one.on('error', () => pair[1 - i].destroy()).pipe(pair[1 - i]);

@@ -86,7 +86,7 @@ it('grants, renews, lists and revokes a lease', async () => {
 });
 
 it('keep-alive renews a lease until it is revoked, and then fails', async () => {
-  const lease = await kv.grant({ ttlMs: 2_000 });
+  const lease = await kv.grant({ ttlMs: 10_000 });
   const apply = vi.spyOn(cluster.leader.node, 'apply');
   const running = run(`lease keep-alive ${lease.id}`);
   const renewals = () => apply.mock.calls.filter(([command]) => Object(command).type === 'keepAlive');

@@ -15,3 +15,30 @@ export const testedFolders = [...inFolder('packages'), ...inFolder('apps'), 'too
 export const testFiles = testedFolders.flatMap((folder) =>
   filesIn(join(root, folder, 'test'), /\.test\.ts$/).map((name) => `${folder}/test/${name.replaceAll('\\', '/')}`),
 );
+
+/** By package, the slow files that take only seconds and need no server. */
+const shortSlowFiles = {
+  client: ['access', 'failover', 'guarantees', 'order'],
+  coordination: [
+    'bulk-steps',
+    'downtime',
+    'job-backlog',
+    'job-retention',
+    'job-schedules',
+    'job-suspects',
+    'queue-model',
+    'shutdown',
+  ],
+  'etcd-api': ['auth', 'budget', 'disruptions', 'grpc-services', 'resuming'],
+  kv: ['large-ranges', 'long-history', 'quota', 'transact-contention', 'transact-history'],
+  node: ['changed-code', 'migrations', 'replay-check', 'transactions'],
+  'state-machine': ['values'],
+};
+
+/** The files that `tooling/test/forms` and mutation testing choose from, to run them many times. */
+export const repeatableFiles = [
+  ...testFiles.filter((file) => !file.endsWith('.slow.test.ts')),
+  ...Object.entries(shortSlowFiles).flatMap(([folder, names]) =>
+    names.map((name) => `packages/${folder}/test/${name}.slow.test.ts`),
+  ),
+];

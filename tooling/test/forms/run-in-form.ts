@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RaftError, type RaftNode } from '@raft/core';
 import { beforeEach, describe, vi } from 'vitest';
+import { repeatableFiles } from '../../scripts/lib/test-files.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { type Access, useForm } from '../../vitest/forms.ts';
 import { hasAllRounds } from '../../vitest/rounds.ts';
@@ -10,7 +11,7 @@ import { type Carrier, carriers, remoteClient } from './carriers.ts';
 import { counted, countFramesInFlight } from './in-flight.ts';
 
 /**
- * Runs the quick tests of kv and coordination that use a `KvCluster` again, with the real client, server and carrier between each
+ * Runs the tests of kv and coordination that use a `KvCluster` again, with the real client, server and carrier between each
  * `KvClient` and its node. A sample divides the files among the carriers, so that it still has every test and every carrier.
  */
 export function runInForm(form: keyof typeof carriers): void {
@@ -31,7 +32,7 @@ function clusterTestsOf(name: string): string[] {
     const helpers = [...text.matchAll(/from '\.\/([\w-]+)\.[jt]s'/g)].map(([, helper]) => `${helper}.ts`);
     return /import .*\bKvCluster\b/.test(text) || helpers.some(usesCluster);
   };
-  const tests = readdirSync(join(root, folder)).filter((file) => /(?<!\.slow)\.test\.ts$/.test(file));
+  const tests = readdirSync(join(root, folder)).filter((file) => repeatableFiles.includes(`${folder}/${file}`));
   return tests.filter(usesCluster).map((file) => `${folder}/${file}`);
 }
 

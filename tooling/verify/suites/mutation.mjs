@@ -3,6 +3,7 @@ import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { createVitest } from 'vitest/node';
 import { checkArguments, forms, readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
+import { repeatableFiles } from '../../scripts/lib/test-files.mjs';
 import { append, isStable, notesIn, verdictsIn } from '../mutation/journal.mjs';
 import { instrument } from '../mutation/mutants.mjs';
 
@@ -55,7 +56,7 @@ export async function run({ root, args, log }) {
   for (const [name, target] of Object.entries(targets)) {
     if (positionals.length > 0 && !positionals.includes(name)) continue;
     const inputs = matching(/\/src\/.*\.ts$/, target.sources, sources);
-    const files = matching(/(?<!\.slow)\.test\.ts$/, target.tests, tests);
+    const files = matching(target.tests, tests).filter((file) => repeatableFiles.includes(relative(root, file)));
     if (inputs.length === 0 || files.length === 0) rejectArguments(`no source or no test of ${name} matches`, usage);
     const { code, mutants } = await instrument(inputs, cache, numbers.seed ?? '1');
     const sample = mutants.slice(0, Number(numbers.sample ?? Infinity));

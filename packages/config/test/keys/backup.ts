@@ -1,11 +1,14 @@
 import { readsSecret, shownBy } from './observation.js';
 
-const scheduled = shownBy(['config/test/operations.test.ts', 'a scheduled backup replaces only its own old files']);
+const scheduled = shownBy([
+  'config/test/operations.slow.test.ts',
+  'a scheduled backup replaces only its own old files',
+]);
 
 export const backup = {
   directory: scheduled,
   interval: scheduled,
   retain: scheduled,
-  encryption_key: shownBy(['config/test/operations.test.ts', 'scheduled backups are encrypted']),
+  encryption_key: shownBy(['config/test/operations.slow.test.ts', 'scheduled backups are encrypted']),
   encryption_key_file: readsSecret,
 };

@@ -34,7 +34,7 @@ export const storage: Observations<Omit<StorageConfig, 'sqlite' | 'level' | 'roc
   disk_reserve: handedOn(
     { storage: { disk_reserve: '7MiB' } },
     ['node.diskReserveBytes', 7 * MiB],
-    ['core/test/node/limits/disk-reserve.test.ts', 'is set by diskReserveBytes'],
+    ['core/test/node/limits/disk-reserve.slow.test.ts', 'is set by diskReserveBytes'],
   ),
   sync_writes: [
     'writes wait for the disk',
