@@ -25,15 +25,18 @@ it('all recipes, namespaces and wrappers of a client share one request for the v
   expect(requests).toBe(1);
 });
 
-it.each([locking, pushing])('one rejection tells a client of a restore to a lower version: %o', async (use) => {
-  const machine = (version) => Object.assign(new KvStateMachine(), { version });
-  await using cluster = await KvCluster.start(['a']);
-  await using restored = await KvCluster.start(['a'], () => ({ stateMachine: machine(4) }));
-  let node = cluster.connection();
-  const kv = new KvClient({ apply: (command) => node.apply(command), read: (query) => node.read(query) }, { clock });
-  await use(kv);
-  node = restored.connection();
-  await expect(use(kv)).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });
-  await after(100);
-  await use(kv);
-});
+it.each([locking, pushing])(
+  'after a restore to a lower application version, a client learns the version from one rejection: %o',
+  async (use) => {
+    const machine = (version) => Object.assign(new KvStateMachine(), { version });
+    await using cluster = await KvCluster.start(['a']);
+    await using restored = await KvCluster.start(['a'], () => ({ stateMachine: machine(4) }));
+    let node = cluster.connection();
+    const kv = new KvClient({ apply: (command) => node.apply(command), read: (query) => node.read(query) }, { clock });
+    await use(kv);
+    node = restored.connection();
+    await expect(use(kv)).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });
+    await after(100);
+    await use(kv);
+  },
+);

@@ -10,7 +10,7 @@ const thrower = (value) => () => {
 };
 
 describe('a job', () => {
-  it('can await its own stop, and that of a job that awaits its stop', async () => {
+  it("can await its own stop(), and two jobs can await each other's stop()", async () => {
     await using cluster = await alone();
     const [kv, log] = [cluster.kv(), []];
     const stopping = (name, other) =>
@@ -123,7 +123,7 @@ describe('steps', () => {
 });
 
 describe('a schedule', () => {
-  it('is paused for all instances and across restarts, and does not make up for the pause', async () => {
+  it('stays paused on all instances and across restarts, and does not catch up on the ticks of the pause', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T00:30');
     const first = await machine.start('@hourly', { missed: 'all' });

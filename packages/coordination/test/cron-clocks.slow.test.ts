@@ -22,14 +22,17 @@ describe('after an earlier release', () => {
     [daily, ['01-01T05:59', '01-01T06:00', '01-02T06:00', '01-02T07:30'], hourly, 0],
     [daily, ['01-01T05:59', '01-01T06:00', '01-02T09:00'], daily, 1],
     [hourly, ['01-01T05:59', '01-01T06:00', '01-01T07:00', '01-01T10:30'], hourly, 3],
-  ])('ran %s at %j, %s makes up for %i ticks, or says how to', async (before, dates, expression, count) => {
-    await using cluster = await alone();
-    const { ticks, errors } = await upgrade(cluster, before, dates, expression);
-    expect(ticks).toHaveLength(count);
-    expect(errors).toEqual(count > 0 ? [] : [expect.stringContaining(`set ${keyOf('since')} to 0`)]);
-  });
+  ])(
+    'ran %s at %j, the schedule %s catches up on %i ticks, or reports how to run them',
+    async (before, dates, expression, count) => {
+      await using cluster = await alone();
+      const { ticks, errors } = await upgrade(cluster, before, dates, expression);
+      expect(ticks).toHaveLength(count);
+      expect(errors).toEqual(count > 0 ? [] : [expect.stringContaining(`set ${keyOf('since')} to 0`)]);
+    },
+  );
 
-  it('skipped ticks run as advised', async () => {
+  it('has run the schedule, skipped ticks run once the since key is set to 0', async () => {
     await using cluster = await alone();
     const { kv, ticks } = await upgrade(cluster, hourly, ['01-01T05:59', '01-01T06:00', '01-01T08:30'], hourly);
     await kv.set(keyOf('since'), 0);
@@ -45,7 +48,7 @@ describe('after an earlier release', () => {
     expect(machine.ticks).toEqual(['01-01T07:00']);
   });
 
-  it('its instances never get a tick again, even from a new one whose clock is behind', async () => {
+  it('has run a tick, the tick is never repeated, even if an upgraded instance has a clock that is behind', async () => {
     await using cluster = await alone();
     const [right, behind] = [new Machine(cluster, '01-02T05:59'), new Machine(cluster, '01-02T05:59')];
     await behind.start(hourly);
@@ -93,7 +96,7 @@ describe('a clock', () => {
     expect(machine.ticks).toEqual(['01-01T01:00', '01-01T02:00']);
   });
 
-  it('that has run all ticks early is reported every hour, shows in nextTick, and is undone as advised', async () => {
+  it('that was ahead and ran ticks early causes an hourly error and a later nextTick, until the key named in the error is deleted', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T00:30');
     const job = await machine.start(hourly, all);
@@ -107,7 +110,7 @@ describe('a clock', () => {
     expect(machine.ticks.slice(5)).toEqual(['01-01T03:00']);
   });
 
-  it('that is behind runs nothing beside one that is right', async () => {
+  it('that is a day behind makes its instance run no tick and report an error, while another instance runs normally', async () => {
     await using cluster = await alone();
     const [right, behind] = [new Machine(cluster, '01-02T05:30'), new Machine(cluster, '01-01T05:30')];
     await right.start(hourly);

@@ -22,7 +22,7 @@ describe('a changed schedule', () => {
     expect(machine.errors).toEqual([]);
   });
 
-  it('is not changed by another spelling', async () => {
+  it('is treated as unchanged if the new expression is equivalent', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T05:00');
     await (await machine.start('@daily', all)).stop();
@@ -48,7 +48,7 @@ describe('a changed schedule', () => {
     expect(machine.ticks).toEqual(['01-01T06:00', '01-01T06:20', '01-01T06:30', '01-01T07:00']);
   });
 
-  it('that was withdrawn does not run the past when it is deployed again', async () => {
+  it('that was rolled back runs no past ticks when it is deployed again', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-02T05:50');
     const old = await machine.start(monthly, all);

@@ -50,7 +50,7 @@ describe('cron', () => {
     expect(revision.mock.calls).toEqual([]);
   });
 
-  it('reads its expression in UTC or the given zone, and agrees on H by its name', async () => {
+  it('reads its expression in UTC or the given zone, and resolves H to the same value for the same job name', async () => {
     await using cluster = await alone();
     const nextTick = async (expression, options) => {
       await using job = cron(cluster.kv(), 'it', expression, () => {}, options);
@@ -86,7 +86,7 @@ describe('cron', () => {
     expect(onError.mock.calls).toEqual([]);
   });
 
-  it('does not let a run that has lost its lease end or describe the next one', async () => {
+  it('does not let a run that has lost its lease end the next run or overwrite its record', async () => {
     await using cluster = await alone();
     const [kv, finishes] = [cluster.kv(), []];
     const jobs = [1, 2].map(() =>
@@ -101,7 +101,7 @@ describe('cron', () => {
     expect((await jobs[0].lastRun()).state).toBe('running');
   });
 
-  it('reports a lasting error of the cluster once, a passing one never, and goes on even if onError throws', async () => {
+  it('reports a persistent cluster error once, never reports a transient error, and continues even if onError throws', async () => {
     await using cluster = await alone();
     const [kv, reported, ticks] = [cluster.kv(), [], []];
     const revision = vi.spyOn(kv, 'revision');

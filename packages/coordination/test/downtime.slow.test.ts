@@ -93,7 +93,7 @@ describe.each(Object.entries(outages))('after a %s', (_, outage) => {
   });
 });
 
-it('an outage costs no lease and no claim', async () => {
+it('leases and job claims survive an outage', async () => {
   await using cluster = await KvCluster.start(['a']);
   const { id: lease } = await cluster.kv().grant({ ttlMs: 10_000 });
   await cluster.kv().set('held', 1, { lease });
@@ -134,7 +134,7 @@ describe.each([hour, -hour])('a clock that is wrong by %i ms', (errorMs) => {
     await delays.expectOnTime();
   });
 
-  it('on one of the two members that return first ends nothing, and the third settles the downtime', async () => {
+  it('on one of the first two members to restart ends no delay early, and delays end on time once the third is back', async () => {
     const { errors, cluster } = await withClocks(['a', 'b', 'c']);
     await using _ = cluster;
     const delays = await startDelays(cluster);

@@ -117,7 +117,7 @@ describe('a queue', () => {
     expect(outcomes.filter(({ status }) => status === 'fulfilled')).toHaveLength(1);
   });
 
-  it('lets a delivery whose time has passed only acknowledge, while nobody else has the job', async () => {
+  it('accepts ack, but not extend or nack, after ackWithinMs has passed, if no other worker has the job', async () => {
     await using cluster = await KvCluster.start(['a']);
     const jobs = queue(cluster.kv(), 'mail', { ackWithinMs: 100 });
     await jobs.push(1);

@@ -14,19 +14,22 @@ const kinds = {
 const holds = async (kv, guard) => (await kv.txn({ if: [guard] })).ok;
 
 describe('a guard', () => {
-  it.each(Object.keys(kinds))('of a %s is right in every namespace, also as a copy', async (kind) => {
-    await using one = await alone();
-    const clients = [one.kv, one.kv.namespace('a/'), one.kv.namespace('a/').namespace('b'), one.kv.namespace('c/')];
-    for (const owner of clients) {
-      const { guard, release } = await kinds[kind](owner, 'x/\ny');
-      const copies = [guard, { ...guard }, JSON.parse(JSON.stringify(guard))];
-      const results = () => Promise.all(clients.flatMap((kv) => copies.map((copy) => holds(kv, copy))));
-      expect(await results()).not.toContain(false);
-      await release();
-      await using _successor = await kinds[kind](owner, 'x/\ny');
-      expect(await results()).not.toContain(true);
-    }
-  });
+  it.each(Object.keys(kinds))(
+    'of a %s is true in every namespace until the release, even if it is copied',
+    async (kind) => {
+      await using one = await alone();
+      const clients = [one.kv, one.kv.namespace('a/'), one.kv.namespace('a/').namespace('b'), one.kv.namespace('c/')];
+      for (const owner of clients) {
+        const { guard, release } = await kinds[kind](owner, 'x/\ny');
+        const copies = [guard, { ...guard }, JSON.parse(JSON.stringify(guard))];
+        const results = () => Promise.all(clients.flatMap((kv) => copies.map((copy) => holds(kv, copy))));
+        expect(await results()).not.toContain(false);
+        await release();
+        await using _successor = await kinds[kind](owner, 'x/\ny');
+        expect(await results()).not.toContain(true);
+      }
+    },
+  );
 
   it('leaves the other conditions and the steps in the namespace of the writer, also at version 2', async () => {
     await using cluster = await atVersion2();
@@ -37,7 +40,7 @@ describe('a guard', () => {
     expect(await cluster.kv().get('orders/total')).toMatchObject({ value: 2 });
   });
 
-  it('of a lock outside namespaces fits a raw command', async () => {
+  it('of a lock without a namespace works as a condition in a raw txn command', async () => {
     await using one = await alone();
     const { guard } = await lock(one.kv, 'x');
     const { value } = await one.cluster.connection().apply({ type: 'txn', if: [guard] });

@@ -43,7 +43,7 @@ describe('a job that crashes its process', () => {
   });
 });
 
-describe('a job loses nothing', () => {
+describe('a job is not penalized', () => {
   const untouched = { state: 'waiting', failures: 0, stalls: 0 };
 
   it.each([1, 500])('if its node stops within %i ms', async (timeoutMs) => {
@@ -124,7 +124,7 @@ describe('a job fails', () => {
     expect(await one.jobs.get(id)).toMatchObject({ attempt: 1 });
   });
 
-  it('by a wait of its own that times out', async () => {
+  it('if a call inside its handler times out', async () => {
     await using one = await alone({ attempts: 1 });
     await using _ = one.jobs.work(() => queue(one.kv, 'empty').take({ timeoutMs: 100 }), quiet);
     expect(await reasonOf(one.jobs.finished(await one.jobs.push(1)))).toBe('dead');
@@ -216,7 +216,7 @@ describe.each([1, 5])('a run that hangs beyond its runTimeoutMs, at a concurrenc
   });
 });
 
-it('deliveries that cost nothing do not bring the last attempt nearer', async () => {
+it('a snoozed delivery does not count towards isLastAttempt', async () => {
   await using one = await alone({ backoff: 0 });
   const runs = [];
   const handler = (job) => runs.push(job.isLastAttempt) && (job.attempt === 2 ? job.snooze(1) : Promise.reject('no'));

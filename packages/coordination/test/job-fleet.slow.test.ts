@@ -109,7 +109,7 @@ function deployable(one, handler) {
   };
 }
 
-it('the long job of a quiet queue loses nothing by rolling deploys', async () => {
+it('rolling deploys do not penalize a long job in a quiet queue', async () => {
   await using one = await alone({ attempts: 1 });
   const deploy = deployable(one, (job) => Promise.race([after(120_000), untilAborted(job)]));
   const id = await one.jobs.push('export');

@@ -47,7 +47,7 @@ it('get names the job that holds up a group', async () => {
   expect(await one.jobs.get('second')).not.toHaveProperty('blockedBy');
 });
 
-it('the activity counts completed and dead jobs per minute, and has no count before the oldest', async () => {
+it('the activity query counts completed and dead jobs per minute, and gives null for minutes before the oldest record', async () => {
   await using one = await alone();
   await pause(70_000 - (clock.wallNow() % 60_000));
   for (const [completed, dead] of [

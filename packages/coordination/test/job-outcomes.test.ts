@@ -5,7 +5,7 @@ import { queue } from '../src/index.ts';
 import { alone, drain, never, quiet, reasonOf, times, untilAborted } from './queues.ts';
 
 describe('finished', () => {
-  it('invents no success', async () => {
+  it('rejects with the reason unknown for a job of another queue, or a job whose keys were deleted', async () => {
     await using one = await alone();
     const id = await one.jobs.push(1);
     expect(await reasonOf(queue(one.kv, 'other').finished(id))).toBe('unknown');
@@ -16,7 +16,7 @@ describe('finished', () => {
   });
 
   it.each([null, { maxCount: 0 }, { maxCount: 1 }])(
-    'gives waiting callers results that %j does not keep',
+    'returns the result to callers that are already waiting, even if the retention %j does not keep it',
     async (completed) => {
       await using one = await alone({ keepResultsMs: 0 });
       await one.jobs.setRetention({ completed });
@@ -42,7 +42,7 @@ it.each([
   expect(errors).toEqual([expect.stringContaining(why)]);
 });
 
-it('an own id names the job everywhere, and is taken until its record is gone', async () => {
+it("a custom id identifies the job in every call, and cannot be reused until the job's record is deleted", async () => {
   await using one = await alone();
   const { jobs } = one;
   const id = 'order/"7" ü';
@@ -59,7 +59,7 @@ it('an own id names the job everywhere, and is taken until its record is gone', 
   expect(await jobs.get(id)).toMatchObject({ id, value: 3 });
 });
 
-it('runAt is a date', async () => {
+it('runAt delays a job until that date, and is rejected if it is not a valid Date or is combined with delayMs', async () => {
   await using one = await alone();
   const runAt = new Date(clock.wallNow() + 5_000);
   await one.jobs.push(1, { runAt });

@@ -37,7 +37,7 @@ describe('a retention', () => {
     expect([status.completed, status.evicted]).toEqual([completed, undefined]);
   });
 
-  it('gives up results before own ids, and counts them', async () => {
+  it('evicts results before custom ids, and counts the evictions', async () => {
     const map = await mapWith(MiB);
     const jobs = queue(map.kv, 'q');
     await jobs.setRetention(week);
@@ -56,7 +56,7 @@ describe('a retention', () => {
     expect(await jobs.counts()).toMatchObject({ completed: 0 });
   });
 
-  it("at application version 6 keeps its own ids rather than another queue's results, except the latest few", async () => {
+  it("at application version 6 keeps custom ids in preference to another queue's results, except the latest few", async () => {
     const { kv } = await mapWith(200_000, 6);
     const [payments, reports] = [queue(kv, 'payments'), queue(kv, 'reports')];
     for (const jobs of [payments, reports]) await jobs.setRetention(week);
@@ -97,7 +97,7 @@ describe('a retention', () => {
     },
   );
 
-  it('that falls short is reported by the workers, once, and repeats no event', async () => {
+  it("that exceeds the quota is reported once to the worker's onError, and causes no duplicate completed event", async () => {
     await using one = await alone();
     await one.kv.setLimits({ quotaBytes: 100_000 });
     await one.jobs.setRetention(week);
@@ -149,7 +149,7 @@ it("a queue keeps its latest result when other queues' ids exceed the shared bud
   expect(await calls.finished('0')).toHaveLength(1_000);
 });
 
-it('retentions that fill the map lose their own ids, not those of a larger queue without a retention', async () => {
+it('queues whose retention fills the map lose their custom ids, while a larger queue without a retention keeps its ids', async () => {
   const { kv } = await mapWith(MiB);
   const payments = queue(kv, 'payments');
   await complete(payments, 70);
@@ -162,7 +162,7 @@ it('retentions that fill the map lose their own ids, not those of a larger queue
   expect([await isKept(payments, '0'), await isKept(tenants[0], '0')]).toEqual([true, false]);
 });
 
-it('without a retention, large results do not push out own ids either', async () => {
+it('without a retention, large results do not evict custom ids', async () => {
   const jobs = queue((await mapWith(8 * MiB)).kv, 'q');
   await complete(jobs, 20, 100_000);
   expect(await jobs.counts()).toMatchObject({ completed: 20 });

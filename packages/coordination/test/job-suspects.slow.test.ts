@@ -44,31 +44,34 @@ it('jobs that have stalled once run like any others', async () => {
   expect(await one.jobs.counts()).toMatchObject({ active: 10 });
 });
 
-describe('a suspect', () => {
+describe('a job suspected of crashing its worker', () => {
   it.each([
     [2, {}],
     [1, { maxStalls: 1 }],
-  ])('after %i stalls with %j waits for the one in its process, and other jobs pass it', async (stalls, options) => {
-    await using one = await alone(options);
-    const queues = [one.jobs, queue(one.kv, 'other', options)];
-    for (const jobs of queues) await jobs.pushMany(['suspect', 'suspect']);
-    for (const name of ['q', 'other']) await stall(one.kv, 2, stalls, name);
-    let suspects = 0;
-    for (const jobs of queues)
-      jobs.work(({ value }) => value === 'suspect' && ++suspects && never(), { concurrency: 5, ...quiet });
-    await after(1_000);
-    for (const jobs of queues) await jobs.finished(await jobs.push('fine'), { timeoutMs: 10 });
-    await after(30_000);
-    const before = await one.kv.revision();
-    await after(20_000);
-    // Only leases are renewed: nobody polls.
-    expect((await one.kv.revision()) - before).toBeLessThan(8);
-    expect(suspects).toBe(1);
-    await after(10_000);
-    expect(suspects).toBe(2);
-  });
+  ])(
+    'after %i stalls with %j waits while its process runs another such job, and ordinary jobs overtake it',
+    async (stalls, options) => {
+      await using one = await alone(options);
+      const queues = [one.jobs, queue(one.kv, 'other', options)];
+      for (const jobs of queues) await jobs.pushMany(['suspect', 'suspect']);
+      for (const name of ['q', 'other']) await stall(one.kv, 2, stalls, name);
+      let suspects = 0;
+      for (const jobs of queues)
+        jobs.work(({ value }) => value === 'suspect' && ++suspects && never(), { concurrency: 5, ...quiet });
+      await after(1_000);
+      for (const jobs of queues) await jobs.finished(await jobs.push('fine'), { timeoutMs: 10 });
+      await after(30_000);
+      const before = await one.kv.revision();
+      await after(20_000);
+      // Only leases are renewed: nobody polls.
+      expect((await one.kv.revision()) - before).toBeLessThan(8);
+      expect(suspects).toBe(1);
+      await after(10_000);
+      expect(suspects).toBe(2);
+    },
+  );
 
-  it('wakes an idle worker of another process, and the next one follows at once', async () => {
+  it('wakes an idle worker of another process, and the next such job starts as soon as it ends', async () => {
     await using one = await alone();
     await one.jobs.pushMany(times(6, String));
     await stall(one.kv, 6, 1);
@@ -82,7 +85,7 @@ describe('a suspect', () => {
   });
 
   it.each([{ concurrency: 1 }, { rate: { limit: 1, windowMs: 10 } }])(
-    'is passed by 100 jobs, also under the limit %j',
+    'is overtaken by 100 jobs, also under the limit %j',
     async (limits) => {
       await using one = await alone();
       await one.jobs.pushMany(times(110, (i) => i));
@@ -96,7 +99,7 @@ describe('a suspect', () => {
   );
 
   it.each([2, 10])(
-    'is the only kind to die if every tenth job crashes, at a concurrency of %i',
+    'becomes a dead letter while all healthy jobs complete, if every tenth job crashes at a concurrency of %i',
     async (concurrency) => {
       await using one = await alone();
       await one.jobs.pushMany(times(50, (i) => i % 10 === 3));
@@ -137,7 +140,7 @@ describe.each([
       .then(reportUncaught)
       .then(() => void exit('stop')) && wait(job);
 
-  it('is passed by the next job, and dies', async () => {
+  it('is overtaken by the next job, and becomes a dead letter', async () => {
     await using one = await alone({ attempts: 2, maxStalls: 1 });
     const [id] = await one.jobs.pushMany([true, false]);
     const state = supervised(one, (job, exit) => (job.value ? poison(job, exit) : state.exits));
@@ -147,7 +150,7 @@ describe.each([
     expect((await one.jobs.list('completed')).jobs[0].result).toBeLessThanOrEqual(2);
   });
 
-  it('takes no neighbour with it, even one with a maxStalls of 0', async () => {
+  it('does not make a job that runs beside it a dead letter, even with a maxStalls of 0', async () => {
     await using one = await alone({ attempts: 1, maxStalls: 0 });
     await one.jobs.pushMany([false, true, false]);
     const handler = (job, exit) => (job.value ? poison(job, exit) : Promise.race([after(500), wait(job)]));
@@ -197,7 +200,7 @@ it.each([100, 11_000])('a long job survives 30 stops after %i ms, and exceptions
   }
 });
 
-it('a job that is given back before it has started is never charged', async () => {
+it('a job that is released 30 times before its handler starts keeps waiting, and counts no stall', async () => {
   await using one = await alone({ attempts: 1 });
   const id = await one.jobs.push('behind');
   const worker = one.jobs.work(() => worker.pause(), { concurrency: 2, ...quiet });

@@ -9,7 +9,7 @@ const add = (amount) => async (tx) => {
   return total;
 };
 
-it('commits the writes of each job once, with its result, whatever conflicts', async () => {
+it("job.transact commits each job's writes and result exactly once, despite conflicts", async () => {
   await using one = await alone({ keepResultsMs: 60_000 });
   const ids = await one.jobs.pushMany(times(20, () => 1));
   let runs = 0;

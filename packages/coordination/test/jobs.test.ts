@@ -69,7 +69,7 @@ describe('attempts', () => {
     expect(await jobs.get(id)).toBeNull();
   });
 
-  it('are used up by nack only if the job has a number of them', async () => {
+  it('are used up by nack only if the job has the attempts option', async () => {
     await using one = await alone();
     const { jobs } = one;
     const id = await jobs.push('counted', { attempts: 2 });
@@ -116,7 +116,7 @@ describe('a late acknowledgement', () => {
     expect(seen).toEqual(times(3, () => [1, true]));
   });
 
-  it('counts once, also for a dead letter, but not after its group has gone on', async () => {
+  it('is accepted once, even for a dead letter, unless that dead letter belongs to a group', async () => {
     await using one = await alone({ ackWithinMs: 100, attempts: 1 });
     const { jobs, kv } = one;
     await jobs.pushMany([1, 2], { each: (value) => value === 2 && { group: 'g' } });

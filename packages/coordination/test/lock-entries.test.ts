@@ -51,7 +51,7 @@ it('a caller that gives up while its command is on the way leaves no key behind'
   await using _next = await lock(cluster.kv(), 'name', { timeoutMs: 2_000 });
 });
 
-it('a signal that is first asked for after the release has aborted', async () => {
+it("a lock's signal is already aborted if it is first read after the release", async () => {
   await using cluster = await KvCluster.start(['a']);
   const held = await withLock(cluster.kv(), 'name', (own) => own);
   expect([held.isHeld(), held.signal.reason?.code]).toEqual([false, 'RAFT_LEASE_EXPIRED']);

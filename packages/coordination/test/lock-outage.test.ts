@@ -84,7 +84,7 @@ it('a worker counts the lease of its job from the request', async () => {
   kv.holdings.end(failure('RAFT_STOPPED'));
 });
 
-it('a request that arrives after its caller has looked for it takes no lock', async () => {
+it('a lock request that arrives after its caller has timed out and cleaned up leaves no lease', async () => {
   await using cluster = await KvCluster.start(['a']);
   let deliver;
   const kv = intercepted(cluster, async (apply, { grantMs }) => {

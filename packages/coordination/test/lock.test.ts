@@ -54,7 +54,7 @@ describe('a lock', () => {
     expect((await next).token > held.token).toBe(true);
   });
 
-  it('goes to the next when its holder is cut off, who is told first and refused afterwards', async () => {
+  it('passes to the next waiter when its holder is cut off; the holder is notified first, and rejected afterwards', async () => {
     await using cluster = await KvCluster.start();
     const [cut, other] = cluster.followers;
     const held = await lock(cluster.kv(cut), 'job', { ttlMs: 1_000 });

@@ -6,7 +6,7 @@ import { alone } from './calendar.ts';
 import { failure, outcomeOf } from './helpers.ts';
 
 describe('a queue', () => {
-  it('has only the record of a job after its acknowledgement, and does not deliver it to a worker that has read it before', async () => {
+  it('keeps only the record of an acknowledged job, and does not deliver the job again to a slow worker', async () => {
     await using cluster = await alone();
     const [kv, slow] = [cluster.kv(), cluster.kv()];
     slow.txn = (...args) => after(10).then(() => kv.txn(...args));

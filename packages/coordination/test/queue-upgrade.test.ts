@@ -55,7 +55,7 @@ it('workers of the release and new ones share a queue, and nothing stays behind'
   expect(await kv.count()).toBe(0);
 });
 
-it('a worker of the release sees a delayed job when it is due, and never a grouped or dead one', async () => {
+it('a worker of the earlier release sees a delayed job when it is due, and never a grouped or dead job', async () => {
   await using one = await alone();
   const { jobs, kv } = one;
   await jobs.push('dead', { attempts: 1 });
@@ -76,7 +76,7 @@ it('the timeouts of a worker of the release end only a job that has a number of 
   expect(await one.jobs.take()).toMatchObject({ value: 0, attempt: 5 });
 });
 
-it('a cluster at version 2 processes jobs and rejects new options, and its workers continue when it rises', async () => {
+it('a cluster at version 2 processes jobs and rejects new options, and its workers continue after the upgrade', async () => {
   await using cluster = new KvCluster(['a', 'b', 'c']);
   const older = Object.assign(new KvStateMachine(), { version: 2 });
   await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', older)]);
@@ -135,7 +135,7 @@ it('after a restore, jobs keep their states and ages', async () => {
   expect((await Promise.all([drain(jobs, 3), after(100).then(() => jobs.resume())]))[0]).toEqual([1, 2, 3]);
 });
 
-it('finished sees the acknowledgement of a worker of the release', async () => {
+it('finished sees the acknowledgement of a worker of the earlier release', async () => {
   await using one = await alone();
   const finished = one.jobs.finished(await one.jobs.push(1, { id: 'own' }));
   await (await takeAsRelease(one.kv)).ack();
@@ -152,7 +152,7 @@ it('at version 3, finished sees an acknowledgement that leaves no record', async
   await expect(finished).resolves.toBeUndefined();
 });
 
-it('a cluster at version 3 processes jobs and rejects newer calls, and its workers continue when it rises', async () => {
+it('a cluster at version 3 processes jobs and rejects newer calls, and its workers continue after the upgrade', async () => {
   await using cluster = new KvCluster(['a', 'b', 'c']);
   const older = Object.assign(new KvStateMachine(), { version: 3 });
   await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', older)]);

@@ -37,7 +37,7 @@ describe.each([
 });
 
 describe('a large rate limit', () => {
-  it('says when a cost fits, and not when the oldest call leaves', async () => {
+  it('sets retryAfterMs to when the whole cost fits, not to when the oldest call leaves the window', async () => {
     await using cluster = await alone();
     for (const limit of [3, 300]) {
       const call = (thirds) => rateLimit(cluster.kv(), 'ann', { limit, windowMs: 1_000, cost: (thirds * limit) / 3 });
@@ -46,7 +46,7 @@ describe('a large rate limit', () => {
     }
   });
 
-  it('leaves a key per call while the earlier release calls, which counts keys', async () => {
+  it('writes one key per unit of cost while the earlier release, which counts keys, uses the same limit', async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
     await kv.txn({ then: [{ type: 'append', prefix, value: 1, ttlMs: 1_000 }] });

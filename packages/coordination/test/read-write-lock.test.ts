@@ -48,7 +48,7 @@ it('a try does not wait or overtake, and a writer that gives up lets the readers
   expect(() => readWriteLock(cluster.kv(), 'x', { ttlMs: 500 })).toThrow('call read or write');
 });
 
-it('a reader that is cut off is told before the writer gets its turn', async () => {
+it('a reader that is cut off is notified before the writer acquires the lock', async () => {
   await using cluster = await KvCluster.start();
   const [cutOff, other] = cluster.followers;
   const reader = await readWriteLock(cluster.kv(cutOff), 'x').read({ ttlMs: 3_000 });

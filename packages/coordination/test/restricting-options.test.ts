@@ -50,7 +50,7 @@ it.each([
   expect(map.index).toBe(index);
 });
 
-it('a restriction that the call honours elsewhere may be repeated in its options', async () => {
+it('a guard, prefix or queue setting is accepted in the options of a call that already applies it', async () => {
   await using cluster = await KvCluster.start(['a']);
   collectWarnings();
   const kv = cluster.kv();

@@ -218,7 +218,7 @@ describe('a graceful stop', () => {
     for await (const _ of loop);
   };
 
-  it('ends every loop without an error, which a crash does not', async () => {
+  it('ends every loop without an error, unlike a crash', async () => {
     await using cluster = await deploy();
     await elect(cluster.kv(cluster.leader), 'x');
     const [stopped, crashed] = [cluster.old, cluster.next].map((kv) => Promise.allSettled(loops(kv).map(drain)));

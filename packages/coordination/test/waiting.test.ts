@@ -75,7 +75,7 @@ describe('a call that waits', () => {
     expect(clock.now() - start).toBeLessThan(200);
   });
 
-  it('a release reports an error that will last, but not that the node has stopped', async () => {
+  it('releasing reports a persistent error, but no error for a stopped node', async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
     const [one, two] = [await lock(kv, 'one'), await lock(kv, 'two')];

@@ -109,7 +109,7 @@ export interface KvUsage {
    * member is older than 0.5.
    */
   readonly countedBytes?: number;
-  /** What the history of changes takes on this member, beside the quota. Absent if the member is older than 0.3. */
+  /** The size of the change history on this member, which the quota does not count. Absent before version 0.3. */
   readonly historyBytes?: number;
   readonly limits: KvLimits;
 }

@@ -18,7 +18,7 @@ export interface Fingerprint {
   add(change: Omit<Change, 'number'>): void;
 }
 
-/** What differs between application versions. `compat/` has the earlier rules, by which released entries replay. */
+/** The rules that differ between application versions. `compat/` keeps the earlier rules, to replay old entries. */
 export interface Rules {
   readonly quota: Quota;
   /** Called for each change of the store, for rules that do their own memory accounting. */

@@ -114,7 +114,7 @@ describe('permissions', () => {
     expect(watches.denial(keys)).toEqual({ failure: 'permissionDenied' });
   });
 
-  it('cannot be had by naming another principal inside a request', async () => {
+  it('cannot be gained by naming another principal inside a request', async () => {
     const map = await sharedMap();
     const request = map.machine.access.as({ user: 'b' }, set('b/x'));
     await expect(nodeOf(map, 'a').apply(request)).rejects.toMatchObject({ code: 'RAFT_COMMAND_REJECTED' });
@@ -338,7 +338,7 @@ describe('the changes for the audit log', () => {
     ]);
   });
 
-  it('are few and short for a huge transaction, in which no key can hide', async () => {
+  it('summarize a huge transaction in a few short lines, which still name the only key with a different prefix', async () => {
     const then = times(1_000, (i) => set(i === 500 ? 'billing/rate\n' : `logs/${i}/`.padEnd(4_000, 'x'), 'secret'));
     const changes = await changesOf(new LoneMap(), { type: 'txn', then });
     expect(changes).toHaveLength(8);

@@ -40,7 +40,7 @@ describe('a condition', () => {
     for (const [key, value] of mixed) expect(await holds({ key, value }), key).toBe(op === '!=');
   });
 
-  it('fails the transaction if any other holds', async () => {
+  it('that is false fails the transaction, even if another condition is true', async () => {
     const { kv } = new LoneMap();
     const [yes, no] = [false, true].map((exists) => ({ key: 'k', exists }));
     const outcomes = await Promise.all([[yes, no], [no, yes], [yes, yes], []].map((list) => kv.txn({ if: list })));

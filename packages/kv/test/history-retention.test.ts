@@ -83,7 +83,7 @@ describe('the history', () => {
 });
 
 describe('a watch', () => {
-  it('gets no half of a revision that has lost a value, and is told where nothing is missing', async () => {
+  it('fails with RAFT_COMPACTED and the oldest complete revision, instead of delivering an incomplete revision', async () => {
     const map = await limitedTo({ historyMaxBytes: 4_000, historyMaxChanges: 12 });
     for (const _ of times(12, String)) await map.kv.set('first', 1);
     const { index: from } = await map.kv.set('a', 1);
@@ -96,7 +96,7 @@ describe('a watch', () => {
     expect(await thrownBy(() => map.batchesFrom(1))).toMatchObject(compacted);
   });
 
-  it('of a prefix goes on when one of a key of that length ends', async () => {
+  it('of a prefix continues when a watch of a key with the same length ends', async () => {
     const map = new LoneMap();
     const watcher = liveWatch(map, { prefix: 'a' });
     liveWatch(map, { key: 'b' }).close();

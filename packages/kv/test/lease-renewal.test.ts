@@ -48,7 +48,7 @@ describe('a lease that renews itself', () => {
     expect(await renewing(respond)).toEqual({ sent: sent.map(near), lostAt: near(lostAt) });
   });
 
-  it('is the only kind that sends anything, and stops when it is revoked', async () => {
+  it('sends no command after it is revoked, and neither does a plain lease', async () => {
     const map = new LoneMap();
     {
       await using _plain = await map.kv.grant({ ttlMs: 100 });

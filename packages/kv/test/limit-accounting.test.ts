@@ -28,7 +28,7 @@ describe('the limits', () => {
     expect(machine.query({ type: 'leases' })).toHaveLength(1_000);
   });
 
-  it('say what was too much', async () => {
+  it('are stated in the error of a command that exceeds them', async () => {
     const { kv } = await limitedTo({ maxKeysVisited: 100, maxBytesTouched: 70_000 });
     await kv.set('k', 'x'.repeat(50_000));
     const gets = (count, key) => kv.txn({ then: times(count, () => ({ type: 'get', key })) });

@@ -181,7 +181,7 @@ describe('the quota', () => {
     expect((await sizeWith(`€${'x'.repeat(997)}`)) - empty).toBe(2_000);
   });
 
-  it("is the smallest member's, for as long as that is a member", async () => {
+  it('is the lowest quota of any member, until that member is removed', async () => {
     await using cluster = await KvCluster.start();
     const [small] = cluster.followers;
     const kv = cluster.kv(cluster.leader);

@@ -56,7 +56,7 @@ describe('writes to other keys', () => {
     await expect(kv.get('own', { revision: revision + 1 })).rejects.toMatchObject(compacted);
   });
 
-  it('end a read only after five minutes, at more changes than snapshots have', async () => {
+  it('compact a past revision only after five minutes, even with more changes than a snapshot keeps', async () => {
     const { map, kv, revision } = await listed();
     for (let second = 0; second < 300; second++) {
       map.time = second * 1_000;
@@ -81,7 +81,7 @@ it('a limit that was chosen under version 2 stays, and the other becomes the new
   expect(await map.kv.history()).toMatchObject({ maxChanges: 50, maxBytes: 64 * MiB });
 });
 
-it('whatever was dropped, a read or a watch of the past is right or compacted', async () => {
+it('a read or watch of a past revision is either correct or fails as compacted, whatever the history has dropped', async () => {
   const step = fc.record({
     key: fc.constantFrom('a', 'b', 'c', 'd'),
     length: fc.constantFrom(-1, 1, 300, 2_000),

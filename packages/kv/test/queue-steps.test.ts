@@ -58,7 +58,7 @@ describe('an idle worker', () => {
   });
 });
 
-it('a woken worker that waits again keeps its job', async () => {
+it('a worker that was woken for a job stays woken if it sends another wait', async () => {
   const map = new QueueMap();
   for (const waiter of 'ab') await map.run('wait', { waiter, count: 1 });
   await map.push();
@@ -120,7 +120,7 @@ it('removing the rate limit forgets its recent claims', async () => {
   expect(await map.claim()).toHaveLength(1);
 });
 
-it.each([{ maxCount: 0 }, { maxAgeMs: 0 }])('the retention %j frees an own id at once', async (completed) => {
+it.each([{ maxCount: 0 }, { maxAgeMs: 0 }])('the retention %j frees a custom id at once', async (completed) => {
   const map = new QueueMap();
   await map.run('retain', { completed });
   await map.push({ id: 'a' });
@@ -179,7 +179,7 @@ it.each([
   }).toEqual({ queue: 6_782, record: 605, notice: 1_268, waiter: 669, ...jobs });
 });
 
-describe('the free stops of a job', () => {
+describe('the worker stops that do not count as stalls of a job', () => {
   async function stop(map, id, count, flags = {}) {
     for (let i = 0; i < count; i++) {
       await map.run('retry', { id });
@@ -192,14 +192,17 @@ describe('the free stops of a job', () => {
   it.each([
     [100, {}, 'stopped too often'],
     [20, { isCrash: true }, 'uncaught exception'],
-  ])('last for %i stops with %j, and return when the dead letter is retried', async (stops, flags, error) => {
-    const map = new QueueMap();
-    const id = await map.push({ attempts: 1 });
-    expect(await stop(map, id, stops, flags)).toMatchObject({ stops, stalls: 0 });
-    expect(await stop(map, id, 4, flags)).toMatchObject({ state: 'delayed', stalls: 4 });
-    expect(await stop(map, id, 1, flags)).toMatchObject({ state: 'dead', error: expect.stringContaining(error) });
-    expect(await stop(map, id, 1, flags)).toMatchObject({ state: 'waiting', stops: 1, stalls: 0 });
-  });
+  ])(
+    'are limited to %i with %j, and the count is reset when the dead letter is retried',
+    async (stops, flags, error) => {
+      const map = new QueueMap();
+      const id = await map.push({ attempts: 1 });
+      expect(await stop(map, id, stops, flags)).toMatchObject({ stops, stalls: 0 });
+      expect(await stop(map, id, 4, flags)).toMatchObject({ state: 'delayed', stalls: 4 });
+      expect(await stop(map, id, 1, flags)).toMatchObject({ state: 'dead', error: expect.stringContaining(error) });
+      expect(await stop(map, id, 1, flags)).toMatchObject({ state: 'waiting', stops: 1, stalls: 0 });
+    },
+  );
 
   it('have no limit at application version 6, and are all left after the upgrade', async () => {
     const map = new QueueMap({ version: 6 });

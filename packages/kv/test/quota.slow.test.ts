@@ -103,7 +103,7 @@ describe('results', () => {
     });
   }
 
-  it('give way before a write is rejected', async () => {
+  it('are evicted before a write is rejected', async () => {
     const [map, empty] = [await mapWith(MiB), await mapWith(MiB)];
     for (let i = 0; i < 50; i++) await finish(map, `q${i}`, 20);
     const value = (i) => set(`${i}`, 'v'.repeat(1_000));
@@ -208,7 +208,7 @@ describe('far above its quota', () => {
     expect(await finish(map, job, 'orders', ...steps)).toMatchObject({ ok: true });
   });
 
-  it('version 4 still rejects an acknowledgement that grows the map, as its logs have it', async () => {
+  it('version 4 still rejects an acknowledgement that grows the map, so that its logs replay unchanged', async () => {
     const map = await backlog(new LoneMap({ version: 4 }));
     const [job] = await claim(map, 1, 'orders');
     await expect(finish(map, job, 'orders', push('receipts'))).rejects.toMatchObject(overQuota);

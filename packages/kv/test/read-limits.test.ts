@@ -3,7 +3,7 @@ import { all, LoneMap, set, times } from './lone-map.ts';
 
 const MiB = 1024 * 1024;
 
-describe('what is read at once', () => {
+describe('the data returned by one read', () => {
   /** Each value takes 1 MiB as JSON. */
   async function withLargeValues(count) {
     const map = new LoneMap();

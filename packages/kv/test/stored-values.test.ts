@@ -58,7 +58,7 @@ describe('a large value', () => {
     expect(page.entries.map(({ value }) => value)).toEqual([document, document]);
   });
 
-  it("is each reader's own", async () => {
+  it('is returned to each reader as a separate copy', async () => {
     const { kv, machine } = new LoneMap();
     await kv.set('k', document);
     const entry = machine.query({ type: 'get', key: 'k' });
@@ -85,7 +85,7 @@ describe('a large value', () => {
   });
 
   it.each(['k', 'größe/✓', 'a"b', 'a\\', 'a\n', '_coordination/queue/q/x'])(
-    'is stored under the key %j as by a subclass, whose own apply gets a plain command',
+    'under the key %j gives the same state in KvStateMachine and in a subclass, whose apply gets the parsed command',
     async (key) => {
       const commands = [];
       class Subclass extends KvStateMachine {

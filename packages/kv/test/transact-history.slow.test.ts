@@ -130,7 +130,7 @@ it.each(seeds)('concurrent functions are strictly serializable across failovers 
 it.each([
   ['ranges', (snapshot) => [...snapshot.versions].map(([key, version]) => ({ key, version }))],
   ['keys', (snapshot) => [...snapshot.counts.values()]],
-])('they are not without the check of %s', async (_, conditions) => {
+])('concurrent transactions are not strictly serializable without the check of %s', async (_, conditions) => {
   using _unchecked = vi.spyOn(Snapshot.prototype, 'conditions', 'get').mockImplementation(function () {
     return conditions(this);
   });

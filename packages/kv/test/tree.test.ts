@@ -130,7 +130,7 @@ describe('a tree', () => {
 });
 
 describe('a view of 1 000 000 keys', () => {
-  test('costs no more than one of a few: nothing is copied, whatever the size', () => {
+  test('costs no more than a view of a few keys, because nothing is copied', () => {
     const builder = new TreeBuilder<number>();
     for (let i = 0; i < 1_000_000; i++) builder.add(`key-${String(i).padStart(7, '0')}`, i);
     const tree = builder.build();

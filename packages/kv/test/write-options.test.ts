@@ -43,37 +43,40 @@ it.each(Object.entries(writes))('%s passes its options on, and only a renewal is
 it.each([
   ['JSON', 1, 2],
   ['bytes', bytes, Buffer.of(2)],
-])('writes of %s give the version, whether the key existed, and what is there instead', async (_, one, two) => {
-  const map = new LoneMap();
-  const { kv } = map;
-  const done = (existed, version = map.index) => ({ ok: true, version, existed, index: map.index });
-  const failed = (current) => ({ ok: false, current, index: map.index });
-  expect(await kv.cas('k', { value: one }, two)).toStrictEqual(failed(null));
-  expect(await kv.set('k', two)).toStrictEqual(done(false));
-  expect(await kv.set('k', one)).toStrictEqual(done(true));
-  const entry = { key: 'k', value: one, version: map.index };
-  for (const wrong of [{ value: two }, { version: 0 }, { version: entry.version - 1 }]) {
-    expect(await kv.cas('k', wrong, two)).toStrictEqual(failed(entry));
-    expect(await kv.delete('k', { expect: wrong })).toStrictEqual(failed(entry));
-  }
-  expect(await kv.cas('k', { value: one }, two)).toStrictEqual(done(true));
-  expect(await kv.delete('k', { expect: { value: two } })).toStrictEqual(done(true, 0));
-  expect(await kv.delete('k')).toStrictEqual(done(false, 0));
-  await kv.setMany([
-    { key: 'a', value: 0 },
-    { key: 'b', value: one },
-  ]);
-  const { results } = await kv.txn({
-    if: [{ key: 'a', exists: false }],
-    else: [{ type: 'range' }, { type: 'get', key: 'b' }, { type: 'delete', key: 'b' }, { type: 'delete', key: 'b' }],
-  });
-  expect(results).toMatchObject([
-    { entries: [{ value: 0 }, { value: one }], next: null },
-    { value: one },
-    { existed: true },
-    { existed: false },
-  ]);
-});
+])(
+  'writes of %s return the version and whether the key existed, or the current entry if their condition fails',
+  async (_, one, two) => {
+    const map = new LoneMap();
+    const { kv } = map;
+    const done = (existed, version = map.index) => ({ ok: true, version, existed, index: map.index });
+    const failed = (current) => ({ ok: false, current, index: map.index });
+    expect(await kv.cas('k', { value: one }, two)).toStrictEqual(failed(null));
+    expect(await kv.set('k', two)).toStrictEqual(done(false));
+    expect(await kv.set('k', one)).toStrictEqual(done(true));
+    const entry = { key: 'k', value: one, version: map.index };
+    for (const wrong of [{ value: two }, { version: 0 }, { version: entry.version - 1 }]) {
+      expect(await kv.cas('k', wrong, two)).toStrictEqual(failed(entry));
+      expect(await kv.delete('k', { expect: wrong })).toStrictEqual(failed(entry));
+    }
+    expect(await kv.cas('k', { value: one }, two)).toStrictEqual(done(true));
+    expect(await kv.delete('k', { expect: { value: two } })).toStrictEqual(done(true, 0));
+    expect(await kv.delete('k')).toStrictEqual(done(false, 0));
+    await kv.setMany([
+      { key: 'a', value: 0 },
+      { key: 'b', value: one },
+    ]);
+    const { results } = await kv.txn({
+      if: [{ key: 'a', exists: false }],
+      else: [{ type: 'range' }, { type: 'get', key: 'b' }, { type: 'delete', key: 'b' }, { type: 'delete', key: 'b' }],
+    });
+    expect(results).toMatchObject([
+      { entries: [{ value: 0 }, { value: one }], next: null },
+      { value: one },
+      { existed: true },
+      { existed: false },
+    ]);
+  },
+);
 
 it('setMany reports each failure by itself, and takes a sequence number only for plain values', async () => {
   const map = new LoneMap();
@@ -90,7 +93,7 @@ it('setMany reports each failure by itself, and takes a sequence number only for
 describe('the session of a node', () => {
   const increment = { then: [{ type: 'increment', key: 'n' }] };
 
-  it("gives way to the caller's, and is shared by all its clients", async () => {
+  it('is shared by all clients of the node, unless the caller passes its own session', async () => {
     await using cluster = await KvCluster.start(['a']);
     const add = async (options) => (await cluster.kv().txn(increment, options)).results[0].value;
     const session = { id: 'own', sequence: 1 };

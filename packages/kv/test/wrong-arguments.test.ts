@@ -161,7 +161,7 @@ describe('a harmless property', () => {
     ]);
   });
 
-  it('does not cost the expectation its comparison', async () => {
+  it('does not change the comparison operator that cas was given', async () => {
     const { kv } = new LoneMap();
     await kv.set('k', 1);
     expect(await kv.cas('k', { value: 1, op: '!=' }, 2)).toMatchObject({ ok: false });
@@ -201,7 +201,7 @@ describe('a call whose result is right without an argument', () => {
     expect(warnings).toEqual([]);
   });
 
-  it('is still rejected when the same name asks for something', async () => {
+  it('accepts ex: 0, but still rejects ex: 60, which asks for an expiry', async () => {
     collectWarnings();
     const { kv } = new LoneMap();
     await kv.set('k', 1, { ex: 0 });
@@ -263,7 +263,7 @@ describe('a value', () => {
     [new Computed(), 'value is a Computed'],
     [Object.create({ inherited: 1 }), 'value is an object'],
     [circular, 'value.list[0] is a circular reference'],
-  ])('that would not come back is named by its path: %#', async (value, message) => {
+  ])('that would not survive a JSON round trip is rejected with its path: %#', async (value, message) => {
     await expectRejected((kv) => kv.set('k', value), message);
     await expectRejected((kv) => kv.cas('k', { value }, 1), `expect.${message}`);
     await expectRejected((kv) => kv.setMany([{ key: 'k', value }]), `entries[0].${message}`);

@@ -116,7 +116,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   it.each([
     ['never starts', () => new Promise(() => {})],
     ['never ends', () => ({ [Symbol.asyncIterator]: () => ({ next: () => new Promise(() => {}) }) })],
-  ])('a stop keeps its time if the snapshot %s', (_, snapshot) =>
+  ])('stop returns within its timeout if the final snapshot %s', (_, snapshot) =>
     on(1, async (cluster, taken) => {
       const logger = recordingLogger();
       await cluster.kill(0);
@@ -199,7 +199,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 
   it(
-    'a member that a changed handler makes differ says so, and the previous code brings it back',
+    'a member that diverges because of a changed handler stops with an explanation, and recovers with the previous code',
     on(3, async (cluster, taken) => {
       await cluster.stop(2);
       await cluster.join(2, shouting);
@@ -265,7 +265,7 @@ describe('beside the map', () => {
   );
 
   it(
-    'the first command migrates once, also where a query came first, and needs no member that is down',
+    'the first command runs the migration once, even after a query and while a member is down',
     on(3, async (cluster) => {
       await cluster.joinAll(migrating);
       await sleep(2_000);

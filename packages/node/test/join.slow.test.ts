@@ -139,7 +139,7 @@ describe('processes that share a folder', () => {
     expect(await cluster.kv.count()).toBe(0);
   });
 
-  it('must be the same member, and are told who holds a store without sharing it', async () => {
+  it('must use the same member id, and wait with a warning while startNode has the store open', async () => {
     const [dir, [port]] = [newFolder(), await freePorts(1)];
     const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir };
     const first = await joinCluster(options);

@@ -37,43 +37,46 @@ it.each([
 it.each([
   ['counter', (machine) => ({ machines: { counter: machine } }), ({ machines }) => machines.counter],
   ['stateMachine', (machine) => ({ stateMachine: machine }), (cluster) => counterAt(2).client(cluster)],
-])('the error, raft status and the metrics name who holds %s back', async (name, optionFor, clientOf) => {
-  const [adminPort, ...ports] = await freePorts(3);
-  const ids = ['north', 'forgotten'];
-  const common = { peers: ids.map((id, i) => `${id}=127.0.0.1:${ports[i]}`), config: quiet, thread: false };
-  const members = await Promise.all([
-    joinCluster({ ...common, id: ids[0], dir: newFolder(), adminPort, ...optionFor(counterAt(2)) }),
-    joinCluster({ ...common, id: ids[1], dir: newFolder(), ...optionFor(counterAt(1)) }),
-  ]);
-  onTestFinished(() => Promise.all(members.map(({ stop }) => stop({ graceful: false }))));
-  const [north] = members;
-  await clientOf(north).apply('start');
-  const shown = { name, version: 1, latestVersion: 2, heldBackBy: ['forgotten'] };
-  await eventually(async () => (await north.clusterInfo()).machines).toEqual([shown]);
+])(
+  'the error, raft status and the metrics name the members that block the upgrade of %s',
+  async (name, optionFor, clientOf) => {
+    const [adminPort, ...ports] = await freePorts(3);
+    const ids = ['north', 'forgotten'];
+    const common = { peers: ids.map((id, i) => `${id}=127.0.0.1:${ports[i]}`), config: quiet, thread: false };
+    const members = await Promise.all([
+      joinCluster({ ...common, id: ids[0], dir: newFolder(), adminPort, ...optionFor(counterAt(2)) }),
+      joinCluster({ ...common, id: ids[1], dir: newFolder(), ...optionFor(counterAt(1)) }),
+    ]);
+    onTestFinished(() => Promise.all(members.map(({ stop }) => stop({ graceful: false }))));
+    const [north] = members;
+    await clientOf(north).apply('start');
+    const shown = { name, version: 1, latestVersion: 2, heldBackBy: ['forgotten'] };
+    await eventually(async () => (await north.clusterInfo()).machines).toEqual([shown]);
 
-  const endpoints = `127.0.0.1:${adminPort}`;
-  await using replica = await joinCluster({ endpoints, thread: false, ...optionFor(counterAt(2)) });
-  for (const cluster of [north, replica]) {
-    const error = { code: 'RAFT_UNSUPPORTED_VERSION', details: { members: ['forgotten'] } };
-    await expect(clientOf(cluster).apply('add')).rejects.toMatchObject(error);
-  }
+    const endpoints = `127.0.0.1:${adminPort}`;
+    await using replica = await joinCluster({ endpoints, thread: false, ...optionFor(counterAt(2)) });
+    for (const cluster of [north, replica]) {
+      const error = { code: 'RAFT_UNSUPPORTED_VERSION', details: { members: ['forgotten'] } };
+      await expect(clientOf(cluster).apply('add')).rejects.toMatchObject(error);
+    }
 
-  const metrics = await north.metrics();
-  const series = `{cluster="default",node="north",machine="${name}"`;
-  expect(metrics).toContain(`raft_machine_version${series}} 1`);
-  expect(metrics).toContain(`raft_machine_member_version${series},member="north"} 2`);
-  expect(metrics).toContain(`raft_machine_held_back${series},member="north"} 0`);
-  expect(metrics).toContain(`raft_machine_held_back${series},member="forgotten"} 1`);
+    const metrics = await north.metrics();
+    const series = `{cluster="default",node="north",machine="${name}"`;
+    expect(metrics).toContain(`raft_machine_version${series}} 1`);
+    expect(metrics).toContain(`raft_machine_member_version${series},member="north"} 2`);
+    expect(metrics).toContain(`raft_machine_held_back${series},member="north"} 0`);
+    expect(metrics).toContain(`raft_machine_held_back${series},member="forgotten"} 1`);
 
-  const status = (...args) =>
-    new Program(process.execPath, [cli, '--endpoint', endpoints, 'status', ...args]).succeeds();
-  const [table, json] = await Promise.all([status(), status('-o', 'json')]);
-  expect(table).toContain(`state machine ${name}: version 1; version 2 is held back by forgotten`);
-  expect(table).toMatch(new RegExp(`^forgotten .* ${name}=1$`, 'm'));
-  const { data } = JSON.parse(json.slice(json.search(/^\{/m), json.search(/^\}/m) + 1));
-  expect(data.find(({ id }) => id === 'forgotten')).toMatchObject({
-    machines: { [name]: 1 },
-    holdsBack: [name],
-    own: { cluster: { machines: [shown] } },
-  });
-});
+    const status = (...args) =>
+      new Program(process.execPath, [cli, '--endpoint', endpoints, 'status', ...args]).succeeds();
+    const [table, json] = await Promise.all([status(), status('-o', 'json')]);
+    expect(table).toContain(`state machine ${name}: version 1; version 2 is held back by forgotten`);
+    expect(table).toMatch(new RegExp(`^forgotten .* ${name}=1$`, 'm'));
+    const { data } = JSON.parse(json.slice(json.search(/^\{/m), json.search(/^\}/m) + 1));
+    expect(data.find(({ id }) => id === 'forgotten')).toMatchObject({
+      machines: { [name]: 1 },
+      holdsBack: [name],
+      own: { cluster: { machines: [shown] } },
+    });
+  },
+);

@@ -69,7 +69,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
     ['a new result', add, dated],
     ['the time in a result', dated, dated],
     ['a new rejection of a command that changed nothing', add, (state, amount) => positive(state, amount || -1)],
-  ])('starts despite %s, and gives a retry no other answer', (_, before, after) =>
+  ])('starts despite %s, and tells a retried command that its result was lost', (_, before, after) =>
     on(async ({ cluster, send, restart }) => {
       await cluster.join(0, till(before));
       await send(5, 1);
@@ -80,7 +80,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'starts if only a state on the way differs',
+    'starts if only an intermediate state differs',
     on(async ({ cluster, send, restart }) => {
       await cluster.join(0, till(add));
       for (const amount of [7, -7]) await send(amount);
@@ -137,7 +137,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'goes by results if the new code has no digest',
+    'is checked by comparing command results if the new code has no digest',
     on(async ({ cluster, send, restart }) => {
       await cluster.join(0, till(add));
       await send(5);
@@ -196,7 +196,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'goes by results after the last digest, except those that have differed without harm',
+    'compares command results after the last digest, unless such results already differed while the state matched',
     on(async ({ cluster, send, restart }) => {
       await cluster.join(0, ...slow(add));
       for (const amount of [1, 7]) await send(amount);

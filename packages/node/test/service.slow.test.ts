@@ -72,7 +72,7 @@ describe.each(['member', 'sharer', 'endpoints', 'test cluster'])('the service AP
     expect(Number(headers.get('x-consensus-index'))).toBeGreaterThanOrEqual(index);
   });
 
-  it('leads no longer after stop', async () => {
+  it('is no longer the leader after stop', async () => {
     await cluster.stop();
     expect(cluster).toMatchObject({ isLeader: false, state: 'stopped' });
     await expect(cluster.snapshot()).rejects.toMatchObject({ code: 'RAFT_STOPPED' });

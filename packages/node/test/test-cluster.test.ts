@@ -28,7 +28,7 @@ describe.each([
   ["Vitest's fake timers", () => vi.useFakeTimers()],
   ["node:test's fake timers", () => mock.timers.enable()],
 ])('with %s', (_, enable) => {
-  it('calls need no time, and a key expires exactly at its TTL', async () => {
+  it('calls take no virtual time, and a key expires exactly at its TTL', async () => {
     enable();
     const { kv, advance, now: date, stop } = await createTestCluster({ now });
     await kv.set('a', 1, { ttlMs: day });
@@ -40,7 +40,7 @@ describe.each([
     await stop();
   });
 
-  it('a mirror syncs without time, and is stale during a partition', async () => {
+  it('a mirror syncs without advancing virtual time, and is stale during a partition', async () => {
     enable();
     await using cluster = await createTestCluster({ now });
     const other = cluster.addProcess();

@@ -122,7 +122,7 @@ it('callers on overlapping ranges take turns after one conflict', async () => {
   expect((await kv.revision()) - before).toBeLessThan(84);
 });
 
-describe('a transaction needs no advance', () => {
+describe('a transaction completes without advancing virtual time', () => {
   it('after a streak of commits that took time', async () => {
     await using cluster = await createTestCluster();
     const { kv } = cluster;
@@ -130,7 +130,7 @@ describe('a transaction needs no advance', () => {
     for (let i = 1; i < 40; i++) expect(await add(kv, 'a')).toBe(i);
   });
 
-  it('behind one that waits for it', async () => {
+  it('when it is queued behind another transaction that awaits it', async () => {
     await using cluster = await createTestCluster();
     const disturbed = async (value = 0) => {
       if (value < 2) await add(cluster.kv, 'a');
@@ -166,7 +166,7 @@ describe("a job's transaction", () => {
     expect(await outcomeOf((job, { kv }) => job.transact(writeAfter(slow(kv))))).toEqual(failed);
   });
 
-  it('uses none if the cluster leaves a read unanswered', async () => {
+  it('uses no attempt if the cluster leaves a read unanswered', async () => {
     const handler = (job, worker, run) => {
       const read = async (tx) => {
         await tx.get('a');

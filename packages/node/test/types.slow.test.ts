@@ -40,7 +40,7 @@ const wrong = [
   ['createTestCluster({ machines, nwo: 0 });', /'nwo' does not exist/],
 ];
 
-it('typed values go together with machines, and a wrong option is blamed itself', () => {
+it('typed values compile together with machines, and the type error for a wrong option names that option', () => {
   const file = join(newFolder(), 'service.mts');
   writeFileSync(file, [...right.split('\n'), ...wrong.map(([call]) => call)].join('\n'));
   const problems = typeProblems(pathToFileURL(file), { exactOptionalPropertyTypes: true });

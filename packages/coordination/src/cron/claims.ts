@@ -34,7 +34,7 @@ export async function claimAndRun(
     using _running = lease.inUse();
     stopping.throwIfAborted();
     const run = runOf(setup, claim);
-    // Not aborted by `stop`: a tick that is claimed must run.
+    // The transaction gets no signal, so `stop` cannot abort it: a tick that is claimed must run.
     const { ok, index } = await kv.txn({
       if: conditionsOf(stored, claim),
       then: [

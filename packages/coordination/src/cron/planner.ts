@@ -16,7 +16,7 @@ export interface Claim {
   readonly steps: readonly Step[];
 }
 
-/** What an instance does next. `notice` is reported if the steps are applied. */
+/** The next action of a cron instance. `notice` is reported if the steps are applied. */
 export type Plan =
   | Claim
   | { readonly kind: 'write'; readonly steps: readonly Step[]; readonly notice?: RaftError | undefined }
@@ -262,7 +262,7 @@ export class Planner {
 interface Place {
   readonly stored: Stored;
   readonly state: State;
-  /** The stored expression is that of this instance. */
+  /** Whether the stored cron expression equals this instance's expression. */
   readonly isOwn: boolean;
   readonly now: number;
   /** No tick up to this time is to run. */

@@ -84,7 +84,7 @@ export interface CronStatus {
   readonly missedTicks: number;
 }
 
-/** These act on the schedule in the whole cluster. */
+/** These methods affect every instance of the schedule in the cluster. */
 export interface CronControls {
   /** No tick runs until `resume`. A run in progress continues. */
   pause(options?: ApplyOptions): Promise<void>;

@@ -21,7 +21,7 @@ export interface ElectOptions<T = never> extends LockOptions {
 
 export interface Leader {
   readonly value: JsonValue;
-  /** Its fencing token. */
+  /** The leader's fencing token. */
   readonly token: number;
 }
 

@@ -24,7 +24,10 @@ export type Ending = Exclude<
 export interface ClaimOptions {
   /** Applied before the claim, in the same command. */
   readonly endings?: readonly Ending[];
-  /** Whether to pass all suspects, or to take one. Default: take them like other jobs. */
+  /**
+   * A suspect is a job that may crash its worker. `pass` skips all suspects, and `one` claims at most one. By default,
+   * suspects are claimed like other jobs.
+   */
   readonly stalled?: 'pass' | 'one';
   /** Gets the results of `endings`, and then that of the claim. */
   onResults?(results: readonly KvQueueResult[]): void;

@@ -9,17 +9,20 @@ import type { Kv } from '../keys.js';
  */
 const turnMs = 60_000;
 
-/** For each process: whether a worker is claiming or running a suspect, and whom to tell when that ends. */
+/** For each process: whether a worker is claiming or running a suspect job, and the listeners to call afterwards. */
 const turns = new WeakMap<Holdings, { isTaken: boolean; readonly listeners: Set<() => void> }>();
 
-/** A process runs one suspect at a time, beside its other jobs. So a further crash counts against one suspect only. */
+/**
+ * Lets a process run only one suspect (a job that may crash its worker) at a time, beside its ordinary jobs. If two
+ * suspects ran together and one crashed the process, the crash would count against both.
+ */
 export class Isolation {
   readonly #kv: Kv;
   readonly #turn: NonNullable<ReturnType<typeof turns.get>>;
   readonly #onFree: () => void;
   #sawSuspect = false;
   #hasPassed = false;
-  /** Set while this worker has the turn. It is empty until the suspect is claimed. */
+  /** Set while this worker has its process's only slot for a suspect job. Empty until that job is claimed. */
   #held: { readonly execution?: object; readonly timer?: Timer } | undefined;
 
   constructor(kv: Kv, onFree: () => void) {

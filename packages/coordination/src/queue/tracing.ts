@@ -17,7 +17,7 @@ function activeTrace(): string | undefined {
   return isTraceparent(text) ? text : undefined;
 }
 
-/** What each client's pushes wait for: its first poll, and nothing afterwards. */
+/** Each client's first poll of the cluster's version, which its pushes wait for. Undefined once the poll has ended. */
 const firstPolls = new WeakMap<Kv, Promise<unknown> | undefined>();
 
 /** Polls until the cluster lets jobs carry a trace. */

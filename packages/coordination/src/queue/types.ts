@@ -52,7 +52,7 @@ export interface QueueOptions extends Pick<JobOptions, 'attempts' | 'backoff' | 
 export interface AckOptions extends ApplyOptions {
   /** Steps of a transaction, which are applied together with the acknowledgement, and only if that is valid. */
   readonly then?: readonly KvOperation<JsonValue | object>[];
-  /** What `finished` gives: JSON or bytes of up to 256 KiB. */
+  /** The value that `finished` resolves to: JSON or bytes of up to 256 KiB. */
   readonly result?: unknown;
 }
 
@@ -76,7 +76,7 @@ export interface Job<T> {
    */
   readonly isLastAttempt?: boolean;
   readonly group?: string;
-  /** What an earlier delivery has last given to `progress`. */
+  /** The last value that an earlier delivery passed to `progress`. */
   readonly lastProgress?: JsonValue;
   readonly schedule?: ScheduleTick;
   /** The W3C `traceparent` of the span that has pushed the job. */
@@ -130,7 +130,7 @@ export interface WorkerSettings {
 
 export interface WorkerInfo extends WorkerSettings {
   readonly id: string;
-  /** Its host and process id. */
+  /** The worker's host and process id. */
   readonly process: string;
 }
 
@@ -354,7 +354,7 @@ export interface Queue<T> {
   /** No job is delivered until `resume`. Active jobs finish, and jobs can be pushed. */
   pause(options?: ApplyOptions): Promise<void>;
   resume(options?: ApplyOptions): Promise<void>;
-  /** What happens to the jobs, in order, whichever process causes it. It ends when the node is stopped gracefully. */
+  /** Yields the jobs' events in order, whichever process causes them. Ends when the node is stopped gracefully. */
   events(options?: QueueEventsOptions): AsyncGenerator<QueueEvent, void>;
   /** Stores or replaces a schedule. The cluster pushes `value` at each tick of the cron expression. */
   schedule<Given = T>(

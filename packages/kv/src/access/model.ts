@@ -4,10 +4,10 @@ import type { AccessImage, AccessUser, AccessView, Permission } from './types.js
 /** As in etcd, this role may do everything, and can be granted without having been added. */
 export const rootRole = 'root';
 
-/** What the roles of a user allow together. */
+/** The combined permissions of all roles of a user. */
 export type Grants = Readonly<Record<'read' | 'write', RangeSet>>;
 
-/** What the heap needs for a user or role, and for a permission, token or granted role, besides their text. */
+/** Heap overhead without the text: `name` per user or role, and `item` per permission, token or granted role. */
 const overheadBytes = { name: 250, item: 60 };
 /** Many users can share a role with many permissions, so the cache of their grants needs a bound. */
 const maxCachedPermissions = 20_000;

@@ -76,7 +76,7 @@ const expectation = none.with({
 
 /** The rules for the options of each method, and for its other arguments that are objects. */
 export const rules = {
-  /** What a node's `apply` and `read` take. */
+  /** The options of a node's `apply` and `read`. */
   write,
   read,
   ...write.forCalls('keepAlive', 'revoke', 'timeToLive', 'limitHistory', 'setLimits', 'compact'),

@@ -78,7 +78,7 @@ export class MapCommands {
     return query<A>(this.#node, { type: 'queue', ...asked }, options);
   }
 
-  /** What takes the most space under a prefix. The names in the response include the client's namespace. */
+  /** Lists the largest keys, prefixes and queues under a prefix. Their names include the client's namespace. */
   async sizes(prefix: string, options?: ReadOptions): Promise<MapSizes> {
     return (await query<MapSizes>(this.#node, { type: 'sizes', prefix: this.#client.prefix + prefix }, options)).value;
   }

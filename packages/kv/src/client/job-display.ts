@@ -26,7 +26,7 @@ export function errorLine(error: string): string {
   const text = error.split(/\n[ \t]+at /)[0]!.trim();
   const first = text.split('\n')[0]!.trim();
   if (!/[[{(:>]$/.test(first)) return first;
-  // Not parsed, because a long error is stored without its end.
+  // `JSON.parse` could fail here, because long errors are truncated when they are stored.
   const message = /"message": ?"((?:[^"\\\n]|\\.)+)"/.exec(text)?.[1];
   const line = message === undefined ? text : `${first.replace(/[[{]+$/, '')} ${message.replaceAll('\\"', '"')}`;
   return line.replace(/\s+/g, ' ').trim();

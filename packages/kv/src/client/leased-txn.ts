@@ -23,7 +23,7 @@ export interface LeasedTxn {
 
 export interface LeasedTxnResult {
   readonly results: readonly unknown[];
-  /** It renews itself. Undefined if a condition has failed. */
+  /** The granted lease, which renews itself. Undefined if a condition has failed. */
   readonly lease: OwnLease | undefined;
 }
 

@@ -35,7 +35,7 @@ function interrupt(editor: QueueEditor, job: Job, isCrash = false, ending?: Meta
     ...(before > 0 && givingWay(editor, job)),
     ...((isCrash || interruptions >= interruptionsOfSuspect) && { isSuspect: true }),
   };
-  // Only a suspect is blamed, so that the jobs that ran beside the culprit lose nothing.
+  // A crash counts only against a job that is already suspected of crashes, not against healthy jobs beside it.
   if (isCrash && isSuspect) return countStall(editor, job, stoppedByCrash, () => changes);
   const due = before > 0 && editor.dueAfter(backoffOf(job, interruptionBackoff, before));
   editor.setMeta(job.id, { ...changes, ...due, event: 'released' });

@@ -80,7 +80,7 @@ export type Write =
   /** With the id '', the engine chooses one. */
   | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
   | { readonly op: 'renew'; readonly lease: string }
-  /** `order` is that of the deletions. */
+  /** `order` is the order in which the lease's keys are deleted. */
   | { readonly op: 'revoke'; readonly lease: string; readonly order: 'keys' | 'bytes'; readonly mustExist: boolean }
   /**
    * Reads the remaining time of a lease, or of the first key's lease. It counts as a write because cluster time is only
@@ -106,7 +106,7 @@ export interface Program<Leaf = Read | Write> {
   readonly checkResult?: (pairs: readonly Pair[], step: Read | Write) => void;
 }
 
-/** What a step has found or done. Fields that do not apply to it are empty. */
+/** The result of a step. Fields that do not apply to the step are empty. */
 export interface Outcome {
   /** The pairs that were read, or the previous ones of a write if they were asked for. */
   readonly pairs: readonly Pair[];

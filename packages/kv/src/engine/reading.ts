@@ -96,7 +96,7 @@ export class Reading {
     return this.outcome({ held: chosen.held, outcomes });
   }
 
-  /** What `read` does for the current value of one key, without the cost of its generators. */
+  /** A fast path of `read` for the current value of one key, which avoids the cost of generators. */
   #get(step: PlainGet, { checkResult }: Pick<Program, 'checkResult'>): Outcome {
     const { key } = step.keys;
     const record = this.#view.get(key);

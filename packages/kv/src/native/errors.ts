@@ -18,7 +18,7 @@ export function compacted(revision: number, oldestRevision: number): RaftError {
   return new RaftError('RAFT_COMPACTED', message, { details: { revision, oldestRevision } });
 }
 
-/** What `apply` throws for an error of the engine. `KvClient` turns the reason's code into that of a `RaftError`. */
+/** Converts an engine error to the error that `apply` throws. `KvClient` maps its reason to a `RaftError` code. */
 export function rejectionOf(error: unknown): unknown {
   if (!(error instanceof Refusal)) return error;
   const { reason } = error;
@@ -53,7 +53,7 @@ export function rejectionOf(error: unknown): unknown {
   }
 }
 
-/** What a query or a watch throws for an error of the engine. */
+/** Converts an engine error to the error that a query or a watch throws. */
 export function readErrorOf(error: unknown): unknown {
   const reason = error instanceof Refusal ? error.reason : undefined;
   if (reason?.kind === 'compacted') return compacted(reason.revision, reason.oldest);

@@ -9,11 +9,14 @@ import { prefixEnd } from '../store/key-range.js';
 
 interface Size {
   keys: number;
-  /** As the quota counts them. */
+  /** The size that counts towards the quota. */
   bytes: number;
 }
 
-/** One key, the keys up to the next `/` or `:`, or a queue. A queue is no part of the prefix that it lies under. */
+/**
+ * The size of one key, of one queue, or of all keys that share a prefix up to the next `/` or `:`. A queue is listed
+ * separately, and does not count towards the prefix that contains it.
+ */
 export interface SizePart extends Size {
   readonly kind: 'key' | 'prefix' | 'queue';
   /** The key, or the prefix of the keys. */
@@ -21,7 +24,7 @@ export interface SizePart extends Size {
   readonly queue?: { readonly queue: string; readonly namespace: string };
 }
 
-/** What lies under a prefix. */
+/** The total size of the keys under a prefix, and its breakdown. */
 export interface MapSizes extends Size {
   /** The largest first. */
   readonly parts: readonly SizePart[];

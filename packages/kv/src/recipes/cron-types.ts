@@ -1,4 +1,4 @@
-/** What an expression selects, without a time zone. The numbers are in ascending order. */
+/** The values that each field of a cron expression matches, in ascending order and without a time zone. */
 export interface CronFields {
   readonly seconds: readonly number[];
   readonly minutes: readonly number[];

@@ -1,6 +1,6 @@
 import type { KvRecord } from './record.js';
 
-/** What one entry did to one key. Either record can be `droppedRecord`. */
+/** The change that one log entry made to one key. Either record can be `droppedRecord`. */
 export interface Change {
   readonly key: string;
   /** The log index of the entry. */
@@ -12,5 +12,5 @@ export interface Change {
   readonly previous: KvRecord | undefined;
 }
 
-/** What a protocol calls a revision: the log index, or the change number. */
+/** How a protocol numbers its revisions: by log index (`version`), or by change number (`number`). */
 export type Scale = 'version' | 'number';

@@ -43,7 +43,9 @@ export const limitRanges: Readonly<Record<keyof KvLimits, readonly [min: number,
   historyMaxAgeMs: [1],
 };
 
-/** These two decide the results of commands, so they must be equal in every release that has application version 3. */
+/**
+ * The results of commands depend on these limits, so they must be equal in every release with application version 3.
+ */
 export const defaultWork = { maxKeysVisited: 250_000, maxBytesTouched: 16 * MiB } as const;
 
 export const defaultHistory = { maxChanges: 1_000_000, maxBytes: 64 * MiB, maxAgeMs: 5 * 60_000 } as const;

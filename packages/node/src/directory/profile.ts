@@ -25,7 +25,7 @@ export interface Profile {
   readonly transport: string;
   readonly secretDigest: string | null;
   readonly hasTls: boolean;
-  /** What the member serves if this process runs it. */
+  /** The ports that the member listens on if this process runs it. */
   readonly ports: readonly ('peers' | 'admin' | 'etcd')[];
   readonly isSilent: boolean;
   /** True for `raft start` and the like, which have a configuration file and share their directory with no process. */

@@ -25,13 +25,19 @@ export interface Hello {
   /** `profile` and `pid` are absent from version 0.2.0, and from the connection that renews leases. */
   readonly profile?: Profile;
   readonly pid?: number;
-  /** What the process could apply if it took the member over; null if it cannot tell. Absent up to version 0.3.0. */
+  /**
+   * Describes the state machine code that this process would run if it took over the member; null if unknown. Absent up
+   * to version 0.3.0.
+   */
   readonly code?: MachineCode | null;
   /** For a worker of `node:cluster`, as under pm2: the process id of its primary. */
   readonly primary?: number;
   /** The client has used this directory's member before. */
   readonly wasServed?: boolean;
-  /** Which service the `raft` command wants. It never runs the member, so its options are not compared. */
+  /**
+   * Set by the `raft` CLI: the API that it wants to use. The CLI never runs the member, so its options are not
+   * compared with the options of the member.
+   */
   readonly visit?: 'admin' | 'map';
 }
 

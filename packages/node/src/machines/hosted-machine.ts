@@ -156,7 +156,9 @@ export class HostedMachine {
     };
   }
 
-  /** The initial state is that of version 1, so a state machine that is added at a higher one is migrated at once. */
+  /**
+   * The initial state always has version 1, so a state machine that is added at a higher version is migrated at once.
+   */
   async raise(version: number, entry: EntryContext): Promise<void> {
     if (version <= this.version) return;
     if (this.#initial !== undefined) await this.restore(Readable.from([await this.#initial]), { version: 1 });

@@ -35,7 +35,7 @@ export class SectionReader {
     this.#input = input[Symbol.asyncIterator]();
   }
 
-  /** Returns the whole snapshot if it is that of the map alone, and undefined if sections follow. */
+  /** Returns the whole snapshot if it contains only the map, and undefined if sections follow. */
   async open(): Promise<Stream | undefined> {
     const magic = await this.#take(withMachinesMagic.length);
     return magic.equals(withMachinesMagic) ? undefined : this.#rest(magic);

@@ -1,7 +1,7 @@
 import { type Config, type ConfigSource, loadConfig } from '@raft/config';
 import { type PeerAddress, RaftError } from '@raft/core';
 
-/** What `startNode` and `joinCluster` know of a member. It can be sent to another thread. */
+/** The member's settings from `startNode` or `joinCluster`. They can be sent to another thread. */
 export interface MemberSettings {
   readonly id?: string | undefined;
   readonly peers?: string | readonly (string | PeerAddress)[] | undefined;

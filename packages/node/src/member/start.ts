@@ -8,7 +8,7 @@ import { createMember } from './create.js';
 import { type MemberSettings, sourcesOf } from './sources.js';
 import { untilCurrent } from './until-current.js';
 
-/** What a member has besides its settings. None of it can be sent to another thread. */
+/** The objects that a member needs besides its settings. They cannot be sent to another thread. */
 export interface MemberParts
   extends Machines<LoadedMachine>,
     Pick<CreateNodeOptions, 'storage' | 'transport' | 'discovery' | 'logger' | 'logTo'> {}

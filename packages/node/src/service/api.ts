@@ -16,7 +16,7 @@ import { adminOperations, type MethodName, type OperationName } from '@raft/wire
 type Report = 'clusterInfo' | 'stats' | 'transportStats' | 'health' | 'why' | 'configuration';
 type Reports = { readonly [Name in Report]: (options?: CallOptions) => Promise<ReturnType<RaftNode[Name]>> };
 
-/** What the member has last reported. It can be stale, so use `campaign` or `lock` for work that must not run twice. */
+/** The member's last reported status. It can be stale, so use `campaign` or `lock` for work that must not run twice. */
 export interface MemberStatus {
   /** With `endpoints`, the member that this process is connected to. */
   readonly nodeId: string;

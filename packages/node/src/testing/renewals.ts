@@ -44,7 +44,7 @@ export class Renewals {
         };
         const wake = (): void => {
           this.#resting.delete(id);
-          // It fails if the lease was revoked, which the next timed renewal reports.
+          // This renewal fails if the lease was revoked. Ignore the error: the next timed renewal reports the loss.
           this.#direct.keepAlive(id).catch(() => {});
           if (!isStopped) timed = renewLease({ ...order, ageMs: 0 }, { clock: simulated, keepAlive });
         };

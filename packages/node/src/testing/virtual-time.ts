@@ -23,7 +23,7 @@ export class VirtualTime implements Clock {
   readonly #timers = new TimerQueue();
   readonly #turns = new Turns(() => this.#turn());
   readonly #goals = new Set<Goal>();
-  /** They keep the process alive. */
+  /** These timers keep the process alive. */
   readonly #dualTimers = new Set<Timer>();
   #deferred: (() => void)[] = [];
   #now = 0;

@@ -15,7 +15,7 @@ async function loadMachines(): Promise<Machines<LoadedMachine>> {
     // tsx registers itself only in the main thread.
     const require = createRequire(tsx);
     require('tsx/cjs/api').register();
-    // Its CommonJS build does not find the hooks for ES modules on Node 20.
+    // The CommonJS build of tsx does not find the hooks for ES modules on Node 20, so import its ESM build.
     const esm = await import(pathToFileURL(require.resolve('tsx/esm/api').replace(/\.cjs$/, '.mjs')).href);
     esm.register();
   }

@@ -30,9 +30,12 @@ export interface Turn {
   end(): void;
 }
 
-/** What the transactions of one node share. Keys include their namespace, and a range has a name like a key. */
+/**
+ * Contention state shared by the transactions of one node. Keys include their namespace. A range is identified by a
+ * string, and treated like a key.
+ */
 export class Contention {
-  /** Each resolves when every call that has joined the key's line so far has ended its turn. */
+  /** For each key, a promise that resolves when all calls queued for the key so far have ended their turn to commit. */
   readonly #lines = new Map<string, Promise<void>>();
   readonly #streaks = new Map<string, Streak>();
 

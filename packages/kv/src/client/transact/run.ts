@@ -28,7 +28,7 @@ class Read<T> extends Promise<T> {
   }
 }
 
-/** One run of the function of `transact`: its `tx`, and what it asks for. */
+/** One run of the callback of `transact`. Provides its `tx`, and collects its reads, writes and conditions. */
 export class Run {
   readonly steps: KvOperation<unknown>[] = [];
   readonly required: KvCondition<unknown>[] = [];
@@ -37,7 +37,7 @@ export class Run {
   readonly #cuts = new Set<string>();
   #isOver = false;
 
-  /** Its methods work without `this`, so that a function can destructure them. */
+  /** The methods of `tx` work without `this`, so that the callback can destructure them. */
   readonly #tx: Record<keyof KvTransaction, (...args: never[]) => unknown> = {
     get: (key: string, options: undefined) =>
       this.#read(`get('${String(key)}')`, (steps) => {

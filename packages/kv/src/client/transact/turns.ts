@@ -5,7 +5,10 @@ import type { Deadline } from './deadline.js';
 import { type Lines, linesOf } from './lines.js';
 import type { Run } from './run.js';
 
-/** A turn ends after this time, because its function may hang, keep losing, or wait for another transaction. */
+/**
+ * How long one call may stay first in line for a key. Without a limit, a callback that hangs, keeps conflicting or
+ * waits for another transaction would block all calls behind it.
+ */
 const turnMs = 1_000;
 
 const contentions = new WeakMap<KvNode, Contention>();
@@ -52,7 +55,8 @@ export class Turns {
     const [hot] = lines.updated;
     if (hot !== undefined && this.#turn === undefined && !(await this.#takeFirstTurn(lines, run, startedAt)))
       return false;
-    // A turn does not end during a commit. In an outage, another call would start every second, and all but one would lose.
+    // Stay first in line while the commit is pending. Otherwise, during an outage, the timer would let another call
+    // send its commit every second, and all but one of these commits would conflict.
     this.#timer?.cancel();
     if (hot !== undefined) await this.#pause(this.#contention.gapMs(hot, startedAt));
     const sentAt = this.#clock.now();

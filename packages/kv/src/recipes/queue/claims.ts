@@ -86,7 +86,7 @@ function take(editor: QueueEditor, step: Action<'claim'>, most: number, place: n
   return { jobs, lease, passes, leavesLine: isAlone || isStalledNext, isStalledNext };
 }
 
-/** Whether the job is a suspect, which workers run in isolation from other suspects. */
+/** Whether the job is suspected of crashing its worker. Workers run such jobs apart from each other. */
 function isMarked({ store }: QueueEditor, { meta }: Job): boolean {
   return (store.level >= 5 ? meta.isSuspect : meta.hasStalled) === true;
 }

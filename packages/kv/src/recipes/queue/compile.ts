@@ -25,7 +25,7 @@ export function compileQueueStep(step: KvPushStep | QueueStep, host: QueueHost):
     lease: 'lease' in step ? step.lease : undefined,
     run(moment, meter, place) {
       if ('isIndependent' in step && step.type === 'push') {
-        // Not metered: a push that is a command of its own is within the lowest limits.
+        // The editor needs no meter: a single push, sent as a separate command, would fit even the lowest work limits.
         const editor = new QueueEditor(host, host.queues.open(prefix), moment);
         return host.runIfItFits(() => push(editor, step, storedValue(step)));
       }

@@ -70,7 +70,7 @@ export class JobIndex {
   };
   /** The waiting jobs that are not blocked by another job of their group, in delivery order. */
   readonly ready = new Sorted<Job>();
-  /** Like `ready`, for suspects. They have an index of their own, so that a claim can skip them. */
+  /** Like `ready`, for jobs suspected of crashing workers. The separate index lets a claim skip them. */
   readonly suspects = new Sorted<Job>();
   /** Jobs without a value whose other keys are left, as after the acknowledgement of a worker of version 2. */
   readonly orphans = new Sorted<Job>();
@@ -111,7 +111,7 @@ export class JobIndex {
     return job === undefined || key!.startsWith(noDueTime) ? Number.POSITIVE_INFINITY : (job.meta.due ?? 0);
   }
 
-  /** The first job in delivery order, which may be a suspect. */
+  /** The first job in delivery order, from either `ready` or `suspects`. */
   get next(): Job | undefined {
     const [ordinary, suspect] = [this.ready.first(), this.suspects.first()];
     return (ordinary === undefined || (suspect !== undefined && suspect[0] < ordinary[0]) ? suspect : ordinary)?.[1];

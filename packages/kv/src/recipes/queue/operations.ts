@@ -19,7 +19,7 @@ export function retry(editor: QueueEditor, job: Job | undefined): number | undef
   return mayRetry ? editor.makeDue(job, freshStart) : undefined;
 }
 
-/** It decides results, so it must never change. */
+/** The results of replicated commands depend on this number, so it must never change. */
 const jobsPerSlice = 50;
 
 /** Jobs that fit one step are handled atomically. More need several steps anyway, and short ones let other writes through. */

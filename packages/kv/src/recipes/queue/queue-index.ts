@@ -51,7 +51,7 @@ export class QueueIndex {
   timerKey: string | undefined;
   /** The queue's rank in each `Ranking`, by its name. */
   readonly ranks: Record<string, number> = {};
-  /** What the quota counts for each kind of key. `own` are the keys of the queue as a whole. */
+  /** The bytes that count towards the quota, by kind of key. `own` is for the keys of the queue as a whole. */
   readonly #bytes = { waiters: 0, results: 0, schedules: 0, own: 0, unknown: 0 };
   /** What the quota counts for the queue as a whole. */
   #cost: number;
@@ -128,7 +128,7 @@ export class QueueIndex {
     return Math.max(0, Math.min(this.#allowedAtAnyRate(), this.#allowedByRate()));
   }
 
-  /** The number of jobs other than suspects that the limits allow to be claimed. */
+  /** How many jobs can be claimed within the queue's limits, without the jobs suspected of crashing workers. */
   get available(): number {
     return Math.min(this.jobs.ready.size, this.allowed);
   }
@@ -137,7 +137,10 @@ export class QueueIndex {
     return this.jobs.suspects.size > 0 && this.jobs.next!.meta.isSuspect === true;
   }
 
-  /** The waiter to wake for a suspect. They are woken one at a time, until one takes it or all know of it. */
+  /**
+   * The idle worker to wake when the next job is suspected of crashing workers. Workers are woken one at a time, until
+   * one of them claims the job or all have been notified.
+   */
   get waiterForSuspect(): Waiter | undefined {
     return this.isSuspectNext && this.awake === 0 && this.allowed > 0 ? this.#unaware.first()?.[1] : undefined;
   }

@@ -43,7 +43,7 @@ export class Queues {
     this.#version = version;
   }
 
-  /** What the map's account would be by the rules of this application version. */
+  /** Computes the map's memory usage by the rules of the given application version. */
   accountAt(version: number): Account {
     const account = { ...this.#account };
     for (const [, queue] of this.byPrefix.entries('')) {

@@ -29,7 +29,10 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   /** The number of its interrupted runs, and how many of them followed an uncaught exception. Read them with `stopsOf`. */
   readonly stops?: number | undefined;
   readonly crashes?: number | undefined;
-  /** What application versions 5 and 6 count instead. It uses no free stops, so that an upgrade endangers no job. */
+  /**
+   * Application versions 5 and 6 count this instead of `stops` and `crashes`. It does not reduce the number of stops
+   * that the job is allowed, so an upgrade brings no job closer to failing.
+   */
   readonly interruptions?: number | undefined;
   /** The job has lost its place in the queue, and is delivered after the job with this sequence number. */
   readonly behind?: number | undefined;

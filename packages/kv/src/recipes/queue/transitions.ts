@@ -18,7 +18,10 @@ type Requeue = Action<'fail' | 'nack' | 'release'>;
 /** The backoff from the second consecutive `nack` on, for a job that would otherwise be redelivered at once. */
 const nackBackoff = { delayMs: 100, maxDelayMs: 30_000 };
 
-/** Most stalls are a killed process, and no fault of the job. So only this many make it a suspect. */
+/**
+ * After this many stalls, a job is suspected of crashing its worker. One stall is not enough, because most stalls come
+ * from a process that was killed for another reason.
+ */
 const stallsOfSuspect = 2;
 /**
  * A job that makes its process stop looks like one that deploys interrupt, and like the healthy jobs beside it. So a

@@ -215,7 +215,7 @@ export interface KvQueueResult {
   readonly next?: string;
   /** The claim has stopped before a job that has stalled, and its waiter is not in the line. */
   readonly isStalledNext?: boolean;
-  /** After the claim, a suspect is first in the order of delivery. */
+  /** After the claim, the next job to deliver is suspected of crashing its worker. */
   readonly isSuspectNext?: boolean;
   readonly evicted?: KvEvictions;
   /** Why the map has not kept the result of an acknowledgement. */
