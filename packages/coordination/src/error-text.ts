@@ -5,7 +5,7 @@
 
 const maxLength = 2_000;
 const maxCauses = 8;
-/** The causes have their own room, so that a long message does not push them out. */
+/** The causes have a separate length limit, so that they are kept even if the message is long. */
 const maxCausesLength = 1_200;
 
 /** Reads a property of a thrown value, whose getters may throw too. */

@@ -141,7 +141,7 @@ describe('a schedule', () => {
     expect(machine.ticks).toEqual(['01-01T04:00']);
   });
 
-  it('runs now on one instance, also while paused, and keeps its ticks', async () => {
+  it('runs once on one instance after runNow, even while paused, and keeps its scheduled ticks', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T00:30');
     const [job] = [await machine.start('@hourly'), await machine.start('@hourly')];
@@ -156,7 +156,7 @@ describe('a schedule', () => {
     expect(machine.tokens[1]).toBe(machine.tokens[0] + 1);
   });
 
-  it('shows that it is overdue without an instance, counts what was missed once, and can be removed', async () => {
+  it('is shown as overdue while no instance runs, counts each missed tick once, and can be removed', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T00:30');
     await (await machine.start('@hourly')).stop();

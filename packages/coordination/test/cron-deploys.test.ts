@@ -31,7 +31,7 @@ describe('a changed schedule', () => {
     expect(machine.ticks).toEqual(['01-02T00:00', '01-03T00:00']);
   });
 
-  it('runs beside the old one with each tick once, writes nothing while idle, and can be rolled back', async () => {
+  it('runs each tick once while the old schedule is still deployed, writes nothing while idle, and can be rolled back', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T05:50');
     const old = await machine.start('0,20 * * * *', all);

@@ -17,7 +17,7 @@ describe('a schedule', () => {
     expect(daily('2026-10-24T00:00Z')).toEqual(['10-24T00:30', '10-25T00:30', '10-26T01:30']);
   });
 
-  it('finds no second tick in a repeated hour, from whatever time it looks', () => {
+  it('has no second tick in an hour that a clock change repeats, wherever the search starts', () => {
     const schedule = new Schedule('30 2 * * *', 'Europe/Berlin', 'job', 0);
     const first = Date.parse('2026-10-25T00:30Z');
     for (let minutes = 0; minutes < 200; minutes += 13)

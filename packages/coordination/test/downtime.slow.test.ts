@@ -148,7 +148,7 @@ describe.each([hour, -hour])('a clock that is wrong by %i ms', (errorMs) => {
     await delays.expectOnTime();
   });
 
-  it('since it was set while a lone member ran changes no delay', async () => {
+  it('after being set while a single member was running changes no delay', async () => {
     const { errors, cluster } = await withClocks(['a']);
     await using _ = cluster;
     const delays = await startDelays(cluster);

@@ -22,7 +22,7 @@ it.each([0.79, 1, 2])('a backlog of %d times the quota drains after each job has
   expect([sent, await one.jobs.size()]).toEqual([100, 0]);
 });
 
-it('claims and long errors take no room from writes', async () => {
+it('claims and long job errors do not reduce the quota available to writes', async () => {
   const map = new LoneMap();
   const jobs = queue(map.kv, 'q');
   await jobs.pushMany(times(20, String));

@@ -193,7 +193,7 @@ it('a run that has waited for the previous one gets its whole runTimeoutMs', asy
 });
 
 describe.each([1, 5])('a run that hangs beyond its runTimeoutMs, at a concurrency of %i,', (concurrency) => {
-  it('is followed by a call of the handler for each attempt, which can tell the last', async () => {
+  it('does not prevent a handler call for each remaining attempt, and the last attempt is marked as such', async () => {
     await using one = await alone({ attempts: 3, backoff: 0, runTimeoutMs: 1_000 });
     const runs = [];
     one.jobs.work((job) => runs.push(job.isLastAttempt) && never(), { concurrency, ...quiet });
@@ -225,14 +225,17 @@ it('a snoozed delivery does not count towards isLastAttempt', async () => {
   expect(runs).toEqual([false, false, false, false, false, true]);
 });
 
-it.each([{}, { attempts: 1_000 }, { backoff: 0 }])('repeated nacks back off, and others pass: %j', async (options) => {
-  await using one = await alone(options);
-  const [bad] = await one.jobs.pushMany([0, 1, 2]);
-  await using _ = one.jobs.work((job) => job.value > 0 || job.nack());
-  await after(5_000);
-  expect(await one.jobs.counts()).toMatchObject({ completed: 2 });
-  expect(await one.jobs.get(bad)).toMatchObject({ attempt: 7 });
-});
+it.each([{}, { attempts: 1_000 }, { backoff: 0 }])(
+  'repeated nacks delay a job with a backoff, and other jobs overtake it: %j',
+  async (options) => {
+    await using one = await alone(options);
+    const [bad] = await one.jobs.pushMany([0, 1, 2]);
+    await using _ = one.jobs.work((job) => job.value > 0 || job.nack());
+    await after(5_000);
+    expect(await one.jobs.counts()).toMatchObject({ completed: 2 });
+    expect(await one.jobs.get(bad)).toMatchObject({ attempt: 7 });
+  },
+);
 
 it('dead workers are not counted after ackWithinMs, and live ones stay', async () => {
   await using one = await alone({ ackWithinMs: 2_000 });

@@ -169,7 +169,7 @@ it('progress is coalesced, and the next attempt gets the last value', async () =
   expect((await one.kv.revision()) - before).toBeLessThan(15);
 });
 
-it('events tell what happens from the call on, and can be resumed', async () => {
+it('events yields the job events from the time of the call, and can be resumed', async () => {
   await using one = await alone();
   const jobs = queue(one.kv.namespace('team/'), 'q', { ackWithinMs: 500 });
   const stream = jobs.events();

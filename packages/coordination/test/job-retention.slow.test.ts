@@ -13,7 +13,7 @@ async function mapWith(quotaBytes, version = undefined) {
   return map;
 }
 
-/** Completes jobs with the own ids 0, 1 and so on, and results of this length. */
+/** Completes jobs with the custom ids 0, 1 and so on, and results of this length. */
 async function complete(jobs, count, length = 0) {
   for (let i = 0; i < count; i++) {
     await jobs.push(i, { id: String(i) });

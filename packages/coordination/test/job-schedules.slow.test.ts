@@ -57,7 +57,7 @@ it('10,000 schedules need no entry until their tick, which takes several bounded
   expect((await jobs.schedules({ after: next, limit: 1 })).schedules).toMatchObject([{ id: 'customer-10', value: 10 }]);
 }, 60_000);
 
-it('ticks that a full map has held up become one job, even if the schedule is set again', async () => {
+it('ticks that were delayed by a full map push a single job, even if the schedule is set again', async () => {
   const { map, pass, jobs } = calendar();
   await jobs.schedule('id', '@hourly', 1);
   await map.kv.setLimits({ quotaBytes: 1 });

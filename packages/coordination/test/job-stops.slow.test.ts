@@ -1,4 +1,7 @@
-/** What stops cost, in situations that pull the rules in opposite directions. docs/internals/queue.md ranks the goals. */
+/**
+ * Tests how worker stops count against jobs, in situations with conflicting goals. docs/internals/queue.md ranks the
+ * goals.
+ */
 import { expect, it } from 'vitest';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../src/index.ts';

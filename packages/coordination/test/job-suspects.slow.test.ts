@@ -5,7 +5,7 @@ import { after, until } from '../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../src/index.ts';
 import { alone, mortalKv, never, quiet, reportUncaught, times, untilAborted } from './queues.ts';
 
-/** Lets the claims of the first `count` jobs expire so often. */
+/** Lets the claims of the first `count` jobs expire `stalls` times. */
 async function stall(kv, count, stalls, name = 'q') {
   for (let i = 0; i < stalls; i++) {
     await kv.txn({ then: [{ type: 'queue', queue: name, action: 'claim', count, ttlMs: 100, worker: 'w' }] });
@@ -110,7 +110,7 @@ describe('a job suspected of crashing its worker', () => {
     },
   );
 
-  it('runs one at a time at application version 4, and others pass it once the version has risen', async () => {
+  it('runs one at a time at application version 4, and other jobs overtake it after the upgrade', async () => {
     await using cluster = new KvCluster(['a']);
     await cluster.start('a', Object.assign(new KvStateMachine(), { version: 4 }));
     await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 4);

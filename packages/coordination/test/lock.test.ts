@@ -146,7 +146,7 @@ describe('a lock', () => {
     for (const name of ['a/b', 'a', 'a/', 'a%2F', 'ab']) expect(await tryLock(cluster.kv(), name)).not.toBeNull();
   });
 
-  it('names a bad name or option', async () => {
+  it('rejects an invalid name or option, and says which is invalid', async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     await expect(lock(kv, '')).rejects.toThrow('the name of a lock');

@@ -24,7 +24,7 @@ it('a pushMany that is promised to be atomic is not split', async () => {
   expect(await one.jobs.size()).toBe(0);
 });
 
-it('more idle workers than one command may remove leave the line together', async () => {
+it('idle workers can leave together even if there are more than one command may remove', async () => {
   await using one = await alone();
   await one.kv.setLimits(lowest);
   const stop = new AbortController();

@@ -13,7 +13,7 @@ export async function alone(options = {}) {
   return { cluster, kv, machines: cluster.machines, jobs: queue(kv, 'q', options), [Symbol.asyncDispose]: dispose };
 }
 
-/** Takes and acknowledges so many jobs, and gives their values. */
+/** Takes and acknowledges `count` jobs, and returns their values. */
 export async function drain(jobs, count) {
   const values = [];
   while (values.length < count) {

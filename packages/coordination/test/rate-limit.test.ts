@@ -14,7 +14,7 @@ describe.each([
 ])('a rate limit %s (%#)', (_, start, limit) => {
   const tenth = limit / 10;
 
-  it('counts a cost only if it is allowed, can be asked, and can be reset', async () => {
+  it('counts the cost of allowed calls only, can be queried without counting, and can be reset', async () => {
     await using cluster = await start();
     const call = (cost, name = 'ann') => rateLimit(cluster.kv(), name, { limit, windowMs: 1_000, cost });
     expect(await call(6 * tenth)).toEqual({ allowed: true, remaining: 4 * tenth, retryAfterMs: 0 });

@@ -34,7 +34,7 @@ it('a member that is behind gives a stale answer only to a caller that allows it
   expect(await fresh).toEqual([1, 1, leader, { state: 'succeeded' }, [leader], undefined]);
 });
 
-/** As a remote client that has moved to another node, whose state is old unless the read says what it needs. */
+/** A remote client may move to a node that is behind. A local read is then stale unless it names a minimum revision. */
 it('every local read of a recipe names the revision that it has seen', async () => {
   await using cluster = await alone();
   const [kv, node] = [cluster.kv(), cluster.nodes.get('a')];

@@ -27,7 +27,7 @@ it('a read-write lock admits readers together and writers alone, in the order of
   expect(await cluster.kv().usage()).toMatchObject({ keys: 0, leases: 0 });
 });
 
-it('a try does not wait or overtake, and a writer that gives up lets the readers behind it in', async () => {
+it('the try methods neither wait nor overtake, and a writer that gives up unblocks the readers behind it', async () => {
   await using cluster = await KvCluster.start(['a']);
   const lock = readWriteLock(cluster.kv(), 'x');
   const first = await lock.tryRead();

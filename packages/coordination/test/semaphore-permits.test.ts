@@ -14,14 +14,14 @@ describe('the permits of a semaphore', () => {
   const joinAsRelease = (kv, permits) =>
     kv.txn({ then: [{ type: 'append', prefix: '_coordination/semaphore/pool/', value: { permits, value: 'old' } }] });
 
-  it('are kept against simultaneous callers with another number, who do not disturb those with the right one', async () => {
+  it('stay unchanged when concurrent callers give a different number, and callers with the right number are unaffected', async () => {
     await using cluster = await KvCluster.start();
     await ask(cluster.kv('a'), 2);
     const outcomes = await askAll(cluster.kv('b'), [5, 5, 2, 1, 5, 2]);
     expect(outcomes).toEqual(['rejected', 'rejected', 'holds', 'rejected', 'rejected', 'waits']);
   });
 
-  it('are those of the first of simultaneous callers when it is not in use', async () => {
+  it('are set by the first of several concurrent callers if the semaphore is unused', async () => {
     await using cluster = await KvCluster.start();
     expect(await askAll(cluster.kv(), [1, 3, 3, 1])).toEqual(['holds', 'rejected', 'rejected', 'waits']);
   });
@@ -85,7 +85,7 @@ describe('the permits of a semaphore', () => {
     await joinAsRelease(kv, 3);
     await joinAsRelease(kv, 5);
     expect(await askAll(kv, [5, 3, 3])).toEqual(['rejected', 'holds', 'waits']);
-    // That release takes every key under the prefix for a contender.
+    // The earlier release treats every key under the prefix as a contender.
     const { entries } = await kv.range({ prefix: '_coordination/semaphore/pool/' });
     expect(entries.map(({ value }) => value.permits)).toEqual([3, 5, 3]);
   });

@@ -55,7 +55,7 @@ const holders = {
 };
 
 describe.each(Object.entries(holders))('a %s that is in use at a stop', (_, acquire) => {
-  it('passes on when its holder releases it, and not before', async () => {
+  it('passes to the next waiter when its holder releases it, and not before', async () => {
     await using cluster = await deploy();
     const held = await acquire(cluster.old);
     const next = acquire(cluster.next);

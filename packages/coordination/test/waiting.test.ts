@@ -47,7 +47,7 @@ describe('a call that waits', () => {
     }
   });
 
-  it('reads nothing while nothing that concerns it happens', async () => {
+  it('sends no reads until a relevant key changes', async () => {
     await using cluster = await alone();
     const [kv, jobs] = [cluster.kv(), queue(cluster.kv(), 'it')];
     await jobs.push(1);

@@ -71,7 +71,7 @@ it.each([
   expect(await one.jobs.counts()).toMatchObject({ active, waiting: 5 - active });
 });
 
-it('a take that had to wait keeps its place in the line for a moment after the acknowledgement', async () => {
+it('a take that had to wait stays registered as an idle worker for a moment after the acknowledgement', async () => {
   await using one = await alone();
   await one.jobs.push(1, { delayMs: 100 });
   await drain(one.jobs, 1);
@@ -124,7 +124,7 @@ it('stop can be an event listener', async () => {
   ).resolves.toBeUndefined();
 });
 
-it('a loop that ends during its acknowledgement leaves the line', async () => {
+it('a loop that ends during its acknowledgement is removed from the idle workers', async () => {
   await using one = await alone();
   await one.jobs.push(1, { delayMs: 100 });
   for await (const job of one.jobs.jobs()) {

@@ -86,8 +86,8 @@ export class MapState implements StoreObserver {
   get wakeTime(): number {
     const { leases, level, clock } = this.store;
     const ofQueues = (level >= 3 ? this.queues.earliest?.time : undefined) ?? Number.POSITIVE_INFINITY;
-    // Core delays a wake-up whose time has not changed. Report a backlog as due at the latest entry, to avoid that
-    // delay.
+    // `@raft/core` delays a second wake-up for the same time. To avoid that delay, report overdue work as due at the
+    // time of the latest entry.
     return Math.max(clock.clusterTime, Math.min(leases.nextDeadline, ofQueues - clock.offsetMs));
   }
 

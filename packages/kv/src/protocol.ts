@@ -102,7 +102,7 @@ export interface CommandResults {
 export interface KvUsage {
   readonly keys: number;
   readonly leases: number;
-  /** The keys, the values, and the memory that each key and lease needs besides. */
+  /** The size of all keys and values, plus the memory overhead of each key and lease. */
   readonly bytes: number;
   /**
    * The part of `bytes` that the quota limits: all but the results, claims and failure records of jobs. Absent if the

@@ -26,7 +26,10 @@ const resultBudget = { share: 1 / 8, leastBytes: 2 * 1024 * 1024 };
 const detailsShare = 3 / 4;
 /** From application version 6: the budget beside the quota for `Account.longErrors`. */
 const longErrorBudget = { share: 1 / 8, leastBytes: 1024 * 1024 };
-/** No backlog within the quota has more `Account.deliveries` than this share of it. Only hand-written keys do. */
+/**
+ * An upper bound on `Account.deliveries`, as a fraction of the quota. Jobs that fit the quota never exceed it, unless
+ * their keys were edited by hand.
+ */
 const maxDeliveriesShare = 5 / 4;
 /** A full map truncates a job's error to this length once `Account.deliveries` exceeds `reserve`. */
 const briefErrorBytes = 32;
@@ -69,15 +72,16 @@ export class Account {
   /** The part of `results` that belongs to queues with a retention for completed jobs. */
   retained = 0;
   /**
-   * From application version 5: what claims and failure records take beyond the part that their pushes have paid. It is
-   * never rejected. `keptOf` and `claimsLeft` bound it. From version 6 it does not count towards the quota.
+   * From application version 5: the bytes of claims and failure records beyond the space reserved when their jobs were
+   * pushed. The quota never rejects these bytes; `keptOf` and `claimsLeft` bound them. From version 6 they do not count
+   * towards the quota.
    */
   deliveries = 0;
   /** From application version 5: the number of jobs that workers hold. */
   activeJobs = 0;
-  /** From application version 6: the part of `data` that errors take beyond what their pushes have paid. */
+  /** From application version 6: the bytes of `data` that job errors take beyond the space reserved at the push. */
   longErrors = 0;
-  /** From application version 6: the rest of what jobs take in `data`. */
+  /** From application version 6: the bytes of `data` that jobs take, excluding `longErrors`. */
   jobs = 0;
 }
 
@@ -110,7 +114,7 @@ export interface Quota {
   forAcceptedJobs<T>(step: () => T): T;
   /** Lets the current command use this share of the reserve for running jobs. */
   openJobReserve(share: number): void;
-  /** Whether data fits that the map adds outside any command, such as a scheduled job. */
+  /** Whether there is room for data that the map adds outside any command, such as a scheduled job. */
   hasRoomForData(bytes: number): boolean;
   /** Whether the current command must evict a result. */
   readonly needsEviction: boolean;

@@ -238,7 +238,10 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
     return hash.digest('hex');
   }
 
-  /** Frees as much of the old state as nobody can miss while a snapshot is decoded. */
+  /**
+   * Frees memory before a snapshot is decoded. Drops the older history, and also the old keys if nothing can read them
+   * during the restore.
+   */
   #makeRoom(): void {
     const old = this.#map;
     old.store.history.dropOlder();

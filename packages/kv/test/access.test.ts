@@ -15,7 +15,7 @@ const root = [
 ];
 
 describe('permissions', () => {
-  it('add up over roles, and tell reading from writing', async () => {
+  it('are combined across roles, and distinguish reading from writing', async () => {
     const map = await sharedMap();
     await changeAccess(map, [
       ...userWith('c', ['a/', 'read'], ['in/', 'write']),
@@ -167,14 +167,14 @@ describe('a lease', () => {
     expect((await a.txn({ then: [{ type: 'timeToLive', prefix: 'a/' }] })).results[0].keys).toBe(1);
   });
 
-  describe('of no user', () => {
+  describe('without an owner', () => {
     async function withAuth(map = new LoneMap()) {
       const { id } = await map.kv.grant({ ttlMs: 1_000 });
       await changeAccess(map, [...userWith('a', ['a/']), ...userWith('r', ['a/', 'read']), ...root, { op: 'enable' }]);
       return { map, id, a: clientOf(map, 'a') };
     }
 
-    it('from before Auth can be renewed while it has no keys, but not revoked or captured', async () => {
+    it('that predates authentication can be renewed while it has no keys, but not revoked or taken over', async () => {
       const { map, id, a } = await withAuth();
       map.time = 900;
       await a.keepAlive(id);
@@ -207,7 +207,7 @@ describe('a lease', () => {
 });
 
 describe('users and roles', () => {
-  it('are in a snapshot as they were at its start, and are no keys', async () => {
+  it('are saved in a snapshot as they were at its start, and are not stored as keys', async () => {
     const map = await sharedMap();
     const [snapshot, digest, view] = [map.machine.snapshot(), map.machine.digest(), await readAccess(map)];
     await changeAccess(map, [{ op: 'removeUser', user: 'a' }]);

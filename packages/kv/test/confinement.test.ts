@@ -253,12 +253,12 @@ async function send(map, how, request): Promise<string> {
 describe.each(Object.entries(tables))(
   'a user who is confined to a prefix, and sends %s',
   (_, { names, send: how, cases }) => {
-    it('has a case for each that exists', () => {
+    it('is tested with every existing request type', () => {
       expect(Object.keys(cases).sort()).toEqual([...names].sort());
     });
 
     it.each(Object.entries(cases).filter(([, one]) => one !== below))(
-      'reaches nothing else with %s',
+      'cannot access keys outside the prefix with %s',
       async (_, one) => {
         const map = await sharedMap();
         const [own, other] = [await fill(map, 'a'), await fill(map, 'b')];

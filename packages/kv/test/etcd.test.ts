@@ -91,7 +91,7 @@ it('a snapshot keeps keys, past revisions, the compaction and the client URLs', 
   expect(copy.read({ op: 'clientUrls' }).urls).toEqual([['a', 'http://a:1']]);
 });
 
-it('a compaction between two leases that one entry ended leaves no native watch with half of it', () => {
+it('a native watch never gets half of an entry that expired two leases, even after a compaction between them', () => {
   const { machine, next, write, read } = upgraded();
   for (const lease of ['1', '2']) {
     write({ op: 'grant', lease, ttlMs: 10 });

@@ -47,7 +47,7 @@ describe('a lease', () => {
     expect(clock.now() - setAt).toBeLessThan(6_500);
   });
 
-  it('lets go of a key that is written again, and a ttlMs leaves no lease behind', async () => {
+  it('is detached from a key that is overwritten, and a ttlMs leaves no lease behind', async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     const lease = await kv.grant({ ttlMs: 60_000 });
@@ -70,7 +70,7 @@ describe('a lease', () => {
     expect(values.filter(Boolean)).toEqual([1, 2, 1]);
   });
 
-  it('ends on time among thousands', async () => {
+  it('expires on time among thousands of other leases', async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     for (const round of [0, 1, 2]) {

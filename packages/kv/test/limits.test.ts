@@ -82,7 +82,7 @@ describe('the meter', () => {
     expect((await kv.deleteRange({ prefix: 'k' })).deleted).toBe(300);
   });
 
-  it('lets any one value be read, and a query go through the whole map but not many times', async () => {
+  it('lets any single value be read, and lets a query scan the whole map, but not many times over', async () => {
     const map = await smallMap();
     await map.kv.set('large', 'x'.repeat(200_000));
     await map.kv.setLimits({ maxKeysVisited: 100 });

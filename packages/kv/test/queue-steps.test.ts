@@ -32,7 +32,7 @@ describe('an idle worker', () => {
   it.each([
     ['the lease of its process', false, 5_000],
     ['idleMs if that lease is gone', true, 100],
-  ])('stays in the line for %s', async (_, isRevoked, endsAt) => {
+  ])('stays registered as idle for %s', async (_, isRevoked, endsAt) => {
     const map = new QueueMap();
     const { id: lease } = await map.kv.grant({ ttlMs: 5_000 });
     if (isRevoked) await map.kv.revoke(lease);
@@ -149,7 +149,7 @@ it.each([
   expect(await map.claim()).toHaveLength(1);
 });
 
-it('a queue that has only records gives all its room to a write', async () => {
+it('a write can evict all data of a queue that has only completion records', async () => {
   const map = new QueueMap();
   await map.run('ack', await map.deliver());
   await map.kv.setLimits({ quotaBytes: 1_000 });

@@ -141,7 +141,7 @@ it('a member that restores a snapshot before every entry agrees with one that ne
   }
 });
 
-it('a queue keeps results of a bounded size, and a wake-up does a bounded part of what is due', async () => {
+it('a queue limits the size of its results, and one wake-up does a limited amount of the due work', async () => {
   const map = new LoneMap();
   const run = async (then) => map.kv.txn({ then });
   const step = (action, fields) => ({ type: 'queue', queue: 'q', action, ...fields });

@@ -48,7 +48,7 @@ it('every member names the one that has lowered the quota below the size of the 
   expect(warn.mock.calls.filter((call) => JSON.stringify(call).includes('set by c'))).toHaveLength(1);
 });
 
-it('a member warns of a backlog that will not fit, while the last upgrade can still wait', async () => {
+it('a member warns before the upgrade completes if the backlog will no longer fit the quota', async () => {
   await using cluster = new KvCluster(['a', 'b'], {});
   await Promise.all([cluster.start('a'), cluster.start('b', Object.assign(new KvStateMachine(), { version: 3 }))]);
   await after(3_000);

@@ -184,7 +184,7 @@ describe('far above its quota', () => {
     expect([await claim(map, 1, 'orders'), await claim(map, 1, 'receipts')]).toEqual([[], []]);
   });
 
-  it('jobs get their reserve once, also across a restart', async () => {
+  it('jobs can use their reserve only once, even across a restart', async () => {
     const map = await backlog();
     const before = bytesOf(map);
     let finished = 0;

@@ -34,12 +34,12 @@ async function slowMember() {
   return { replayAfter };
 }
 
-it('a restart replays only about two seconds of work, however few entries that is', async () => {
+it('a restart replays only about two seconds of work, even if that is only a few slow entries', async () => {
   const { replayAfter } = await slowMember();
   expect((await replayAfter(115)).length).toBeLessThan(25);
 });
 
-it('a member says how far its replay has come', async () => {
+it('a member reports the progress of its log replay', async () => {
   const { replayAfter } = await slowMember();
   expect((await replayAfter(10))[5]).toMatch(/replaying its log: \d+ of \d+ entries/);
 });

@@ -77,7 +77,7 @@ describe.each([
     }
   });
 
-  it('keeps a granted lease without keys, and drops that of a ttlMs with its last key', async () => {
+  it('keeps a granted lease that has no keys, and deletes the lease of a ttlMs with its last key', async () => {
     const { kv } = new Member();
     const { id } = await kv.grant({ ttlMs: 100 });
     await kv.set('granted', 1, { lease: id });

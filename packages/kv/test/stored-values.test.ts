@@ -36,27 +36,30 @@ async function parses(work) {
 }
 
 describe('a large value', () => {
-  directOnly('a carrier parses its frames')('is parsed by no member to write it, and by its reader alone', async () => {
-    await using cluster = await KvCluster.start();
-    const [id] = cluster.followers;
-    const [kv, node] = [cluster.kv(id), cluster.nodes.get(id)];
-    const written = await parses(async () => {
-      await kv.set('k', document);
-      await kv.txn({ then: [set('l', document, { ttlMs: 60_000 })] });
-      await after(200);
-    });
-    const { value: page } = await node.read({ type: 'range' });
-    const { events } = (await node.watch({ prefix: '' }, { from: 1 }).next()).value;
-    let texts = [];
-    const served = await parses(() => {
-      texts = [page, events].map((answer) => jsonTextOf({ value: answer }));
-    });
-    expect(written).toBe(0);
-    expect(served).toBe(0);
-    expect(await parses(() => kv.get('k'))).toBe(1);
-    expect(texts.map((text) => JSON.parse(text))).toEqual([page, events]);
-    expect(page.entries.map(({ value }) => value)).toEqual([document, document]);
-  });
+  directOnly('a carrier parses its frames')(
+    'is not parsed by any member when it is written, only by its reader',
+    async () => {
+      await using cluster = await KvCluster.start();
+      const [id] = cluster.followers;
+      const [kv, node] = [cluster.kv(id), cluster.nodes.get(id)];
+      const written = await parses(async () => {
+        await kv.set('k', document);
+        await kv.txn({ then: [set('l', document, { ttlMs: 60_000 })] });
+        await after(200);
+      });
+      const { value: page } = await node.read({ type: 'range' });
+      const { events } = (await node.watch({ prefix: '' }, { from: 1 }).next()).value;
+      let texts = [];
+      const served = await parses(() => {
+        texts = [page, events].map((answer) => jsonTextOf({ value: answer }));
+      });
+      expect(written).toBe(0);
+      expect(served).toBe(0);
+      expect(await parses(() => kv.get('k'))).toBe(1);
+      expect(texts.map((text) => JSON.parse(text))).toEqual([page, events]);
+      expect(page.entries.map(({ value }) => value)).toEqual([document, document]);
+    },
+  );
 
   it('is returned to each reader as a separate copy', async () => {
     const { kv, machine } = new LoneMap();

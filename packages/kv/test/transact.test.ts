@@ -341,7 +341,7 @@ it('rejects a call after its end', async () => {
 describe('under contention', () => {
   const add = (kv, key) => kv.update(key, (value = 0) => value + 1);
 
-  it('the callers of one process take turns in order, with one entry each', async () => {
+  it('the transactions of one process commit in call order, with one log entry each', async () => {
     await using cluster = await alone();
     const before = entriesOf(cluster);
     const results = await Promise.all(Array.from({ length: 64 }, () => add(cluster.kv(), 'hot')));

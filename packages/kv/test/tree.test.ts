@@ -116,7 +116,7 @@ describe('a tree', () => {
     expect(leafWidths(tree).length).toBeLessThan(200);
   });
 
-  test('copies one leaf for the first write after a view, and nothing for the next beside it', () => {
+  test('copies one leaf for the first write after a view, and nothing for the next write to that leaf', () => {
     const builder = new TreeBuilder<number>();
     for (let i = 0; i < 100_000; i++) builder.add(keyOf(i), i);
     const tree = builder.build();

@@ -69,7 +69,7 @@ describe('a transaction', () => {
     await expect(cluster.kv().txn({ then })).rejects.toThrow('may read at most 8 MiB');
   });
 
-  it('gives watchers one event per key, and none for a key that came and went', async () => {
+  it('gives watchers one event per key, and none for a key that it both created and deleted', async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     await kv.txn({ then: [set('c/1', 1), set('c/2', 1)] });

@@ -163,7 +163,7 @@ describe('beside a member of application version 1', () => {
     expect(new Set([...cluster.machines.values()].map((machine) => machine.digest())).size).toBe(1);
   });
 
-  it('a wrapper that does not pass the version on is told what to do', () => {
+  it('a wrapper state machine that does not forward the version gets an error with advice', () => {
     const entry = { index: 1, term: 1, clusterTime: 0, version: 5, command: { type: 'grant', ttlMs: 5 } };
     expect(() => new KvStateMachine().apply(entry)).toThrow('must pass on its version');
   });

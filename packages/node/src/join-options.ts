@@ -100,7 +100,7 @@ const common = new OptionRules({
         : 'a logger, such as pino or console',
     signal: (value) => (typeof (value as AbortSignal).aborted === 'boolean' ? undefined : 'an AbortSignal'),
   },
-  // Each option decides which cluster the process joins, or how safely, so no unknown one is harmless.
+  // Reject all unknown options: a misspelt option could make the process join the wrong cluster, or join it unsafely.
   isStrict: true,
 });
 

@@ -55,8 +55,8 @@ export function joinCluster<
 export function joinCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>(
   options: JoinOptions & { readonly stateMachine?: undefined; readonly machines?: MachineSources | undefined },
 ): Promise<JoinedCluster<V>>;
-// If no overload fits, the compiler reports the last one. So this one knows `machines`, or that option would get the blame
-// for any other.
+// If no overload matches, the compiler reports the error of the last overload. So this overload accepts `machines`.
+// Otherwise a mistake in any other option would be reported as an error in `machines`.
 export function joinCluster<C = unknown, R = unknown, Q = unknown, A = unknown>(
   options: JoinOptions &
     (

@@ -205,7 +205,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       await cluster.join(2, shouting);
       await cluster.at(0).apply('reserve', '2B');
       await sleep(40);
-      // Even the wrong state in a snapshot does not block the way back.
+      // The member must recover with the previous code even if a snapshot contains the diverged state.
       await cluster.nodes[2].snapshot();
       const { message } = await cluster.nodes[2].closed.catch((error) => error);
       expect(message).toMatch(/in the state machine 'seats'\. Most likely a deploy.*Keep a, b running/);
@@ -215,7 +215,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
         expect(await taken(2)).toEqual(['1A', '13A', '2B', '3C']);
         await cluster.stop(2);
       }
-      // It votes again.
+      // With member 0 stopped, the cluster has a majority only if the recovered member votes again.
       await cluster.stop(0);
       await cluster.join(2, seats());
     }),
@@ -279,7 +279,7 @@ describe('beside the map', () => {
   );
 
   it(
-    'a class that lists its commands is not sent others',
+    'a class that lists its commands never receives an unlisted command',
     on(1, async (cluster) => {
       const validate = () => {};
       const apply = () => Promise.reject(new CommandRejected('unexpected'));

@@ -1,4 +1,4 @@
-/** The options whose effect one member shows, without waiting for real time. */
+/** Tests the options that need only one member and no waiting in real time. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -94,7 +94,7 @@ describe.each([
     expect(await member.kv.count('_coordination/lock/')).toBe(left);
   });
 
-  it('a stop that is not graceful ends one that waits for a holder', async () => {
+  it('a non-graceful stop ends a graceful stop that is waiting for a lock holder', async () => {
     const cluster = await joinHere(options);
     await lock(cluster.kv, 'kept', { ttlMs: 600_000 });
     const waiting = cluster.stop({ timeoutMs: 600_000 });

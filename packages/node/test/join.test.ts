@@ -40,7 +40,7 @@ it('shares the member of a folder, however long its path, and passes it on with 
   const contenders = () => second.kv.count('_coordination/lock/other/');
   const waiting = lock(third.kv, 'other', { ttlMs: 600_000 }).catch((error) => error);
   await expect.poll(contenders, { timeout: 20_000 }).toBe(2);
-  // A place in a line is known to be unused, so even a stop without time releases it.
+  // No application code runs under a lock that is still awaited, so even a stop with a timeout of 0 removes the waiter.
   await third.stop({ timeoutMs: 0 });
   expect(await waiting).toMatchObject({ code: 'RAFT_STOPPED' });
   expect(await contenders()).toBe(1);

@@ -132,7 +132,7 @@ describe('on three members', () => {
   );
 
   it(
-    'its version rises once, when every member has the new one',
+    "a state machine's version rises once, when every member has the new version",
     scenario(async ({ deploy, deployAll, bankAt }) => {
       await deployAll(bank);
       for (const i of [0, 1]) await deploy(i, bankWithBonus);
@@ -145,7 +145,7 @@ describe('on three members', () => {
   );
 
   it(
-    'every member shows the versions, and the error names the members that hold one back',
+    'every member shows the versions, and the error names the members that block an upgrade',
     scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
       const expectShown = (among, machine, versions) => {
         for (const i of among) {
@@ -186,7 +186,7 @@ describe('on three members', () => {
   );
 
   it(
-    'it reaches a member that is behind in a snapshot',
+    'a state machine reaches a lagging member through a snapshot',
     scenario(async ({ nodes, restored, deploy, deployAll, bankAt }) => {
       await deployAll(bankWithBonus);
       await nodes[2].stop();

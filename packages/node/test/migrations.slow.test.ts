@@ -50,7 +50,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       await allHave({ mail: 'ann', totals: { runs: 1 } });
     }));
 
-  it.each([1, 3])('each of %i members runs a migration once if no command follows the trial', (size) =>
+  it.each([1, 3])('each of %i members runs a migration once if no command follows its trial run', (size) =>
     inVirtualTime(async () => {
       await using cluster = new DeployedCluster(size, form);
       await cluster.joinAll(user());
@@ -72,7 +72,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
     }),
   );
 
-  it('the version rises although every trial costs the leader its leadership', () =>
+  it('the version rises even if the leader loses leadership during every trial run of the migration', () =>
     inVirtualTime(async () => {
       await using cluster = new DeployedCluster(3, form);
       await cluster.joinAll(user());

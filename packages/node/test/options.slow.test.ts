@@ -1,4 +1,4 @@
-/** The options whose effect no other file shows. */
+/** Tests the options that no other test file covers. */
 import { Readable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createStorage } from '@raft/config';
@@ -9,7 +9,7 @@ import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { joinCluster } from '../src/index.ts';
 import { eventually, newFolder, quiet, recordingLogger } from './support/setting.ts';
 
-it('secret keeps out a member with another one', async () => {
+it('a member with a different secret cannot join', async () => {
   const peers = (await freePorts(2)).map((port, i) => `${'ab'[i]}=127.0.0.1:${port}`);
   const [logger, abort] = [recordingLogger(), new AbortController()];
   const joining = Promise.allSettled(

@@ -71,7 +71,7 @@ class Run {
     return this.cluster.all.filter((i) => this.running[i] !== undefined);
   }
 
-  /** Nothing can make members agree on a command that they apply at the same time with other code for the same version. */
+  /** Members cannot agree on a command if they run different code for it under the same version. */
   isAmbiguous(name) {
     const commands = this.up.map((i) => this.running[i].commands[name]).filter(Boolean);
     const version = Math.min(...this.up.map((i) => this.running[i].version));
@@ -130,7 +130,7 @@ class Run {
     await Promise.all(members.map((i) => this.start(i, release)));
   }
 
-  /** Other results, and no more rejections, leave the state as it is. So no start may be refused, nor the way back. */
+  /** Deploys an edit that changes only results, not the state. Neither that start nor the rollback may be rejected. */
   async editHarmlessly(i) {
     this.steps.push(`harmless edit on ${i}`);
     for (const isEdited of [true, false]) {
@@ -145,7 +145,7 @@ class Run {
     for (const i of this.up) {
       const { value } = await this.cluster.at(i).read('all');
       expect(value.booked).toEqual(this.booked);
-      // Each migration has run once. All have, if every member has the version.
+      // No migration has run twice, and all migrations have run up to the lowest version among the members.
       const least = Math.min(...this.running.map(({ version }) => version));
       expect(value.migrated).toEqual(value.migrated.map((_, at) => at + 2));
       expect(value.migrated.length + 1).toBeGreaterThanOrEqual(least);

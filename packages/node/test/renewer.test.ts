@@ -3,7 +3,7 @@ import { ThreadRenewer } from '../src/host/renewer.ts';
 import { newLeaseSlots, takeOffers } from '../src/thread/lease-slots.ts';
 import { eventually } from './support/setting.ts';
 
-it('gives the thread a new token before it asks, since a blocked application could not respond', async () => {
+it('sends a new token to the renewal thread in advance, since a blocked application could not answer a request', async () => {
   let token = 'old';
   const thread = { on() {}, send: vi.fn(), leaseSlots: newLeaseSlots() };
   const renewal = new ThreadRenewer(thread, () => ({ token })).start({ id: '1', ttlMs: 600_000, ageMs: 0, lost() {} });

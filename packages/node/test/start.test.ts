@@ -60,7 +60,7 @@ it('stops and sets the exit code when it fails itself, and not when another memb
   expect(reportFailure('l')).toEqual([1, 1]);
 });
 
-it('says whom it waits for, and stops when the wait is aborted', async () => {
+it('reports which peers it is waiting for, and stops when the wait is aborted', async () => {
   const ports = await freePorts(2);
   const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };
   const abort = new AbortController();

@@ -259,7 +259,7 @@ describe('a wrong argument', () => {
     await expect(createTestCluster(options)).rejects.toThrow(message);
   });
 
-  it('of the cluster or a process is rejected with the next step', async () => {
+  it('to the cluster or a process is rejected with advice on how to correct it', async () => {
     await using cluster = await createTestCluster();
     for (const ms of [undefined, -1, Number.NaN, Number.POSITIVE_INFINITY, '1h', new Date()]) {
       await expect(cluster.advance(ms)).rejects.toThrow(/takes a number of milliseconds/);

@@ -21,7 +21,7 @@ describe('a slow report on busy accounts', () => {
     [1, 'sum'],
     [8, 'sum'],
     [1, 'accounts/sum'],
-  ])('holds up its process briefly if it keeps losing (%i of %s)', async (count, key) => {
+  ])('blocks other transactions of its process only briefly if it keeps conflicting (%i of %s)', async (count, key) => {
     await using cluster = await createTestCluster();
     const { kv } = cluster;
     const other = cluster.addProcess().kv;
@@ -50,7 +50,7 @@ describe('a slow report on busy accounts', () => {
   });
 });
 
-it('calls that keep losing to another process do not all compete at once', async () => {
+it('transactions that keep conflicting with another process do not all retry at once', async () => {
   await using cluster = await createTestCluster();
   const { kv } = cluster;
   const other = cluster.addProcess().kv;
@@ -87,7 +87,7 @@ it.each([
   (tx) => tx.count('seats/'),
   async (tx) => (await tx.range({ prefix: 'seats/' })).entries.length,
   async (tx) => (await tx.range({ start: 'seats/1', end: 'seats/2' })).entries.length,
-])('callers that conflict through a range take turns, with one entry each (%#)', async (count) => {
+])('transactions that conflict on a range commit one after another, with one log entry each (%#)', async (count) => {
   await using cluster = await createTestCluster();
   const kv = cluster.kv.namespace('hall/');
   const before = await kv.revision();
@@ -113,7 +113,7 @@ it.each([
   expect(runs).toBe(20);
 });
 
-it('callers on overlapping ranges take turns after one conflict', async () => {
+it('transactions on overlapping ranges commit one after another after one conflict', async () => {
   await using cluster = await createTestCluster();
   const { kv } = cluster;
   const before = await kv.revision();

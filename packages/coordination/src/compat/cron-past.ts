@@ -12,7 +12,7 @@ import type { Kv } from '../keys.js';
 const deployMs = 3_600_000;
 const maxClaimsSearched = 16;
 
-/** The entry that this one replaced; undefined if there was none, or the map's history no longer has it. */
+/** Reads the previous version of `entry`. Undefined if there was none, or the map's history no longer has it. */
 async function previous(kv: Kv, entry: KvEntry<unknown>, read: ReadOptions): Promise<KvEntry<number> | undefined> {
   try {
     const found = await kv.get(entry.key, { ...read, revision: entry.version - 1 });

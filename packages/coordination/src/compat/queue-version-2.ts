@@ -65,7 +65,7 @@ export class Version2Consumer implements Consumer {
     }
   }
 
-  /** Version 2 has no line: every idle consumer watches the whole queue. */
+  /** Does nothing: version 2 keeps no list of idle consumers, because each of them watches the whole queue. */
   async leave(): Promise<void> {}
 
   async #claimOldest(read: ReadOptions): Promise<Claim | null> {

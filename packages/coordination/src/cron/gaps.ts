@@ -20,7 +20,7 @@ export interface Gap {
   readonly isOpen?: true;
 }
 
-/** Clocks that differ by less are taken to agree. */
+/** Two clocks count as agreeing if they differ by less than this. */
 export const toleranceMs = 60_000;
 
 export const maxGaps = 8;

@@ -12,7 +12,7 @@ import type { CronContext, CronSteps } from './types.js';
 
 /** A waiting instance compares its plan with its clock at least this often, because that clock can jump. */
 const recheckMs = 60_000;
-/** How long to wait for another instance to confirm a stored tick that looks like a future one here. */
+/** How long to wait for another instance to confirm a stored tick that is in the future by this instance's clock. */
 const objectionMs = 1_000;
 
 /** The loop of one call of `cron`: it reads the schedule's keys, and does what the planner decides. */

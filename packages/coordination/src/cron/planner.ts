@@ -20,7 +20,10 @@ export interface Claim {
 export type Plan =
   | Claim
   | { readonly kind: 'write'; readonly steps: readonly Step[]; readonly notice?: RaftError | undefined }
-  /** The stored `tick` looks like a future one. The steps are applied unless another instance confirms it. */
+  /**
+   * The stored `tick` is ahead of this instance's clock. The steps are applied unless another instance confirms the
+   * tick.
+   */
   | { readonly kind: 'doubt'; readonly steps: readonly Step[]; readonly notice: RaftError }
   | { readonly kind: 'wait'; readonly until: number };
 
@@ -265,6 +268,6 @@ interface Place {
   /** Whether the stored cron expression equals this instance's expression. */
   readonly isOwn: boolean;
   readonly now: number;
-  /** No tick up to this time is to run. */
+  /** Ticks at or before this time must not run. */
   readonly floor: number;
 }

@@ -25,8 +25,8 @@ interface Running {
 }
 
 /**
- * Whether `stop` can wait for an instance's run without a deadlock. It cannot if the caller is that run, or a run that
- * it waits for.
+ * Whether `stop` can wait for the current run of `instance` without a deadlock. It cannot if that run has called `stop`
+ * itself, or is waiting for the caller: for example, when two cron jobs stop each other.
  */
 export function mayAwait(instance: Setup): boolean {
   const caller = current.getStore();

@@ -38,13 +38,14 @@ export type Step = KvOperation<NonNullable<unknown> | null>;
 export interface State {
   readonly expression: string;
   readonly timeZone: string;
-  /** The first tick of that expression that has been neither claimed nor counted as missed. */
+  /** The first tick of the stored expression that has been neither claimed nor counted as missed. */
   readonly due: number;
   /** The ticks after `due`, for readers that cannot parse an expression. */
   readonly following?: readonly number[];
   readonly missedTicks: number;
   /**
-   * The value of `tick` when this was written. If that differs, an earlier release or an operator has changed it since.
+   * The value of the key `tick` when this state was written. If `tick` now has another value, an earlier release or an
+   * operator has changed it.
    */
   readonly claimed: number;
   /** The highest token so far. */

@@ -81,7 +81,7 @@ export async function* watchLeader(
   checkKv(kv);
   const prefix = prefixOf('election', name);
   const call = withSignal(rules.watchLeader.check(options, arguments[3])?.signal);
-  /** Undefined before the first. */
+  /** Undefined until the first value has been yielded. */
   let token: number | null | undefined;
   const nextLeader = async (signal: AbortSignal): Promise<{ readonly leader: Leader | null }> => {
     for (let revision = await kv.revision({ signal }); ; ) {

@@ -37,7 +37,10 @@ export interface Line {
   readonly ttlMs: number;
   /** What others can read about this contender. */
   readonly value: JsonValue;
-  /** Set if contenders can differ in `permits`: the prefix of the keys that mark those with this number. */
+  /**
+   * The prefix of the marker keys of contenders with the same `permits`. Set only if contenders can disagree on that
+   * number: see `agreement.ts`.
+   */
   readonly markers?: string;
 }
 
@@ -116,8 +119,8 @@ async function join(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | un
 }
 
 /**
- * Watches only the nearest predecessors, so that a release wakes few waiters. Returns the revision that showed the
- * turn.
+ * Waits until fewer than `permits` contenders are ahead of `key`, and returns the revision at which this was seen.
+ * Watches only the nearest predecessors, so that a release wakes few waiters.
  */
 async function waitForTurn(
   kv: Kv,

@@ -49,11 +49,11 @@ export interface FinishResult {
   readonly isValid: boolean;
   /** One of the `conditions` has failed. */
   readonly isConflict?: boolean;
-  /** Of the command; absent before application version 3. */
+  /** The log index of the command; absent before application version 3. */
   readonly index?: number;
   /** Why the map has not kept the job's result. */
   readonly dropped?: string | undefined;
-  /** The consumer has joined the line, and must claim or leave. */
+  /** The consumer is now registered as idle, and must call `claim` or `leave`. */
   readonly isInLine: boolean;
 }
 

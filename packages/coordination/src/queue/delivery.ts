@@ -33,7 +33,7 @@ export interface RunDeadline {
 
 /** The callbacks of the worker, loop or `take` call that holds a job. */
 export interface Holder {
-  /** For how many jobs the consumer is to wait once the delivery has ended. */
+  /** The number of jobs that the consumer wants next, once this delivery has ended. */
   wants(): number;
   /** The delivery is over. `isInLine` says whether the consumer now waits. */
   ended(isInLine: boolean): void;
@@ -48,7 +48,10 @@ const maxResultBytes = 256 * 1024;
 /** How many of a command's steps are reserved for the acknowledgement itself. */
 const ownSteps = 3;
 const leastSnoozeMs = 50;
-/** Application version 5 tolerates fewer shutdowns this soon after the start of a run. */
+/**
+ * A shutdown within this time after the start of a run counts as early. Application version 5 allows a job fewer early
+ * shutdowns than late ones.
+ */
 const earlyMs = 10_000;
 
 /** One delivery of a job, for its worker. */
@@ -61,7 +64,9 @@ export class Delivery<T> {
   readonly #holder: Holder;
   readonly #beganAt: number;
   readonly #hasCrashed = watchForCrash();
-  /** Decided when the stop begins, because a handler may give up much later. */
+  /**
+   * Whether the stop follows an uncaught exception. Decided when the stop begins, since the handler may end much later.
+   */
   #isCrash: boolean | undefined;
   #excusing: Promise<unknown> | undefined;
 
@@ -134,7 +139,10 @@ export class Delivery<T> {
     };
   }
 
-  /** For a job that was never started. Its explicit delay tells the map that no run was interrupted. */
+  /**
+   * The step that releases a job whose handler never started. Its explicit delay tells the map that no run was
+   * interrupted.
+   */
   giveBackStep(): Ending {
     return this.requeueStep('release', undefined, 0);
   }

@@ -17,7 +17,7 @@ type AbortCause = 'shutdown' | 'lost' | 'removed' | 'timeout';
 
 export interface ExecutionOwner<T> {
   readonly handler: (job: RunningJob<T>) => unknown;
-  /** For how many jobs the worker is to wait if the handler ends its own delivery. */
+  /** The number of jobs that the worker wants next, if the handler ends the delivery itself. */
   wants(): number;
   report(error: unknown, job: RunningJob<T>): void;
   /** Called when the delivery's outcome is recorded in the cluster, or the worker has given up sending it. */

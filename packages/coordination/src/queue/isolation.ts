@@ -4,8 +4,8 @@ import type { KvQueueResult } from '@raft/kv';
 import type { Kv } from '../keys.js';
 
 /**
- * The longest time for which a running suspect blocks the other suspects of its process. Without a limit, a long job
- * would block them for hours. Each stall after the second multiplies it by ten.
+ * How long a running suspect (a job that may crash its worker) blocks the other suspects of its process. Without a
+ * limit, a long job would block them for hours. Each stall after the second multiplies the limit by ten.
  */
 const turnMs = 60_000;
 
@@ -42,8 +42,8 @@ export class Isolation {
   }
 
   /**
-   * Whether the next claim skips suspects or takes one. Taking one reserves the process's turn, so call `end()` once
-   * the claimed jobs have started.
+   * Whether the next claim skips suspect jobs or takes one. Taking one reserves the process's only slot for a suspect,
+   * so call `end()` once the claimed jobs have started.
    */
   nextClaim(): 'pass' | 'one' {
     if (!this.#sawSuspect || this.#turn.isTaken) return 'pass';
@@ -63,8 +63,8 @@ export class Isolation {
   }
 
   /**
-   * Releases the process's turn if `execution` has it. Without an argument, releases a turn that was reserved for a
-   * claim that started no suspect.
+   * Frees the process's slot for a suspect job, if `execution` has it. Without an argument, frees a slot that was
+   * reserved for a claim that started no suspect.
    */
   end(execution?: object): void {
     if (this.#held === undefined || this.#held.execution !== execution) return;

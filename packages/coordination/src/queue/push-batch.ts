@@ -14,18 +14,21 @@ type SendAlone = (api: QueueApi, step: Step) => Promise<string>;
 interface HeldPush {
   readonly api: QueueApi;
   readonly step: Step;
-  /** About its size in a command. */
+  /** The approximate size of the push in a command. */
   readonly bytes: number;
   resolve(id: string | Promise<string>): void;
   reject(error: unknown): void;
 }
 
-/** A larger command would save little more. It has fewer steps than the 1,000 of a transaction. */
+/**
+ * The size limit of a batch. Larger batches would gain little, and this size keeps a batch below a transaction's limit
+ * of 1,000 steps.
+ */
 const maxBatchBytes = 64 * 1024;
 const bytesPerStep = 100;
 /** A larger push is sent alone, because copying it for a batch would cost more than batching saves. */
 const maxPushBytes = 8 * 1024;
-/** How long pushes wait for an answer that a batch depends on. Then they are sent without it. */
+/** The longest time that pushes are held back for a response, such as the response to the previous batch. */
 const maxHoldMs = 1_000;
 
 const batchers = new WeakMap<Holdings, PushBatcher>();
@@ -41,7 +44,7 @@ export function pushBatched(api: QueueApi, step: Step, sendAlone: SendAlone): Pr
 class PushBatcher {
   readonly #stopping: AbortSignal;
   readonly #sendAlone: SendAlone;
-  /** In the order of their calls. Those before `#first` have been sent. */
+  /** The held pushes, in call order. The pushes before the index `#first` have been sent. */
   #held: HeldPush[] = [];
   #first = 0;
   /** Whether a push was made since the microtasks last ran. */
@@ -112,7 +115,10 @@ class PushBatcher {
     this.#isDraining = false;
   }
 
-  /** Without an answer in time the held pushes are sent, so that their timeouts start. */
+  /**
+   * Holds back pushes until `answered` resolves. After `maxHoldMs` they are sent anyway, because the timeout of a push
+   * starts only when it is sent.
+   */
   #holdUntil(kv: Kv, answered: Promise<unknown>): Promise<void> {
     return new Promise((resolve) => {
       const timer = kv.clock.setTimer(() => resolve(this.#flush()), maxHoldMs);

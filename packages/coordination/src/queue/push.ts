@@ -60,7 +60,7 @@ export function stepOf({ name }: QueueApi, value: unknown, options: KvJobOptions
   return { type: 'push', queue: name, value: plainValue(value, path), ...options };
 }
 
-/** About the bytes that a value takes in a command. */
+/** Estimates the size of a value in a command, in bytes. */
 export function sizeOf(value: unknown): number {
   return isUint8Array(value) ? Math.ceil((value.length * 4) / 3) : Buffer.byteLength(JSON.stringify(value) ?? '');
 }

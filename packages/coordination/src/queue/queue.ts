@@ -66,7 +66,7 @@ type ListedState = JobState | 'completed';
 
 const states: readonly ListedState[] = ['waiting', 'delayed', 'active', 'dead', 'completed'];
 
-/** Members of earlier releases leave these out of a status. */
+/** Defaults for the status fields that members of earlier releases do not send. */
 const newerStatus = { completed: 0, schedules: 0, retention: { completed: null, dead: null } };
 
 /**

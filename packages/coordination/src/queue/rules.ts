@@ -22,7 +22,7 @@ const noExpiry = 'a job does not expire. To limit a run, give runTimeoutMs';
 const noSelection = { filter: 'it applies to all jobs of the queue. Use a queue for each kind of job' };
 const allJobs = (advice: string) => ({ filter: advice, group: advice, limit: advice, olderThan: advice });
 
-/** Options of other calls, which an object of shared settings brings along. */
+/** Options of other calls. They are tolerated because programs often pass one settings object to several calls. */
 const tolerates = /^(attempts|maxStalls|maxStallMs|runTimeoutMs|ttlMs|prefix)$/;
 
 const strict = none.with({ isStrict: true });

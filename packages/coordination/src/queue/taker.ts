@@ -142,8 +142,8 @@ export class Taker<T> {
     const holding: Holding = {
       interrupt: () => {
         this.#forgetExpired();
-        // Register the `excuse` command as a holding, so that a stop waits for it even when it does not wait for the
-        // job.
+        // Register the `excuse` command, which tells the map about the shutdown, with `holdings`. A stop then waits for
+        // the command even when it does not wait for the job.
         const excused = delivery.excuse();
         void excused.then(holdings.add({ interrupt() {}, isUnused: () => true, release: () => excused, abandon() {} }));
       },

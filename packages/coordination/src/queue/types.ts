@@ -172,11 +172,14 @@ export interface QueueStatus extends QueueCounts {
   readonly paused: boolean;
   readonly limits: QueueLimits;
   readonly retention: QueueRetention;
-  /** How many results and own ids a full map has evicted before the end of their retention. Absent if none. */
+  /** How many results and custom job ids a full map has evicted before the end of their retention. Absent if none. */
   readonly evicted?: { readonly results: number; readonly ids: number };
   /** The number of its schedules. */
   readonly schedules: number;
-  /** The workers that wait for a job, or are between two. One that has died counts for up to its `ackWithinMs`. */
+  /**
+   * The number of workers that wait for a job, or are between two jobs. A dead worker counts for up to its
+   * `ackWithinMs`.
+   */
   readonly idleWorkers: number;
   /** The deliveries that have failed or stalled so far, of all jobs. */
   readonly failures: number;
@@ -195,7 +198,7 @@ export interface JobInfo<T = JsonValue> {
   readonly failures: number;
   /** How many of its runs a graceful stop or a lost claim has interrupted. Absent if none. */
   readonly stops?: number;
-  /** The claims that have expired, and the stops that were not free. */
+  /** The number of expired claims, plus the worker stops that exceeded the job's allowance of stops. */
   readonly stalls?: number;
   readonly maxStalls?: number;
   readonly runTimeoutMs?: number;

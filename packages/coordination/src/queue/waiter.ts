@@ -18,8 +18,8 @@ import { perWrite } from './push.js';
 import { sendTogether } from './together.js';
 
 /**
- * Application version 4 cannot pass a suspect. A claim stops before it and leaves the line, so the worker polls until
- * some process has taken it.
+ * In application version 4, a claim cannot skip a job that is suspected of crashing workers. The claim stops before
+ * that job and does not register the worker as idle, so the worker polls until some process has taken the job.
  */
 const atVersion4 = { pass: 'stop', one: 'alone', pollMs: 1_000 } as const;
 
@@ -87,7 +87,8 @@ export class Waiter implements Consumer {
     const isInLine = wants > 0 && this.#name !== undefined;
     const last = isInLine ? [this.#waitStep(wants)] : [];
     const { id, token } = ending;
-    // An invalid acknowledgement still tells the map that the handler of a removed job has ended.
+    // If the delivery is no longer valid, send a `release` instead. If the job was removed while it ran, this tells the
+    // map that its handler has ended.
     const otherwise = [api.step({ action: 'release', id, token }), ...last];
     const guard = { if: [{ queue: api.name, id, token }], else: otherwise };
     const send = (txn: QueueTxn): Promise<QueueTxnResult> => api.send('the result of a job', txn, options);

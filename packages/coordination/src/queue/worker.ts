@@ -75,8 +75,8 @@ export class Worker<T> {
     this.#registration = new Registration(api, Presence.of(api.kv, source.settings.ackWithinMs), this);
     const holding: Holding = {
       interrupt: (reason) => this.#interrupt(reason),
-      // Claims are not released, since their handlers may still run. The stop waits only until they are marked as
-      // excused.
+      // Claims are not released, since their handlers may still run. The stop waits only until the map knows about the
+      // shutdown, so that it treats the expiry of these claims as an interruption.
       isUnused: () => true,
       release: () => this.#runner.excuse(),
       abandon: (reason) => {
@@ -120,7 +120,8 @@ export class Worker<T> {
   }
 
   /**
-   * Stops taking jobs. Running jobs are excused first, so that they do not count as stalled if the process is killed.
+   * Stops taking jobs. First tells the map about the shutdown, so that running jobs do not count as stalled if the
+   * process is killed.
    */
   #drain(): void {
     void this.#runner.excuse();

@@ -77,7 +77,7 @@ export class AbandonedLeases {
   }
 
   async #sweep(): Promise<void> {
-    // This waits for the cluster. Unlike a read, it also waits for the commands that were sent before it.
+    // The empty transaction waits until the cluster responds. Unlike a read, it also waits for earlier commands.
     const requests = [...this.#requests];
     await applyOnce(this.#node, emptyTxn, this.#call);
     const byPrefix = new Map<string, LostRequest[]>();
@@ -107,8 +107,8 @@ export class AbandonedLeases {
   }
 
   /**
-   * Uses up the command's sequence number, so that a copy that another member has held back can no longer be applied.
-   * This is rejected if the command came first.
+   * Prevents a lost command from being applied later, for example after another member has delayed it. Sends an empty
+   * transaction with the same session and sequence number, which is rejected if the lost command was applied first.
    */
   async #cancel({ error }: LostRequest): Promise<void> {
     const { session: id, sequence } = error.details;

@@ -55,7 +55,10 @@ const watch = callRules.signal.with({
   rejects: { filter: useBounds },
 });
 
-/** A misplaced expiry throws only if ignoring it would make a permanent key, so `txn` and entries have two forms. */
+/**
+ * An expiry in the wrong argument is rejected only if ignoring it would create a key that never expires. So `txn` and
+ * the entries of `setMany` each have two sets of rules, with and without that rejection.
+ */
 const expiringTxn = writeOfKeys.with({ call: 'txn', rejects: { expect: useTxn } });
 const permanentTxn = expiringTxn.with({ rejects: { ttlMs: 'give it to each step', lease: 'give it to each step' } });
 const entry = none.with({
@@ -162,7 +165,10 @@ export function entriesOf<V>(
   });
 }
 
-/** A selection in the options of a read may be meant for another call. It throws only if the read has none of its own. */
+/**
+ * The `prefix`, `start` and `end` that a read accepts in its options. Shared options may contain them for another call,
+ * so they are rejected only if the read has no key selection (`own`).
+ */
 export function honouredKeys(own: KvKeys | undefined, options: object | undefined, namespace: string): KvKeys {
   if ((own?.prefix ?? own?.start ?? own?.end) === undefined) return { prefix: namespace };
   const { prefix, start, end }: KvKeys = { ...own, ...options };

@@ -87,7 +87,9 @@ export interface KvGrantOptions extends ApplyOptions {
 export interface KvHistory {
   /** The lowest `from` that every watch can have. Keys whose values were not dropped can be watched from earlier. */
   readonly oldestRevision: number;
-  /** The number of changes in the history; 0 for a user, who may not count those of others. */
+  /**
+   * The number of changes in the history. A restricted user gets 0, because the number includes other users' changes.
+   */
   readonly changes: number;
   /** The oldest revisions are compacted when there are more changes than this. Default 1,000,000. */
   readonly maxChanges: number;

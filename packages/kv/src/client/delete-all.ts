@@ -4,12 +4,15 @@ import type { KvKeys, KvPage } from '../types.js';
 import { applyOnce, type KvNode, query } from './node.js';
 import { isTooLarge, PartSize } from './parts.js';
 
-/** Every member applies a part without a break, so it must take only a few milliseconds. */
+/**
+ * The number of keys per delete command. Applying a command blocks each member, so it must take only a few
+ * milliseconds.
+ */
 const keysPerPart = 500;
 
 /** `timeoutMs` limits each request, and `signal` the whole call. */
 export interface KvDeleteAllOptions extends CallOptions {
-  /** Called after each part, with the number of keys that were deleted so far. */
+  /** Called after each delete command, with the number of keys that were deleted so far. */
   readonly onProgress?: (progress: KvDeleted) => unknown;
 }
 

@@ -21,7 +21,10 @@ type Pending = Promise<unknown> | undefined;
 type Known = { version: number; request?: Pending; poll?: Pending; polledAt?: number };
 
 const pollEveryMs = 10_000;
-/** By holdings, which the clients of a connection share with their namespaces and wrappers. */
+/**
+ * The known version of each cluster. The key is `Holdings`, because all clients, namespaces and wrappers of one
+ * connection share that object.
+ */
 const clusters = new WeakMap<Holdings, Known>();
 const knownOf = ({ holdings }: Connection): Known =>
   clusters.get(holdings) ?? clusters.set(holdings, { version: 0 }).get(holdings)!;
@@ -34,7 +37,11 @@ export function noteVersion(kv: Connection, version: number): void {
   if (version > knownOf(kv).version) knownOf(kv).version = version;
 }
 
-/** A restore can lower the version. Only a linearizable read shows that, and only if nothing was learnt meanwhile. */
+/**
+ * Reads the cluster's application version, and updates the cached version. A restore can lower the version, but a stale
+ * response can look the same. So the cached version is lowered only by a linearizable read, and only if it has not
+ * changed during that read.
+ */
 export async function readVersion(kv: Connection, options: ReadOptions = {}): Promise<number> {
   const before = knownOf(kv).version;
   const version = await kv.commands.version(options);
@@ -43,7 +50,10 @@ export async function readVersion(kv: Connection, options: ReadOptions = {}): Pr
   return version;
 }
 
-/** Asks unless the feature is known. Concurrent callers share one request, which keeps their commands in order. */
+/**
+ * Whether the cluster supports the feature. Reads the version unless support is already known. Concurrent callers share
+ * one request, which keeps their commands in order.
+ */
 export function askSupport(kv: Connection, feature: Feature, { signal }: CallOptions): boolean | Promise<boolean> {
   const known = knownOf(kv);
   if (known.request === undefined && supports(kv, feature)) return true;
@@ -51,7 +61,7 @@ export function askSupport(kv: Connection, feature: Feature, { signal }: CallOpt
   return within(known.request, kv.clock, signal && { signal }).then(() => supports(kv, feature));
 }
 
-/** For features that a call can do without: asks now and then. Returns the pending request, which never rejects. */
+/** Polls the version occasionally, for optional features. Returns the pending request, which never rejects. */
 export function pollFeatures(kv: Connection): Pending {
   const known = knownOf(kv);
   if (known.polledAt !== undefined && kv.clock.now() - known.polledAt < pollEveryMs) return known.poll;

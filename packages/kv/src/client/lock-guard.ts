@@ -21,7 +21,9 @@ export function isCompleteGuard(condition: object): boolean {
   return 'op' in condition && condition.op !== undefined && isOfContender(condition);
 }
 
-/** Brings the guards of a transaction into the second form. Whatever is malformed is left to the command's check. */
+/**
+ * Converts a transaction's lock guards to `{ key, version, op }`. Malformed conditions are left to the command's check.
+ */
 export function withCompleteGuards<V>(txn: KvTxn<V>): KvTxn<V> {
   return Array.isArray(txn.if) ? { ...txn, if: txn.if.map(completed<V>) } : txn;
 }

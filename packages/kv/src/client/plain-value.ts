@@ -18,7 +18,7 @@ export function plainValue<V>(value: V, path: string): V {
 }
 
 /**
- * What a read would give after a write of `value`. It shares nothing with that. `structuredClone` would not do: under
+ * Returns a deep copy of `value`, as a read would return it after a write. `structuredClone` is not suitable: under
  * Jest, its copies belong to another realm.
  */
 export function storedCopy<V>(value: V): V {

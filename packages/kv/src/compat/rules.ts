@@ -49,7 +49,8 @@ function expireLeases(store: Store, { index, clusterTime }: Moment): void {
   for (let ended = 0, deleted = 0, last = 0; ; ended++) {
     const lease = store.leases.earliest('granted');
     if (lease === undefined || lease.deadline > clusterTime) return;
-    // Core delays a wake-up for an unchanged time, so leases with one deadline end together unless they have many keys.
+    // `@raft/core` delays a second wake-up for the same time. So leases with the same deadline expire in one wake-up,
+    // unless they have too many keys.
     if (ended >= leasesPerWake && lease.deadline !== last) return;
     if (deleted >= keysPerWake && store.level >= 3) return;
     last = lease.deadline;

@@ -5,9 +5,9 @@ import { countStall, givingWay, isInterruption, maxStallsOf, plusOne, requeue } 
 import { version6Jobs } from './version-6-jobs.js';
 
 /**
- * A job that makes its process shut down looks like one that a deploy interrupts, except that it recurs, usually early
- * in each run. So an interruption adds points, and once a job has `free` points each further one is a stall. Above
- * `keepsPlace`, other jobs pass it.
+ * A job that makes its process shut down looks like a job that a deploy interrupts, except that the shutdown recurs,
+ * usually early in each run. So each interruption adds `early` or `late` points to the job. Above `keepsPlace` points,
+ * other jobs overtake it. Once it has `free` points, each further interruption counts as a stall.
  */
 const points = { early: 5, late: 1, keepsPlace: 5, free: 25 };
 const interruptionBackoff = { delayMs: 1_000, maxDelayMs: 30_000 };

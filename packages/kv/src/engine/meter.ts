@@ -37,8 +37,8 @@ export class Meter {
   }
 
   /**
-   * Counts bytes that are passed on as they are. The largest value is free, so that whatever could be written can be
-   * read.
+   * Counts bytes that are returned without parsing. The largest value does not count towards the limit, so that any
+   * value that could be written can also be read.
    */
   produce(bytes: number): void {
     this.#bytes += bytes;

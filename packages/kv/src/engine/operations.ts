@@ -73,7 +73,7 @@ export type Write =
   | {
       readonly op: 'recipe';
       readonly prefix: string;
-      /** A lease to which it may attach keys. */
+      /** A lease to which the step may attach keys. */
       readonly lease?: string | undefined;
       run(moment: Moment, meter: Meter, place: number): object;
     }

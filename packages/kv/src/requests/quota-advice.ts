@@ -27,7 +27,8 @@ function originOf(settings: Settings, nodeId: string): Advice {
     };
   }
   const { quotaBytes } = settings.limits;
-  // This member's quota counts before it is in the log. A lower one from before its restart counts until it is replaced.
+  // Use this member's current quota even if it is not in the log yet. If the log still has a lower quota from before
+  // the member's restart, that quota applies until it is replaced.
   const quotas = new Map(settings.memberQuotas);
   quotas.set(nodeId, Math.min(settings.ownQuotaBytes, quotas.get(nodeId) ?? Number.POSITIVE_INFINITY));
   const lowest = [...quotas.keys()].filter((id) => quotas.get(id) === quotaBytes).sort();

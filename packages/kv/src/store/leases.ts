@@ -10,7 +10,10 @@ export interface Lease {
   /** When the lease expires: in elapsed time for the kind `ttl`, and otherwise in cluster time. */
   readonly deadline: number;
   readonly kind: LeaseKind;
-  /** The user that granted it, if that was confined to some keys. Empty for any other caller while Auth was on. */
+  /**
+   * The user that granted the lease, if that user was restricted to some keys. Empty for any other caller while
+   * authentication was enabled.
+   */
   readonly owner?: string;
 }
 

@@ -21,7 +21,7 @@ export function conflictWithRecord(recorded: Profile, given: Profile, extendsMap
   if (recorded.module !== given.module && !mayBeSame && !(recorded.module === null && extendsMap)) {
     return `runs ${machineOf(recorded)}, but this process has ${machineOf(given)}`;
   }
-  // A server's file is its whole configuration, so what the file leaves out is not forgotten.
+  // A server's file is its whole configuration, so a setting that the file omits was omitted on purpose.
   if (!recorded.hasPeers || recorded.isServer || given.isServer) return null;
   if (isAlone(given)) return needsPeers;
   if (recorded.hasTls && !given.hasTls) return 'uses TLS, but this process does not';

@@ -118,7 +118,8 @@ export class Membership {
 
   async #stop(options: StopOptions): Promise<void> {
     const { timeoutMs, releaseAfterMs } = options;
-    // The client waits for its calls before the member stops, and one of them may be a snapshot or a backup.
+    // Closing the client waits for its pending calls, which may include a snapshot or a backup. Let those run at full
+    // speed.
     this.#thread?.send({ type: 'hurry' });
     try {
       await this.client.close({

@@ -43,7 +43,7 @@ export async function codeOf(loaded: Machines<LoadedMachine>): Promise<MachineCo
     });
     return machineCodeOf(stateMachine);
   } catch {
-    // The start of the member reports it.
+    // Ignore the error here: starting the member reports it.
     return undefined;
   }
 }

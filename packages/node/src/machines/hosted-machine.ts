@@ -40,13 +40,16 @@ export class HostedMachine {
   readonly commandTypes: readonly string[] | undefined;
   /** The version that the cluster has reached; 0 until the state machine has started. */
   version = 0;
-  /** The version at which it would start; 0 while some member lacks it. */
+  /** The version at which the state machine would start; 0 while some member lacks it. */
   startVersion = 0;
   readonly #codecs: MachineCodecs;
   readonly #called: (call: OwnCall) => void;
   /** Resolves to the snapshot of the initial state, once a query has had that state migrated. See `#preview`. */
   #initial: Promise<Buffer> | undefined;
-  /** Kept until the state machine is next called or restored, so that writes to the map do not pay for it. */
+  /**
+   * The cached digest, cleared when the state machine is called or restored. Writes to the map thus do not recompute
+   * it.
+   */
   #digest: string | number | undefined;
 
   constructor(
@@ -126,8 +129,10 @@ export class HostedMachine {
   }
 
   /**
-   * A query does not start the state machine, but expects the state of today's version. So the initial state is migrated
-   * on this member alone, and `raise` undoes that before it migrates as every member does.
+   * Prepares the state for a query that arrives before the state machine's first command. The query expects the state
+   * of `startVersion`, but the log has not migrated it yet. So this member migrates its initial state locally, and
+   * returns a snapshot from before the migration. `raise` later restores that snapshot, and migrates as every other
+   * member does.
    */
   async #preview(): Promise<Buffer> {
     const initial = await copyOf(await this.machine.snapshot({ version: 1 }));

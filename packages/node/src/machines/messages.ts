@@ -21,7 +21,7 @@ export const isMachineCall = (call: unknown): call is MachineCall =>
 
 export interface MachineCodecs {
   readonly commands: Codec<unknown>;
-  /** Of queries, results and events. */
+  /** The codec of queries, results and events. */
   readonly values: Codec<unknown>;
 }
 

@@ -9,7 +9,7 @@ import { sendable, setTime, sharedNow, type ThreadData, type ToHost, timeOf } fr
  */
 export class LeaseKeeper {
   readonly #renewals = new Map<string, Renewal>();
-  /** For the leases that came in a slot, the function that frees it. */
+  /** For each lease that was passed through shared memory, the function that frees its slot. See `lease-slots.ts`. */
   readonly #slots = new Map<string, () => void>();
   #scanTimer: Timer | undefined;
   readonly #data: ThreadData;

@@ -1,7 +1,8 @@
 /**
- * Passes leases to the renewing thread through shared memory. The thread must learn of a lease even if the application blocks
- * right after taking it, so a message cannot be put off. But most locks are released within milliseconds. So the application
- * only fills a slot, and the thread takes over the leases that it finds there a little later.
+ * Passes leases to the renewing thread through shared memory. The thread must learn of a lease even if the application
+ * blocks right after taking it, so a message would have to be sent at once. Most such messages would be wasted, because
+ * most locks are released within milliseconds. So the application only writes the lease into a slot, and the thread
+ * renews the leases that are still there a little later.
  */
 import type { SharedTime, ToThread } from './protocol.js';
 

@@ -26,7 +26,10 @@ export class LocalServer {
   /** The connections that wait until the member has caught up with its cluster; null afterwards. */
   #waiting: Set<() => void> | null = new Set();
   #removeFile = (): void => {};
-  /** Once it is set, a closed connection does not mean that its process has left, so that process's code still counts. */
+  /**
+   * Set when the server closes. A connection that ends afterwards does not mean that its process has left, so that
+   * process's code still limits what the member accepts.
+   */
   #isClosed = false;
   readonly #node: ConfiguredNode;
   readonly #plan: MemberPlan;

@@ -153,7 +153,7 @@ export class Member implements OwnMember {
     server.open();
   }
 
-  /** Passes the member to a process that serves more ports, and continues as one that shares it. */
+  /** Transfers the member to a process that serves more ports. This process then uses the member as a client. */
   async #yield({ pid, profile }: Hello, prepare: (signal: AbortSignal) => Promise<boolean>): Promise<void> {
     const [node, server, successor] = [this.#node, this.#server, `${pid} ${profile?.fingerprint}`];
     if (server === undefined || this.#stopping.signal.aborted || this.#yieldedTo.has(successor)) return;

@@ -7,9 +7,9 @@
  */
 
 const maxPauseMs = 250;
-/** A streak has a gap after each of these numbers of commits, and after every multiple of the last. */
+/** A process pauses after each of these numbers of consecutive commits, and after every multiple of the last number. */
 const gapsAfter = [16, 32, 64, 128, 256, 512, 1_024];
-/** A gap lasts this share of the streak so far. */
+/** The length of such a pause, as a fraction of the time that the consecutive commits have taken so far. */
 const gapShare = 1 / 12;
 const rememberedKeys = 1_000;
 
@@ -23,9 +23,9 @@ interface Streak {
 }
 
 export interface Turn {
-  /** No call was ahead in any of its lines. */
+  /** True if no other call was queued for any of this call's keys. */
   readonly isFirst: boolean;
-  /** Resolves when those ahead have finished. */
+  /** Resolves when all calls that are queued ahead of this call have finished. */
   readonly ready: Promise<unknown>;
   end(): void;
 }
@@ -66,7 +66,10 @@ export class Contention {
     return Math.max(...keys.map((key) => this.#streaks.get(key)?.runMs ?? 0));
   }
 
-  /** How long to wait before a commit. The reads are done, so the commit fails if another process uses the gap. */
+  /**
+   * How long to pause before a commit, to give other processes a chance. This call has finished its reads, so its
+   * commit conflicts if another process writes the key during the pause.
+   */
   gapMs(key: string, startedAt: number): number {
     const streak = this.#streakAt(key, startedAt);
     if (streak === undefined || !(gapsAfter.includes(streak.count) || streak.count % gapsAfter.at(-1)! === 0)) return 0;
@@ -82,7 +85,7 @@ export class Contention {
     if (this.#streaks.size > rememberedKeys) this.#streaks.delete(this.#streaks.keys().next().value!);
   }
 
-  /** Ends the streak, and returns how long a call waits that has lost this many commits. */
+  /** Records a conflict, which ends the streak. Returns the backoff for a call that has had `losses` conflicts. */
   lost(key: string, losses: number, commitMs: number): number {
     const streak = this.#streaks.get(key);
     const { since = 0, until = 0 } = streak ?? {};

@@ -2,15 +2,15 @@ import { contains, type KeyRange, prefixEnd, sharedPrefix } from '../../store/ke
 import { writesIn } from './own-writes.js';
 import type { Run } from './run.js';
 
-/** The lines in which a run of `transact` may have to wait. Each is named after a key or a range. */
+/** The waiting lines (see `Turns`) that a run of `transact` may have to join. Each is named after a key or a range. */
 export interface Lines {
-  /** The keys that it has read, and the common prefix of each range that it has read. */
+  /** The keys that the run has read, and the common prefix of each range that it has read. */
   readonly read: string[];
-  /** The keys and ranges that it both reads and writes. Two runs that share one conflict. */
+  /** The keys and ranges that the run both reads and writes. Two runs conflict if they have one of these in common. */
   readonly updated: string[];
-  /** `updated`, and the keys that it has read within those ranges. */
+  /** `updated`, plus the keys that the run has read within the updated ranges. */
   readonly guarded: string[];
-  /** The prefixes of which an updated range is only a part. */
+  /** The enclosing prefix of each updated range that does not cover its whole prefix. */
   readonly around: string[];
 }
 
@@ -30,7 +30,10 @@ export function linesOf({ steps, snapshot }: Run, namespace: string): Lines {
   };
 }
 
-/** A part of a prefix is named by its bounds, so that it does not wait for its neighbours. */
+/**
+ * Names the waiting line of a range. A range that covers less than a whole prefix is named by its bounds, so that
+ * transactions on different ranges under one prefix do not wait for each other.
+ */
 function nameOf({ start, end }: KeyRange): string {
   return end === prefixEnd(start) ? start : `${start}\0${end}`;
 }

@@ -41,7 +41,8 @@ export async function pageWith(snapshot: Snapshot, steps: Steps, asked: PageQuer
   const { limit = defaultLimit, reverse = false } = asked;
   const isBefore = (a: string, b: string): boolean => (reverse ? a > b : a < b);
   const stored = new Map<string, Entry>(own.flatMap((step) => ('key' in step ? [[step.key, null]] : [])));
-  // The function may have deleted keys of a page, so it can take several to fill one and to see whether more follow.
+  // The callback may have deleted keys of a stored page. So several reads may be needed to fill the result, and to find
+  // out whether more keys follow.
   for (let rest = asked; ; ) {
     const { entries, next } = await snapshot.page(rest);
     for (const entry of entries) stored.set(entry.key, entry);

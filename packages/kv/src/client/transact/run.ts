@@ -33,7 +33,7 @@ export class Run {
   readonly steps: KvOperation<unknown>[] = [];
   readonly required: KvCondition<unknown>[] = [];
   readonly #reads: { readonly call: string; readonly read: Read<unknown>; isPending: boolean }[] = [];
-  /** The last keys of the pages that the default limit has cut, and that the function has not continued. */
+  /** The last key of each page that the default limit has truncated, unless the callback has read the next page. */
   readonly #cuts = new Set<string>();
   #isOver = false;
 
@@ -129,7 +129,7 @@ export class Run {
       noted.isPending = false;
     };
     reading.then(settled, settled);
-    // `call` reports a forgotten read, so its failure must not also end the process.
+    // `call` reports a read that was not awaited, so its failure must not also be an unhandled rejection.
     Promise.prototype.then.call(noted.read, undefined, () => {});
     this.#reads.push(noted);
     return noted.read;

@@ -32,7 +32,7 @@ export class Snapshot {
   isTooOld = false;
   /** By key, the version that was read; 0 for an absent key. */
   readonly versions = new Map<string, number>();
-  /** By their JSON, so that a repeated read adds none. */
+  /** The conditions on key counts, keyed by their JSON so that a repeated read adds no duplicate. */
   readonly counts = new Map<string, Count>();
   /** The ranges that were paged through or counted, each with the part that the result covers. */
   readonly ranges: { readonly asked: KeyRange; readonly covered: KeyRange }[] = [];
@@ -104,7 +104,10 @@ export class Snapshot {
     return [...this.counts.values()].some(({ start }) => start !== undefined);
   }
 
-  /** Replaces each count with bounds by the keys of a whole prefix around it. */
+  /**
+   * Before application version 5, a condition cannot count the keys between two bounds. This replaces each such
+   * condition with a read of the whole enclosing prefix, and throws if that prefix does not fit into one page.
+   */
   async widen(): Promise<void> {
     for (const [name, count] of [...this.counts].filter(([, { start }]) => start !== undefined)) {
       this.counts.delete(name);

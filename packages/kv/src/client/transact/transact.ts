@@ -10,7 +10,10 @@ import { Turns } from './turns.js';
 import type { Committer, KvTransaction, KvTransactOptions, Plan } from './types.js';
 
 const defaultTimeoutMs = 30_000;
-/** A healthy cluster responds within this time. A read, or a delayed commit, gets it even at the deadline. */
+/**
+ * A healthy cluster responds within this time. It is the minimum timeout of a read, and of a commit that contention has
+ * delayed, even if the transaction's deadline is nearer.
+ */
 const responseMs = 1_000;
 
 const warnedOfCutPage = new WeakSet<KvNode>();
@@ -97,8 +100,9 @@ export class Transact<V, R> {
   }
 
   /**
-   * As with locks, a timeout with `waitedMs` costs a job an attempt. It is left out if a read is overdue, or if the call
-   * has spent most of its time waiting for one response and for a turn that it could not use.
+   * Builds the timeout error. As with locks, an error with `details.waitedMs` uses up an attempt of the job that throws
+   * it. A job must not lose attempts to an outage, so the field is omitted if a read is overdue, or if waiting in line
+   * and the slowest request together took more than half of the timeout.
    */
   #timeoutError(timeoutMs: number): RaftError {
     const conflicts = this.#conflicts;

@@ -73,7 +73,10 @@ export class Turns {
     this.#timer?.cancel();
   }
 
-  /** The function has run once, which has shown its keys. Returns whether that run is still worth a commit. */
+  /**
+   * Waits in line for the keys that the callback's first run has used. Returns false if this process has written one of
+   * them since that run, so that the callback must run again.
+   */
   async #takeFirstTurn({ guarded }: Lines, { snapshot }: Run, startedAt: number): Promise<boolean> {
     const runMs = this.#clock.now() - startedAt;
     await this.#take(guarded);
@@ -88,19 +91,20 @@ export class Turns {
   }
 
   async #afterConflict({ read, updated: [hot], guarded, around }: Lines, commitMs: number): Promise<void> {
-    // A report that reads all accounts and writes their sum changes nothing that it reads, so it has taken no turn. It
-    // has now lost to a payment, and would keep losing unless the payments of this process wait for it.
+    // This call writes no key that it reads, so it has not waited in line. Example: a report reads all accounts and
+    // writes their sum elsewhere. It has now conflicted with a payment, and would keep conflicting. So it joins the
+    // lines of the keys that it reads, which makes the payments of this process wait for it.
     if (this.#turn === undefined) return this.#take(read);
     // Bookings of the days 1 to 5 and 3 to 8 conflict, but each range has its own line. After a first conflict, both
     // also join the line of the prefix that contains their ranges.
     if (++this.#lostCommits === 1 && around.length > 0) return this.#take([...guarded, ...around]);
-    // A report that loses even in its turn is losing to another process. Its wait then counts as part of its turn, or
-    // eight such reports would stall the payments for eight seconds.
+    // If such a report conflicts even while it is first in line, the writer is in another process. Its time in line
+    // then counts towards `turnMs`. Otherwise eight queued reports would block the local payments for eight seconds.
     if (hot === undefined && this.#clock.now() - this.#joinedAt >= turnMs) this.end();
     await this.#pause(this.#contention.lost(hot ?? read[0] ?? '', this.#lostCommits, commitMs));
     const leftMs = this.#readyAt! + turnMs - this.#clock.now();
-    // With a slow disk, many calls use up their turn without a commit. They share a second line, so that they neither
-    // stall new calls nor all compete at once.
+    // With a slow disk, many calls reach `turnMs` without a successful commit. They move to a second line for the same
+    // keys, so that they neither block new calls nor all compete at once.
     if (hot !== undefined && leftMs <= 0) return this.#take(guarded.map((key) => `\0${key}`));
     this.#endAfter(Math.max(0, leftMs));
   }

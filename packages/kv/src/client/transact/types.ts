@@ -48,9 +48,9 @@ export interface Plan {
 export interface Committer<R> {
   /** Whether even a plan without steps is committed. */
   readonly isAlwaysNeeded: boolean;
-  /** How many conditions, and how many steps, it adds at most. */
+  /** The maximum number of conditions, and of steps, that the committer adds to the plan. */
   readonly reserved: number;
-  /** A time of the client's clock after which no commit starts, and the error of the call then. */
+  /** The time on the client's clock after which no commit may start, and the error to throw after that time. */
   readonly deadline?: { readonly at: number; error(): RaftError } | undefined;
   /** Resolves to the revision of the commit, or to null after a conflict. */
   commit(plan: Plan, result: R, options: CallOptions): Promise<number | null>;

@@ -25,7 +25,7 @@ export function claim(editor: QueueEditor, step: Action<'claim'>, place: number)
   const waiter = step.waiter ?? `${editor.moment.index}-${place}`;
   countInWindow(editor, 0);
   const share = shareOf(editor, waiter) + (step.stalled === 'pass' ? 0 : queue.jobs.suspects.size);
-  // Every queue can run one job, so that the claims of others cannot stop it.
+  // A queue without an active job may always claim one job, even if other queues have used up the budget for claims.
   const claimsLeft = Math.max(editor.host.quota.claimsLeft, Number(queue.jobs.byState.active.size === 0));
   const most = Math.min(step.count, roomOf(editor).jobs, share, queue.allowed, claimsLeft);
   const taken: Taken = most === 0 ? { jobs: [], passes: step.stalled === 'pass' } : take(editor, step, most, place);

@@ -1,9 +1,10 @@
 /**
- * What the quota counts for a queue. A job's full cost has all that it can need later: a claim, a count of attempts and
- * a failure record. In application version 4 a push pays all of it. From version 5 a fixed part is deferred, and counts
- * only while the job uses it. The quota never rejects that part, so a full map can claim, fail and retry its jobs.
+ * Computes how much of the quota a queue uses. A job's full cost includes everything that it may need later: a claim, a
+ * count of attempts and a failure record. In application version 4, the full cost counts from the push. From version 5
+ * a fixed amount is deferred, and counts only while the job uses it. The quota never rejects the deferred amount, so a
+ * full map can claim, fail and retry its jobs.
  *
- * These numbers decide the results of commands, so they must be equal in every release that has their version.
+ * The results of commands depend on these numbers, so they must be equal in every release that has their version.
  */
 import { keyOverheadOf, leaseOverheadBytes } from '../../quota.js';
 import type { KvRecord } from '../../store/record.js';
@@ -61,8 +62,9 @@ export function jobCostOf(keyCost: number, job: JobSize): number {
 }
 
 /**
- * The part of `fullCost` that a push does not pay from version 5. It still pays about three quarters of what a failed
- * job takes with a brief error, so a backlog that fails altogether exceeds the quota by about a third.
+ * The bytes of `fullCost` that a push does not reserve, from version 5. A push still reserves about three quarters of
+ * the size of a failed job with a short error. So if every job of a full map fails, the map exceeds its quota by about
+ * a third.
  */
 export function deferredCostOf(keyCost: number, fullCost: number): number {
   return Math.min(deliveryCostOf(keyCost) + paidBytes.error - advanceOf(keyCost), fullCost - indexBytes.job);

@@ -19,8 +19,8 @@ import { isJobId } from './version.js';
 /** The most evictions of one log entry. The next entries continue. */
 export const maxEvictions = 20_000;
 /**
- * While all retentions together keep more than the share `total` of the quota, their results go first, down to the
- * share `spared` for each. That is about as much as a queue without a retention keeps.
+ * Fractions of the quota. While the queues with a retention together keep more than `total`, their results are evicted
+ * first, until each queue is down to `spared`. A queue without a retention keeps about as much as `spared`.
  */
 export const retainedShares = { total: 1 / 8, spared: 1 / 16 };
 /** The share of the quota that a queue keeps for results, however many ids other queues have, unless the map is full. */
@@ -48,8 +48,8 @@ export function evictResults(host: QueueHost, moment: Moment, chooseQueue = next
 }
 
 /**
- * Chooses a queue that has only ids left if no queue has a result whose eviction would help. The largest queue goes
- * first, so that a busy queue cannot displace a quiet one's results.
+ * Chooses the queue to evict from. A queue that has only custom ids left is chosen last, when evicting results would
+ * not help. Larger queues go first, so that a busy queue cannot displace the results of a quiet queue.
  */
 function nextQueue({ account, queues, quota, settings }: QueueHost, index: number): QueueIndex | undefined {
   const hasAny = (queue: QueueIndex): boolean => nextEntry(queue, index) !== undefined;
@@ -74,7 +74,9 @@ export function nextEntry({ results }: QueueIndex, index: number): ResultEntry |
   return [results.oldestExpendable, results.oldest].find((entry) => entry !== undefined && entry.version < index);
 }
 
-/** Deletes an entry, but keeps the own id of an expendable record. Returns what was lost. */
+/**
+ * Deletes an entry, but keeps the custom job id of an expendable record. Returns the numbers of lost results and ids.
+ */
 function evict(editor: QueueEditor, entry: ResultEntry): KvEvictions {
   const { queue, store, moment } = editor;
   const { name } = entry;
@@ -86,7 +88,10 @@ function evict(editor: QueueEditor, entry: ResultEntry): KvEvictions {
   return { results: Number(isExpendable && isRecordName(name)), ids: Number(!isExpendable) };
 }
 
-/** The record without its result and its job's value; undefined if it has no own id. `rev` keeps its place by age. */
+/**
+ * The record without its result and its job's value; undefined if the job has no custom id. `rev` preserves the
+ * record's position in the order by age.
+ */
 function reduced(record: KvRecord, { until, at, version: rev, hasOwnId }: ResultEntry): string | undefined {
   if (!hasOwnId) return undefined;
   const { id, attempt, finishedAt, ...others } = fieldsOf(record, Number.POSITIVE_INFINITY);

@@ -22,7 +22,10 @@ export function retry(editor: QueueEditor, job: Job | undefined): number | undef
 /** The results of replicated commands depend on this number, so it must never change. */
 const jobsPerSlice = 50;
 
-/** Jobs that fit one step are handled atomically. More need several steps anyway, and short ones let other writes through. */
+/**
+ * How many of `total` jobs one bulk step handles. If all fit into one step, they are handled atomically. Otherwise
+ * several steps are needed anyway, so from version 6 each is kept short to let other writes run in between.
+ */
 function jobsOfBulkStep(editor: QueueEditor, total: number): number {
   const { jobs } = roomOf(editor);
   return Math.min(jobs, total <= jobs || editor.store.level < 6 ? total : jobsPerSlice);

@@ -1,9 +1,10 @@
 /**
- * A job whose handler the quota has rejected is *parked*: delayed until its turn. A queue retries one parked job at a
- * time, and each run that is not rejected again lets two more go. So a full map does not rerun the whole backlog, and
- * the backlog returns quickly once there is room. A job needs no turn if much room was freed since it was parked.
+ * A job is *parked* when its handler has failed because the map is full. Retrying all such jobs would rerun the whole
+ * backlog, only to fail again. So a queue retries one parked job at a time (a *probe*). Each run that the quota does
+ * not reject releases two more jobs, so the backlog resumes quickly once there is room. A job skips the pause between
+ * probes if much room was freed since it was parked.
  *
- * All of it decides the results of commands, so it must be equal in every release that has application version 6.
+ * The results of commands depend on this file, so it must behave equally in every release with application version 6.
  */
 import { QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
@@ -12,7 +13,10 @@ import type { Action } from './types.js';
 
 /** Within these bounds, the pause between two probes is the time for which the next job has been parked. */
 const probePauseMs = { least: 1_000, most: 10_000 };
-/** How much of the quota must be freed. With less, ordinary deletes in a full map would keep rerunning the backlog. */
+/**
+ * The fraction of the quota that must be freed for parked jobs to be retried without a pause. With less, ordinary
+ * deletes in a full map would keep rerunning the backlog.
+ */
 const freedShare = 1 / 16;
 
 /** Reads the error's code from its text, which workers of earlier releases send too. */

@@ -23,7 +23,7 @@ interface QueriedMap {
 }
 
 const queuesPerPage = 1_000;
-/** A page of jobs ends after the one with which it exceeds this size. */
+/** A page of jobs ends with the first job that takes it above this size. */
 const bytesPerPage = 2 * 1024 * 1024;
 
 /** Answers a query without yielding, because the indexes have no immutable views. So every response must be bounded. */

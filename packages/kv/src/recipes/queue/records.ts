@@ -44,7 +44,7 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   readonly isCrash?: boolean | undefined;
   /** The elapsed time at which the job was parked. It stays until the next run has ended. */
   readonly parkedAt?: number | undefined;
-  /** The bytes that the quota had left at that time, if any. */
+  /** The unused bytes of the quota when the job was parked, if any. */
   readonly room?: number | undefined;
   /** The elapsed time at which the job became a dead letter. */
   readonly diedAt?: number | undefined;
@@ -64,10 +64,10 @@ export interface Retention extends KvRetention {
 }
 
 export interface StoredSchedule {
-  /** The elapsed time at which the map next checks it, and the date of its next tick. */
+  /** `due` is the elapsed time at which the map next checks the schedule, and `tick` is the date of its next tick. */
   readonly due: number;
   readonly tick: number;
-  /** The date on which it last pushed a job; 0 before the first. */
+  /** The date on which the schedule last pushed a job; 0 if it never has. */
   readonly ranAt: number;
   readonly rule: KvScheduleRule;
   readonly job: KvJobOptions;
@@ -161,8 +161,8 @@ export function countOf(record: KvRecord | undefined): number {
 }
 
 /**
- * The number of jobs that a waiter has room for, and for how many of them it was woken. One that `passes` knows that a
- * suspect is next, and claims by itself when it can run one.
+ * Parses an idle worker's key: how many jobs it has room for, and for how many it was woken. With `passes`, the worker
+ * knows that the next job is suspected of crashing workers, and claims without a wake-up when it can run that job.
  */
 export function waiterOf(record: KvRecord): {
   readonly wants: number;

@@ -17,7 +17,10 @@ export interface ResultEntry {
 /** Matches the leading fields of a record, so that a large result need not be parsed. */
 const head =
   /^\{"until":(\d{1,15})(?:,"at":(\d{1,15}))?(?:,"id":("(?:[^"\\]|\\.){1,1600}"))?(?:,"rev":(\d{1,16}))?[,}]/;
-/** A record with an own id and at most this many characters after its leading fields is not worth reducing. */
+/**
+ * A record with a custom id and at most this many characters after its leading fields is too small to be worth
+ * shrinking.
+ */
 const bareLength = 128;
 
 /** The records of one queue's completed jobs, and its notices. */
@@ -26,7 +29,10 @@ export class ResultIndex {
   readonly completed = new Sorted<ResultEntry>();
   /** The same records by `until`. The orders differ if the workers differ in `keepResultsMs`. */
   readonly byExpiry = new Sorted<ResultEntry>();
-  /** The records that have no own id or much besides it, oldest first. They are evicted before any own id. */
+  /**
+   * The records that can free space without losing a custom job id, oldest first: they have no custom id, or are large
+   * enough to shrink. They are evicted before any custom id.
+   */
   readonly #expendable = new Sorted<ResultEntry>();
   /** The notices by `until`. */
   readonly notices = new Sorted<ResultEntry>();

@@ -24,10 +24,17 @@ const nackBackoff = { delayMs: 100, maxDelayMs: 30_000 };
  */
 const stallsOfSuspect = 2;
 /**
- * A job that makes its process stop looks like one that deploys interrupt, and like the healthy jobs beside it. So a
- * job has `total` free stops, of which a stop after an uncaught exception uses `perCrash`. Once it has used `inPlace`,
- * a further stop lets other jobs pass it, and at `untilSuspect` it becomes a suspect. That and the jitter of the backoff
- * separate it from its neighbours before a stop is a stall. A higher weight or a lower total kills healthy jobs.
+ * How often a job's worker may stop before each further stop counts as a stall.
+ *
+ * The map cannot tell a job that makes its process stop from a healthy job in the same process, or from a job that
+ * deploys interrupt. Counting every stop would make healthy jobs dead letters, and counting none would retry a harmful
+ * job forever. So each job has an allowance of `total`. An ordinary stop uses 1, and a stop after an uncaught exception
+ * uses `perCrash`.
+ *
+ * Once a job has used `inPlace`, each further stop lets other jobs overtake it. At `untilSuspect` it becomes a suspect,
+ * which workers run apart from other suspects. Together with the jitter of the backoff, this separates a harmful job
+ * from healthy jobs before their allowances end. A higher `perCrash` or a lower `total` makes healthy jobs dead
+ * letters.
  */
 const freeStops = { total: 100, perCrash: 5, inPlace: 5, untilSuspect: 50 };
 export const interruptionBackoff = { delayMs: 1_000, maxDelayMs: 60_000, jitter: 0.5 };
@@ -169,13 +176,14 @@ function interrupt(editor: QueueEditor, job: Job, isCrash = false, ending?: Meta
     ...(used >= freeStops.inPlace && givingWay(editor, job)),
     ...(used + (isCrash ? freeStops.perCrash : 1) >= freeStops.untilSuspect && { isSuspect: true }),
   };
-  // For a job with its own `maxStalls`, only the first uncaught exception is free. Each later one counts like a kill.
+  // If the job sets `maxStalls`, every uncaught exception after the first counts as a stall, as a killed process does.
   if (isCrash && job.meta.maxStalls !== undefined) {
     const marksOf = (stalls: number): Meta => ({ ...changes, ...suspicionOf(editor, job, stalls) });
     if (before.crashes > 0) return countStall(editor, job, stoppedByCrash, marksOf);
     Object.assign(changes, suspicionOf(editor, job, job.meta.stalls ?? 0));
   }
-  // `attempts: 1` does not lower this limit, or the first stall would kill the neighbours of the job that causes it.
+  // `attempts: 1` does not lower this limit. Otherwise the first stall would also make dead letters of the healthy jobs
+  // that ran beside the job that stopped the process.
   const maxStalls = job.meta.maxStalls ?? Math.max(maxStallsOf(job.meta), defaultAttempts - 1);
   const isFree = used < freeStops.total;
   const survives = isFree || plusOne(job.meta.stalls) <= maxStalls;

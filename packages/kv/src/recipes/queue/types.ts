@@ -77,7 +77,7 @@ export interface KvRetention {
   readonly dead: KvRetentionRule | null;
 }
 
-/** How many results and own ids a full map has evicted, although the queue's retention should have kept them. */
+/** How many results and custom job ids a full map has evicted, although the queue's retention should have kept them. */
 export interface KvEvictions {
   readonly results: number;
   readonly ids: number;
