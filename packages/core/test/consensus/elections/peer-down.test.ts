@@ -66,3 +66,44 @@ it.each([
   solo.answer('b', request);
   expect(solo.replica.electionDeadline).toBe(heartbeats * solo.replica.options.heartbeatIntervalMs);
 });
+
+it('a learner does not give up on its leader early after a hint', () => {
+  expect(after([waiving, 'a'], { id: 'l', learners: ['l'] }).isEarly).toBe(false);
+});
+
+it('a follower promises no more stickiness than it has recorded for a restart', () => {
+  const solo = new Solo({ id: 'b' });
+  solo.replica.promiseStickiness(300);
+  expect(solo.answer('a', heartbeat)[0].message.stickinessMs).toBe(300);
+});
+
+it('a leader that begins to need its lease asks for promises at once', () => {
+  const solo = new Solo();
+  solo.replica.wantLease(false);
+  solo.lead('b', 'c');
+  solo.tick();
+  solo.replica.wantLease(true);
+  const [{ message }] = solo.tick();
+  expect([message.type, message.waivesLease]).toEqual(['heartbeatRequest', undefined]);
+});
+
+it('priority 0 delays the early campaign by the spread of the election timeouts', () => {
+  const options = {
+    electionPriority: 0,
+    electionTimeoutMinMs: 1_000,
+    electionTimeoutMaxMs: 2_000,
+    heartbeatIntervalMs: 100,
+  };
+  expect(after([waiving, 'a'], { options }).beats).toBe(10.5);
+});
+
+it.each([
+  ['a hint', true, 'leaderDown'],
+  ['silence', false, 'electionTimeout'],
+])('a campaign after %s is reported with its own event', (_, hasHint, type) => {
+  const solo = new Solo({ id: 'b' });
+  solo.answer('a', waiving);
+  if (hasHint) solo.give((replica, time) => replica.peerDown('a', time));
+  solo.timeOut();
+  expect(solo.last.events[0].type).toBe(type);
+});
