@@ -75,7 +75,7 @@ describe('a job', () => {
     expect((await job.status()).failures).toBe(1);
   });
 
-  it('and onError may throw or reject with anything, or hang', async () => {
+  it('keeps running on schedule whatever it throws, even if onError throws or hangs', async () => {
     await using cluster = await alone();
     const revoked = Proxy.revocable({}, {});
     revoked.revoke();
@@ -93,8 +93,8 @@ describe('a job', () => {
   });
 });
 
-describe('steps', () => {
-  it('push a job with the claim of their tick, in one entry', async () => {
+describe("the transaction steps in cron's steps option", () => {
+  it('push a job in the same log entry that claims the tick', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T00:30');
     const steps = ({ tick }) => [queue(machine.kv, 'ticks').pushStep(short(tick))];

@@ -29,9 +29,12 @@ describe('cron', () => {
     [30_001, {}, [1, 5]],
     [59_000, { missed: 'once' }, [1, 4, 5]],
     [0, { missed: 'all' }, [1, 2, 3, 4, 5]],
-  ])('that starts %i ms after a tick, with %j, runs the minutes %j', async (lateMs, options, expected) => {
-    expect(await minutesAfterPause(lateMs, options)).toEqual(expected);
-  });
+  ])(
+    'that restarts %i ms after a tick, with %j, runs the ticks of the minutes %j',
+    async (lateMs, options, expected) => {
+      expect(await minutesAfterPause(lateMs, options)).toEqual(expected);
+    },
+  );
 
   it('makes up for the latest missed tick of an uneven schedule, reports nothing, and ends with its node', async () => {
     await using cluster = await alone();

@@ -72,7 +72,7 @@ describe('cron', () => {
     expect(runs[1].token).toBeGreaterThan(runs[0].token);
   });
 
-  it('remembers and reports a failure, and goes on', async () => {
+  it('records and reports a failed run, and runs the next tick', async () => {
     await using cluster = await KvCluster.start(['a']);
     const errors = [];
     const fail = () => Promise.reject(new Error('no paper'));

@@ -61,7 +61,7 @@ const outages = {
 
 describe.each(Object.entries(outages))('after a %s', (_, outage) => {
   it.each([[['a']], [['a', 'b', 'c']]])(
-    'of %j, delays end on time, whatever downtime came before them',
+    'of the members %j, delays end on time, even after an earlier outage',
     async (ids) => {
       await using cluster = await KvCluster.start(ids);
       await outages.restart(cluster, hour);
@@ -71,7 +71,7 @@ describe.each(Object.entries(outages))('after a %s', (_, outage) => {
     },
   );
 
-  it('delays that have passed are over at the first read, and new ones are not shortened', async () => {
+  it('delays that expired during the outage are over at the first read, and new delays are not shortened', async () => {
     await using cluster = await KvCluster.start(['a']);
     const before = await startDelays(cluster);
     await outage(cluster, hour);

@@ -18,7 +18,7 @@ describe.each([
     log.push({ name: `${name} ends` });
   };
 
-  it('serves one at a time in the order of arrival, with growing tokens; a waiter that was cut off comes last', async () => {
+  it('has one holder at a time, in arrival order, with growing tokens; a waiter that was cut off comes last', async () => {
     await using cluster = await KvCluster.start();
     const [cut, other] = cluster.followers;
     const held = await acquire(cluster.kv(other));

@@ -90,7 +90,7 @@ it('a full backlog drains although its handlers wrote before they failed', async
   expect(await one.kv.count('sent/')).toBe(50);
 });
 
-it('freed room reruns each rejected job once, also behind long jobs and jobs that never fit', async () => {
+it('when quota is freed, each job that it had blocked reruns once, even behind long or oversized jobs', async () => {
   await using one = await alone();
   await one.kv.set('large', 'x'.repeat(300_000));
   await one.jobs.pushMany(times(40, (i) => (i < 20 ? 150_000 : 1)));

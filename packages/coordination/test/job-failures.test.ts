@@ -6,7 +6,7 @@ import { queue, UnrecoverableError } from '../src/index.ts';
 import { alone, mortalKv, never, outcomeOf, quiet, reasonOf, times, untilAborted } from './queues.ts';
 
 describe('a job that crashes its process', () => {
-  it('is the only one to die, also among the jobs of other queues', async () => {
+  it('becomes a dead letter, while the other jobs of that process do not, in any queue', async () => {
     await using one = await alone();
     const other = queue(one.kv, 'other');
     await one.jobs.pushMany(times(12, (i) => i === 3));
@@ -131,7 +131,7 @@ describe('a job fails', () => {
   });
 
   it.each([untilAborted, never, () => after(150)])(
-    'at its runTimeoutMs, without the job beside it (%#)',
+    'at its runTimeoutMs, and a concurrent job is not aborted (%#)',
     async (slow) => {
       await using one = await alone({ attempts: 1 });
       const ids = [await one.jobs.push(true, { runTimeoutMs: 100 }), await one.jobs.push(false, { timeoutMs: 100 })];

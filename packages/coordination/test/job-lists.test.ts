@@ -16,7 +16,7 @@ async function valuesOf(jobs, state, options) {
 it.each([
   ['dead', 'nack'],
   ['completed', 'ack'],
-])('%s jobs are paged from the one that has ended last', async (state, end) => {
+])('%s jobs can be listed in pages, most recently ended first', async (state, end) => {
   await using one = await alone();
   await one.jobs.pushMany([0, 1, 2], { attempts: 1 });
   const taken = [await one.jobs.take(), await one.jobs.take(), await one.jobs.take()];

@@ -4,7 +4,7 @@ import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../src/index.ts';
 import { alone, drain, never, quiet, reasonOf, times, untilAborted } from './queues.ts';
 
-describe('finished', () => {
+describe('finished()', () => {
   it('rejects with the reason unknown for a job of another queue, or a job whose keys were deleted', async () => {
     await using one = await alone();
     const id = await one.jobs.push(1);

@@ -32,7 +32,7 @@ it("a record has the job's value only up to 1 KiB of JSON", async () => {
 it.each([
   ['completed', 'dead'],
   ['dead', 'completed'],
-])('the retention of %s jobs is reset without that of %s ones', async (reset, kept) => {
+])('resetting the retention of %s jobs leaves that of %s jobs unchanged', async (reset, kept) => {
   const { kv } = new LoneMap();
   const jobs = queue(kv, 'q');
   await jobs.setRetention({ completed: { maxCount: 1 }, dead: { maxCount: 1 } });
@@ -146,7 +146,7 @@ describe('at application version 3', () => {
     expect(await jobs.retryAll()).toBe(1);
   });
 
-  it('finished takes a recent job that left no record as completed', async () => {
+  it('finished() treats a recent job that left no record as completed', async () => {
     const map = new LoneMap({ version: 3 });
     map.date = clock.wallNow();
     const jobs = queue(map.kv, 'q');

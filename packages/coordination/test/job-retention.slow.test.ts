@@ -119,19 +119,22 @@ describe.each([
   [7, true],
   [6, false],
   [5, false],
-])('at application version %i, it is %s that custom ids outlast', (version, isLast) => {
-  it.each([{ completed: null }, week])('every result of a queue with %j in a full map', async (retention) => {
-    const { kv } = await mapWith(MiB, version);
-    const [payments, previews] = [queue(kv, 'payments'), queue(kv, 'previews')];
-    await payments.setRetention(week);
-    await previews.setRetention(retention);
-    await complete(payments, 200);
-    await complete(previews, 10, 1_000);
-    for (let i = 0; await isKept(payments, '0'); i++) await kv.set(`data/${i}`, 'x'.repeat(10_000));
-    expect((await reasonOf(previews.finished('9'))) === 'dropped').toBe(isLast);
-  });
+])('at application version %i (custom ids are evicted last: %s)', (version, isLast) => {
+  it.each([{ completed: null }, week])(
+    "a full map evicts custom ids and the results of a queue with %j in that version's order",
+    async (retention) => {
+      const { kv } = await mapWith(MiB, version);
+      const [payments, previews] = [queue(kv, 'payments'), queue(kv, 'previews')];
+      await payments.setRetention(week);
+      await previews.setRetention(retention);
+      await complete(payments, 200);
+      await complete(previews, 10, 1_000);
+      for (let i = 0; await isKept(payments, '0'); i++) await kv.set(`data/${i}`, 'x'.repeat(10_000));
+      expect((await reasonOf(previews.finished('9'))) === 'dropped').toBe(isLast);
+    },
+  );
 
-  it('the results of smaller queues, when queues without a retention exceed their budget', async () => {
+  it("queues over their shared budget lose custom ids and the results of smaller queues in that version's order", async () => {
     const { kv } = await mapWith(16 * MiB, version);
     const payments = queue(kv, 'payments');
     await complete(payments, 500);

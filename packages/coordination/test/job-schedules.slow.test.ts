@@ -37,7 +37,7 @@ it.each([
   ['30 1 * * SUN', 'America/New_York'],
   ['H 2 L * 5L', 'Australia/Lord_Howe'],
   ['0 9 * * MON#2', 'Asia/Kolkata'],
-])('%s in %s has the ticks of cron', async (expression, timeZone) => {
+])('the job schedule %s in the zone %s has the same ticks as cron()', async (expression, timeZone) => {
   const { map, pass, jobs } = calendar();
   const expected = new Schedule(expression, timeZone, 'id', map.date).list(map.date, 110);
   await jobs.schedule('id', expression, 1, { timeZone });
@@ -45,7 +45,7 @@ it.each([
   expect((await jobs.list('waiting', { limit: 200 })).jobs.map(({ schedule }) => schedule.tick)).toEqual(expected);
 });
 
-it('10,000 schedules need no entry until their tick, which takes several bounded ones', async () => {
+it('10,000 schedules write nothing until their tick, which is split into log entries of bounded size', async () => {
   const { map, pass, jobs } = calendar();
   for (let i = 0; i < 10_000; i++) await jobs.schedule(`customer-${i}`, '@daily', i);
   expect(map.machine.nextWakeTime()).toBe(24 * hourMs);
@@ -80,7 +80,7 @@ it('a schedule continues after a clock that was ahead is corrected', async () =>
   expect(await jobs.size()).toBe(2);
 });
 
-it('one entry pushes about 16 MiB of scheduled jobs', async () => {
+it('one log entry pushes at most about 16 MiB of scheduled jobs', async () => {
   const { map, jobs } = calendar();
   for (let i = 0; i < 18; i++) await jobs.schedule(i, '@hourly', 'x'.repeat(1_000_000));
   map.date += hourMs;

@@ -186,19 +186,22 @@ it.each([1, 3])(
   },
 );
 
-it.each([100, 11_000])('a long job survives 30 stops after %i ms, and exceptions before its run', async (runMs) => {
-  await using one = await alone({ attempts: 1 });
-  const id = await one.jobs.push(1);
-  for (let stops = 1; stops <= 30; stops++) {
-    reportUncaught();
-    const { kv, stop } = mortalKv(one);
-    queue(kv, 'q').work(untilAborted, quiet);
-    await after(runMs);
-    await stop();
-    await after(60_100);
-    expect(await one.jobs.get(id)).toMatchObject({ state: 'waiting', attempt: stops, stalls: 0, failures: 0 });
-  }
-});
+it.each([100, 11_000])(
+  'a job counts no stall after 30 stops, each %i ms into its run, if uncaught exceptions came before the run',
+  async (runMs) => {
+    await using one = await alone({ attempts: 1 });
+    const id = await one.jobs.push(1);
+    for (let stops = 1; stops <= 30; stops++) {
+      reportUncaught();
+      const { kv, stop } = mortalKv(one);
+      queue(kv, 'q').work(untilAborted, quiet);
+      await after(runMs);
+      await stop();
+      await after(60_100);
+      expect(await one.jobs.get(id)).toMatchObject({ state: 'waiting', attempt: stops, stalls: 0, failures: 0 });
+    }
+  },
+);
 
 it('a job that is released 30 times before its handler starts keeps waiting, and counts no stall', async () => {
   await using one = await alone({ attempts: 1 });

@@ -33,7 +33,7 @@ it('a handler runs in a child of the span that has pushed its job', async () => 
   expect(spans[3].spanContext().traceId).toBe(request.traceId);
 });
 
-it("a retry in the caller's session is recognized in another trace", async () => {
+it("a push that is retried in the caller's session is deduplicated even under a different trace", async () => {
   await using one = await alone();
   await one.jobs.push(0);
   const session = { id: 'request-7', sequence: 1 };

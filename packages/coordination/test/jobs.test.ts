@@ -49,8 +49,8 @@ describe('push', () => {
   });
 });
 
-describe('attempts', () => {
-  it('end a job that kills its workers after five deliveries, and the jobs behind it go on', async () => {
+describe("a job's attempts", () => {
+  it('stop after five expired claims: the job becomes a dead letter, which can be retried', async () => {
     await using one = await alone({ ackWithinMs: 200 });
     const { jobs } = one;
     const id = await jobs.push('poison');
@@ -104,7 +104,7 @@ describe('attempts', () => {
 });
 
 describe('a late acknowledgement', () => {
-  it('gets one worker past a job that is slower than ackWithinMs', async () => {
+  it('is accepted if the job outlasted ackWithinMs and no other worker has taken it', async () => {
     await using one = await alone({ ackWithinMs: 400 });
     await one.jobs.pushMany([600, 0, 0]);
     const seen = [];
@@ -132,7 +132,7 @@ describe('a late acknowledgement', () => {
 });
 
 describe('a transaction', () => {
-  it('applies the steps of an acknowledgement only with a valid one, and the acknowledgement only with its steps', async () => {
+  it('applies an acknowledgement and its extra steps together or not at all', async () => {
     await using one = await alone({ ackWithinMs: 100 });
     const { jobs, kv } = one;
     const next = queue(kv, 'next');
@@ -187,7 +187,7 @@ describe('work', () => {
     expect(await one.jobs.status()).toMatchObject({ waiting: 1, active: 0, failures: 0, idleWorkers: 0 });
   });
 
-  it("respects the handler's own ack and nack, and never acknowledges without steps that have failed", async () => {
+  it("respects the handler's own ack and nack, and does not acknowledge a job whose ack steps have failed", async () => {
     await using one = await alone({ attempts: 1 });
     const { jobs, kv } = one;
     await kv.set('text', 'x');
@@ -339,8 +339,8 @@ describe('control', () => {
   });
 });
 
-describe('finished', () => {
-  it('gives the result before and after the end, until it expires', async () => {
+describe('finished()', () => {
+  it("returns a job's result whether it is called before or after the job ends, until the result expires", async () => {
     await using one = await alone({ keepResultsMs: 8_000 });
     const { jobs, kv } = one;
     const results = [{ ok: 1 }, Buffer.of(1), null, undefined, new Date(), 'x'.repeat(300_000)];
@@ -374,7 +374,7 @@ describe('finished', () => {
   });
 });
 
-it('above the quota, pushes are refused, and jobs are still worked off, failed, retried and removed', async () => {
+it('above the quota, pushes are rejected, but existing jobs can be completed, failed, retried and removed', async () => {
   await using one = await alone({ attempts: 1 });
   const { jobs, kv } = one;
   const ids = await jobs.pushMany(['ok', 'fails', 'fails']);

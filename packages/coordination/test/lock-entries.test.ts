@@ -23,7 +23,7 @@ it.each(
     [name, 4, 3],
   ]),
 )(
-  'an uncontended %s at application version %i takes %i entries, and leaves nothing',
+  'an uncontended %s at application version %i takes %i log entries, and leaves no key behind',
   async (name, version, entries) => {
     await using cluster = await atVersion(version);
     const kv = cluster.kv().namespace('team/');

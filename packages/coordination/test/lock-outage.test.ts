@@ -52,7 +52,7 @@ describe.each([4, 5])('at application version %i', (version) => {
     expect(await kv.txn({ if: [kept.guard, (await waiting).guard], then: [] })).toMatchObject({ ok: true });
   });
 
-  it.each(recipes)('the holder of a %s counts its lease from the request', async (_, acquire) => {
+  it.each(recipes)('the holder of a %s measures its TTL from when it sent the request', async (_, acquire) => {
     await using cluster = await KvCluster.start(['a'], options);
     const kv = intercepted(cluster, (apply, { type }) =>
       type === 'keepAlive' ? new Promise(() => {}) : apply().finally(() => after(2_000)),
@@ -66,7 +66,7 @@ describe.each([4, 5])('at application version %i', (version) => {
   });
 });
 
-it('a worker counts the lease of its job from the request', async () => {
+it("a worker measures a job's ackWithinMs from when it sent the claim", async () => {
   await using cluster = await KvCluster.start(['a']);
   await queue(cluster.kv(), 'q').push(1);
   let claimedAt;
@@ -98,7 +98,7 @@ it('a lock request that arrives after its caller has timed out and cleaned up le
   expect(await ttlsOf(kv)).toEqual([]);
 });
 
-it('abandoned requests share one pending request until the cluster responds', async () => {
+it('during an outage, the cleanup of many timed-out lock requests sends one request at a time', async () => {
   await using cluster = await KvCluster.start(['a']);
   let isDown = true;
   let others = 0;

@@ -141,7 +141,7 @@ describe('a lock', () => {
     await Promise.allSettled([cluster.crash('a'), ...waiters]);
   });
 
-  it('is independent of names that extend its own', async () => {
+  it('is independent of locks whose names start with its name', async () => {
     await using cluster = await KvCluster.start(['a']);
     for (const name of ['a/b', 'a', 'a/', 'a%2F', 'ab']) expect(await tryLock(cluster.kv(), name)).not.toBeNull();
   });

@@ -17,7 +17,7 @@ it('under the lowest limits, a long queue is pushed, processed, retried and clea
   expect(await jobs.removeAll('waiting')).toBe(1_001);
 });
 
-it('a pushMany that is promised to be atomic is not split', async () => {
+it('a pushMany that is small enough to be atomic is rejected, not split, if it exceeds a limit', async () => {
   await using one = await alone();
   await one.kv.setLimits(lowest);
   await expect(one.jobs.pushMany(times(500, String))).rejects.toMatchObject({ code: 'RAFT_LIMIT_EXCEEDED' });
@@ -39,7 +39,7 @@ it.each([
   ['pushMany', [Array(1_001).fill(1)]],
   ['retryAll', []],
   ['removeAll', ['dead']],
-])('%s takes no sequence number, because it can need several writes', async (method, args) => {
+])('%s rejects a session sequence number, because it can need several writes', async (method, args) => {
   await using one = await alone();
   const session = { id: 'request-7', sequence: 1 };
   await expect(one.jobs[method](...args, { session })).rejects.toThrow('no sequence number');

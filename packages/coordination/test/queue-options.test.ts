@@ -23,7 +23,7 @@ it('every call is aborted by its signal', async () => {
     await expect(one.jobs[name](...args, { signal }), name).rejects.toBe('enough');
 });
 
-it('removeAll does not ignore an age in place of its options', async () => {
+it('removeAll rejects an age that is passed in place of its options', async () => {
   await expect(queue(new LoneMap().kv, 'q').removeAll('dead', 60_000)).rejects.toThrow('options must be an object');
 });
 
@@ -37,7 +37,7 @@ it.each([
   ['from', (jobs) => jobs.events({ from: 0 })],
   ['limit', (jobs) => jobs.schedules({ limit: 1_001 })],
   ['failed', (jobs) => jobs.setRetention({ failed: {} })],
-])('a wrong value of %s is rejected by that name', async (name, call) => {
+])('a wrong value of %s is rejected with an error that names the option', async (name, call) => {
   const { kv } = new LoneMap();
   await expect(async () => call(queue(kv, 'q'), kv)).rejects.toThrow(name);
 });

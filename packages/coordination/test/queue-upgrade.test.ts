@@ -34,7 +34,7 @@ async function takeAsRelease(kv, ttlMs = 30_000) {
   return null;
 }
 
-it('workers of the release and new ones share a queue, and nothing stays behind', async () => {
+it('workers of an earlier and the current release share a queue, and leave nothing behind', async () => {
   await using one = await alone({ keepResultsMs: 0 });
   const { jobs, kv } = one;
   const seen = [];
@@ -68,7 +68,7 @@ it('a worker of the earlier release sees a delayed job when it is due, and never
   expect(await drain(jobs, 2)).toEqual(['grouped', 'delayed']);
 });
 
-it('the timeouts of a worker of the release end only a job that has a number of attempts', async () => {
+it("expired claims of an earlier release's worker make a dead letter only of a job with the attempts option", async () => {
   await using one = await alone();
   await one.jobs.pushMany([2, 0], { each: (attempts) => attempts > 0 && { attempts } });
   for (let i = 0; i < 9; i++) await takeAsRelease(one.kv, 10).then(() => after(50));

@@ -62,7 +62,7 @@ describe('a queue', () => {
   });
 });
 
-it('a counter gives each caller another value', async () => {
+it('a counter gives each caller a different value', async () => {
   await using cluster = await KvCluster.start();
   const counters = cluster.ids.map((id) => counter(cluster.kv(id), 'invoices'));
   const values = await Promise.all([...counters, ...counters].map((one) => one.add()));

@@ -17,7 +17,7 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
     return (await kv.txn({ if: [{ prefix, op: '<', count: limit }], then })).ok;
   };
 
-  it('each count their own calls, with another window or another limit', async () => {
+  it('count their calls separately if their windows or limits differ', async () => {
     await using cluster = await start(['a', 'b', 'c']);
     const limits = [
       { limit: 3, windowMs: 200 },

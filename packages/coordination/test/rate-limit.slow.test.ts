@@ -5,7 +5,7 @@ import { alone } from './calendar.ts';
 
 const prefix = '_coordination/rate/ann/';
 
-it('a large rate limit holds in every window with one small key, and rejects a call only as long as it says', async () => {
+it('a large rate limit holds in every window using one small key, and allows a rejected call after retryAfterMs', async () => {
   await using cluster = await alone();
   const [kv, limit, windowMs, allowed] = [cluster.kv(), 3_000, 6_400, []];
   const usedIn = (ms) => allowed.reduce((sum, [at, cost]) => sum + (at > clock.now() - ms ? cost : 0), 0);

@@ -35,7 +35,7 @@ it('a member that is behind gives a stale answer only to a caller that allows it
 });
 
 /** A remote client may move to a node that is behind. A local read is then stale unless it names a minimum revision. */
-it('every local read of a recipe names the revision that it has seen', async () => {
+it('locks, queues and cron pass minIndex with every local read, so they never read an older state', async () => {
   await using cluster = await alone();
   const [kv, node] = [cluster.kv(), cluster.nodes.get('a')];
   const read = vi.spyOn(node, 'read');

@@ -58,7 +58,7 @@ it('a reader that is cut off is notified before the writer acquires the lock', a
   expect((await cluster.kv(other).txn({ if: [reader.guard], then: [] })).ok).toBe(false);
 });
 
-it('a waiter whose key was deleted does not take the lock with it', async () => {
+it('a waiting reader whose key was deleted still acquires the lock with a valid guard', async () => {
   await using cluster = await KvCluster.start(['a']);
   const kv = cluster.kv();
   const lock = readWriteLock(kv, 'x');

@@ -114,7 +114,7 @@ it('a queue, its jobs, its worker and a lock share one object of settings', asyn
   expect(await jobs.finished(id, settings)).toBe('g');
 });
 
-it('a rate limit and a counter share settings whose key is part of the name', async () => {
+it('a rate limit and a counter accept a shared options object with an extra key property', async () => {
   await using cluster = await KvCluster.start(['a']);
   collectWarnings();
   const settings = { key: 'ann', limit: 2, windowMs: 1_000 };
@@ -122,7 +122,7 @@ it('a rate limit and a counter share settings whose key is part of the name', as
   expect(await counter(cluster.kv(), 'logins').add(1, settings)).toBe(1);
 });
 
-it('a lock takes the options of a queue', async () => {
+it('a lock accepts the options object of a queue', async () => {
   await using cluster = await KvCluster.start(['a']);
   collectWarnings();
   await using held = await lock(cluster.kv(), 'l', { attempts: 3, timeoutMs: 1_000 });

@@ -48,7 +48,7 @@ describe('the permits of a semaphore', () => {
     expect(violations).toEqual([]);
   });
 
-  it('do not keep out a slow caller, although all others are replaced during each of its calls', async () => {
+  it('admit a slow caller even if the other holders change during each of its requests', async () => {
     await using cluster = await KvCluster.start(['a']);
     const [fast, slow] = [cluster.kv(), cluster.kv()];
     let held = await semaphore(fast, 'pool', { permits: 2 });

@@ -138,22 +138,25 @@ describe('a graceful stop', () => {
     },
   };
 
-  it.each(Object.keys(handlers))('waits for a handler of %s, beyond the TTL, and then hands over', async (kind) => {
-    await using cluster = await deploy();
-    const log = [];
-    const done = handlers[kind](cluster.old, async (signal) => {
-      log.push('started');
-      await aborted(signal);
-      await after(4_000);
-      log.push('finished');
-    });
-    await until(() => log.length > 0);
-    handlers[kind](cluster.next, () => new Promise(() => log.push('successor')));
-    expect(await timed(cluster.stop())).toBeLessThan(4_500);
-    await until(() => log.length === 3, { withinMs: 1_100 });
-    expect(await done).toBeUndefined();
-    expect(log).toEqual(['started', 'finished', 'successor']);
-  });
+  it.each(Object.keys(handlers))(
+    'waits for a handler of %s, even beyond the TTL, and only then does a successor start',
+    async (kind) => {
+      await using cluster = await deploy();
+      const log = [];
+      const done = handlers[kind](cluster.old, async (signal) => {
+        log.push('started');
+        await aborted(signal);
+        await after(4_000);
+        log.push('finished');
+      });
+      await until(() => log.length > 0);
+      handlers[kind](cluster.next, () => new Promise(() => log.push('successor')));
+      expect(await timed(cluster.stop())).toBeLessThan(4_500);
+      await until(() => log.length === 3, { withinMs: 1_100 });
+      expect(await done).toBeUndefined();
+      expect(log).toEqual(['started', 'finished', 'successor']);
+    },
+  );
 
   it.each(Object.keys(handlers))(
     'leaves the lease of a %s that hangs to expire, even with releaseAfterMs',
@@ -187,7 +190,7 @@ describe('a graceful stop', () => {
     expect(isRunning).toBe(false);
   });
 
-  it('with releaseAfterMs requeues a job, but lets the body of a loop finish its own', async () => {
+  it('with releaseAfterMs requeues a job from take(), but lets a jobs() loop finish its current job', async () => {
     await using cluster = await deploy();
     const [old, next] = [queue(cluster.old, 'q'), queue(cluster.next, 'q')];
     for (const value of ['taken', 'in the loop', 'waiting']) await old.push(value);
@@ -253,13 +256,16 @@ it.each([true, false])('a stop with graceful %s aborts the signals and leaves no
 });
 
 describe('release', () => {
-  it.each([0, 2_000, 5_000])('of a holder that was cut off %d ms ago does not outlast the lease', async (sinceMs) => {
-    await using cluster = await deploy();
-    const held = await lock(cluster.old, 'x', { ttlMs: 3_000 });
-    cluster.network.isolate(cluster.id);
-    await after(sinceMs);
-    expect(await timed(held.release())).toBeLessThanOrEqual(Math.max(200, 3_100 - sinceMs));
-  });
+  it.each([0, 2_000, 5_000])(
+    'by a holder that was cut off %d ms ago waits no longer than the rest of its lease',
+    async (sinceMs) => {
+      await using cluster = await deploy();
+      const held = await lock(cluster.old, 'x', { ttlMs: 3_000 });
+      cluster.network.isolate(cluster.id);
+      await after(sinceMs);
+      expect(await timed(held.release())).toBeLessThanOrEqual(Math.max(200, 3_100 - sinceMs));
+    },
+  );
 });
 
 it('isHeld is right after a pause, before any timer has fired', async () => {

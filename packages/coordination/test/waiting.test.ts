@@ -17,7 +17,7 @@ describe('a call that waits', () => {
     ['LEADERSHIP_LOST', { retryable: false, indeterminate: true }, true],
     ['STOPPED', { indeterminate: true }, false],
     ['FORBIDDEN', {}, false],
-  ])('tries again after %s %j, with a pause: %s', async (code, options, triesAgain) => {
+  ])('on the error %s %j, either retries after a pause or fails (retries: %s)', async (code, options, triesAgain) => {
     await using cluster = await alone();
     const [kv, error, { signal }, start] = [
       cluster.kv(),

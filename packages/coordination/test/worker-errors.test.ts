@@ -87,7 +87,7 @@ describe('a worker', () => {
     expect(await one.jobs.finished(id)).toBe(false);
   });
 
-  it('runs a job whose previous handler hangs in it, after the grace period', async () => {
+  it('reruns a job after the grace period if its own handler for the previous attempt still hangs', async () => {
     await using one = await alone({ ackWithinMs: 1_000, attempts: 2 });
     let first;
     const handler = (job) => {

@@ -35,7 +35,7 @@ it('the idle workers of a process share four renewals per ackWithinMs', async ()
   expect((await one.kv.revision()) - before).toBeLessThanOrEqual(5);
 });
 
-it('one worker is paused and gets another concurrency, also from another process', async () => {
+it('a single worker can be paused and have its concurrency changed, also through configureWorker', async () => {
   await using one = await alone();
   const { jobs } = one;
   const active = () => after(100).then(async () => (await jobs.counts()).active);

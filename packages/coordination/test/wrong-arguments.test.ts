@@ -38,7 +38,7 @@ it('every function rejects a wrong client, option or surplus argument, and write
   }
 });
 
-it('every method does, and what it belongs to goes on', async () => {
+it('every method rejects a wrong argument, and its object stays usable', async () => {
   await using cluster = await KvCluster.start(['a']);
   const kv = cluster.kv();
   const [jobs, count] = [queue(kv, 'q'), counter(kv, 'c')];
@@ -117,7 +117,7 @@ it('a queue rejects a wrong value for each option, and writes nothing', async ()
   }
 });
 
-it('a harmless property gets one warning, from the call that was given it', async () => {
+it('a harmless unknown option causes one warning, which names the call that received it', async () => {
   await using cluster = await KvCluster.start(['a']);
   const [warnings, kv] = [collectWarnings(), cluster.kv()];
   for (const _ of [1, 2]) {
@@ -128,7 +128,7 @@ it('a harmless property gets one warning, from the call that was given it', asyn
   expect(warnings).toEqual(['push has no option "user"', 'lock has no option "user"']);
 });
 
-it('a name that is not dangerous gets a warning, and the call runs without it', async () => {
+it('an unknown option that is safe to ignore causes a warning, and the call runs without it', async () => {
   await using cluster = await KvCluster.start(['a']);
   const [warnings, kv] = [collectWarnings(), cluster.kv()];
   const jobs = queue(kv, 'q', { visibilityTimeout: 1 });
@@ -141,7 +141,7 @@ it('a name that is not dangerous gets a warning, and the call runs without it', 
   ]);
 });
 
-it('a name that only starts or ends like a missing feature is harmless', async () => {
+it('an unknown option whose name only starts or ends like a rejected one causes just a warning', async () => {
   await using cluster = await KvCluster.start(['a']);
   const [warnings, kv] = [collectWarnings(), cluster.kv()];
   await queue(kv, 'q').push(1, { account: 1, country: 1 });
@@ -150,7 +150,7 @@ it('a name that only starts or ends like a missing feature is harmless', async (
   expect(warnings).toHaveLength(4);
 });
 
-it('jobs and candidates take plain data, and name what is not', async () => {
+it('job values and election values must be plain data, and the error names the part that is not', async () => {
   await using cluster = await KvCluster.start(['a']);
   const kv = cluster.kv();
   await queue(kv, 'q').push(runInNewContext('({ to: "ann", cc: undefined })'));
@@ -159,7 +159,7 @@ it('jobs and candidates take plain data, and name what is not', async () => {
   await expect(elect(kv, 'e', { value: { id: 1n } })).rejects.toThrow(': value.id is a BigInt');
 });
 
-it('methods work as callbacks, and with the options of a neighbouring call', async () => {
+it('methods can be passed as callbacks, and accept the options of a related call', async () => {
   await using cluster = await KvCluster.start(['a']);
   collectWarnings();
   const options = { ackWithinMs: 60_000 };

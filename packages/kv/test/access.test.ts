@@ -60,7 +60,7 @@ describe('permissions', () => {
     ]);
   });
 
-  it('miss no key of a native range, although its order is not that of bytes', () => {
+  it('are checked on a byte range that covers every key of a range in JavaScript string order', () => {
     const piece = fc.constantFrom('a', 'b', '/', '\0', 'é', 'ê', '\uffff', '\ue000', '😀', '😁');
     const text = (part) => fc.array(part, { maxLength: 3 }).map((parts) => parts.join(''));
     const bound = fc.option(text(fc.oneof(piece, fc.constantFrom('\ud83d', '\udcff'))), { nil: undefined });
@@ -133,7 +133,7 @@ describe('permissions', () => {
     await expect(clientOf(map, 'a').get('a/x')).rejects.toMatchObject(forbidden);
   });
 
-  it('leave large values as attachments', () => {
+  it('wrap a command with its user without inlining its large values', () => {
     const { machine } = new LoneMap();
     const value = 'x'.repeat(200);
     const commands = [set('k', value), { type: 'etcd', request: put('k', { text: `"${value}"` }) }];
@@ -320,7 +320,7 @@ describe('the changes for the audit log', () => {
     expect(await changesOf(map, { type: 'etcd', request })).toEqual(['set "é"', 'delete the keys from "a"']);
   });
 
-  it('are marked if the command failed with a result', async () => {
+  it('include the reason if the command returned a failure as its result', async () => {
     const map = await sharedMap();
     const command = map.machine.access.as({ user: 'a' }, { type: 'etcd', request: put('b/k') });
     expect(await changesOf(map, command)).toEqual(['set "b/k" (permissionDenied)']);

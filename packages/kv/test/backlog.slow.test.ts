@@ -45,7 +45,7 @@ it('100,000 jobs of 30 bytes fit into a quota of 96 MiB', async () => {
   expect(await bytesOf(map)).toBeLessThanOrEqual(96 * MiB);
 });
 
-it('a full backlog can fail altogether within a bound, and then finish with steps that push', async () => {
+it('if every job in a full map fails, usage stays below 1.4 times the quota, and the jobs can still finish', async () => {
   const quotaBytes = 8 * MiB;
   const { map, count } = await fill(quotaBytes);
   for (let failed = 0; failed < count; ) failed += await end(map, await claim(map), 'fail', { error, delayMs: 1_000 });
@@ -80,7 +80,7 @@ it('a full map limits the number of running jobs, but every queue can run one', 
   expect(await claim(map)).toHaveLength(10);
 });
 
-it('no job counts more than in version 4, and members agree after an upgrade or a restore', async () => {
+it('no job uses more quota than in version 4, and members agree on usage after an upgrade or a restore', async () => {
   const options = [{}, { group: 'g'.repeat(500) }, { id: 'i'.repeat(200), attempts: 1 }, { backoff: { delayMs: 5 } }];
   const ends = [
     async () => {},

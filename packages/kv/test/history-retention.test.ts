@@ -17,7 +17,7 @@ function liveWatch({ machine, index }, keys) {
 }
 
 describe('the history', () => {
-  it('keeps its length and its latest values while both are dropped for a long time', async () => {
+  it('keeps historyMaxChanges changes and the latest values while writes keep evicting older ones', async () => {
     const { kv } = await limitedTo({ historyMaxBytes: 4_000, historyMaxChanges: 25 });
     for (let i = 0, revision; i < 120; i++) {
       const { index } = await kv.set('k', String(i).padEnd(500));
@@ -49,20 +49,23 @@ describe('the history', () => {
   it.each([
     [4, 0],
     [5, 'RAFT_COMPACTED'],
-  ])('that loses %i thousand changes while a read has paused after 4,000 gives %s', async (lost, expected) => {
-    const { kv, machine, index: revision } = new LoneMap();
-    for (let i = 0; i < 6; i++) await kv.txn({ then: times(1_000, (j) => set(`${i}/${j}`)) });
-    const slices = machine.queryInSlices({ type: 'count', prefix: '', revision });
-    let next = slices.next();
-    await kv.compact(revision + 1 + lost);
-    const outcome = Promise.resolve().then(() => {
-      while (!next.done) next = slices.next();
-      return next.value;
-    });
-    expect(await outcome.catch(({ code }) => code)).toBe(expected);
-  });
+  ])(
+    'is compacted by %i thousand changes while a read is paused after 4,000: the read gives %s',
+    async (lost, expected) => {
+      const { kv, machine, index: revision } = new LoneMap();
+      for (let i = 0; i < 6; i++) await kv.txn({ then: times(1_000, (j) => set(`${i}/${j}`)) });
+      const slices = machine.queryInSlices({ type: 'count', prefix: '', revision });
+      let next = slices.next();
+      await kv.compact(revision + 1 + lost);
+      const outcome = Promise.resolve().then(() => {
+        while (!next.done) next = slices.next();
+        return next.value;
+      });
+      expect(await outcome.catch(({ code }) => code)).toBe(expected);
+    },
+  );
 
-  it('counts bytes as their base64 for what a snapshot keeps', async () => {
+  it('counts binary values at their base64 size when it limits what a snapshot keeps', async () => {
     const map = await limitedTo({ historyMaxBytes: 4 * (1 + 1 + 4_000) });
     for (let i = 0; i < 10; i++) await map.kv.set('k', Buffer.alloc(3_000, i));
     await map.restart();

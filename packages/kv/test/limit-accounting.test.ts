@@ -4,7 +4,7 @@ import { LoneMap, set, times } from './lone-map.ts';
 import { limitedTo, put, range, txn } from './requests.ts';
 
 describe('the limits', () => {
-  it('let a lease be renewed, and a value keep its size, when even the reserve is used up', async () => {
+  it('allow a lease renewal and an overwrite of equal size when the quota and its reserve are used up', async () => {
     const { kv } = new LoneMap();
     for (const name of 'ab') await kv.set(`_coordination/lock/${name}`, 'x'.repeat(600_000));
     const lease = await kv.grant({ ttlMs: 1_000 });
@@ -36,14 +36,14 @@ describe('the limits', () => {
     await expect(gets(3, 'k')).rejects.toThrow('return more than 70000 bytes');
   });
 
-  it('count neither the characters of a string as items, nor ASCII keys that a range passes over', async () => {
+  it('are not exceeded by comparing a long string, or by a range that skips long ASCII keys', async () => {
     const map = await limitedTo({ maxBytesTouched: 70_000 });
     await map.kv.txn({ then: [set('doc', ['x'.repeat(5_000)]), ...times(90, (i) => set(`k${i}`.padEnd(1_000)))] });
     expect((await map.kv.txn({ if: times(4, () => ({ key: 'doc', op: '!=', value: [] })) })).ok).toBe(true);
     expect((await writeEtcd(map, txn([put('x'), range({ minModified: 1e9 })]))).succeeded).toBe(true);
   });
 
-  it('let a wake-up end no further lease after 50,000 keys, under application version 3', async () => {
+  it('defer further lease expiries to the next entry after 50,000 deleted keys, at application version 3', async () => {
     const map = new LoneMap({ version: 3 });
     const [large, small] = [await map.kv.grant({ ttlMs: 10 }), await map.kv.grant({ ttlMs: 11 })];
     for (let i = 0; i < 50; i++)

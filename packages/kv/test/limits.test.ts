@@ -25,7 +25,7 @@ async function smallMap() {
   return map;
 }
 
-describe('the meter', () => {
+describe('the limit on the work of one request', () => {
   const compare = (field, operand) => ({ key: 'k', end: 'l', field, is: '!=', operand });
 
   it.each([
@@ -165,7 +165,7 @@ describe('the quota', () => {
     expect(await kv.usage()).toMatchObject({ keys: 0, leases: 0, bytes: 0 });
   });
 
-  it('leaves locks and the claims of jobs a bounded reserve', async () => {
+  it('has a bounded reserve, so that locks and job claims work in a full map', async () => {
     const { kv } = await fullMap();
     const { id: lease } = await kv.grant({ ttlMs: 1_000 });
     await kv.set('_coordination/lock/clean-up/1', 'me', { lease });
@@ -196,7 +196,7 @@ describe('the quota', () => {
     await kv.set('k', 'x'.repeat(2_000));
   });
 
-  it('is enforced by default once the map is large enough to matter', async () => {
+  it('is proposed by a member by default once the map holds 1 MiB, and not while it is empty', async () => {
     const { kv, machine } = new LoneMap();
     const asked = () => machine.memberCommand({ nodeId: 'a', members: ['a'] });
     expect(asked()).toBeUndefined();

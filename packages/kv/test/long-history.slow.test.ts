@@ -72,7 +72,7 @@ describe('writes to other keys', () => {
   });
 });
 
-it('a limit that was chosen under version 2 stays, and the other becomes the new default', async () => {
+it('an upgrade from version 2 keeps a configured history limit, and gives the unset limit its new default', async () => {
   const map = new LoneMap({ isUpgraded: false });
   map.machine.onVersionChange({ index: ++map.index, version: 2 });
   await map.kv.limitHistory({ maxChanges: 50 });

@@ -55,7 +55,7 @@ it('reads like a Map, in key order, and an iterator keeps its state', async () =
   expect([...earlier]).toEqual([['f/a', 1]]);
 });
 
-it('shows whole transactions', async () => {
+it('never shows a partly applied transaction', async () => {
   using mirror = await cluster.kv(follower).mirror('n/');
   const states = [];
   mirror.on('change', () => states.push(`${mirror.size} keys, ${new Set(mirror.values()).size} value`));
@@ -171,7 +171,7 @@ it('reports the difference after a restore', async () => {
   expect(Object.fromEntries(mirror)).toEqual({ 'f/a': 1, 'f/same': 1 });
 });
 
-it('follows only while its user may read, and recovers from a compaction meanwhile', async () => {
+it('turns stale when its user loses read access, and catches up when access returns, despite a compaction', async () => {
   const change = (...changes) => changeAccess(cluster.nodes.get(cluster.leader), changes);
   await change(...userWith('u', ['f/', 'read']));
   using mirror = await clientWith((query) => cluster.machines.get(follower).access.as({ user: 'u' }, query)).mirror(

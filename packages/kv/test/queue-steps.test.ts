@@ -204,7 +204,7 @@ describe('the worker stops that do not count as stalls of a job', () => {
     },
   );
 
-  it('have no limit at application version 6, and are all left after the upgrade', async () => {
+  it('are not counted at application version 6, so a job has its full allowance after the upgrade', async () => {
     const map = new QueueMap({ version: 6 });
     const id = await map.push();
     expect(await stop(map, id, 110)).toMatchObject({ stalls: 0 });

@@ -3,7 +3,7 @@ import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { KvStateMachine } from '../src/index.ts';
 
-it('a node reports the quota from 80 % on, and logs a full map once until it has had room', async () => {
+it('the quota health check warns from 80 % usage, and a full map is logged once each time it fills', async () => {
   const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };
   await using cluster = await KvCluster.start(['a'], { logger });
   const [node, kv] = [cluster.nodes.get('a'), cluster.kv()];

@@ -76,18 +76,21 @@ describe.each([
     });
   });
 
-  it('an idle worker gets what is left of its reserve', () => {
+  it('an idle worker can register in a full map only within the rest of the reserve', () => {
     const full = during(quota, { data: quota, recipes: 100 });
     expectLimit(limits.recipes - 100, (bytes) => full.hasRoomForWaiter(bytes));
   });
 
-  it.each([[[1]], [[0.5]], [[1, 0.5]]])('running jobs get the largest of the shares %j of their reserve', (shares) => {
-    expectLimit(shares[0] * limits.jobs, (data) => {
-      const full = during(quota, { data: quota }, { data });
-      for (const share of shares) full.openJobReserve(share);
-      return admits(full);
-    });
-  });
+  it.each([[[1]], [[0.5]], [[1, 0.5]]])(
+    'a command that opens the fractions %j of the job reserve may use the largest one, not their sum',
+    (shares) => {
+      expectLimit(shares[0] * limits.jobs, (data) => {
+        const full = during(quota, { data: quota }, { data });
+        for (const share of shares) full.openJobReserve(share);
+        return admits(full);
+      });
+    },
+  );
 
   it('results are evicted beyond their budget', () => {
     expectLimit(limits.results, (results) => !during(quota, { results }).needsEviction);
@@ -120,7 +123,7 @@ describe('results', () => {
   });
 });
 
-describe('an error', () => {
+describe("a job's error text", () => {
   it('is kept whole while its copies fit into three quarters of the quota', () => {
     const quota = during(4_000, mixed);
     expectLimit(200, (length) => quota.keptOf('error', 'x'.repeat(length), 10, 2).length === length);

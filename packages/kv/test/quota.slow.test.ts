@@ -41,7 +41,7 @@ describe.each([
   { version: 5, maxGrowth: 1.11 },
   { version: 6, maxGrowth: 1.11 },
   { version: 7, maxGrowth: 1.11 },
-])('at version $version, failures are bounded', ({ version, maxGrowth }) => {
+])('at version $version, job failures use a bounded amount of quota', ({ version, maxGrowth }) => {
   const backoff = { delayMs: 10, factor: 1.234_567_891_234_5, maxDelayMs: 1e12, jitter: 0.123_456_789_123_456 };
   const kinds = {
     plain: () => ({}),
@@ -56,7 +56,7 @@ describe.each([
   };
   const texts = ['x', '€', '\0', '💀'].map((character) => character.repeat(500));
 
-  it.each(Object.entries(kinds))('so jobs %s fail and retry in a full map', async (_, optionsOf) => {
+  it.each(Object.entries(kinds))('jobs %s can fail and be retried in a full map', async (_, optionsOf) => {
     const map = await mapWith(400_000, version);
     const { queue = 'q' } = optionsOf(0);
     const count = await fill(map, (i) => ({ type: 'push', queue, value: i, ...optionsOf(i) }));
@@ -82,7 +82,7 @@ describe.each([
     await expect(takeLock(map)).resolves.toMatchObject({ ok: true });
   });
 
-  it('and long errors do not fill the room that is left', async () => {
+  it('long error texts do not use up the remaining quota', async () => {
     const map = await mapWith(MiB, version);
     await map.kv.txn({ then: times(300, (value) => ({ type: 'push', queue: 'q', value })) });
     const jobs = await claim(map, 300);

@@ -94,7 +94,7 @@ describe.each([
     expect(await kv.revoke(id)).toEqual({ existed: true, deleted: 0 });
   });
 
-  it('moves a key between leases, and takes the lease of an increment only for a new key', async () => {
+  it('moves a key to the lease of a set, but attaches the lease of an increment only to a new key', async () => {
     const { kv } = new Member();
     const [one, two] = [await kv.grant({ ttlMs: 100 }), await kv.grant({ ttlMs: 200 })];
     await kv.txn({ then: [...['a', 'b', 'c'].map((key) => set(key, 1, { lease: one.id })), set('permanent')] });
@@ -294,7 +294,7 @@ it('after the restore of a backup, sequence numbers and the history start at its
   expect(await map.kv.count('', { revision: restoredIndex })).toBe(1);
 });
 
-it('a wake-up ends about a thousand leases, but all of one deadline, under application version 3', async () => {
+it('at application version 3, one entry expires about 1,000 leases, and never splits those with equal deadlines', async () => {
   const map = new LoneMap({ version: 3 });
   await map.kv.txn({ then: times(999, (i) => set(`a${i}`, 1, { ttlMs: 1 + i })) });
   await map.kv.txn({ then: [1_000, 1_000, 1_001].map((ttlMs, i) => set(`b${i}`, 1, { ttlMs })) });
@@ -306,7 +306,7 @@ it('a wake-up ends about a thousand leases, but all of one deadline, under appli
 it.each([
   ['at once, if it is told its index', {}],
   ['with the next entry, if it is not', { index: undefined }],
-])('a snapshot of application version 1 has no history, which a member knows %s', async (_, context) => {
+])('a member that restores a version 1 snapshot reports earlier revisions as compacted %s', async (_, context) => {
   const map = new LoneMap({ isUpgraded: false });
   await map.kv.set('k', 1);
   await map.kv.set('k', 2);

@@ -135,7 +135,7 @@ describe.each([4, 5])('at application version %i', (version) => {
     for (const key of ['p/0', 'p/4', 'p/9']) expect(await runsOf(kv, scan, () => kv.set(key, 0))).toBe(2);
   });
 
-  it('a key outside the page is a conflict only while the map cannot count within bounds', async () => {
+  it('a new key beyond the page that was read is a conflict only before version 5', async () => {
     await using cluster = await start();
     const kv = cluster.inTeam;
     const read = (tx) => tx.range({ prefix: 'p/', limit: 2 });
@@ -173,7 +173,7 @@ it('shows its own writes in pages, scans and counts, as the map does after the c
   }
 });
 
-it('scans beyond a page without meeting the keys that the loop adds, and counts more keys than it may read', async () => {
+it('tx.scan does not return keys that its loop adds, and tx.count may exceed the limit on keys read', async () => {
   await using cluster = await alone();
   const kv = cluster.kv();
   await fill(kv, numbered(1_100));
@@ -218,7 +218,7 @@ it.each([
   expect(await kv.update('a', change)).toStrictEqual(await valueAt(kv, 'a'));
 });
 
-it('agrees with txn on every condition that it requires', async () => {
+it('tx.require evaluates every condition as txn does', async () => {
   await using cluster = await alone();
   const kv = cluster.kv();
   await kv.setMany(
@@ -331,7 +331,7 @@ it('a count leaves out a key that the function has deleted, and conflicts with a
   ).toBe(2);
 });
 
-it('rejects a call after its end', async () => {
+it('rejects a call on tx after the transaction has ended', async () => {
   await using cluster = await alone();
   const tx = await cluster.kv().transact((own) => own);
   expect(() => tx.set('a', 1)).toThrow('after its transaction had ended');

@@ -78,7 +78,7 @@ it.each([
   },
 );
 
-it('setMany reports each failure by itself, and takes a sequence number only for plain values', async () => {
+it('setMany reports failures per entry, and rejects a session sequence number together with ttlMs', async () => {
   const map = new LoneMap();
   const entries = ['a', 'b'].map((key) => ({ key, value: 1 }));
   vi.spyOn(map, 'apply').mockRejectedValueOnce('full');
@@ -108,11 +108,14 @@ describe('the session of a node', () => {
     ['has expired, once', 'RAFT_SESSION_EXPIRED', false, 2],
     ['may have applied it, never', 'RAFT_SESSION_EXPIRED', true, 1],
     ['fails otherwise, never', 'RAFT_OVERLOADED', false, 1],
-  ])('repeats a command in a new one if it %s', async (_, code, indeterminate, attempts) => {
-    const apply = vi.fn().mockRejectedValue(new RaftError(code, 'no', { indeterminate }));
-    const session = vi.fn(() => ({ apply }));
-    await expect(new KvClient({ session }).txn(increment)).rejects.toMatchObject({ code, indeterminate });
-    expect(apply.mock.calls.length).toEqual(attempts);
-    expect(session.mock.calls.length).toEqual(attempts);
-  });
+  ])(
+    'is replaced to retry a command only after a definite expiry (case and retries: %s)',
+    async (_, code, indeterminate, attempts) => {
+      const apply = vi.fn().mockRejectedValue(new RaftError(code, 'no', { indeterminate }));
+      const session = vi.fn(() => ({ apply }));
+      await expect(new KvClient({ session }).txn(increment)).rejects.toMatchObject({ code, indeterminate });
+      expect(apply.mock.calls.length).toEqual(attempts);
+      expect(session.mock.calls.length).toEqual(attempts);
+    },
+  );
 });

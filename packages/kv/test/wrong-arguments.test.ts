@@ -121,7 +121,7 @@ describe('a wrong argument is rejected before anything is sent', () => {
     [() => new KvClient(new LoneMap(), { prefix: 'app/' }), "has no option 'prefix'"],
   ])('in %s', expectRejected);
 
-  it('by a lease, which goes on', async () => {
+  it('by a method of a lease, and the lease stays valid', async () => {
     await using cluster = await KvCluster.start(['a']);
     await using lease = await cluster.kv().grant({ ttlMs: 1_000, renew: true });
     await expect(lease.revoke({ timeoutMs: 'soon' })).rejects.toThrow('must be a number');
@@ -129,7 +129,7 @@ describe('a wrong argument is rejected before anything is sent', () => {
   });
 });
 
-describe('a harmless property', () => {
+describe('a harmless unknown property', () => {
   it('gets one warning per method and name', async () => {
     const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
     const extras = { user: {}, team: 'a', request: {}, tracer: {}, traceId: 'x', params: {}, startedAt: 1 };
@@ -140,14 +140,14 @@ describe('a harmless property', () => {
     expect(warnings).toEqual(['get has no option "user"', 'get has no option "requestId"']);
   });
 
-  it('gets none after 32 others, when wrong ones are still rejected', async () => {
+  it('causes no more warnings after the first 32, while invalid options are still rejected', async () => {
     const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
     for (let i = 0; i < 100; i++) await kv.revision({ [`field${i}`]: 1 });
     expect(warnings).toHaveLength(32);
     await expect(kv.revision({ minIndex: 'x' })).rejects.toMatchObject({ details: { option: 'minIndex' } });
   });
 
-  it('lets an entry that was read be copied, or expected', async () => {
+  it('does not prevent passing an entry from get() to setMany, cas or expect', async () => {
     const [warnings, { kv }] = [collectWarnings(), new LoneMap()];
     await kv.set('k', 1, { ttlMs: 1_000 });
     const entry = await kv.get('k');
@@ -168,7 +168,7 @@ describe('a harmless property', () => {
   });
 });
 
-describe('a call whose result is right without an argument', () => {
+describe('a call with a surplus argument that is safe to ignore', () => {
   const options = { ttlMs: 60_000, timeoutMs: 9_000 };
   const page = { prefix: 'k', limit: 1, reverse: true, timeoutMs: 9_000 };
 
@@ -189,7 +189,7 @@ describe('a call whose result is right without an argument', () => {
     [(kv) => kv.txn({ then: [{ type: 'set', key: 'k1', value: 3, ttlMs: 60_000 }] }, options), { ok: true }],
     [async (kv) => kv.cas('k1', await kv.set('k1', 3), 4), { ok: true }],
     [async (kv) => kv.revoke((await kv.grant(options)).id, options), { existed: true }],
-  ])('gives that result, and does not warn twice: %s', async (call, result) => {
+  ])('returns its normal result, and does not warn twice: %s', async (call, result) => {
     const warnings = collectWarnings();
     for (const _ of [1, 2]) {
       const { kv } = new LoneMap();
@@ -270,7 +270,7 @@ describe('a value', () => {
     await expectRejected((kv) => kv.txn({ else: [{ type: 'set', key: 'k', value }] }), `else[0].${message}`);
   });
 
-  it('that only the client converts is still rejected in the log', async () => {
+  it('that the client would convert to JSON is rejected in a command that bypasses the client', async () => {
     for (const value of [new Row(), { note: undefined }]) {
       await expect(new LoneMap().apply({ type: 'set', key: 'k', value })).rejects.toMatchObject({
         code: 'RAFT_COMMAND_REJECTED',

@@ -16,7 +16,7 @@ it.each([
   ["import type { Options } from './app.js';", undefined],
   ["import type { WithMachines } from '@raft/node';\nconst text = 'joinCluster';", undefined],
   [`/**\n * ${app}\n */\n// ${app}`, undefined],
-])('in the module %j the application is %s', async (text, expected) => {
+])('searching the module %j and its imports for the file that uses joinCluster finds %s', async (text, expected) => {
   const folder = newFolder();
   const files = { 'bank.js': text, 'chunk.js': "import('./app.js')", 'app.js': app };
   for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);

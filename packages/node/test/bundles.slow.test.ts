@@ -87,7 +87,7 @@ describe('a bundle that has the application beside its state machine starts once
   });
 });
 
-it('thread: true keeps the thread for a module that only exports a function that joins', async () => {
+it('thread: true accepts a state machine module that exports, but does not run, a call of joinCluster', async () => {
   const files = {
     'src/app.ts': `export { bank } from './bank.ts';\n${joining('thread: true')}\nexport { main };`,
     'start.js': `${counted}\nimport { bank, main } from './dist/app.js';\nawait main(bank);`,
@@ -95,7 +95,7 @@ it('thread: true keeps the thread for a module that only exports a function that
   expect(await run(files, oneFile, 'start.js')).toEqual({ output: expect.stringContaining('balance 5n'), starts: 1 });
 });
 
-it('an application that is not recognised does not start threads without end', async () => {
+it("an undetected joinCluster call in the state machine's module is reported, and starts no endless threads", async () => {
   const hidden = "const { joinCluster } = await import(['@raft', 'node'].join(process.env.UNSET ?? '/'));";
   const app = appWith('await main(bank);').replace(/import \{ joinCluster.*/, hidden);
   const { output, starts } = await run({ 'src/app.ts': app }, oneFile);

@@ -94,7 +94,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 
   it(
-    'a log without records is not replayed by code that misses a global',
+    'a replay that throws a ReferenceError fails the start, even if the log has no recorded results',
     on(1, async (cluster, taken) => {
       await cluster.kill(0);
       // Leaves the log as an earlier release does.
@@ -160,7 +160,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 
   it(
-    'a command without since waits for every member, also for one that is down',
+    'a new command without a since version is rejected until every member has it, even one that is down',
     on(3, async (cluster, taken) => {
       const isHeldBy = (members) =>
         expect(cluster.at(0).apply('cancel', '1A')).rejects.toMatchObject({

@@ -51,21 +51,26 @@ describe.each(Object.keys(forms))('with %s', (form) => {
       () => release('commands: { reserve: (state) => state.taken.push("other") }'),
     ],
     ['a class', () => classRelease('return this.taken.push(seat);'), () => classRelease('return 0;')],
-  ])('%s is not changed by a release after a kill, nor after a stop', async (_, before, after) => {
-    const [old, next] = [before(), after()].map(optionsFor);
-    const base = { dir: newFolder(), config: quiet };
-    await using first = program(
-      { ...base, ...old },
-      `const cluster = await raft.joinCluster(options);
+  ])(
+    'with %s, changed code is rejected after a kill, and keeps the state after a graceful stop',
+    async (_, before, after) => {
+      const [old, next] = [before(), after()].map(optionsFor);
+      const base = { dir: newFolder(), config: quiet };
+      await using first = program(
+        { ...base, ...old },
+        `const cluster = await raft.joinCluster(options);
       await ${seatsText}.apply({ type: 'reserve', payload: '1A' });
       setTimeout(() => process.kill(process.pid, 'SIGKILL'), 500);`,
-    );
-    expect((await first.exited).signal).toBe('SIGKILL');
-    await expect(joinCluster({ ...base, ...next })).rejects.toThrow(/state machine 'seats' does not replay.*'reserve'/);
-    await (await joinCluster({ ...base, ...old })).stop();
-    await using changed = await joinCluster({ ...base, ...next });
-    expect(await taken(changed)).toEqual(['1A']);
-  });
+      );
+      expect((await first.exited).signal).toBe('SIGKILL');
+      await expect(joinCluster({ ...base, ...next })).rejects.toThrow(
+        /state machine 'seats' does not replay.*'reserve'/,
+      );
+      await (await joinCluster({ ...base, ...old })).stop();
+      await using changed = await joinCluster({ ...base, ...next });
+      expect(await taken(changed)).toEqual(['1A']);
+    },
+  );
 
   it.each([
     [

@@ -59,7 +59,7 @@ describe('the directory of one of several members', async () => {
     expect(readFileSync(join(dir, 'raft.db')).equals(before)).toBe(true);
   });
 
-  it('keeps its record after a start that never reached the cluster', async () => {
+  it('keeps member.json unchanged after a start that never reached the cluster', async () => {
     const before = readFileSync(join(dir, 'member.json'), 'utf8');
     const [logger, giveUp] = [recordingLogger(), new AbortController()];
     const joining = joinCluster({ ...a, ...changes, config: {}, logger, signal: giveUp.signal });
@@ -69,11 +69,11 @@ describe('the directory of one of several members', async () => {
     expect(readFileSync(join(dir, 'member.json'), 'utf8')).toBe(before);
   });
 
-  it('rejects startNode likewise', async () => {
+  it('rejects startNode with conflicting settings', async () => {
     await expect(startNode({ ...a, secret: undefined })).rejects.toMatchObject(rejection('has a secret'));
   });
 
-  it('rejects a process without peers also if it has no record', async () => {
+  it('rejects a process without peers even if member.json is missing', async () => {
     rmSync(join(b.dir, 'member.json'));
     await expect(joinCluster({ dir: b.dir })).rejects.toMatchObject(rejection('one of several members'));
   });
@@ -88,7 +88,7 @@ describe('the directory of one of several members', async () => {
   });
 });
 
-it('lets a state machine that extends the map replace the map, and no other replace that one', async () => {
+it('a directory can switch from the map to a state machine that extends it, but not back or to another', async () => {
   const dir = newFolder();
   const run = (stateMachine?: URL) =>
     program({ dir, stateMachine }, 'await (await raft.joinCluster(options)).stop();').succeeds();

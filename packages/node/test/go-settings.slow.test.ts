@@ -43,7 +43,7 @@ async function emptyKubernetes(asked) {
   return file;
 }
 
-it('the YAML file, with mutual TLS and Kubernetes', async () => {
+it("the Go package's YAML example forms a cluster, with mutual TLS and Kubernetes", async () => {
   const example = readFileSync(new URL('../../config/test/fixtures/extension.yaml', import.meta.url), 'utf8');
   const [[port, ...adminPorts], asked] = [await freePorts(4), []];
   const [authority, kubeconfig] = [await createAuthority({ keyBits: 2048 }), await emptyKubernetes(asked)];
@@ -72,7 +72,7 @@ it('the YAML file, with mutual TLS and Kubernetes', async () => {
   expect(asked.join()).toContain('forge-consensus');
 }, 180_000);
 
-it('discovery through Consul', async ({ skip }) => {
+it("the Go package's settings for Consul discovery form a cluster", async ({ skip }) => {
   if ((await whyNoService('consul')) !== undefined) skip();
   const consul = await startService('consul');
   onTestFinished(() => consul.stop());

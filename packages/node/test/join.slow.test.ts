@@ -241,7 +241,7 @@ it('is not ready while the event loop of the application is blocked', async () =
   await until('it is ready again', async () => (await readiness()) === 'ok\n');
 });
 
-it('runs a state machine of its own, whose values keep their types in every form', async () => {
+it("a custom state machine's values keep their types in the member, through its directory and through endpoints", async () => {
   const [adminPort] = await freePorts(1);
   const stateMachine = new URL('support/bank.mjs', import.meta.url).href;
   await using service = program(

@@ -7,7 +7,7 @@ import { expectMode } from '../../../tooling/vitest/platform.ts';
 import { joinCluster } from '../src/index.ts';
 import { newFolder, quiet } from './support/setting.ts';
 
-it('shares the member of a folder, however long its path, and passes it on with its data and locks', async () => {
+it('two joins share one member in a long directory path, and the second takes over its data and locks', async () => {
   const dir = join(newFolder(), 'deep'.repeat(40));
   const first = await joinCluster({ dir });
   await using second = await joinCluster({ dir });
@@ -79,7 +79,7 @@ describe('wrong options', () => {
   });
 });
 
-it('calls listeners outside of the request that has joined', async () => {
+it('listeners do not inherit the async context of the joinCluster call', async () => {
   const request = new AsyncLocalStorage();
   await using cluster = await request.run('request', () => joinCluster({ dir: newFolder() }));
   const stores = [];

@@ -88,7 +88,7 @@ describe('the named pipe on Windows', () => {
     expect(received).not.toContain('private');
   });
 
-  it('does not lead from a copy of the directory to the original', async () => {
+  it('of a directory is not reachable through a copy of that directory', async () => {
     await echoIn('data');
     cpSync('data', 'copy', { recursive: true });
     expect(await isServed('copy')).toBe(false);

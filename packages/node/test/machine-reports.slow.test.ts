@@ -21,18 +21,21 @@ it.each([
   ['machines', { machines: { seats, Seats } }, ({ machines }) => Object.values(machines)],
   ['a definition as stateMachine', { stateMachine: seats }, (cluster) => [seats.client(cluster)]],
   ['a class as stateMachine', { stateMachine: Seats }, (cluster) => [cluster]],
-])('errors stay those of the user with %s, locally and through endpoints', async (_, given, clientsOf) => {
-  const [adminPort] = await freePorts(1);
-  await using member = await joinCluster({ dir: newFolder(), adminPort, config: quiet, thread: false, ...given });
-  await using replica = await joinCluster({ endpoints: `127.0.0.1:${adminPort}`, thread: false, ...given });
-  for (const client of [member, replica].flatMap(clientsOf)) await expectOwnErrors(client);
-  if (given.stateMachine !== Seats) return;
-  const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"query":"error"}' };
-  for (const route of ['read', 'watch']) {
-    const response = await fetch(`http://127.0.0.1:${adminPort}/consensus/${route}`, request);
-    expect([response.status, await response.text()]).toEqual([422, expect.stringContaining('NO_SEAT')]);
-  }
-});
+])(
+  "with %s, callers get the state machine's own errors, locally and through endpoints",
+  async (_, given, clientsOf) => {
+    const [adminPort] = await freePorts(1);
+    await using member = await joinCluster({ dir: newFolder(), adminPort, config: quiet, thread: false, ...given });
+    await using replica = await joinCluster({ endpoints: `127.0.0.1:${adminPort}`, thread: false, ...given });
+    for (const client of [member, replica].flatMap(clientsOf)) await expectOwnErrors(client);
+    if (given.stateMachine !== Seats) return;
+    const request = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"query":"error"}' };
+    for (const route of ['read', 'watch']) {
+      const response = await fetch(`http://127.0.0.1:${adminPort}/consensus/${route}`, request);
+      expect([response.status, await response.text()]).toEqual([422, expect.stringContaining('NO_SEAT')]);
+    }
+  },
+);
 
 it.each([
   ['counter', (machine) => ({ machines: { counter: machine } }), ({ machines }) => machines.counter],

@@ -12,7 +12,7 @@ import { builtUrl, newFolder, program, quiet, recordingLogger, withoutLoadWarnin
 
 const alarm = new URL('support/alarm.mjs', import.meta.url);
 
-it('serves state machines in every form, and after a takeover', async () => {
+it('state machines are served in the member, through its directory and through endpoints, also after a takeover', async () => {
   const [[adminPort], machines] = [await freePorts(1), { bank, alarm }];
   const options = { dir: newFolder(), adminPort, machines, thread: true, config: quiet };
   await using first = await joinCluster(options);
@@ -61,7 +61,7 @@ it('adds a state machine by a rolling deploy, under writes', async () => {
 }, 180_000);
 
 describe('the option thread', () => {
-  it('is needed for an object to run without a warning, and can demand a thread', async () => {
+  it('for a state machine that cannot run in a thread: true throws, unset warns, and false is silent', async () => {
     const options = { dir: newFolder(), machines: { alarm: Alarm } };
     await expect(joinCluster({ ...options, thread: true })).rejects.toThrow('cannot run in a thread');
     for (const thread of [undefined, false]) {

@@ -28,7 +28,7 @@ const bankWithBonus = defineStateMachine({
 });
 
 describe('in a test cluster', () => {
-  it('state machines keep their types, rejections and order with the map', async () => {
+  it('commands of state machines keep value types, report rejections, and stay in order with map writes', async () => {
     await using cluster = await createTestCluster({ machines: { bank, other: bankWithBonus } });
     const { kv, machines } = cluster;
     const [set, booked] = await Promise.all([kv.set('key', 1), machines.bank.apply('book', 5n)]);
@@ -47,7 +47,7 @@ describe('in a test cluster', () => {
     expect(await cluster.kv.count('', { revision: index })).toBe(3);
   });
 
-  it('a class validates its commands, is woken, and is watched', async () => {
+  it('a state machine class supports command validation, timed wake-ups and watches', async () => {
     await using cluster = await createTestCluster({ machines: { alarm: Alarm } });
     const { alarm } = cluster.machines;
     await expect(alarm.apply({ name: 1 })).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });

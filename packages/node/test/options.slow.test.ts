@@ -48,7 +48,7 @@ it.each([
   [{ timeoutMs: 50_000 }, 6_000, true],
   [{ timeoutMs: 0 }, 3_000, false],
   [{ timeoutMs: 50_000, graceful: false }, 500, false],
-])('stop(%j) waits for a holder that needs %i ms: %s', async (options, neededMs, isReleased) => {
+])('stop(%j) with a lock holder that needs %i ms (the lock is released: %s)', async (options, neededMs, isReleased) => {
   const dir = newFolder();
   await using observer = await joinCluster({ dir });
   const { kv, stop } = await joinCluster({ dir });

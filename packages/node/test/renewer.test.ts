@@ -12,7 +12,7 @@ it('sends a new token to the renewal thread in advance, since a blocked applicat
   await eventually(() => thread.send.mock.lastCall).toEqual([{ type: 'route', route: { token: 'new' } }]);
 });
 
-it('sends no message for a short hold, and reuses a slot only when the thread has forgotten its lease', () => {
+it('a briefly held lease needs no message to the renewal thread, and a slot is reused only once that thread frees it', () => {
   const thread = { on() {}, send: vi.fn(), leaseSlots: newLeaseSlots() };
   const renewer = new ThreadRenewer(thread);
   const start = (id, ttlMs = 10_000) => renewer.start({ id: String(id), ttlMs, ageMs: 0, lost() {} });

@@ -89,7 +89,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'keeps a rejection, also for a retry',
+    'keeps a rejected command rejected, even if new code would accept it and the caller retries',
     on(async ({ cluster, send, restart }) => {
       await cluster.join(0, till(positive));
       const first = await send(5, 1);
@@ -105,7 +105,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'keeps a rejection for a member that has missed it',
+    'keeps a rejected command rejected on a member that had missed it',
     on(async ({ cluster, send, sum }) => {
       await cluster.joinAll(till(positive));
       await send(5);
@@ -120,7 +120,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'keeps the rejection of a class, unless the command now changes the state',
+    'keeps a command that a class rejected as rejected, and fails if the command now changes the state',
     on(async ({ cluster, send, restart }) => {
       const asClass = (handler) => till(handler, () => ({ raftHooks: undefined }));
       await cluster.join(

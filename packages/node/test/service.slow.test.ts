@@ -221,7 +221,7 @@ it('keeps its listeners when the member moves to this process', async () => {
   await eventually(() => heard).toContain('snapshot.completed');
 });
 
-it('has the getters with a member of version 0.2.0, and asks for an upgrade at a call', async () => {
+it('with a member of version 0.2.0, getters work, and stats() fails with RAFT_UNSUPPORTED_VERSION', async () => {
   const dir = newFolder();
   const status = {
     nodeId: 'a',

@@ -35,7 +35,7 @@ it('rejects an unknown option and a listener that is no function', async () => {
   expect(() => cluster.on('leader.elected')).toThrow('a function');
 });
 
-it('does not wait forever for a member that a test cluster cannot have', async () => {
+it('addNode on a test cluster times out instead of waiting forever', async () => {
   await using cluster = await createTestCluster();
   await expect(cluster.addNode('b', 'memory', 2)).rejects.toMatchObject({ code: 'RAFT_CATCH_UP_TIMEOUT' });
 });

@@ -255,7 +255,7 @@ describe('a wrong argument', () => {
     [{ nodes: 3 }, /has no field 'nodes'/],
     [{ handlerWaitMs: -1 }, /must be a number of milliseconds/],
     [3, /options must be an object/],
-  ])('%j of createTestCluster', async (options, message) => {
+  ])('%j is rejected by createTestCluster', async (options, message) => {
     await expect(createTestCluster(options)).rejects.toThrow(message);
   });
 

@@ -70,18 +70,21 @@ it('transactions that keep conflicting with another process do not all retry at 
   expect(runs).toBeLessThan(60);
 });
 
-it.each([0, 80])('a key keeps committing at four times its capacity, if runs vary by %i ms', async (spreadMs) => {
-  await using cluster = await createTestCluster();
-  const { kv } = cluster;
-  const random = seededRandom(1);
-  const change = (sold = 0) => wait(kv, 50 + Math.round((random() - 0.5) * spreadMs)).then(() => sold + 1);
-  const order = () => kv.update('sold', change, { timeoutMs: 1_000 }).catch(() => {});
-  times(640, () => kv.clock.setTimer(order, Math.round(random() * 8_000)));
-  await cluster.advance(3_000);
-  const before = (await kv.get('sold')).value;
-  await cluster.advance(5_000);
-  expect((await kv.get('sold')).value - before).toBeGreaterThan(50);
-});
+it.each([0, 80])(
+  'updates of one key keep committing under fourfold overload, if their durations vary by %i ms',
+  async (spreadMs) => {
+    await using cluster = await createTestCluster();
+    const { kv } = cluster;
+    const random = seededRandom(1);
+    const change = (sold = 0) => wait(kv, 50 + Math.round((random() - 0.5) * spreadMs)).then(() => sold + 1);
+    const order = () => kv.update('sold', change, { timeoutMs: 1_000 }).catch(() => {});
+    times(640, () => kv.clock.setTimer(order, Math.round(random() * 8_000)));
+    await cluster.advance(3_000);
+    const before = (await kv.get('sold')).value;
+    await cluster.advance(5_000);
+    expect((await kv.get('sold')).value - before).toBeGreaterThan(50);
+  },
+);
 
 it.each([
   (tx) => tx.count('seats/'),
@@ -100,7 +103,7 @@ it.each([
   (i) => ({ start: `nights/${100 + 2 * i}`, end: `nights/${102 + 2 * i}` }),
   (i) => ({ prefix: 'nights/', after: `nights/${100 + 2 * i}`, end: `nights/${102 + 2 * i}` }),
   () => ({ prefix: 'nights/', limit: 1 }),
-])('callers that write outside the pages of the others run once (%#)', async (rangeOf) => {
+])('transactions that write outside the ranges that the others read need no retry (%#)', async (rangeOf) => {
   await using cluster = await createTestCluster();
   await cluster.kv.setMany(times(2, (i) => ({ key: `nights/0${i}`, value: i })));
   let runs = 0;

@@ -43,7 +43,7 @@ it.each([
   expect(after(steps, shape)).toMatchObject({ isEarly: false, votes: false });
 });
 
-it('a hint that the leader is down takes effect if the leader has sent a message since another peer was down', () => {
+it('an earlier peer-down hint does not block a hint about the leader, if the leader sent a message in between', () => {
   expect(after([waiving, 'c', waiving, 'a'])).toMatchObject({ isEarly: true, votes: true });
 });
 

@@ -23,7 +23,7 @@ const protections: Readonly<Record<string, TestOptions>> = {
   'without anything that protects a leader': { preVote: false, checkQuorum: false, leaderStickinessMs: 0 },
 };
 
-it("a member's acknowledgements do not count for the incarnation with which it was readmitted", () => {
+it("a readmitted member's new incarnation is not credited with the acknowledgements of its old one", () => {
   const cluster = new Cluster({ voters });
   const a = cluster.elect('a');
   cluster.propose('x');

@@ -125,7 +125,7 @@ describe('snapshots and compaction', () => {
     expect(await usedBytes(cluster.storages.get('a'))).toBeLessThan(3.5 * MiB);
   });
 
-  it('are due by age on a node that restarts more often than the interval', async () => {
+  it('are triggered by the interval even if the node restarts more often than that', async () => {
     await using cluster = new TestCluster(['a'], { snapshotIntervalMs: 2_500 });
     for (let n = 0; n < 6; n++) {
       await cluster.nodes.get('a')?.stop();
