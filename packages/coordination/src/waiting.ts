@@ -36,7 +36,8 @@ export class Scope extends AbortController implements Disposable {
   }
 
   /**
-   * Like `abortAfter`, but a deadline that passes during a stall is extended once, because a response may be unread.
+   * Like `abortAfter`, but extends the deadline once if it passes while the event loop is blocked. A response may have
+   * arrived in time and not been read yet.
    */
   timeOut(clock: Clock, timeoutMs: number, reason: () => unknown): void {
     const deadline = clock.now() + timeoutMs;

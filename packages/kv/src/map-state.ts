@@ -166,7 +166,8 @@ export class MapState implements StoreObserver {
     queues.countAt(store.level);
     if (before < 3 && version >= 3) {
       this.settings.adoptHistoryLimits();
-      // The ids of existing jobs were derived from the cluster time, so one mark gives them all a date.
+      // Let existing jobs report when they were pushed. Their ids are cluster times in microseconds, so recording the
+      // current cluster time with the current date is enough to convert all of them.
       if (queues.byPrefix.size > 0) queues.dates.note(0, clusterTime * 1_000, wallTime);
     }
     if (before < version && version >= 4) {

@@ -31,8 +31,9 @@ export async function countWithKeys(
     ...counts,
   ] as const;
 
-  // This condition suffices if the name is used with one limit. Conditions cannot sum counts, so retries bound each
-  // prefix separately.
+  // The first attempt counts all keys of the name, which is exact if the name is used with only one limit. Otherwise
+  // the count is a sum over several prefixes. A condition cannot express a sum, so retries have one condition per
+  // prefix.
   let conditions: KvCondition<never>[] = [{ prefix: shared, op: '<=', count: room }];
   let parts: string[] = [];
   for (;;) {

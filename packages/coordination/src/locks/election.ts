@@ -56,7 +56,7 @@ async function becomeLeader<T>(kv: Kv, name: string, call: ElectOptions<T>): Pro
   const line = lineOf(prefixOf('election', name), call);
   const value = call.value === undefined ? line.value : (plainValue(call.value, 'value') as JsonValue);
   if (isUint8Array(value)) throw invalidArgument('the value of a candidate must be JSON, not bytes');
-  // Contenders read their neighbours' values, and must get them in one page.
+  // Limit the size, because a candidate reads the keys of those ahead of it, and they must fit into one page.
   if (JSON.stringify(value)?.length > maxValueLength)
     throw invalidArgument('the value of a candidate must be at most 64 KiB');
   return acquire(kv, { ...line, value }, call, `this candidate did not become the leader of '${name}'`);

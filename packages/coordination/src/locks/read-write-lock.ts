@@ -29,7 +29,10 @@ export interface ReadWriteContender {
   readonly instance: string;
 }
 
-/** An option for the Web Locks adapter, whose `query` must list every earlier request. */
+/**
+ * The key of a hidden option: a callback that runs once the request has joined the line. The Web Locks adapter needs
+ * it, because its `query` must list every earlier request.
+ */
 const queuedHook = Symbol.for('@raft/coordination.onQueued');
 
 type Mode = ReadWriteContender['mode'];

@@ -161,7 +161,10 @@ class PushBatcher {
   }
 }
 
-/** The pushes from `at` that can share a command, at least one. They have one queue, and so need the same permission. */
+/**
+ * Returns the next batch, starting at index `at`, with at least one push. A batch is for a single queue, so that all
+ * its pushes need the same permission.
+ */
 function batchAt(held: readonly HeldPush[], at: number, maxBytes: number): HeldPush[] {
   const { kv, name } = held[at]!.api;
   let [end, bytes] = [at + 1, held[at]!.bytes];

@@ -12,7 +12,7 @@ import { Removals } from './removals.js';
 export interface RunnerOwner<T> extends Omit<ExecutionOwner<T>, 'ended'> {
   /** Aborts when no more handlers are to be started. */
   readonly draining: AbortSignal;
-  /** The worker's settings may have changed since it sent the claim. */
+  /** Whether a claimed job may start. The worker may have been paused, or its concurrency lowered, since the claim. */
   mayStart(): boolean;
   /** An execution has freed its slot. `step` ends its delivery, unless the handler has done that. */
   finished(execution: JobExecution<T>, step: Ending | undefined): void;

@@ -98,7 +98,8 @@ export class Waiter implements Consumer {
       hasConditions ? { if: [...guard.if, ...conditions], then } : { ...(steps.length > 0 && guard), then },
     );
     if (hasConditions && !sent.ok) {
-      // A transaction does not say which of its conditions has failed.
+      // A transaction does not say which condition has failed, so check the delivery alone. If it is still valid, one
+      // of the caller's conditions has failed.
       sent = await send({ ...guard, then: [] });
       if (sent.ok) return { isValid: true, isConflict: true, isInLine: false };
     }

@@ -110,7 +110,7 @@ export async function forceNewCluster(
     admitted: false,
     previous: null,
   };
-  // Of several recoveries without a start in between, the first one counts.
+  // If the storage is recovered several times without a start in between, keep the log end from the first recovery.
   const before = (await readRecord<number>(storage, inheritedEndKey)) ?? Number.POSITIVE_INFINITY;
   await storage.batch(
     [

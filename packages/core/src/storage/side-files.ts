@@ -91,7 +91,10 @@ export class SideFiles {
     }
   }
 
-  /** Rejects a store whose data are gone although it was in use. `others`: its other files that are left. */
+  /**
+   * Call when the data file is missing or empty. Throws if leftover files show that the store has held data before.
+   * `others` lists the library's own leftover files.
+   */
   assertNew(data: string, others: readonly string[] = []): void {
     const { mark, lost, errors } = this.#options;
     if (others.length === 0 && this.readMark() === undefined && !this.hasPendingLoss) return;

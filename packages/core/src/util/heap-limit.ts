@@ -32,7 +32,8 @@ export function heapBytes(): number {
 function oldSpaceBytes(memory: number): number {
   const total = getHeapStatistics().heap_size_limit;
   const given = flagBytes('max-old-space-size');
-  // A percentage overrides the size. A size beyond the total was put into NODE_OPTIONS after the start.
+  // Ignore `--max-old-space-size` if the percentage flag overrides it, or if it exceeds the actual heap limit. The
+  // latter means that it was added to NODE_OPTIONS after the process started.
   if (given !== undefined && given < total && flagBytes('max-old-space-size-percentage') === undefined) return given;
   return total - 3 * 2 ** Math.ceil(Math.log2(flagBytes('max-semi-space-size') ?? defaultSemiSpaceBytes(memory)));
 }

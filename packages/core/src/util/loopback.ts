@@ -4,7 +4,7 @@ interface Addressed {
   readonly address: string;
 }
 
-/** A transport on a wildcard address advertises loopback unless it was given an address to advertise. */
+/** Whether the address is a loopback IP. A transport that listens on a wildcard advertises one by default. */
 export function isLoopback({ address }: Addressed): boolean {
   return /^(127\.|::1$)/.test(address);
 }

@@ -118,7 +118,7 @@ export class OptionRules {
         return undefined;
       this.#checkStray(surplus, `has an argument too many: ${kindOf(surplus)}`);
     }
-    // `ttlMs && { ttlMs }` gives 0 for no options.
+    // Any falsy value means no options: a caller may pass `ttlMs && { ttlMs }`, which can be 0.
     if (!options) return undefined;
     if (typeof options !== 'object' || (options.constructor !== Object && notOptions.test(tagOf(options)))) {
       this.#checkStray(options, `was given ${kindOf(options)}, but options must be an object`);

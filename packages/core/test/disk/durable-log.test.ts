@@ -115,7 +115,7 @@ it('a block above the current message size limit is sent to a follower in slices
   ]);
 });
 
-it('an ignored snapshot is deleted when the log is written again from index 1', async () => {
+it('a snapshot that was set aside as corrupt is deleted when the log is rewritten from index 1', async () => {
   const bench = new Bench();
   await bench.storage.open();
   await bench.install(5);

@@ -3,7 +3,7 @@ import { decodeRecord, encodePosition } from '../../src/disk/record.js';
 import { StoreErrors } from '../../src/storage/errors.js';
 
 it.each([0, 9, 10, 1_000_203, 2 ** 32, Number.MAX_SAFE_INTEGER])(
-  'a position with %d is read as it was written',
+  'a log position with the index %d survives encoding and decoding',
   (index) => {
     const position = { index, term: Number.MAX_SAFE_INTEGER - index };
     expect(decodeRecord(encodePosition(position))).toEqual(position);

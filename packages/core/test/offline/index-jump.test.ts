@@ -89,7 +89,7 @@ describe('the indexes of a restored cluster', () => {
     }
   });
 
-  it('jump by billions if the clock is evidently behind', () => {
+  it('jump by 2^32 if the wall clock is too far behind to derive an index from it', () => {
     expect(epochIndex(nextEpochTerm(7, 0), 5_000_000)).toBe(5_000_000 + 2 ** 32);
   });
 

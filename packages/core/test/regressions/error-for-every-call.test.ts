@@ -14,21 +14,24 @@ const ends: Record<string, (calls: Calls, controller: AbortController) => unknow
   'the end of the node': (calls) => calls.rejectAll(stopped),
 };
 
-it.each(Object.entries(ends))('commands that end by %s share an error with those at the same stage', async (_, end) => {
-  const calls = new Calls(clock);
-  const controller = new AbortController();
-  const proposed = [true, false, false, true, false, true];
-  const errors: RaftError[] = [];
-  const reject = (error: unknown): number => errors.push(error as RaftError);
-  for (const isProposed of proposed) {
-    const call = new ApplyCall(Buffer.from('1'), '', undefined, true, () => true, reject, reject);
-    call.proposed = isProposed;
-    calls.open(call, 100, controller.signal);
-  }
-  await end(calls, controller);
-  expect(errors.map(({ indeterminate }) => indeterminate)).toEqual(proposed);
-  expect(new Set(errors).size).toBe(2);
-});
+it.each(Object.entries(ends))(
+  'commands that end by %s share two error objects: one if proposed, and one if not',
+  async (_, end) => {
+    const calls = new Calls(clock);
+    const controller = new AbortController();
+    const proposed = [true, false, false, true, false, true];
+    const errors: RaftError[] = [];
+    const reject = (error: unknown): number => errors.push(error as RaftError);
+    for (const isProposed of proposed) {
+      const call = new ApplyCall(Buffer.from('1'), '', undefined, true, () => true, reject, reject);
+      call.proposed = isProposed;
+      calls.open(call, 100, controller.signal);
+    }
+    await end(calls, controller);
+    expect(errors.map(({ indeterminate }) => indeterminate)).toEqual(proposed);
+    expect(new Set(errors).size).toBe(2);
+  },
+);
 
 it('reads that time out together share an error with those of the same kind', async () => {
   await using cluster = new TestCluster(['a', 'b', 'c']);

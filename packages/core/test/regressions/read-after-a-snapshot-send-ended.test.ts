@@ -5,7 +5,7 @@ import { capabilities } from '../node/support/capabilities.js';
 import { contextWith } from '../node/support/context.js';
 
 /** Found by the simulator: leadership ended while a chunk was being read, the snapshot was replaced, and the read failed. */
-it('a chunk that cannot be read any more fails the node only while its transfer goes on', async () => {
+it('a failed read of a snapshot chunk stops the node only if that snapshot is still being sent', async () => {
   const failures: unknown[] = [];
   let fail = (): void => {};
   const snapshot = { key: {}, metadata: { index: 5, size: 10 } } as unknown as StoredSnapshot;

@@ -5,7 +5,7 @@ import { TestCluster, until } from '../node/support/cluster.js';
  * A generator does nothing before its first bytes are asked for. The state was captured only then, when later entries
  * had been applied: after a restart they were applied to it once more.
  */
-it('captures the state of a generator at the index of the snapshot, while applies go on', async () => {
+it("a snapshot() generator captures the state at the snapshot's index, although applies continue", async () => {
   await using cluster = new TestCluster(['a'], { snapshotChunkBytes: 4 });
   const node = await cluster.start('a');
   await until(() => node.isLeader);

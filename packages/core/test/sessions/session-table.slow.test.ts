@@ -61,7 +61,7 @@ describe('a command with a sequence number', () => {
     expect(ask('a', 5, 0)).toBe(2);
   });
 
-  it('opens a session only if its sequence number is low enough to be among the first', () => {
+  it('opens a new session only if its sequence number is at most 128', () => {
     const { ask } = tableWith();
     expect(ask('a', 129, 0)).toBe('expired');
     expect(ask('a', 128, 0)).toBe('new 2');

@@ -61,7 +61,7 @@ it('valid options are returned without a copy', () => {
   expect(callRules.call.with({ types: { limit: { min: 1 } } }).check(options)).toBe(options);
 });
 
-it('the rules of a released package still check types and dangerous names', () => {
+it('option rules in the format of an earlier release still reject wrong types and dangerous names', () => {
   spyOnWarnings();
   const rules = callRules.apply.with({
     types: { ttlMs: 'number', id: 'label' },

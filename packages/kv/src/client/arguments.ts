@@ -65,7 +65,7 @@ const entry = none.with({
   call: 'an entry of setMany',
   types: { key: 'unknown', value: 'unknown' },
   rejects: { if: useTxn, expect: useCas },
-  // The columns of a row are data, except for these names of a condition or an expiry.
+  // An entry may be a database row with extra columns. Tolerate those, unless they look like a condition or an expiry.
   tolerates: /^(?!(if|expect|ex|px|expires?)$|ttl|lease|expires_?(in|at)|max_?age)/i,
 });
 const oneExpiry = 'give one expiry for all entries in the second argument, or use txn';
@@ -184,7 +184,7 @@ export function txnOptionsOf<V>(
   const isPermanent = (step: ({ readonly type: string } & KvExpiry) | undefined): boolean =>
     ['set', 'append', 'increment'].includes(step?.type ?? '') && (step?.ttlMs ?? step?.lease) === undefined;
   const makesPermanentKey = options !== undefined && [txn.then, txn.else].flat().some(isPermanent);
-  // The options may repeat a condition, such as the guard of a lock, or its version.
+  // Accept options that only repeat what `txn.if` already checks, such as a lock's guard or an expected version.
   const guard = options && [txn.if].flat().find((condition) => isDeepStrictEqual(condition, Object(options).guard));
   const honoured = options && { if: txn.if, guard, expect: Object(txn.if?.[0]).version };
   return (makesPermanentKey ? permanentTxn : expiringTxn).check(options, surplus, honoured);

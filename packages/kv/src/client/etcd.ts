@@ -27,7 +27,8 @@ export function readEtcd<R extends EtcdRead>(
 
 /** Whether a state machine is the map, or wraps it and passes on its versions and watches. */
 export function isMap(machine: Pick<StateMachine<never>, 'versionOf' | 'openWatch'>): boolean {
-  // Another state machine may throw at these commands.
+  // Recognize the map by the versions that it reports for two of its command types. Another state machine may throw for
+  // types that it does not know.
   const probed: Pick<StateMachine, 'versionOf'> = machine;
   const versionOf = (type: string): number | undefined => probed.versionOf?.({ type });
   try {

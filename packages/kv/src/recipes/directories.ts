@@ -30,7 +30,7 @@ export class RecipeDirectories {
     const count = (this.#keyCounts.get(directory) ?? 0) + change;
     if (count === 0) this.#keyCounts.delete(directory);
     else this.#keyCounts.set(directory, count);
-    // The few directories outside of namespaces are not worth counting.
+    // Only directories inside a namespace count towards the quota. There are few others: one per kind of recipe.
     const isFirstOrLast = at > 0 && count === (change === 1 ? 1 : 0);
     return isFirstOrLast ? change * (entryBytes + sizeOfText(directory)) : 0;
   }

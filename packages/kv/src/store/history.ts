@@ -135,7 +135,10 @@ export class History {
     return this.#changeBytes + this.bytes + (this.end - this.#firstShared) * recordOverheadBytes;
   }
 
-  /** The change number in the middle of the shared changes, once they fill half of a limit. Until then, their start. */
+  /**
+   * The change number up to which changes will soon leave the shared history (the part that snapshots contain). Once
+   * that history is half full, this covers its older half; until then, none of it.
+   */
   get agingNumber(): number {
     const count = this.end - this.#firstShared;
     const isHalfFull = 2 * count > this.limits.maxChanges || 2 * this.#sharedBytes > this.limits.maxBytes;

@@ -68,7 +68,10 @@ class ValuesBySize {
  */
 export class OldValues {
   readonly #others: ValuesBySize;
-  /** Not a `Set`: finding its first item takes longer with each one that was deleted before it. */
+  /**
+   * The values that a paged read still needs. A `Set` would be slow here: finding its first item takes longer with each
+   * deletion.
+   */
   readonly #needed: ValuesBySize;
   readonly #at: (position: number) => Change;
   readonly #reads: PagedReads;

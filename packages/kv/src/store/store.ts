@@ -38,8 +38,8 @@ export class Store {
   readonly leases = new Leases(this.clock);
   readonly history = new History();
   /**
-   * Counts the commits that changed a key, without the gaps of log indexes; etcd's protocol calls it the revision. 0
-   * until the cluster has application version 2, under which alone leases and byte values exist.
+   * Counts the commits that changed a key, without the gaps of log indexes; etcd's protocol calls it the revision. It
+   * is 0 until the cluster reaches application version 2, which also introduces leases and byte values.
    */
   changeNumber = 0;
   /** The revision of the last compaction through etcd's protocol. */

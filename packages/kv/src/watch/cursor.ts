@@ -33,7 +33,10 @@ export interface Batch {
 /** A batch ends at the next revision boundary once it reaches one of these limits. */
 const perBatch = { changes: 2_000, bytes: 1024 * 1024, scanned: 20_000 };
 
-/** The previous value is usually the new one of an earlier change, so only the larger counts. */
+/**
+ * Estimates the memory of a buffered change. Only the larger of its two values counts, because the previous value is
+ * usually shared with an earlier change.
+ */
 function sizeOf({ record, previous }: Change): number {
   return 100 + Math.max(record?.bytes ?? 0, previous?.bytes ?? 0);
 }

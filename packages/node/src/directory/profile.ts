@@ -66,7 +66,10 @@ export function profileOf(settings: MemberSettings, config: ResolvedConfig): Pro
   };
 }
 
-/** The fingerprint is empty, so that no process of `joinCluster` takes a server's record for its own profile. */
+/**
+ * The profile of a standalone server such as `raft start`. Its fingerprint is empty, so that a `joinCluster` process
+ * never matches the record and reuses it as its own profile.
+ */
 export function serverProfileOf(config: ResolvedConfig): Profile {
   return { ...profileOf({ dir: config.storage.path, hasLogger: false }, config), fingerprint: '', isServer: true };
 }

@@ -21,7 +21,8 @@ export async function profileFor(plan: MemberPlan, thread: Thread): Promise<Prof
   const recorded = readRecord(plan.dir);
   if (recorded?.fingerprint === fingerprintOf(plan)) return recorded;
   const { id, hasStateMachine } = plan.hello;
-  // Skip the loading: a running member rejects another id or kind of state machine from the hello alone.
+  // The id or the kind of state machine differs from the record. A running member rejects that from the `Hello` frame
+  // alone, so there is no need to load the configuration.
   if (recorded && ((id ?? recorded.id) !== recorded.id || hasStateMachine === (recorded.module === null))) return null;
   thread.send({ type: 'describe' });
   return new Promise((resolve) => thread.once('described', resolve));

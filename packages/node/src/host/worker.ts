@@ -1,4 +1,7 @@
-/** Starts the thread with the flags of the process. It runs preloads other than module loaders only on request. */
+/**
+ * Starts the worker thread with this process's Node flags. Modules preloaded by `--require` or `--import` run in the
+ * thread only if they are module loaders that it needs, or if `runsPreloads` is set.
+ */
 import { isAbsolute, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
@@ -33,7 +36,8 @@ export function startWorker(file: string, data: ThreadData, runsPreloads = false
   const passed = flags.filter(([name, value = '']) => {
     if (isOtherPreload([name, value])) return runsPreloads;
     if (preloads.test(name)) return resolvers.test(value) || (hasMachines && compilers.test(value));
-    // Conditions can select sources that need a compiler. The thread runs our built packages, also under a test runner.
+    // `--conditions` can resolve imports to uncompiled sources, so keep it only for the application's state machines.
+    // Always drop `@raft/source`: the thread runs the built `@raft` packages, even under a test runner.
     if (conditions.test(name)) return hasMachines && value !== '@raft/source';
     return !ofMainProgram.test(name) && !permissions.test(name);
   });

@@ -13,7 +13,10 @@ const socketName = 'member.sock';
 /** Only its owner can enter this directory, so nobody else can ever reach the socket. For Windows, see pipe.ts. */
 const folderOf = (dir: string): string => join(dir, 'local');
 
-/** Any failure arrives as an error of the socket. `keyTimeoutMs` is for a caller that does not dial again. */
+/**
+ * Connects to the directory's member, and reports any failure as an error of the socket. `keyTimeoutMs` overrides the
+ * timeout of the key exchange on Windows, for a caller that does not retry.
+ */
 export function connectTo(dir: string, keyTimeoutMs?: number): Dialed {
   try {
     if (process.platform === 'win32') return connectToPipe(folderOf(dir), keyTimeoutMs);

@@ -79,7 +79,8 @@ function receivesKey(socket: Socket, key: Buffer, timeoutMs: number): Promise<bo
     const expire = (): void => {
       if (received.length < keyBytes) fail('does not respond. If its process is suspended, resume it');
     };
-    // After a stall of this thread, the timer runs before a key that has arrived in time is read.
+    // After a blocked event loop, timers run before sockets are read. `setImmediate` lets a key that arrived in time be
+    // read first.
     const timer = setTimeout(() => setImmediate(expire), timeoutMs).unref();
     const finish = (hasKey: boolean): void => {
       clearTimeout(timer);

@@ -71,7 +71,10 @@ export class HostedMachine {
     };
   }
 
-  /** True if it can start with its first command, because it needs no wake-up before that. A migration could schedule one. */
+  /**
+   * Whether the start of this state machine can wait until its first command. It cannot if `onWake` may be due before
+   * then, because the initial state has a wake time or a migration could set one.
+   */
   get isLazy(): boolean {
     const { machine } = this;
     return machine.nextWakeTime === undefined || (this.supported === 1 && machine.nextWakeTime() === undefined);

@@ -94,7 +94,7 @@ export async function loadAt(location: MachineLocation): Promise<LoadedMachine> 
   if (location.isDefinition === true && definitions.length !== 1)
     throw moduleError('it must export exactly one state machine');
   const made = (location.isDefinition === true ? definitions[0] : exported.default) as MachineObject;
-  // An instance is not accepted, because both threads would make one.
+  // Reject an exported instance: both threads import the module, so each would construct one.
   if (typeof made !== 'function' && !isDefinition(made)) throw moduleError(`its default export must be ${usage}`);
   const { codec, resultCodec } = exported as Partial<StateMachineParts>;
   return { made, location, ...(codec && { codec }), ...(resultCodec && { resultCodec }) };

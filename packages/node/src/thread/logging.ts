@@ -5,8 +5,9 @@ import type { LoggerLike, LogMethod } from '@raft/core';
 import type { LogLevel, Telemetry, ThreadData, ToHost } from './protocol.js';
 
 /**
- * Writes to the descriptor, because the lines about a stalled host must not wait for the host. pm2 is the exception:
- * it collects what the host's `process.stderr.write` gets, and the descriptor leads to pm2's own log.
+ * The thread's standard error. It writes directly to file descriptor 2, because a worker's `process.stderr` goes
+ * through the main thread, which may be blocked. Under pm2 the lines do go through the main thread: pm2 captures its
+ * `process.stderr.write`, and descriptor 2 leads to pm2's own log.
  */
 export const standardError = {
   write(line: string): void {
@@ -39,7 +40,7 @@ export function hostLogger(unreadLines: Int32Array, tell: (message: ToHost) => v
 function textOf(fields: Readonly<Record<string, unknown>>): string {
   try {
     return JSON.stringify(fields, function (this: Readonly<Record<string, unknown>>, key, value: unknown) {
-      // `value` is the result of `toJSON`, which has no stack.
+      // Read the original property: `value` has already been through `toJSON`, which drops an error's stack.
       const given = this[key];
       if (given instanceof Error || isNativeError(given))
         return { ...given, type: given.name, message: given.message, stack: given.stack };

@@ -148,7 +148,8 @@ export class Member implements OwnMember {
       });
     }
     await Promise.all([sharedCode.listening(), started.current(signal)]);
-    // After a takeover, processes are waiting to be served, and those with old code would hold the versions back anyway.
+    // Wait for the cluster to reach this code's state machine versions, except after a takeover. Then other processes
+    // are waiting to be served, and any with old code would prevent the upgrade anyway.
     if (!this.#isTakeover) await started.deployed(signal);
     server.open();
   }

@@ -51,7 +51,8 @@ export class SharedCode {
 
   /** Guesses what a process can apply if its hello does not say. A process of 0.2.0 sends no profile either. */
   #assumedCode({ hasStateMachine, profile, code }: Hello): MachineCode {
-    // A process of this release sends null if it cannot tell, and must not hold the version back for ever.
+    // Null means that the process cannot determine its code. Assume that it equals this process's code, or it would
+    // block upgrades forever.
     if (code === null) return this.#code.own;
     if (hasStateMachine) return { applicationVersion: 1 };
     const parts = Object.fromEntries((profile?.machines ?? []).map((name) => [name, 1]));

@@ -12,7 +12,10 @@ import type { RaftState } from '../state/raft-state.js';
 
 /** Terms below this belong to a cluster that was never recovered or restored. */
 const firstEpochTerms = 2 ** 32;
-/** Terms of a later epoch differ by less than this: a member that has missed a million elections must be replaced. */
+/**
+ * After a restore or recovery, two terms belong to the same cluster epoch if they differ by less than this. A member
+ * that has missed a million elections therefore looks like a node of another cluster, and must be replaced.
+ */
 const epochWidth = 2 ** 20;
 /** The lowest term that comes from the clock. It is above the terms that the first release drew at random. */
 const clockBase = 2 ** 50;
@@ -23,7 +26,7 @@ const clockStart = 1_577_836_800_000;
  * 2140.
  */
 const termsPerMs = 2_048;
-/** How far the index jumps if the clock is evidently behind. */
+/** How far the log index jumps at a restore or recovery if the wall clock is too far behind to give a higher index. */
 const indexesWithoutClock = 2 ** 32;
 
 export function isSameEpoch(a: number, b: number): boolean {

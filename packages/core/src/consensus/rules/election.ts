@@ -55,8 +55,9 @@ export function mayCampaign(replica: RaftState): boolean {
 }
 
 /**
- * A node that is restoring a snapshot cannot apply entries, so another node should be leader. But it may have
- * acknowledged entries that the others lack, and then only it can win.
+ * Whether a node that is restoring a snapshot should campaign anyway, because there has long been no leader. It cannot
+ * apply entries yet, so another node would be a better leader. But if it has acknowledged entries that the others lack,
+ * only it can win.
  */
 function isLastResort({ time, leaderHeardAt, options }: RaftState): boolean {
   return time.now - leaderHeardAt >= 10 * options.electionTimeoutMaxMs;

@@ -39,7 +39,8 @@ export class MigrationTrial {
     const times = { clusterTime: replica.leadership!.clusterTime(time.now), wallTime: time.wall };
     try {
       options.hooks.tryMigration?.({ ...position, ...times, version, previousVersion }, part);
-      // Later commands can break the migration, so the result counts only until every member has had time for its trial.
+      // Later commands can break the migration, so the result expires. It lasts 30 times as long as the trial took,
+      // which leaves the other members time to run their own trials as leader.
       this.#passed.set(part, { version, until: startedAt + 30 * (clock.now() - startedAt) });
       return true;
     } catch (error) {

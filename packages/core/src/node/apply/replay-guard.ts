@@ -90,8 +90,8 @@ export class ReplayGuard {
       if (wasRejected) this.parts.runner.outcomes.rejection(entry.index);
     }
     this.check.applied(entry, call);
-    // Nothing is recorded until an unrecorded log is replayed: after the first record, the next start would assume that
-    // all entries have one.
+    // Write no replay record while replaying entries that have none. Once one record exists, the next start assumes
+    // that every entry has one.
     this.isHolding = this.check.isUnrecorded(entry);
     if (entry.type === EntryType.barrier && entry.data.length > 0) this.keepDigests(entry.index);
     if (call === undefined) return;

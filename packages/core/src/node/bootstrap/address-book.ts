@@ -12,7 +12,10 @@ import { type DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 export interface AddressBookParts extends NodeContext {
   /** The initial members that this node has accepted, while there is no configuration. */
   accepted(): readonly PeerAddress[];
-  /** The only source of addresses before there is a configuration, and the first to show that a member has moved. */
+  /**
+   * The peers from the discovery registry; null without one. They supply addresses before there is a configuration, and
+   * show first that a member has moved.
+   */
   readonly discoveredPeers: Pick<DiscoveredPeers, 'nodes' | 'find'> | null;
   /** Whether messages to the peer arrive. */
   isReached(id: string): boolean;

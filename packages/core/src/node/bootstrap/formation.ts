@@ -248,7 +248,8 @@ export class Formation {
       const peerStates = this.peerStates.get(from.id);
       if (peerStates !== undefined) this.peerStates.set(from.id, { ...peerStates, intends: null });
       if (proposal !== null && this.isAccepted(proposal)) this.formed();
-      // A node that has lost its data, or whose cluster is gone, lists no members to join.
+      // The peer reports an existing cluster. Try to join it only if the peer lists members: the list is empty if the
+      // peer has lost its data or its cluster is gone.
       else if (peers.length > 0) {
         this.existing = from.id;
         this.onPeerFormed(from);

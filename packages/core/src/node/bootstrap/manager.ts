@@ -176,7 +176,10 @@ export class Bootstrapper {
     if (!replica.hasCluster) this.formation.proceed();
   }
 
-  /** If no other initial member dials this node at the address in its own `peers`, uses one that they do dial. */
+  /**
+   * Corrects this node's own address among the initial members. If the other members all reach it at a different
+   * address than the configured one, one of those addresses is used instead.
+   */
   private withReachedAddress(initialMembers: readonly PeerAddress[]): readonly PeerAddress[] {
     const { id: self } = this.parts.replica;
     const dialled = initialMembers.flatMap(({ id }) => this.probes.of(id).report?.dials ?? []);

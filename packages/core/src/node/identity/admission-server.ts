@@ -62,7 +62,10 @@ export interface AdmissionResponse {
   readonly configuration: Electorate;
   /** The requester's incarnation in this configuration; empty if it has none. */
   readonly incarnation: string;
-  /** On a leader, the match index of an earlier boot of the requester; and the responder's term. */
+  /**
+   * `counted` is the match index that a leader has for an earlier boot of the requester. `term` is the responder's
+   * term.
+   */
   readonly counted: number;
   readonly term: number;
   /** Whether the responder is the leader in that term. */

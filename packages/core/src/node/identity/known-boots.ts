@@ -93,7 +93,8 @@ export class KnownBoots {
     if (known.peerIdentity.incarnation !== incarnation) return known.formerly.includes(incarnation);
     if (known.peerIdentity.life === life) return known.boot > boot;
     if (known.peerIdentity.life === previous?.name) return known.boot > previous.boot;
-    // Boots that this node missed have a lower epoch than the requester's previous one.
+    // The known boot is neither the requester's current boot nor its previous one. That is fine if this node has merely
+    // missed some restarts, in which case the known boot has a lower epoch than the previous one.
     return known.boot >= (previous?.boot ?? 0);
   }
 

@@ -45,7 +45,7 @@ class LeaderCall extends Call<unknown> {
     super(resolve, reject);
   }
 
-  /** A barrier commits quickly; the other methods wait for members or elections. */
+  /** A graceful stop waits only for a barrier, which commits quickly. Other methods wait for members or elections. */
   override get isNear(): boolean {
     return this.method === 'barrier';
   }

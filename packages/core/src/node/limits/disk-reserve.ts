@@ -45,7 +45,7 @@ export class DiskReserve {
   private measureAfter = firstMeasureBytes;
   private polledAt = Number.NEGATIVE_INFINITY;
   private polling: Promise<void> | null = null;
-  /** On the leader: the voters below their reserve without which there is no quorum. */
+  /** On the leader: the voters that are low on disk space, if the remaining voters are not a quorum. */
   private blocking: readonly string[] = [];
   private reclaiming: Promise<void> | null = null;
   private reclaimAt = Number.NEGATIVE_INFINITY;

@@ -42,7 +42,10 @@ export class Autopilot {
     return since !== undefined && (this.expedited.has(id) || now - since >= this.parts.options.stabilizationTimeMs);
   }
 
-  /** Skips the stabilization time for a node restored with this cluster, which has no redundancy until it votes. */
+  /**
+   * Lets a learner that was restored from this cluster's backup be promoted without the stabilization time. A restored
+   * cluster starts with one voter, so it has no redundancy until then.
+   */
   expedite(id: string): void {
     this.expedited.add(id);
   }

@@ -106,8 +106,9 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Descri
 }
 
 /**
- * The index from which a member's lag is measured. Until its first acknowledgement `match` is 0, whatever its log has.
- * The probe's position then bounds its log from above, and at least the last entry is unconfirmed.
+ * The index from which a member's lag is measured. Normally that is `match`, but `match` is 0 until the member first
+ * acknowledges an append, whatever its log has. Until then, use the position being probed as an estimate, and count at
+ * least the last entry as missing.
  */
 function reachedBy({ state, match, next }: Progress, lastIndex: number): number {
   return match === 0 && state === 'probe' ? Math.max(0, Math.min(next, lastIndex) - 1) : match;

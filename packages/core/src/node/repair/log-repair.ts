@@ -56,7 +56,10 @@ export class LogRepair {
     return work;
   }
 
-  /** The entries of a corrupt record that survive a truncation. Votes and acknowledgements wait for that write. */
+  /**
+   * When a truncation falls inside a corrupt record, gets the entries to keep from memory or from peers; null if they
+   * are unavailable. Votes and acknowledgements wait until the truncation is written.
+   */
   async salvage({ first, last }: EntryRange): Promise<readonly EntryBlock[] | null> {
     const { replica, logger } = this.parts;
     logger.error({ first, last }, 'a log record is corrupt; rewriting the entries that remain');
@@ -92,7 +95,8 @@ export class LogRepair {
     const { log, writes, compactableTo } = replica;
     replica.repairing = true;
     try {
-      // The record may only have looked corrupt during a write. From here on, the durable entries do not change.
+      // Check the record again, because a concurrent write may have made it look corrupt. While `repairing` is set, the
+      // durable entries do not change.
       const start = Math.max(from, log.firstIndex, compactableTo + 1);
       const { damaged } = await inspectLog(storage, start, writes.durableIndex);
       if (damaged === null) return;

@@ -41,7 +41,10 @@ export class RepairManager {
     await Promise.all([this.scrubber.stop(), this.log.stop()]);
   }
 
-  /** No peer has these entries, so retry the snapshot: it may succeed the next time. */
+  /**
+   * Waits before a failed snapshot is retried, and rethrows any other error. No peer has the corrupt entries, so only a
+   * snapshot can replace them.
+   */
   private afterFailure(error: unknown): Promise<number> {
     if (this.stopped || !(error instanceof RaftError) || error.code !== 'RAFT_SNAPSHOT_FAILED') throw error;
     return new Promise((resolve) => {

@@ -85,7 +85,7 @@ export class TracedEntries {
     if (steps.length > 0) observers.current?.traced?.(steps);
   }
 
-  /** The traced entries from `from` to `to`, by their blocks. */
+  /** Returns the cached entries from index `from` to `to` that have a trace, as one array per log block. */
   private between(from: number, to: number): LogEntry[][] {
     const found: LogEntry[][] = [];
     let index = from;

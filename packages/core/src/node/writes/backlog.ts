@@ -10,7 +10,10 @@ export class Backlog {
   /** Bytes per millisecond; Infinity while unknown. */
   private rate = Number.POSITIVE_INFINITY;
 
-  /** Call while commands stay queued. A sample of fewer than `leastBytes` shows a stall, not a speed. */
+  /**
+   * Updates the throughput estimate; call it while commands are queued. A sample with fewer than `leastBytes` applied
+   * is ignored, because it indicates a stall and says nothing about normal throughput.
+   */
   sample(now: number, appliedBytes: number, leastBytes: number): void {
     this.start ??= { at: now, bytes: appliedBytes };
     const elapsedMs = now - this.start.at;

@@ -73,7 +73,7 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
 
   override stopError(why: RaftError): RaftError {
     if (!this.proposed) return why;
-    // This very command may have stopped the node.
+    // Report the code of the failure that stopped the node, because this command may have caused it.
     const { code, details } = why.cause instanceof RaftError ? why.cause : why;
     return new RaftError(code, `${why.message}; the command may still commit`, {
       cause: why,

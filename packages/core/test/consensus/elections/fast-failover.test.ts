@@ -56,7 +56,7 @@ describe.each(['abc', 'abcde', 'abcdefg'])('after the leader of the nodes %s has
   });
 });
 
-it('voters wait only once for a candidate that receives no response', () => {
+it('a candidate that cannot receive vote responses delays the failover only once, and another voter wins', () => {
   const cluster = led('abcde');
   cluster.network.drop({ to: 'b', type: ['voteRequest', 'voteResponse'] });
   expect(failover(cluster)).toEqual({ ms: 525, leader: 'c', elections: 1 });

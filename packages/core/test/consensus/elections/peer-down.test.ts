@@ -26,7 +26,7 @@ it('followers of a dead leader campaign one after another, and grant votes', () 
   expect(after([waiving, 'a'], { id: 'c' }).beats).toBe(1.5);
 });
 
-it('if the leader needs no lease, a follower promises no stickiness but still grants no vote', () => {
+it('if the leader waives its lease, a follower reports a stickiness of 0, but still refuses votes', () => {
   expect(new Solo({ id: 'b' }).answer('a', waiving)[0].message.stickinessMs).toBe(0);
   expect(after([waiving]).votes).toBe(false);
 });

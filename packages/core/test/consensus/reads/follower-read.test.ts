@@ -23,7 +23,7 @@ it.each([
   ['c', 'heartbeatRequest'],
   ['d', 'heartbeatRequest'],
 ])(
-  'while the voters change from a, b, c to a, b, d, the leader a follows a read request of %s with %s',
+  'during a change of voters from a, b, c to a, b, d, leader a reacts to a read request from %s by sending %s',
   (from, type) => {
     const solo = new Solo({ learners: ['d'] });
     solo.lead('b', 'c');

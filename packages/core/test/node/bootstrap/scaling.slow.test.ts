@@ -235,7 +235,7 @@ describe('a registry that marks nodes as probably down, or omits them', () => {
     await cluster.settles(['a', 'b', 'c', 'd', 'x', 'y']);
   });
 
-  it('new nodes wait if the nodes marked as down are enough for a cluster, but not for a single such node', async () => {
+  it('new nodes do not bootstrap while two listed nodes are marked as down, but do when only one is', async () => {
     await using cluster = new ScaledCluster();
     for (const id of ['a', 'b']) suspect(cluster.registry, id);
     await cluster.up(['c', 'd', 'e']);

@@ -18,7 +18,7 @@ describe('a node that starts', () => {
     expect(await startingNode(responses)).toEqual({ wasAdmittedAtOnce: false, isAdmitted: false });
   });
 
-  it('is not admitted by the majority of an earlier, smaller membership, which may not know its later boots', async () => {
+  it('is not admitted by a majority of a configuration that a committed change has replaced', async () => {
     const two = { voters: ['a', 'b'], oldVoters: null, index: 1, committedIndex: 1 };
     const accepting = { b: 'accepted', d: 'unsure' } as const;
     expect(await startingNode(accepting, {}, { d: { configuration: two } })).toMatchObject({ isAdmitted: false });

@@ -73,7 +73,7 @@ it('a longer stickiness stays stored until it has expired', async () => {
   expect(options.promisedStickinessMs).toBe(200);
 });
 
-it('a shorter stickiness that was reverted is never stored', async () => {
+it('lowering leaderStickinessMs and raising it again at once leaves the higher value stored', async () => {
   const { storage, change } = await nodeThatPromised(100);
   change(500);
   await after(1);

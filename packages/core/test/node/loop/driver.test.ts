@@ -33,7 +33,7 @@ it('a follower applies only after its messages were sent', () => {
   expect(finish()).toEqual(['sent', 'applied 5']);
 });
 
-it('a follower that writes flushes again only if it has more to apply', () => {
+it('after starting a write, a follower drains its effects again only if more entries can be applied', () => {
   const { driver, replica, finish } = setUp(null);
   driver.wake();
   finish();

@@ -41,7 +41,7 @@ it('a corrupt record that is overwritten entirely causes no error', async () => 
   expect(await storage.getRange(logStart, logEnd)).toHaveLength(60);
 });
 
-it('ignored records stay until entries replace them, and none remains after those entries', async () => {
+it('log records that were set aside as corrupt stay on disk until the first new entry is written', async () => {
   const storage = await logWith(60);
   const durable = new DurableLog(storage, true);
   durable.distrustFrom(0);

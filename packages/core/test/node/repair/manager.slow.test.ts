@@ -140,7 +140,7 @@ it('a record that is corrupted after it was read once is detected by the next re
   expect(await isGone(storage, damaged)).toBe(true);
 });
 
-it('a corrupt record that only a snapshot can replace waits for a successful snapshot', async () => {
+it('a single node with a corrupt log record retries a failing snapshot until it replaces the record', async () => {
   await using cluster = await TestCluster.start(['a'], { ...unhurried, logCacheBytes: 0 });
   await written(cluster, 20);
   const machine = cluster.machine('a');

@@ -25,7 +25,7 @@ it('keeps an indeterminate command unacknowledged for a thousand sequence number
   expect(window.acknowledged).toBe(slow - 1);
 });
 
-it('counts the thousand sequence numbers from an indeterminate error, however many commands were pending then', () => {
+it('keeps 5,000 commands retryable if they all end with an indeterminate error together', () => {
   const window = new Window(1);
   for (const sequence of Array.from({ length: 5_000 }, () => window.take())) window.ended(sequence, false);
   window.ended(window.take(), true);

@@ -203,7 +203,7 @@ describe('an expired session', () => {
   });
 });
 
-it('a command of a session that expired in flight may have been applied', async () => {
+it('a command whose session expires in flight fails with an indeterminate RAFT_SESSION_EXPIRED', async () => {
   await using cluster = await TestCluster.start(abc, { sessionTtlMs: 50 });
   const old = await cluster.leader();
   const session = old.session();

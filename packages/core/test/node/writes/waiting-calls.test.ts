@@ -81,7 +81,7 @@ describe('a read that the leader could not answer', () => {
   });
 });
 
-it('a call whose timeout is the remainder of another timeout leaves no timer when it settles', () => {
+it('calls with distinct fractional timeouts leave no timer when they settle', () => {
   const counting = new CountingClock();
   const calls = new Calls(counting);
   for (let i = 0; i < 100; i++) {
@@ -122,7 +122,7 @@ describe('commands that are in a log', () => {
     expect(lost).toEqual([5, 6, 7].map((at) => [at, false]));
   });
 
-  it('are examined only when they are next, however many wait', () => {
+  it('are not all scanned for each applied entry, however many are pending', () => {
     let looks = 0;
     const settled: number[] = [];
     const logged = new AppendedProposals<number>(

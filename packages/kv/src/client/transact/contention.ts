@@ -89,7 +89,8 @@ export class Contention {
   lost(key: string, losses: number, commitMs: number): number {
     const streak = this.#streaks.get(key);
     const { since = 0, until = 0 } = streak ?? {};
-    // The revision stays: it tells the calls in line that their first runs are outdated, and not worth a commit.
+    // Reset the count, but keep the revision of the last commit. Queued transactions use it to see that their reads are
+    // stale, and rerun instead of sending a commit that would fail.
     if (streak !== undefined) this.#streaks.set(key, { ...streak, count: 0 });
     return Math.min(maxPauseMs, until - since + Math.random() * commitMs * Math.min(2 ** losses, 16));
   }

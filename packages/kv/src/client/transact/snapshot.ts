@@ -94,7 +94,7 @@ export class Snapshot {
     const covered = asked.reverse === true ? above : below;
     this.ranges.push({ asked: keys, covered });
     this.#count(asked.prefix, covered, { count: entries.length });
-    // The page also says that more keys follow.
+    // The callback has also seen that more keys follow this page, so the commit requires that some still do.
     this.#count(asked.prefix, asked.reverse === true ? below : above, { count: 0, op: '>' });
     return page;
   }
@@ -135,7 +135,9 @@ export class Snapshot {
     return typeof stored === typeof given && compare(stored as number | string, op, given as number | string);
   }
 
-  /** A transaction that only reads may scan the whole map, which must not stay in memory. */
+  /**
+   * Whether another entry may be cached. The cache is bounded, because a read-only transaction may scan the whole map.
+   */
   get #hasRoom(): boolean {
     return this.#entries.size < maxOperations;
   }

@@ -81,7 +81,8 @@ export class Turns {
     const runMs = this.#clock.now() - startedAt;
     await this.#take(guarded);
     if (!guarded.some((key) => this.#contention.wasWrittenAfter(key, snapshot.revision))) return true;
-    // The first run may have included an outage, so its length alone would overestimate the next.
+    // Rerun the callback if there is enough time left. Use the lowest of three estimates of a run's duration, because
+    // the first run may have been prolonged by an outage.
     if (this.#deadline.leftMs > Math.min(runMs, this.waitedMs, this.#contention.lastRunMs(guarded))) return false;
     // When more calls arrive than the key can commit, each reaches the front just before its timeout. If they all took
     // their turns, none would finish. So a call with too little time left lets the next one go, and times out.
@@ -125,7 +126,10 @@ export class Turns {
     this.#timer = (this.#root.testTimers ?? this.#clock).setTimer(this.#turn!.end, ms);
   }
 
-  /** Pauses make up for unequal latencies, which a test cluster does not have. */
+  /**
+   * Pauses so that a process with higher latency gets a chance to commit. A test cluster has no latency, and skips
+   * this.
+   */
   async #pause(ms: number): Promise<void> {
     if (ms < 1 || this.#root.testTimers !== undefined) return;
     await this.#deadline.race(() => new Promise<void>((resolve) => this.#clock.setTimer(resolve, ms)));

@@ -70,7 +70,7 @@ export function recordCompletion(
     result === undefined ||
     editor.host.quota.hasRoomForResult(result, jobs.keyCost + resultIndexBytes + sizeOfText(head + field));
   const dropped = hasRoom ? step.dropped : noRoomForResult;
-  // Joined, so that the record is one flat string and does not keep its parts alive.
+  // Use `join` to get one flat string. With `+`, V8 would keep the pieces in memory.
   const text = [head, dropped === undefined ? field : `,"dropped":${JSON.stringify(dropped)}`, '}'].join('');
   if (isKept && rule === null) {
     const maxBytes = maxResultBytesOf(editor) - text.length;

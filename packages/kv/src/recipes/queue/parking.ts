@@ -11,7 +11,7 @@ import type { Job } from './job-index.js';
 import { isCount, type Meta } from './records.js';
 import type { Action } from './types.js';
 
-/** Within these bounds, the pause between two probes is the time for which the next job has been parked. */
+/** The bounds of the pause between two probes. The pause is as long as the next job has been parked so far. */
 const probePauseMs = { least: 1_000, most: 10_000 };
 /**
  * The fraction of the quota that must be freed for parked jobs to be retried without a pause. With less, ordinary

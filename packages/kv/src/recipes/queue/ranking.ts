@@ -4,7 +4,7 @@ import { Sorted } from './sorted.js';
 
 const unranked = Math.clz32(0);
 
-/** Queues by the magnitude of a size, largest first. One whose size is 0 is left out. */
+/** Orders queues by a size in bytes, rounded to a power of two, largest first. Queues of size 0 are left out. */
 export class Ranking {
   readonly #queues = new Sorted<QueueIndex>();
   readonly #name: string;

@@ -119,7 +119,10 @@ export function metaOf(record: KvRecord | undefined): Meta {
   return isValid ? fields : {};
 }
 
-/** `metaOf` cannot check these fields, because it must accept what earlier application versions accepted. */
+/**
+ * Reads a job's stop and crash counts, treating invalid values as 0. `metaOf` cannot validate them, because it must
+ * accept what earlier application versions accepted.
+ */
 export function stopsOf({ stops, crashes }: Meta): { readonly stops: number; readonly crashes: number } {
   return { stops: isCount(stops) ? stops : 0, crashes: isCount(crashes) ? crashes : 0 };
 }

@@ -109,7 +109,10 @@ export function endingsWith(onInterruption: typeof interrupt): Pick<JobRules, 'r
   };
 }
 
-/** A snooze and a retry after an error of the cluster have a delay, and a job that was never started has one of 0. */
+/**
+ * Whether the step releases a job whose run was interrupted. Only such a release has no `delayMs`: a snooze and a retry
+ * after a cluster error set a delay, and a job that never started is released with a delay of 0.
+ */
 export function isInterruption({ action, delayMs, isFinal }: Requeue): boolean {
   return action === 'release' && delayMs === undefined && !isFinal;
 }

@@ -278,7 +278,9 @@ export interface KvJobTrace {
  */
 export type KvQueueQuery =
   | { readonly read: 'version' }
-  /** The elapsed time at the last entry, on which due times are based. Null below application version 4. */
+  /**
+   * The map's `ElapsedClock` time at the last entry. Jobs' due times use this clock. Null below application version 4.
+   */
   | { readonly read: 'time' }
   /** The last sequence number that the map has issued. Releases up to 0.3 reject it. */
   | { readonly read: 'sequence' }

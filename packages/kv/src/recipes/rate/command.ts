@@ -15,7 +15,9 @@ import {
 export interface KvRateCall {
   /** The prefix of this window's keys. */
   readonly prefix: string;
-  /** Each key that continues this prefix with a digit counts as one call too. Earlier releases write them. */
+  /**
+   * The prefix under which earlier releases store calls. Each key with a digit right after it counts as one call too.
+   */
   readonly shared: string;
   readonly limit: number;
   readonly windowMs: number;
