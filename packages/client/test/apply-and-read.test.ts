@@ -73,24 +73,6 @@ it('reports a command without a response as indeterminate, with the numbers to r
   expect(journal.commands.filter((command) => command !== 'c')).toEqual(['a', 'd']);
 });
 
-it('renews an expired session, unless the command may have been applied in it', async () => {
-  await using cluster = await Cluster.start(1, {}, { sessionTtlMs: 1_000 });
-  const [remote, { node, proxy, journal }] = [await cluster.connect({ pingTimeoutMs: 60_000 }), cluster.leader];
-  const expiry = () =>
-    until(async () => {
-      await node.barrier();
-      expect(node.stats().sessions).toBe(0);
-    });
-  proxy.drops = 'responses';
-  const doubtful = remote.apply('once').catch((error) => error);
-  await until(() => expect(journal.commands).toEqual(['once']));
-  await expiry();
-  proxy.cut();
-  expect(await doubtful).toMatchObject({ code: 'RAFT_SESSION_EXPIRED', indeterminate: true });
-  await Promise.all(range(300).map((n) => remote.apply(n)));
-  expect(journal.commands).toEqual(['once', ...range(300)]);
-});
-
 it('bounds its queue by calls and by bytes', async () => {
   await using cluster = await Cluster.start(1);
   const remote = await cluster.connect({ maxPendingCalls: 3, maxPendingBytes: 1_000 });

@@ -196,3 +196,21 @@ describe('a watch', () => {
     expect((await remote.watch('all', { from: index + 1 }).next()).value.events).toEqual(['watched']);
   });
 });
+
+it('renews an expired session, unless the command may have been applied in it', async () => {
+  await using cluster = await Cluster.start(1, {}, { sessionTtlMs: 1_000 });
+  const [remote, { node, proxy, journal }] = [await cluster.connect({ pingTimeoutMs: 60_000 }), cluster.leader];
+  const expiry = () =>
+    until(async () => {
+      await node.barrier();
+      expect(node.stats().sessions).toBe(0);
+    });
+  proxy.drops = 'responses';
+  const doubtful = remote.apply('once').catch((error) => error);
+  await until(() => expect(journal.commands).toEqual(['once']));
+  await expiry();
+  proxy.cut();
+  expect(await doubtful).toMatchObject({ code: 'RAFT_SESSION_EXPIRED', indeterminate: true });
+  await Promise.all(range(300).map((n) => remote.apply(n)));
+  expect(journal.commands).toEqual(['once', ...range(300)]);
+});

@@ -1,5 +1,6 @@
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftError, RaftNode } from '@raft/core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { KvClient, KvStateMachine } from '../src/index.ts';
 
 const ids = ['a', 'b', 'c'];
@@ -13,6 +14,7 @@ const nodes = ids.map((nodeId, i) => {
     stateMachine: machines.get(nodeId)!,
     storage: memoryStorage(),
     transport: memoryTransport({ network, port: i + 1 }),
+    clock,
     heartbeatIntervalMs: 20,
     electionTimeoutMinMs: 100,
     electionTimeoutMaxMs: 200,

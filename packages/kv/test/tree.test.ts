@@ -134,10 +134,9 @@ describe('a view of 1 000 000 keys', () => {
     const builder = new TreeBuilder<number>();
     for (let i = 0; i < 1_000_000; i++) builder.add(`key-${String(i).padStart(7, '0')}`, i);
     const tree = builder.build();
-    const started = performance.now();
+    const original = tree.peek();
     const views = Array.from({ length: 1_000 }, () => tree.view());
-    // A copy of a million pointers alone takes longer than a millisecond; this took less than a microsecond each.
-    expect((performance.now() - started) / views.length).toBeLessThan(1);
+    expect(views.every((view) => view === original)).toBe(true);
     tree.set('key-0500000', -1);
     expect(views.every((view) => view.get('key-0500000') === 500_000)).toBe(true);
     expect(tree.get('key-0500000')).toBe(-1);

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { memoryStorage, memoryTransport, RaftNode } from '../../src/index.js';
+import { clock } from '../node/support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.js';
 
 it.each(['lost', 'late'])(
@@ -19,7 +20,7 @@ it.each(['lost', 'late'])(
     transport.send = (to, message) => {
       const isFirst = message.type === 'callRequest' && message.method === 'admit' && asked++ === 0;
       if (!isFirst) send.call(transport, to, message);
-      else if (what === 'late') setTimeout(() => send.call(transport, to, message), 400);
+      else if (what === 'late') clock.setTimer(() => send.call(transport, to, message), 400);
     };
     const other = await cluster.start('d', { peers: [], transport });
     for (let i = 0; i < 3; i++) await other.apply({ add: 100 });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { memoryStorage, memoryTransport, RaftError } from '../../../src/index.js';
-import { after } from '../support/clock.js';
+import { after, clock } from '../support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
 import { Counter } from '../support/counter.js';
 
@@ -206,11 +206,11 @@ describe('stop', () => {
       electionTimeoutMaxMs: 6_000,
     });
     const leader = await cluster.leader();
-    const before = performance.now();
+    const before = clock.now();
     await leader.stop();
     cluster.nodes.delete(leader.nodeId);
     await (await cluster.leader()).apply({ add: 1 });
-    expect(performance.now() - before).toBeLessThan(2_000);
+    expect(clock.now() - before).toBeLessThan(2_000);
   });
 
   it('before the start just ends the node', async () => {
