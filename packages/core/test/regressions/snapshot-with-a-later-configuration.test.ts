@@ -22,7 +22,7 @@ it('a snapshot is given up when a newer one has replaced the log while it was wr
   }
   const snapshotter = new Snapshotter(
     contextWith({
-      applier: { capture: () => Promise.resolve({ index: 5, term: 1, clusterTime: 0, stream: state() }) },
+      applier: { capture: async () => ({ index: 5, term: 1, clusterTime: 0, stream: state(), async close() {} }) },
       store: new SnapshotStore(storage),
       replica: { log },
       options: { snapshotChunkBytes: 100, syncWrites: true },
