@@ -31,7 +31,7 @@ process.exitCode = totalsOf(report).failed === 0 ? 0 : 1;
 async function runSlow(files, flags) {
   const node = process.env.RAFT_NEWER_NODE ?? process.execPath;
   const newer = files.filter((file) => file === needsNewerNode);
-  const others = files.filter((file) => !newer.includes(file));
+  const others = files.filter((file) => file !== needsNewerNode);
   const reports = others.length === 0 ? [] : [await run(npmRun('test:all', [...others, ...flags]))];
   if (newer.length > 0) {
     // Not through `npm run`, which has built the workspace by now, and would install the drivers again for this Node.
