@@ -19,22 +19,28 @@ export const advanced: Observations<AdvancedConfig> = {
   loop_stall_timeout: handedOn(
     { advanced: { loop_stall_timeout: 70 } },
     ['node.loopStallTimeoutMs', 70],
-    ['core/test/node/monitoring/watchdogs.test.ts', 'steps down as the first thing on waking'],
+    ['core/test/node/monitoring/watchdogs.test.ts', 'makes the leader step down before it answers a leased read'],
   ),
   enable_auto_compaction: handedOn(
     { advanced: { enable_auto_compaction: false } },
     ['node.compactionIntervalMs', 0],
-    ['core/test/node/config/options.test.ts', 'drops what a snapshot had to leave, and with 0 nothing ever'],
+    [
+      'core/test/node/config/options.test.ts',
+      'compacts the entries that were kept for a lagging follower, and 0 turns compaction off',
+    ],
   ),
   compaction_interval: handedOn(
     { advanced: { compaction_interval: 70 } },
     ['node.compactionIntervalMs', 70],
-    ['core/test/node/config/options.test.ts', 'drops what a snapshot had to leave, and with 0 nothing ever'],
+    [
+      'core/test/node/config/options.test.ts',
+      'compacts the entries that were kept for a lagging follower, and 0 turns compaction off',
+    ],
   ),
   enable_read_index: handedOn(
     { advanced: { enable_read_index: false } },
     ['node.enableReadIndex', false],
-    ['core/test/node/config/options.test.ts', 'has linearizable reads write an entry, and see everything before it'],
+    ['core/test/node/config/options.test.ts', 'makes a linearizable read append an entry, and see all earlier writes'],
   ),
 
   enable_auto_snapshot: [

@@ -20,7 +20,10 @@ export const election: Observations<ElectionConfig> = {
   step_down_on_remove: handedOn(
     { election: { step_down_on_remove: false } },
     ['node.stepDownOnRemove', false],
-    ['core/test/node/config/options.test.ts', 'spares the others the wait for their election timeout'],
+    [
+      'core/test/node/config/options.test.ts',
+      'lets the others elect a leader without waiting for their election timeout',
+    ],
   ),
   priority_election: [
     'priorities count',

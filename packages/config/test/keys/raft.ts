@@ -187,12 +187,15 @@ export const raft: Observations<RaftConfig> = {
   snapshot_timeout: handedOn(
     { raft: { snapshot_timeout: 70 } },
     ['node.snapshotTimeoutMs', 70],
-    ['core/test/node/config/options.test.ts', 'ends the wait for a snapshot, which goes on'],
+    ['core/test/node/config/options.test.ts', "ends the caller's wait, while the snapshot continues"],
   ),
   session_ttl: handedOn(
     { raft: { session_ttl: 70 } },
     ['node.sessionTtlMs', 70],
-    ['core/test/node/writes/sessions.test.ts', 'is told so on every node, and nothing is applied a second time'],
+    [
+      'core/test/node/writes/sessions.test.ts',
+      'is reported as expired on every node, and nothing is applied a second time',
+    ],
   ),
   trailing_logs: [
     'a snapshot leaves that many entries',

@@ -34,7 +34,7 @@ export const storage: Observations<Omit<StorageConfig, 'sqlite' | 'level' | 'roc
   disk_reserve: handedOn(
     { storage: { disk_reserve: '7MiB' } },
     ['node.diskReserveBytes', 7 * MiB],
-    ['core/test/node/limits/disk-reserve.slow.test.ts', 'is set by diskReserveBytes'],
+    ['core/test/node/limits/disk-reserve.slow.test.ts', 'the size of the reserve follows diskReserveBytes'],
   ),
   sync_writes: [
     'writes wait for the disk',
@@ -62,7 +62,7 @@ export const storage: Observations<Omit<StorageConfig, 'sqlite' | 'level' | 'roc
   max_batch_delay: handedOn(
     { storage: { max_batch_delay: 7 } },
     ['node.maxBatchDelayMs', 7],
-    ['core/test/node/config/options.test.ts', 'gathers what comes meanwhile into one write'],
+    ['core/test/node/config/options.test.ts', 'batches the commands that arrive during the delay into one write'],
   ),
   compact_on_start: [
     'the store is compacted before the node uses it',
