@@ -18,9 +18,10 @@ const timeoutMs = 600_000;
  * @param {number} heapMiB V8's old space
  */
 export async function checkKind(kind, execPath, heapMiB) {
-  // The largest quota that "Sizing" in docs/reference/limits.md allows, and the memory that it asks for.
+  // The largest quota that "Sizing" in docs/reference/limits.md allows, where the heap is half of the memory.
   const quotaMiB = (3 / 8) * heapMiB;
-  const maxResidentMiB = 256 + 4 * quotaMiB;
+  // That rule begins at 1 GiB. The smallest heap, which is quicker to fill, gets the memory of the default rule.
+  const maxResidentMiB = Math.max(768, 2 * heapMiB);
   const settings = { quota: quotaMiB * MiB };
   const execArgv = [`--max-old-space-size=${heapMiB}`, '--expose-gc', '--disable-warning=ExperimentalWarning'];
   /** @type {Members} */
