@@ -22,14 +22,25 @@ interface Rounds {
   handedOver: boolean;
 }
 
+/** When a request arrived, in which term it was sent, and the leader's configuration at its arrival. */
+interface Request {
+  readonly at: number;
+  readonly term: number;
+  readonly configuration: Configuration | undefined;
+}
+
+type Configuration = ReplicaView['log']['configuration'];
+
+const isQuorum = ({ voters, oldVoters }: Configuration, includes: (id: string) => boolean): boolean =>
+  [voters, oldVoters ?? []].every((ids) => ids.length === 0 || 2 * ids.filter(includes).length > ids.length);
+
 /**
  * Checks read indexes. A leader may give one only when it knows the commit index, and a majority has answered a round
  * that began after the request (thesis 6.4). A request of the leader's term counts as its sender's answer.
  */
 export class ReadIndexChecker {
   private rounds: Rounds | null = null;
-  /** When each request arrived, and in which term it was sent. */
-  private readonly asked = new Map<string, { readonly at: number; readonly term: number }>();
+  private readonly asked = new Map<string, Request>();
 
   constructor(private readonly host: Host) {}
 
@@ -37,7 +48,8 @@ export class ReadIndexChecker {
     const { rounds, host } = this;
     if (message.type === 'readIndexRequest') {
       const key = `${from} ${message.id}`;
-      if (!this.asked.has(key)) this.asked.set(key, { at: host.world.now, term: message.term });
+      const configuration = rounds === null ? undefined : inspect(rounds.run.node)?.replica.log.configuration;
+      if (!this.asked.has(key)) this.asked.set(key, { at: host.world.now, term: message.term, configuration });
     } else if (message.type === 'heartbeatResponse' || message.type === 'appendResponse') {
       if (rounds?.term !== message.term) return;
       rounds.answered.set(from, Math.max(message.round, rounds.answered.get(from) ?? 0));
@@ -66,9 +78,7 @@ export class ReadIndexChecker {
     if (rounds.handedOver) fail('has told another node to take over');
     const endsAt = host.world.now + leaseUntil - host.clock.now(host.world.now);
     const keeps = (voter: string): boolean => voter === host.id || (rounds.promised.get(voter) ?? 0) >= endsAt - 1;
-    for (const voters of [log.configuration.voters, log.configuration.oldVoters ?? []]) {
-      if (voters.length > 0 && 2 * voters.filter(keeps).length <= voters.length) fail('no majority has granted it');
-    }
+    if (!isQuorum(log.configuration, keeps)) fail('no majority has granted it');
   }
 
   private begun(run: SimulatedProcess, term: number, round: number): void {
@@ -88,13 +98,14 @@ export class ReadIndexChecker {
     const fail = (what: string): void =>
       host.world.violate('read index', `${host.id} tells ${to} to read at ${index}, and ${what}`);
     if (commit < leadership.firstIndex) fail('has committed nothing of its own term');
+    // If the leader and the sender were a quorum when the request arrived, the read was confirmed at that moment. The
+    // leader may append a new configuration before the response leaves.
+    const isEither = (voter: string): boolean => voter === host.id || voter === to;
+    if (asked.term === term && asked.configuration !== undefined && isQuorum(asked.configuration, isEither)) return;
     const confirms = (voter: string): boolean =>
       voter === host.id ||
       (voter === to && asked.term === term) ||
       (rounds.begun.get(rounds.answered.get(voter) ?? 0) ?? -1) >= asked.at;
-    for (const voters of [log.configuration.voters, log.configuration.oldVoters ?? []]) {
-      const confirmed = voters.filter(confirms);
-      if (voters.length > 0 && 2 * confirmed.length <= voters.length) fail('no majority has confirmed its leadership');
-    }
+    if (!isQuorum(log.configuration, confirms)) fail('no majority has confirmed its leadership');
   }
 }
