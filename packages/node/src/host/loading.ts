@@ -7,7 +7,7 @@ import { patientReport } from '../member/until-current.js';
 /** Waits for a step of the start that loads modules. It warns if that takes long, and rejects when the signal aborts. */
 export function untilLoaded<T>(loading: Promise<T>, options: JoinOptions, who = 'its thread'): Promise<T> {
   const { signal, logger } = options;
-  const message = `joinCluster is waiting for ${who} to load. If this lasts, check for a stalled disk, or a module whose top-level code does not finish`;
+  const message = `joinCluster is waiting for ${who} to load. If this lasts, check for a busy CPU, a stalled disk, or a module whose top-level code does not finish`;
   const waiting = patientReport((why) => {
     if (logger) toLogger(logger).warn({}, why);
     else if (Object(options).config?.observability?.logging?.level !== 'silent') process.stderr.write(`${why}\n`);
