@@ -66,3 +66,15 @@ it('requires the guard of a lock of another namespace, also if the lock is lost 
   expect(await outcomeOf(kv.transact(write(() => held.release())))).toMatchObject({ code: 'RAFT_CONDITION_FAILED' });
   expect((await kv.get('total')).value).toBe(1);
 });
+
+it("job.transact rejects at the job's runTimeoutMs if its function hangs", async () => {
+  await using one = await alone({ runTimeoutMs: 1_000 });
+  await one.jobs.push(1);
+  let outcome;
+  const work = async (job) => {
+    outcome = await outcomeOf(job.transact(() => new Promise(() => {})));
+  };
+  await using _ = one.jobs.work(work, quiet);
+  await after(1_500);
+  expect(outcome).toMatchObject({ code: 'RAFT_TIMEOUT', message: expect.stringContaining('runTimeoutMs') });
+});

@@ -140,3 +140,20 @@ describe("a job's error text", () => {
     expect(during(1, mixed).keptOf('error', text, 10)).toBe(kept);
   });
 });
+
+/** The quota of a map that has these sizes at an application version. */
+function atVersion(level, quotaBytes, sizes) {
+  const account = Object.assign(new Account(), sizes);
+  return new MapQuota({ account, settings: { quotaBytes }, store: { level, leases: { granted: 0 } } });
+}
+
+it('from version 5, the number of claims is limited while the map is above its quota', () => {
+  expect(atVersion(5, 1_000, { data: 1_001, activeJobs: 8_000 }).claimsLeft).toBe(388);
+  expect(atVersion(5, 1_000, { data: 1_000 }).claimsLeft).toBe(Number.POSITIVE_INFINITY);
+  expect(atVersion(4, 1_000, { data: 1_001 }).claimsLeft).toBe(Number.POSITIVE_INFINITY);
+});
+
+it('from version 6, an error text is cut if long errors would exceed an eighth of the quota', () => {
+  const quota = atVersion(6, 64 * MiB, { longErrors: 8 * MiB - 600 });
+  expectLimit(100, (length) => quota.keptOf('error', 'x'.repeat(length), 10).length === length);
+});

@@ -278,3 +278,23 @@ describe('a value', () => {
     }
   });
 });
+
+it('watch rejects a filter option', () =>
+  expectRejected((kv) => kv.watch({ prefix: 'k', filter: () => true }), 'filter'));
+
+it.each([
+  [{ if: [{ key: 'k', version: 1 }] }, 'txn'],
+  [{ expect: { version: 1 } }, 'use cas'],
+  [{ expiresIn: 60 }, 'expiresIn'],
+])('setMany rejects an entry with %j', (fields, message) =>
+  expectRejected((kv) => kv.setMany([{ key: 'k', value: 1, ...fields }]), message),
+);
+
+it.each([{ guard: { key: 'k', version: 1 } }, { expect: 1 }])(
+  'txn accepts the options %j if they repeat its condition',
+  async (options) => {
+    const apply = vi.fn().mockRejectedValue(new Error('sent'));
+    const txn = { if: [{ key: 'k', version: 1 }], then: [{ type: 'delete', key: 'k' }] };
+    await expect(new KvClient({ apply }).txn(txn, options)).rejects.toThrow(/^sent$/);
+  },
+);
