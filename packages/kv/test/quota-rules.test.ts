@@ -6,9 +6,9 @@ import { Account, growthOf, MapQuota } from '../src/quota.ts';
 const [KiB, MiB] = [1024, 1024 * 1024];
 
 /** The quota during a command that has found the sizes `before`, and has added `growth` to them. */
-function during(quotaBytes, before, growth = {}) {
+function during(quotaBytes, before, growth = {}, level = undefined) {
   const account = Object.assign(new Account(), before);
-  const store = { leases: { granted: 0 } };
+  const store = { level, leases: { granted: 0 } };
   const quota = new MapQuota({ account, settings: { quotaBytes }, store });
   quota.begin();
   const { leases = 0, ...parts } = growth;
@@ -156,4 +156,12 @@ it('from version 5, the number of claims is limited while the map is above its q
 it('from version 6, an error text is cut if long errors would exceed an eighth of the quota', () => {
   const quota = atVersion(6, 64 * MiB, { longErrors: 8 * MiB - 600 });
   expectLimit(100, (length) => quota.keptOf('error', 'x'.repeat(length), 10).length === length);
+});
+
+it('in a map far above its quota, recipe records beyond their own reserve use up the job reserve', () => {
+  expectLimit(256 * KiB - 100, (data) => {
+    const full = during(MiB, { data: 9 * MiB }, { data, recipes: 512 * KiB + 100 }, 6);
+    full.openJobReserve(1);
+    return admits(full);
+  });
 });
