@@ -213,3 +213,23 @@ describe('the worker stops that do not count as stalls of a job', () => {
     expect(await stop(map, id, 100)).toMatchObject({ stops: 100, stalls: 0 });
   });
 });
+
+it('a job becomes a suspect with its tenth stop after an uncaught exception', async () => {
+  const map = new QueueMap();
+  const id = await map.push();
+  const suspected = [];
+  for (let stops = 0; stops <= 10; stops++) {
+    await map.claim();
+    suspected.push((await map.kv.get(`${prefix}meta/${id}`))?.value.isSuspect === true);
+    await map.run('release', { id, token: map.index, isCrash: true });
+    map.wakeAt(map.time + 120_000);
+  }
+  expect(suspected.indexOf(true)).toBe(10);
+});
+
+it("a worker's key counts as an idle worker only with a lease, which an import may have dropped", async () => {
+  const map = new QueueMap();
+  await map.kv.set(`${prefix}workers/imported`, { paused: false });
+  await map.kv.set(`${prefix}workers/alive`, { paused: false }, { ttlMs: 5_000 });
+  expect(map.query('status').idleWorkers).toBe(1);
+});

@@ -1,7 +1,9 @@
 import { expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { readEtcd } from '../src/etcd/index.ts';
 import { KvStateMachine } from '../src/index.ts';
+import { LoneMap } from './lone-map.ts';
 
 it('the quota health check warns from 80 % usage, and a full map is logged once each time it fills', async () => {
   const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };
@@ -62,4 +64,11 @@ it('a member warns before the upgrade completes if the backlog will no longer fi
     level: 'degraded',
     message: expect.stringMatching(/50 %.*after the last member's upgrade it will count as .*, 11\d %/),
   });
+});
+
+it("etcd's status reports a map as full when its quota is lowered below its size, before any write is rejected", async () => {
+  const map = new LoneMap();
+  await map.kv.set('key', 'x'.repeat(10_000));
+  await map.kv.setLimits({ quotaBytes: 5_000 });
+  expect((await readEtcd(map, { op: 'status' })).value.isFull).toBe(true);
 });
