@@ -62,7 +62,7 @@ export function jsonProblem(value: unknown, depth = 0): string | undefined {
 }
 
 function firstProblem(values: readonly unknown[], depth: number): string | undefined {
-  // By index: a hole in an array is `undefined` here, which JSON would turn into null.
+  // Loop by index, so that a hole in a sparse array is seen as `undefined` and rejected. JSON would turn it into null.
   for (let i = 0; i < values.length; i++) {
     const problem = jsonProblem(values[i], depth);
     if (problem !== undefined) return problem;

@@ -46,7 +46,10 @@ export class MapState implements StoreObserver {
   lastRefusal: { readonly dataBytes: number; readonly quotaBytes: number } | undefined;
   /** The leader's date minus the cluster time, at the last entry. Not in snapshots, so no command may depend on it. */
   dateOffsetMs: number | undefined;
-  /** Only in a `standIn`: the metrics of the queues and schedules that it lacks. */
+  /**
+   * The last metrics of the queues and schedules. Set only on the placeholder that `standIn` creates while a snapshot
+   * is restored, which has no jobs to compute them from.
+   */
   lastFigures: JobFigures | undefined;
   onChange: (change: Change) => void = () => {};
   #access = new AccessModel();
@@ -96,8 +99,8 @@ export class MapState implements StoreObserver {
   }
 
   /**
-   * Queries yield to the event loop, so their limits allow two scans of the whole map. Only a caller that `streams` its
-   * response may also get the whole map back.
+   * Creates the work counter for a query. Queries yield to the event loop, so their limits allow two scans of the whole
+   * map. The limit on bytes is raised only if the caller `streams` the response, instead of building it in memory.
    */
   queryMeter(streams: boolean): Meter {
     const { tree, history } = this.store;
@@ -108,7 +111,10 @@ export class MapState implements StoreObserver {
     });
   }
 
-  /** Runs a program through all layers, as one revision. If it throws, nothing has changed. */
+  /**
+   * Runs a compiled command atomically: checks permissions, executes its steps, enforces the quota, maintains the
+   * queues, and commits. If it throws, no key has changed.
+   */
   run(program: Program, moment: Moment, meter = this.commandMeter()): Outcome {
     const { store, rules } = this;
     const { sequence } = store;

@@ -43,7 +43,7 @@ export const newLease = 'new';
 export interface TxnOutcome {
   readonly ok: boolean;
   readonly results: readonly unknown[];
-  /** The id of the lease of `grantMs`. */
+  /** The id of the lease that the transaction has granted, if it has `grantMs` and its conditions held. */
   readonly lease?: string;
 }
 
@@ -73,7 +73,10 @@ export type Version3Command =
       readonly members: readonly string[];
     };
 
-/** Application version 5: later sequence numbers are above this one, which another cluster has issued. */
+/**
+ * Makes all later sequence numbers greater than `sequence`, so that new keys and jobs sort after those imported from
+ * another cluster. Needs application version 5.
+ */
 export interface RaiseSequenceCommand {
   readonly type: 'raiseSequence';
   readonly sequence: number;
@@ -128,7 +131,7 @@ export type MapQuery =
   | { readonly type: 'leases'; readonly after?: string }
   | { readonly type: 'history' }
   | { readonly type: 'usage' }
-  /** Releases up to 0.3 reject it. */
+  /** Lists the largest keys, prefixes and queues under `prefix`. Releases up to 0.3 reject this query. */
   | { readonly type: 'sizes'; readonly prefix: string }
   | ({ readonly type: 'queue' } & KvQueueQuery & InNamespace)
   | { readonly type: 'access'; readonly [inProcess]?: true }
@@ -152,7 +155,10 @@ const version3Types: ReadonlySet<unknown> = new Set<Version3Command['type'] | Re
   'as',
 ]);
 
-/** New behaviour needs a new type: version 1 ignores the fields of `set`, `cas` and `delete` that it does not know. */
+/**
+ * Returns the application version that a command needs. Never add a field to `set`, `cas` or `delete`: members of
+ * version 1 would ignore it and diverge. Add a new command type instead.
+ */
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
   if (type === 'raiseSequence') return 5;

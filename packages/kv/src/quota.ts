@@ -11,20 +11,28 @@ export const leaseOverheadBytes = 250;
 /** The heap overhead of a key in `Store.byBytes`. */
 const byteIndexOverheadBytes = 40;
 
-/** How far locks may exceed the quota. The other recipes get half as much. */
+/**
+ * How many bytes `Account.locks` may use beyond the quota: the fraction `share` of the quota, but at least
+ * `leastBytes`. `Account.recipes` gets half as much. The budgets below have the same form.
+ */
 const reserve = { share: 1 / 16, leastBytes: 1024 * 1024 };
 /**
  * How far running jobs may take the map above its quota. A job that pushes three others needs more room than it frees,
- * so without this a full pipeline could never drain. Progress may use only half of it.
+ * so without this reserve a full pipeline could never drain. A job's progress reports may use only half of it.
  */
 const jobReserve = { share: 1 / 32, leastBytes: 256 * 1024 };
-/** The memory budget for the job results of all queues together, except those that a retention keeps. */
+/**
+ * The memory budget for the job results of all queues together. Queues that have a retention rule for completed jobs
+ * are not included.
+ */
 const resultBudget = { share: 1 / 8, leastBytes: 2 * 1024 * 1024 };
 /**
  * Long errors and worker names are truncated once the map exceeds this share of its quota, so that they never fill it.
  */
 const detailsShare = 3 / 4;
-/** From application version 6: the budget beside the quota for `Account.longErrors`. */
+/**
+ * From application version 6: how many bytes of long job errors (`Account.longErrors`) do not count towards the quota.
+ */
 const longErrorBudget = { share: 1 / 8, leastBytes: 1024 * 1024 };
 /**
  * An upper bound on `Account.deliveries`, as a fraction of the quota. Jobs that fit the quota never exceed it, unless
@@ -36,7 +44,10 @@ const briefErrorBytes = 32;
 /** The budget for the claims of all queues while the map is full, and about what one claim takes. */
 const claimBudget = { share: 1 / 8, leastBytes: 4 * 1024 * 1024, bytesEach: 500 };
 
-/** The result of a logged command, so its text must never change. That includes the path of the manual. */
+/**
+ * Builds the rejection of a write that exceeds the quota. Members cache and compare the results of commands, so the
+ * text must never change, not even its path to the manual.
+ */
 export function quotaRejection(
   bytes: number,
   quotaBytes: number,
@@ -61,11 +72,21 @@ export function keyOverheadOf(key: string): number {
 
 /** The size of the map, split by how each part is treated when the map is full. Derived from replicated state only. */
 export class Account {
-  /** Keys, jobs, rate windows and users. They do not grow beyond the quota. */
+  /**
+   * The bytes of ordinary keys, jobs, rate limit windows and users. A full map rejects writes that add to them, except
+   * within the reserve for running jobs.
+   */
   data = 0;
-  /** Locks, elections and cron. They have a reserve, since a program may need them before it can delete anything. */
+  /**
+   * The bytes of locks, elections and cron schedules. They may exceed the quota by `reserve`, because a program may
+   * need a lock before it can delete anything.
+   */
   locks = 0;
-  /** Counters, idle workers and queues without jobs. Their reserve is separate, so that they cannot starve locks. */
+  /**
+   * The bytes of the remaining keys of `@raft/coordination`: counters, the keys of idle workers, and queues without
+   * jobs. They may exceed the quota by half of `reserve`. That allowance is separate from the one for `locks`, so that
+   * creating many counters in a full map cannot prevent a program from taking a lock.
+   */
   recipes = 0;
   /** The results of finished jobs. They are evicted to make room. */
   results = 0;
@@ -86,8 +107,9 @@ export class Account {
 }
 
 /**
- * The baseline of the reserve for running jobs, from application version 5: the sizes at which the map reaches this
- * quota, or the sizes that it had when it was first found above it. It is replicated state.
+ * The sizes of `Account.data` and `Account.recipes` at which the map counts as full under `quotaBytes`. Running jobs
+ * may grow the map by `jobReserve` from there. If the map is already above its quota, as after the quota was lowered,
+ * these are the sizes at the first command that found it so. Replicated state, from application version 5.
  */
 export type FullMark = readonly [quotaBytes: number, data: number, recipes: number];
 
@@ -110,7 +132,10 @@ export interface Quota {
   begin(): void;
   /** Call after a command's last write. Throws a `Refusal` if the writes do not fit. */
   admit(): void;
-  /** Runs a step on jobs that the map has accepted. A full map must still process them. */
+  /**
+   * Runs a queue step other than a push, such as a claim or an acknowledgement. A full map must still process the jobs
+   * that it has, so application version 3 exempts these steps from the quota.
+   */
   forAcceptedJobs<T>(step: () => T): T;
   /** Lets the current command use this share of the reserve for running jobs. */
   openJobReserve(share: number): void;
@@ -118,7 +143,9 @@ export interface Quota {
   hasRoomForData(bytes: number): boolean;
   /** Whether the current command must evict a result. */
   readonly needsEviction: boolean;
-  /** Whether the results that no retention keeps are too large, however much room the map has. */
+  /**
+   * Whether the job results of the queues without a retention rule exceed `resultBudget`, even if the map is not full.
+   */
   readonly exceedsResultBudget: boolean;
   /** Whether a job's result can be kept. `value` is its stored form, and `bytes` the cost of its whole record. */
   hasRoomForResult(value: string, bytes: number): boolean;
@@ -179,7 +206,8 @@ export class MapQuota implements Quota {
   }
 
   /**
-   * No exemption from the quota is needed: these writes are prepaid or count as `deliveries`. See `recipes/queue/cost.ts`.
+   * Runs the step without an exemption from the quota. A job's claim and failure record use space that its push has
+   * reserved, or count as `Account.deliveries`. See `recipes/queue/cost.ts`.
    */
   forAcceptedJobs<T>(step: () => T): T {
     return step();
@@ -194,7 +222,10 @@ export class MapQuota implements Quota {
     return this.countedBytes + bytes <= this.#parts.settings.quotaBytes;
   }
 
-  /** A command that shrinks a full map evicts nothing, so the caller that waits for a job can still read its result. */
+  /**
+   * Results are evicted when they exceed their own budget, or when a command grows a map that is over its quota. A
+   * command that shrinks a full map evicts nothing, so the caller that waits for a job can still read its result.
+   */
   get needsEviction(): boolean {
     const { account } = this.#parts;
     if (account.results === 0) return false;
@@ -251,7 +282,10 @@ export class MapQuota implements Quota {
       parts.fullMark = [quotaBytes, this.#dataBytes() + Math.max(0, room), parts.account.recipes];
   }
 
-  /** Lets jobs finish in a map that is far above its quota, as after an upgrade or after the quota was lowered. */
+  /**
+   * Whether the map's growth since `fullMark` fits the reserve for running jobs. Measuring from that mark, and not from
+   * the quota, lets jobs finish in a map that is far above its quota, as after the quota was lowered.
+   */
   #fitsJobReserve(): boolean {
     const { account, fullMark } = this.#parts;
     const reserveBytes = Math.max(this.#jobReserveBytes, this.#roomOfBacklog());
@@ -262,8 +296,9 @@ export class MapQuota implements Quota {
   }
 
   /**
-   * While jobs run, a write that pushes nothing may use some of the room that the backlog will free. Otherwise a backlog
-   * that has filled the map could never drain if its handlers write.
+   * How many bytes a write may add to a map that is full only because of its queued jobs. It is 0 unless a job is
+   * running and the write adds no job. Without this allowance, handlers that write keys would all fail, and the backlog
+   * could never drain.
    */
   #roomOfBacklog(): number {
     const { account, settings } = this.#parts;
@@ -300,7 +335,11 @@ export class MapQuota implements Quota {
     return Math.max(leastBytes, this.#parts.settings.quotaBytes * share);
   }
 
-  /** A reserve stays available even if the map is far above its quota, as after the quota was lowered. */
+  /**
+   * Whether a category that takes `usedBytes` fits its reserve: either the map exceeds its quota by at most
+   * `reserveBytes`, or the whole category is no larger than that. The second case keeps locks working in a map that is
+   * far above its quota, as after the quota was lowered.
+   */
   #fitsReserve(usedBytes: number, reserveBytes: number): boolean {
     return Math.min(usedBytes, this.countedBytes - this.#parts.settings.quotaBytes) <= reserveBytes;
   }

@@ -55,12 +55,17 @@ const notUpgraded = (version: number): string =>
  */
 export class KvStateMachine extends HookForwarders implements StateMachine<KvCommand, KvResult, KvQuery, KvAnswer> {
   /**
+   * The highest application version that this release supports.
+   *
    * Version 2 adds transactions, leases, byte values, and history in snapshots. Version 3 adds the limits, the quota,
-   * queues and users. Version 4 counts downtime, and makes a push pay for its job's failure. Version 5 adds suspect
-   * jobs, bounds a job's interruptions, lets a retention use the whole quota, lets jobs finish far above the quota,
-   * and lets an import raise the sequence number. Version 6 keeps failure records out of the quota, makes graceful stops
-   * free, and parks the jobs that a full map has rejected. Version 7 limits a job's free stops, and evicts custom job ids
-   * last.
+   * queues and users. Version 4 counts downtime towards delays and key TTLs, and reserves space for a job's failure
+   * record when it is pushed.
+   *
+   * Version 5 isolates jobs that may crash workers, limits how often a job is interrupted, lets retained results use
+   * the whole quota, lets jobs finish far above the quota, and lets an import raise the sequence number.
+   *
+   * Version 6 keeps failure records out of the quota, does not count graceful shutdowns against a job, and holds back
+   * jobs that failed on a full map. Version 7 limits those uncounted shutdowns, and evicts custom job ids last.
    */
   readonly version: number = latestVersion;
   #map = this.#watched(new MapState());
@@ -123,8 +128,7 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
     if (version > this.#map.store.level) throw invalid(notUpgraded(version));
     const { index, clusterTime, wallTime } = entry;
     const moment = { index, clusterTime, wallTime, principal: as?.principal };
-    // The public types name only the commands that programs send themselves. `KvClient` knows the results of the
-    // others.
+    // The cast is needed because `KvResult` covers only `set`, `cas` and `delete`. `KvClient` types the other results.
     return this.#run(given as MapCommand, moment) as KvResult;
   }
 
@@ -133,7 +137,10 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
     return atOnce(this.#answer(query)) as KvAnswerTo<Q>;
   }
 
-  /** A node calls it instead of `query`, unless a subclass has its own `query`. */
+  /**
+   * Like `query`, but returns an iterator, so that the node can yield to the event loop during a long query. Returns
+   * undefined if a subclass overrides `query`, which the node then calls instead.
+   */
   queryInSlices(query: KvQuery): Iterator<void, KvAnswer> | undefined {
     if (this.query !== ownQuery) return undefined;
     const { store } = this.#map;
@@ -191,7 +198,9 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
     this.#map.wake(entry);
   }
 
-  /** In the format of the cluster's application version, so that every member can read it. */
+  /**
+   * Captures the state in the snapshot format of the cluster's application version, so that every member can read it.
+   */
   snapshot(): AsyncIterable<Uint8Array> {
     const { store } = this.#map;
     return stream(store.isUpgraded ? encodeRecords(this.#map) : encodeVersion1(store.tree.view()));

@@ -9,17 +9,23 @@ export type KvComparison = '=' | '!=' | '<' | '<=' | '>' | '>=';
 export type KvCondition<V = JsonValue> =
   /** An absent key has version 0. */
   | { readonly key: string; readonly version: number; readonly op?: KvComparison }
-  /** Only two numbers or two strings have an order. For an absent key only `!=` holds. */
+  /**
+   * Compares the key's value. `<`, `<=`, `>` and `>=` need two numbers or two strings. For an absent key, only `!=`
+   * holds.
+   */
   | { readonly key: string; readonly value: V; readonly op?: KvComparison }
   | { readonly key: string; readonly exists: boolean }
-  /** The number of keys with the prefix. `start` and `end` narrow them, from application version 5 of the map. */
+  /**
+   * Compares the number of keys with the prefix. From application version 5 of the map, `start` and `end` can limit
+   * which keys are counted.
+   */
   | ({ readonly prefix: string; readonly count: number; readonly op?: KvComparison } & Omit<KvKeys, 'prefix'>);
 
 /** When a written key ends; give at most one of the two. Default: never. */
 export interface KvExpiry {
-  /** The id of a lease. */
+  /** The id of a lease. The key is deleted when that lease expires or is revoked. */
   readonly lease?: string;
-  /** Milliseconds from the write. */
+  /** The key is deleted this many milliseconds after the write. */
   readonly ttlMs?: number;
 }
 

@@ -17,7 +17,7 @@ export interface KvEntry<V = JsonValue> {
   readonly value: V;
   /** The log index of the command that last wrote the key. It only grows, even across a deletion. */
   readonly version: number;
-  /** The id of the lease with which the key ends. */
+  /** The id of the key's lease, if it has one. The key is deleted when that lease ends. */
   readonly lease?: string;
 }
 

@@ -8,7 +8,10 @@ import { base64Of, isBytes, rawMark, storedBytes } from './store/value.js';
 
 /** Shorter values are parsed eagerly, which is cheaper than setting up lazy parsing. */
 export const leastUnparsedLength = 512;
-/** A shorter value costs more as an attachment than within the JSON of its command. */
+/**
+ * Values of about this length or more are encoded as *attachments*, which members store without parsing them. For a
+ * shorter value, that costs more than parsing it with the rest of the command.
+ */
 export const leastAttachedLength = 128;
 
 /** The stored form of a command's value. */
@@ -41,14 +44,20 @@ export function nativeAttachments(command: Fields, path: Attachment['path']): At
   return attachments;
 }
 
-/** Undefined unless a value is valid and worth attaching. `apply` trusts an attachment. */
+/**
+ * Chooses how to encode a value as an attachment. Returns undefined if the value is too short to benefit, or is
+ * invalid: `apply` does not validate attachments.
+ */
 function attachedFormOf(value: unknown, encoding: unknown): Attachment['form'] | undefined {
   if (roughLength(value) < leastAttachedLength) return undefined;
   if (encoding === undefined) return jsonProblem(value) === undefined ? 'json' : undefined;
   return encoding === 'base64' && isBase64(value) ? 'base64' : undefined;
 }
 
-/** About the length of a value's JSON, counted only until it is worth attaching. */
+/**
+ * Estimates the length of a value's JSON. It stops counting at `leastAttachedLength`, which is all that the caller
+ * needs.
+ */
 function roughLength(value: unknown, counted = 0): number {
   if (typeof value === 'string') return counted + value.length;
   let length = counted + 4;

@@ -21,7 +21,7 @@ export class ChangeFailed extends Error {
   }
 }
 
-/** The model after the changes, which have been checked. Throws `ChangeFailed`. */
+/** Applies validated changes to a copy of the users and roles, and returns that copy. Throws `ChangeFailed`. */
 export function changed(model: AccessModel, changes: readonly AccessChange[]): AccessModel {
   const draft = new Draft(model);
   for (const change of changes) draft.make(change);

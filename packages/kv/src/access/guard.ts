@@ -22,7 +22,10 @@ const one = (key: string): Keys => ({ kind: 'one', key });
 const withPrefix = (prefix: string): Keys => ({ kind: 'range', range: rangeOf({ prefix }) });
 const denied = (kind: Denial, problem: string): Refusal => new Refusal({ kind, problem });
 
-/** Undefined if the request may do everything. Throws a `Refusal` for a principal that may do nothing. */
+/**
+ * Returns the permission checker for a request's sender (its principal), or undefined if the sender has full access.
+ * Throws a `Refusal` if the user is unknown, its credential was revoked, or a required user is missing.
+ */
 export function guardOf(map: GuardedMap, principal: KvPrincipal | undefined): Guard | undefined {
   if (principal === undefined) return undefined;
   const { access } = map;
@@ -42,7 +45,10 @@ export function guardOf(map: GuardedMap, principal: KvPrincipal | undefined): Gu
 /** Whether new leases record their owner. */
 const marksOwners = ({ access, store }: GuardedMap): boolean => access.enabled && store.level >= 4;
 
-/** The owner of the leases that a request grants. No user has the empty name. */
+/**
+ * The owner to record in the leases that a request grants: the name of a restricted user, or '' (which is no user's
+ * name) for a caller with full access. The latter records no owner unless `marksOwners` holds.
+ */
 export const leaseOwnerOf = (map: GuardedMap, guard: Guard | undefined): string | undefined =>
   guard?.user ?? (marksOwners(map) ? '' : undefined);
 
@@ -60,7 +66,10 @@ export function checkUnconfined(map: GuardedMap, principal: KvPrincipal | undefi
  * protocol has the same rules. Its methods throw a `Refusal`.
  */
 export class Guard {
-  /** The leases that were found to be allowed, as `NEED ID`. */
+  /**
+   * Caches the lease checks that this request has passed. An item is the kind of access and the lease id: `write
+   * 42000`.
+   */
   readonly #leases = new Set<string>();
   readonly #meter: Meter;
   readonly #map: GuardedMap;
@@ -118,7 +127,7 @@ export class Guard {
     this.keys(need, withPrefix(prefix));
   }
 
-  /** For lists, which leave out what the user may not read. */
+  /** Whether the user may read every key with this prefix. It does not throw, so a listing can skip forbidden items. */
   mayRead(prefix: string): boolean {
     return this.#allows('read', withPrefix(prefix));
   }
@@ -131,18 +140,25 @@ export class Guard {
 
   lease(need: Need, id: string): void {
     if (this.#leases.has(`${need} ${id}`)) return;
-    // Meter all keys up front. Their order differs between members, so an early exit would count differently on each.
+    // Count all of the lease's keys towards the work limit before checking them. Their order differs between members,
+    // so counting only up to the first forbidden key would give each member a different total.
     this.#meter.visit(this.#map.store.leases.countKeys(id));
     if (!this.#allowsLease(need, id)) throw this.denial(`use lease ${id}, which belongs to others`);
     this.#leases.add(`${need} ${id}`);
   }
 
-  /** False for a lease that has ended since the list was begun, because its owner is no longer known. */
+  /**
+   * Whether a listing of leases may show this lease to the user. False for a lease that has ended since the list was
+   * begun, because its owner is no longer known.
+   */
   listsLease(id: string): boolean {
     return this.#map.store.leases.get(id) !== undefined && this.#allowsLease('read', id);
   }
 
-  /** Access to a lease requires access to all its keys. A lease without keys belongs to the user that granted it. */
+  /**
+   * Access to a lease requires access to all its keys. A lease without keys may be used only by the user who granted
+   * it.
+   */
   #allowsLease(need: Need, id: string): boolean {
     const { leases } = this.#map.store;
     const keys = leases.keysOf(id);
@@ -183,7 +199,8 @@ export class Guard {
     this.keys('write', keys);
     if (alsoReads) this.keys('read', keys);
     if (typeof expiry !== 'string' || expiry === '') return;
-    // Skip the check for the lease's owner. It visits every key, so filling a lease would take quadratic time.
+    // The lease's owner may attach keys without a check. The check visits every key of the lease, so attaching many
+    // keys one by one would take quadratic time.
     if (this.#map.store.leases.get(expiry)?.owner !== this.user) this.lease('write', expiry);
   }
 }

@@ -9,7 +9,10 @@ export type Grants = Readonly<Record<'read' | 'write', RangeSet>>;
 
 /** Heap overhead without the text: `name` per user or role, and `item` per permission, token or granted role. */
 const overheadBytes = { name: 250, item: 60 };
-/** Many users can share a role with many permissions, so the cache of their grants needs a bound. */
+/**
+ * The cache of each user's combined permissions is cleared when it holds more permissions than this. It needs a bound,
+ * because a role's permissions are copied for every user who has that role.
+ */
 const maxCachedPermissions = 20_000;
 
 /**

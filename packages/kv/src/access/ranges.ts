@@ -1,5 +1,7 @@
 /**
- * Permissions are ranges of byte strings. Native requests order their keys by UTF-16 units, which differs beyond ASCII.
+ * Converts a request's keys to ranges that can be compared with permissions. A permission is a range of byte strings
+ * (one character per UTF-8 byte). `KvClient` requests order keys by UTF-16 code units instead, and the two orders can
+ * differ for keys that are not ASCII.
  */
 
 import type { Keys } from '../engine/operations.js';
@@ -22,7 +24,9 @@ export function byteRangeOf(keys: Keys): KeyRange | null {
   const { start, end } = keys.range;
   if (end !== null && end <= start) return null;
   if (keys.kind === 'byteRange' || asciiLength(start + (end ?? '')) < 0) return keys.range;
-  // A lone surrogate has no UTF-8 encoding. After the shared prefix, the two orders agree as far as a bound is ASCII.
+  // A bound is not ASCII, so widen the range until it is valid in byte order too. Keep the prefix that all its keys
+  // share, up to any lone surrogate, which has no UTF-8 encoding. After that prefix, keep each bound only up to its
+  // first non-ASCII character.
   const shared = sharedPrefix(keys.range).split(/\p{Surrogate}/u, 1)[0]!;
   const trusted = (bound: string): string => {
     const length = asciiLength(bound.slice(shared.length));
@@ -36,7 +40,7 @@ export function byteRangeOf(keys: Keys): KeyRange | null {
 export class RangeSet {
   /** Sorted. No two overlap or touch. */
   readonly #ranges: { readonly start: string; end: string | null }[] = [];
-  /** Where the ranges began before they were merged. */
+  /** The start of each original range, before overlapping ranges were merged. Sorted, without duplicates. */
   readonly starts: readonly string[];
 
   constructor(ranges: readonly KeyRange[]) {

@@ -16,7 +16,10 @@ export function isRequestAs(request: unknown): request is RequestAs {
   return isObject(request) && request.type === 'as';
 }
 
-/** A failure is a result and not a rejection, so that a session repeats it exactly. */
+/**
+ * Applies a command that changes users or roles. A failure, such as an unknown user, is returned instead of thrown. The
+ * client's session caches the returned value, so a retry of the command gets exactly the same failure.
+ */
 export function applyAccess(
   map: GuardedMap & { access: AccessModel },
   { changes }: AccessCommand,
@@ -33,7 +36,10 @@ export function applyAccess(
   }
 }
 
-/** For a caller outside the process: a password's hash becomes '', and a token's becomes its id. */
+/**
+ * Returns the users and roles without their secrets, for a caller outside this process. Each password hash is replaced
+ * by '', and each token hash by the token's short id.
+ */
 export function withoutHashes({ image }: AccessModel): AccessImage {
   const users = image.users.map(
     ([name, user]) =>

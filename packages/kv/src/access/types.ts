@@ -10,11 +10,17 @@ export interface Permission extends KeyRange {
 }
 
 export interface AccessUser {
-  /** Sorted. */
+  /** The names of the user's roles, sorted. */
   readonly roles: readonly string[];
-  /** A server computes and compares it, so that no password enters the log. */
+  /**
+   * The hash of the user's password, or null for none. Servers hash and verify passwords, so no password enters the
+   * log.
+   */
   readonly passwordHash: string | null;
-  /** The revision at which the user was added, or its password was last changed. */
+  /**
+   * The revision of the users and roles at which this user was added, or its password last changed. A credential from a
+   * password login carries this number, and is rejected once the number changes.
+   */
   readonly login: number;
   /** The SHA-256 of each token, in hexadecimal. */
   readonly tokens: readonly string[];
@@ -51,7 +57,10 @@ export interface AccessCommand {
   readonly changes: readonly AccessChange[];
 }
 
-/** A command, query or watch on behalf of a principal. Only a server makes it. */
+/**
+ * Wraps a command, query or watch so that it runs with the permissions of `principal`, the user who sent it. Only a
+ * server creates this wrapper.
+ */
 export interface RequestAs {
   readonly type: 'as';
   readonly principal: KvPrincipal;
@@ -75,7 +84,10 @@ export type AccessFailure =
   | 'rootRequired'
   | 'tooLarge';
 
-/** `mapRevision` is the revision of etcd's protocol. After a failure, nothing was changed. */
+/**
+ * The result of an `AccessCommand`. `revision` is the new revision of the users and roles, and `mapRevision` is the
+ * revision of the keys as etcd's protocol counts it. After a failure, nothing was changed.
+ */
 export type AccessResult =
   | { readonly revision: number; readonly mapRevision: number }
   | { readonly failure: AccessFailure; readonly problem: string };

@@ -7,7 +7,7 @@ import { bytePrefixRange } from './ranges.js';
 
 const maxShownLength = 200;
 
-/** Escaped and bounded, because a client chooses the text. */
+/** Quotes a key or name for a message. It is escaped and truncated, because a client can choose any text. */
 export function quoted(text: string): string {
   return text.length <= maxShownLength ? JSON.stringify(text) : `${JSON.stringify(text.slice(0, maxShownLength))}…`;
 }

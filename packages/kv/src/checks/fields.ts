@@ -2,7 +2,7 @@ import { attachmentAt } from '@raft/core';
 import { jsonProblem } from '../json.js';
 import { storedOfBase64 } from '../store/value.js';
 
-/** Says why a value is invalid, or returns `undefined`. */
+/** The result of a validation: a message that says why the value is invalid, or `undefined` if it is valid. */
 export type Problem = string | undefined;
 export type Fields = Readonly<Record<string, unknown>>;
 
@@ -16,7 +16,7 @@ export const maxOperations = 1_000;
 export const sequenceDigits = 16;
 /** The highest sequence number that an import may bring. It leaves enough safe integers for the numbers after it. */
 export const maxRaisedSequence = 8e15;
-/** About 300 years, which keeps deadlines among the safe integers. */
+/** The longest TTL: about 300 years, so that every deadline is a safe integer. */
 export const maxTtlMs = 1e13;
 
 export function keyProblem(key: unknown): Problem {
@@ -35,14 +35,21 @@ export function valueProblem(value: unknown): Problem {
   return jsonProblem(value);
 }
 
-/** For the commands of application version 1, which have no `encoding`. */
+/**
+ * Validates the `value` of a `set` or `cas` command, which must be JSON. An attachment (a large value that stays
+ * unparsed) was already validated when the command was encoded.
+ */
 export function plainValueProblem(command: Fields): Problem {
   return attachmentAt(command, 'value') === undefined ? valueProblem(command.value) : undefined;
 }
 
-/** Bytes must be in canonical base64, so that equal bytes are equal text. */
+/**
+ * Validates a `value` that is JSON or, with an `encoding`, bytes. Bytes must be in canonical base64, so that equal
+ * bytes are equal text.
+ */
 export function wireValueProblem(holder: Fields): Problem {
-  // An attachment was validated when it was attached. Reading `value` here would parse it needlessly.
+  // An attachment (a large value that stays unparsed) was validated when the command was encoded. Reading `value` here
+  // would parse it needlessly.
   if (attachmentAt(holder, 'value') !== undefined) return undefined;
   const { value, encoding } = holder;
   if (encoding === undefined) return valueProblem(value);
@@ -81,7 +88,7 @@ export function keysProblem({ prefix, start, end }: Fields): Problem {
   );
 }
 
-/** A misspelt field must not silently change what a command does. */
+/** Reports the first field that is not in `known`. A misspelt field must not silently change what a command does. */
 export function unknownFieldProblem(what: string, fields: Fields, known: readonly string[]): Problem {
   for (const name of Object.keys(fields)) {
     if (!known.includes(name) && fields[name] !== undefined)

@@ -13,10 +13,13 @@ export interface LeaseHost {
   readonly client: { readonly clock: Clock; readonly holdings: Holdings };
 }
 
-/** A command with an unknown outcome. If it was applied, a key under `prefix` has its lease, and `id` in its value. */
+/**
+ * A command that may have granted a lease, but whose response was lost. If it was applied, a key under `prefix` is
+ * attached to that lease, and the `request` field of the key's value is `id`.
+ */
 interface LostRequest {
   readonly id: string;
-  /** Includes the namespace. */
+  /** The prefix of the key that the command appends, including the client's namespace. */
   readonly prefix: string;
   readonly error: RaftError;
 }
@@ -24,7 +27,9 @@ interface LostRequest {
 const emptyTxn = { type: 'txn', then: [] } as const;
 const active = new WeakMap<KvNode, AbandonedLeases>();
 
-/** Whether the error leaves a request worth repeating. */
+/**
+ * Whether a failed request should be retried: the error is retryable or its outcome unknown, and the node still runs.
+ */
 export function isUnanswered(error: unknown): boolean {
   return (isRetryable(error) || isIndeterminate(error)) && RaftError.from(error).code !== 'RAFT_STOPPED';
 }
@@ -44,7 +49,9 @@ export class AbandonedLeases {
     this.#node = node;
   }
 
-  /** Takes the id of a lease, or the request that may have granted one. */
+  /**
+   * Schedules a revocation. `item` is the id of the lease, or a command with a lost response that may have granted one.
+   */
   static add({ node, client }: LeaseHost, item: string | LostRequest): void {
     const root = node.inNamespace?.of ?? node;
     const abandoned = active.get(root) ?? new AbandonedLeases(root);
@@ -126,13 +133,17 @@ export class AbandonedLeases {
   }
 }
 
-/** Throws only when all have settled, so that a retry does not overlap with them. */
+/**
+ * Like `Promise.all`, but throws only after every request has settled, so that a retry cannot overlap with one of them.
+ */
 async function all(requests: readonly Promise<void>[]): Promise<void> {
   await Promise.allSettled(requests);
   await Promise.all(requests);
 }
 
-/** Does not keep the process alive: a script whose cluster is gone must be able to end. */
+/**
+ * Waits for `delayMs` without keeping the process alive, so that a script can exit while its cluster is unreachable.
+ */
 function pause(clock: Clock, delayMs: number): Promise<void> {
   if (clock === systemClock) return delay(delayMs, undefined, { ref: false });
   return new Promise((resolve) => clock.setTimer(resolve, delayMs));

@@ -13,7 +13,10 @@ import { plainValue } from './plain-value.js';
 
 const code = 'RAFT_INVALID_COMMAND';
 
-/** Rejects a surplus argument, because other libraries take an expiry, a version or a limit in that position. */
+/**
+ * Whether a surplus argument may ask for something, and so must be rejected instead of ignored. Other libraries take an
+ * expiry, a version or a limit in that position. Only an `AbortSignal` is tolerated.
+ */
 const isRequest = (argument: unknown): boolean => !(argument instanceof AbortSignal);
 
 const none = callRules.none.with({ code });
@@ -28,7 +31,9 @@ const between =
     typeof value === 'number' && value >= min && value <= max ? undefined : `a number from ${min} to ${max}`;
 
 const keys = { prefix: 'string', start: 'string', end: 'string' } as const;
-/** Has `type`, so that callers can pass a `KvRange` or `KvCount`. */
+/**
+ * The fields that select keys. `type` is allowed too, so that callers can pass a whole `KvRange` or `KvCount` query.
+ */
 const selector = { ...keys, type: 'unknown' } as const;
 const page = { ...selector, after: 'string', limit: 'number', reverse: 'boolean' } as const;
 const expiry = { ttlMs: 'number', lease: 'string' } as const;
@@ -166,8 +171,9 @@ export function entriesOf<V>(
 }
 
 /**
- * The `prefix`, `start` and `end` that a read accepts in its options. Shared options may contain them for another call,
- * so they are rejected only if the read has no key selection (`own`).
+ * Returns the values of `prefix`, `start` and `end` that a read tolerates in its options, although they belong in its
+ * first argument (`own`). A program may share one options object between calls, so they are tolerated if `own` selects
+ * keys. Otherwise the read would silently cover all keys, so only a `prefix` equal to the namespace passes.
  */
 export function honouredKeys(own: KvKeys | undefined, options: object | undefined, namespace: string): KvKeys {
   if ((own?.prefix ?? own?.start ?? own?.end) === undefined) return { prefix: namespace };
@@ -175,7 +181,10 @@ export function honouredKeys(own: KvKeys | undefined, options: object | undefine
   return { ...own, prefix, start, end } as KvKeys;
 }
 
-/** An expiry in the options is harmless unless a step would make a permanent key. */
+/**
+ * Validates the options of `txn`. A `ttlMs` or `lease` has no effect there. It is rejected only if a step writes a key
+ * without an expiry, because the caller would wrongly expect that key to expire.
+ */
 export function txnOptionsOf<V>(
   txn: KvTxn<V>,
   options: ApplyOptions | undefined,

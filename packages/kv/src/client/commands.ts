@@ -50,8 +50,8 @@ export class MapCommands {
   }
 
   /**
-   * The cluster's application version; 2 from a member that is too old to say. Prefer it to trying a newer command,
-   * which would block the node's other writes while a member is down for its upgrade.
+   * Reads the cluster's application version, or returns 2 if the member is too old for this query. Use this instead of
+   * trying a newer command, which would block the node's other writes while a member is down for its upgrade.
    */
   async version(options?: ReadOptions): Promise<number> {
     try {
@@ -62,7 +62,10 @@ export class MapCommands {
     }
   }
 
-  /** Reads the version again if the command is rejected: the cluster may have been restored to a lower one. */
+  /**
+   * Returns `sent`, and refreshes the cached application version if the command is rejected: the cluster may have been
+   * restored from a backup with a lower version.
+   */
   #versioned<T>(sent: Promise<T>): Promise<T> {
     sent.catch(async (error) => mayBeTooOld(error) && readVersion(this.#client).catch(() => {}));
     return sent;
@@ -73,7 +76,7 @@ export class MapCommands {
     return this.#versioned(leasedTxn({ node: this.#node, client: this.#client }, txn, isOneCommand, signal));
   }
 
-  /** `A` is asserted by the caller. */
+  /** Sends a query about queues or other recipes. The response type `A` is not checked. */
   readQueue<A>(asked: KvQueueQuery, options?: ReadOptions): Promise<ReadResult<A>> {
     return query<A>(this.#node, { type: 'queue', ...asked }, options);
   }
@@ -84,11 +87,14 @@ export class MapCommands {
   }
 
   queueTxn(txn: QueueTxn, options?: ApplyOptions): Promise<QueueTxnResult> {
-    // The client checks and sends these steps like any others.
+    // The cast is safe: `txn` validates and sends queue steps too, although its public type omits them.
     return this.#versioned(this.#client.txn(txn as KvTxn<never>, options)) as Promise<QueueTxnResult>;
   }
 
-  /** Runs `transact`. With a `committer`, a recipe commits the writes together with its own. */
+  /**
+   * Implements `KvClient.transact`. A custom `committer` can add to the commit, as a queue adds a job's
+   * acknowledgement.
+   */
   async transact<V, R>(
     work: (tx: KvTransaction<V>) => R | PromiseLike<R>,
     options: KvTransactOptions | undefined,
@@ -109,8 +115,9 @@ export class MapCommands {
   };
 
   /**
-   * This is a method, and not an import, because a process may have several copies of this package. A recipe must
-   * register with the copy that created its client.
+   * Registers `send` to be called once before the next write: see `held-writes.ts`. This is a method, and not an
+   * import, because a process may have several copies of this package. A recipe must register with the copy that
+   * created its client.
    */
   beforeNextWrite(send: () => void): void {
     beforeNextWrite(send);
@@ -129,7 +136,9 @@ export class MapCommands {
     return (await this.#versioned(applyOnce(this.#node, { type: 'rate', ...call }, options))).value;
   }
 
-  /** The last sequence number of the map; undefined from a member that is too old to say. */
+  /**
+   * Reads the last sequence number that the map has issued. Returns undefined if the member is too old for this query.
+   */
   async sequence(options: CallOptions): Promise<number | undefined> {
     try {
       return (await this.readQueue<number>({ read: 'sequence' }, options)).value;

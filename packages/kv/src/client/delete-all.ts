@@ -53,7 +53,8 @@ async function* deleteParts(node: KvNode, keys: KvKeys, call: CallOptions): Asyn
     if (!isTooLarge(error)) throw error;
   }
   const parts = new PartSize(keysPerPart);
-  // Each part starts where the previous one ended, so keys that others write again do not prolong the call.
+  // Delete the range in batches. Each batch starts after the last key of the previous batch, so the loop does not
+  // return to keys that other clients recreate.
   for (let [rest, isDone] = [keys, false]; !isDone; ) {
     yield await parts.fit(async (limit) => {
       const { next } = (await query<KvPage>(node, { ...rest, type: 'range', limit, values: 'none' }, call)).value;

@@ -4,7 +4,7 @@ import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from '../etcd/types.
 import { inProcess } from '../protocol.js';
 import { applyOnce, type KvNode, query } from './node.js';
 
-/** Applies a request once, also across a change of leader. */
+/** Applies a write request of etcd's protocol at most once, even if it is retried after a change of leader. */
 export function writeEtcd<W extends EtcdWrite>(
   node: KvNode,
   request: W,

@@ -29,7 +29,10 @@ const clusters = new WeakMap<Holdings, Known>();
 const knownOf = ({ holdings }: Connection): Known =>
   clusters.get(holdings) ?? clusters.set(holdings, { version: 0 }).get(holdings)!;
 
-/** False until a response has shown the feature, or the version that a command needs. */
+/**
+ * Whether the cluster is known to support a feature or an application version. This uses only the cached version, so it
+ * returns false until a response has reported a version that is high enough.
+ */
 export const supports = (kv: Connection, needed: Feature | number): boolean =>
   knownOf(kv).version >= (typeof needed === 'number' ? needed : since[needed]);
 

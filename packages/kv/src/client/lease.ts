@@ -31,7 +31,10 @@ export interface KvRenewedLease extends KvLease {
 
 /** @internal A renewed lease as a recipe gets it. */
 export interface OwnLease extends KvRenewedLease {
-  /** Sets the one function that is called when `signal` aborts. Unlike a listener, it needs no signal to be made. */
+  /**
+   * Sets the single callback for the end of the lease. It runs when `signal` would abort, but saves the cost of
+   * creating that `AbortSignal`.
+   */
   onEnd(listener: () => void): void;
 }
 

@@ -9,12 +9,15 @@ import { type KvLease, keepRenewed, type LeaseClient, managedLeaseOf, type OwnLe
 import { applyOnce } from './node.js';
 
 /**
- * A transaction whose steps in `then` can name a lease that it grants, as `newLease`. Its first `append` must name that
- * lease, and have an object as its value.
+ * A transaction that also grants a lease. The lease's id is not known in advance, so steps in `then` refer to it by the
+ * placeholder `newLease`. The first `append` step must use that lease, and its value must be an object.
  */
 export interface LeasedTxn {
   readonly ttlMs: number;
-  /** Unique in the cluster. Default: random. */
+  /**
+   * Identifies this request, so that its key can be found if the response is lost. It must be unique in the cluster.
+   * Default: a random UUID.
+   */
   readonly id?: string;
   readonly if: readonly KvCondition<never>[];
   readonly then: readonly KvOperation[];
@@ -31,7 +34,10 @@ type Host = LeaseHost & { readonly client: LeaseClient };
 
 type Sent = { readonly results: readonly unknown[]; readonly lease: KvLease | undefined };
 
-/** Grants a lease and attaches keys to it. `isOneCommand` needs application version 5. */
+/**
+ * Grants a lease and attaches keys to it. With `isOneCommand`, which needs application version 5, one log entry does
+ * both. Otherwise the grant is a separate command.
+ */
 export async function leasedTxn(
   host: Host,
   txn: LeasedTxn,

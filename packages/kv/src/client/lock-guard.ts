@@ -16,7 +16,7 @@ export function lockGuard(namespace: string, key: string, version: number): KvCo
   return { key, version, ...(namespace === '' ? { op: '=' } : { namespace }) };
 }
 
-/** Whether a namespace must leave the key of this condition as it is. */
+/** Whether the condition is a lock's guard whose key already includes its namespace, and must not be prefixed again. */
 export function isCompleteGuard(condition: object): boolean {
   return 'op' in condition && condition.op !== undefined && isOfContender(condition);
 }

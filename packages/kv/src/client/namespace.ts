@@ -36,7 +36,8 @@ export function namespaced(node: KvNode, namespace: string, holdings: Holdings):
     return closing(inner(), () => batches.return(undefined));
   };
   const [{ renewer }, inNamespace] = [node, { prefix: namespace, of: node }];
-  // `KvNode` names only the commands and queries that programs send themselves.
+  // The cast is needed because these methods handle all of the map's requests, and `KvNode` declares only the public
+  // ones.
   return { apply, applyMany, read, holdings, renewer, inNamespace, ...(node.watch && { watch }) } as KvNode;
 }
 

@@ -32,7 +32,12 @@ export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> &
     readonly holdings?: Holdings;
     /** @internal */
     readonly renewer?: Renewer;
-    /** @internal Only in a test cluster: timers that also fire in real time, for waits that a test cannot know of. */
+    /**
+     * Only in a test cluster: timers that fire in real time as well as virtual time. They are for internal waits, for
+     * which a test would not know that it must advance the clock.
+     *
+     * @internal
+     */
     readonly testTimers?: Pick<Clock, 'setTimer'>;
     /** @internal Present on a connection that encodes commands for the log itself. */
     readonly commandHooks?: MachineHooks;
@@ -40,9 +45,7 @@ export type KvNode = Pick<Member, 'apply' | 'applyMany' | 'read'> &
     readonly inNamespace?: { readonly prefix: string; readonly of: KvNode };
   };
 
-/**
- * The same node with the whole protocol. `KvNode` names only the commands and queries that programs send themselves.
- */
+/** A node, typed with all of the map's commands and queries. `KvNode` declares only the public ones. */
 type ProtocolNode = Pick<RaftNode<MapCommand, unknown, MapQuery, unknown>, 'apply' | 'read'>;
 
 /** One session per node, however many clients use it: each open session costs every member memory. */
@@ -58,7 +61,10 @@ export function notProposed(problem: string): RaftError {
   return new RaftError('RAFT_INVALID_COMMAND', `the command was not proposed: ${problem}`);
 }
 
-/** Applies a command once, also across a change of leader. A node without `session` does that by itself. */
+/**
+ * Applies a command at most once, even if it is retried after a change of leader. On a member, it uses the shared
+ * client session unless the caller gives one. A connection has no `session` method, and deduplicates by itself.
+ */
 export async function applyOnce<C extends Exclude<MapCommand, KvCommand>>(
   node: KvNode,
   command: C,
@@ -76,7 +82,10 @@ export async function applyOnce<C extends Exclude<MapCommand, KvCommand>>(
   }
 }
 
-/** Gives the map's own rejections their codes. Any other error is returned as it is. */
+/**
+ * Converts a generic `RAFT_COMMAND_REJECTED` from the map to a specific error, such as `RAFT_QUOTA_EXCEEDED`. Any other
+ * error is returned unchanged.
+ */
 export function typedError(error: unknown): unknown {
   const given = error instanceof RaftError && error.code === 'RAFT_COMMAND_REJECTED' ? error.details.reason : undefined;
   if (!isObject(given)) return error;

@@ -1,4 +1,7 @@
-/** Splits work that a limit rejects. A client cannot compute what fits: limits change, and a user may not read them. */
+/**
+ * Splits a request that is too large into smaller ones, by trial and error. A client cannot compute the size that fits,
+ * because the map's limits can change, and a restricted user may not read them.
+ */
 
 import { RaftError } from '@raft/core';
 import { defaultLimit } from '../native/compile.js';
@@ -62,8 +65,9 @@ const maxPendingCalls = 100_000;
 const callsPerWave = 5_000;
 
 /**
- * For `send`, which makes one concurrent call per item. Items that can all be pending are sent at once, so that later
- * calls cannot overtake them. More are sent in waves, each after the previous one has settled.
+ * Passes `items` to `send`, which makes one concurrent call per item. Up to `maxPendingCalls` items are sent at once,
+ * so that later calls cannot overtake them. A longer list is sent in batches (waves), each after the previous one has
+ * settled.
  */
 export async function inWaves<T, R>(items: readonly T[], send: (wave: readonly T[]) => Promise<R[]>): Promise<R[]> {
   if (items.length <= maxPendingCalls) return send(items);

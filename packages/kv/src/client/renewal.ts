@@ -37,7 +37,7 @@ export interface RenewalMeans {
   keepAlive(options: CallOptions): Promise<void>;
   /** Renewals are postponed while this returns false. */
   mayRenew?(): boolean;
-  /** Gets each new value of `trustedMs`. */
+  /** Called at the start and after each renewal, with the time for which the holder can now rely on the lease. */
   extended?(trustedMs: number): void;
 }
 
@@ -62,7 +62,7 @@ export function renewLease({ ttlMs, ageMs, lost }: RenewalOrder, means: RenewalM
   const { clock } = means;
   const stopped = new AbortController();
   const { signal } = stopped;
-  // The delay stays a small share of the TTL, so that it hardly shortens the outage that a lease survives.
+  // Keep the retry delay far below the TTL. Otherwise the lease could expire during a delay, after an outage has ended.
   const backoff = new Backoff(clock, { firstMs: 50, maxMs: ttlMs / 50 });
   let timers: Timer[] = [];
   let trustedUntil = 0;

@@ -86,7 +86,7 @@ function rangeOf({ key, ...keys }: Pick<KvWatchOptions, 'key' | keyof KvKeys>): 
   return { type: 'range', limit: 1_000, ...(key === undefined ? keys : { start: key, end: keyAfter(key) }) };
 }
 
-/** All pages at the revision of the first, as events. */
+/** Reads the remaining pages at the revision of the first page, and returns a `put` event for every key. */
 async function listing<V>(
   node: KvNode,
   range: KvRange,
@@ -105,7 +105,10 @@ async function listing<V>(
   }
 }
 
-/** Makes `return` end the source first: a generator would queue it behind a `next` that may wait forever. */
+/**
+ * Makes the generator's `return` also call `close`, which ends its source. On its own, an async generator queues
+ * `return` behind a pending `next`, which may wait forever for an event.
+ */
 export function closing<T>(
   generator: AsyncGenerator<T, void>,
   close: () => Promise<unknown> | undefined,

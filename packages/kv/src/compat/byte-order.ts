@@ -23,8 +23,9 @@ export const sortingByteOrder: ByteOrder = {
 type Keyed = readonly [byteKey: string, pair: Pair];
 
 /**
- * Only the keys that share an ASCII prefix, followed by another character, are out of order in the tree. They are
- * adjacent.
+ * Visits the keys of a range in byte order. The tree's UTF-16 order differs from that only among keys that continue the
+ * same ASCII prefix with a non-ASCII character, such as `/städte` and `/stück`. Such keys are adjacent in the tree, so
+ * each group (a run) is collected and sorted before it is visited.
  */
 function* scanBytes(state: State, range: KeyRange, meter: Meter, visit: Visitor): Sliced<void> {
   const run: Keyed[] = [];

@@ -10,7 +10,11 @@ const briefErrorLength = 100;
 /** Matches the keys of recipes other than rate limits. The capture group matches job keys, which count as data. */
 const recipeKey = /^(?!rate\/)(queue\/[^/]*\/(?:jobs|grouped|delayed|dead|meta|results)\/)?/;
 
-/** The quota of application version 3, with its own account. Its exceptions have no bound on their total. */
+/**
+ * The quota rules of application version 3, which count the map's size themselves instead of using `Account`. Writes
+ * for jobs that were already pushed, such as claims and failure records, are exempt from the quota. Nothing limits how
+ * far those writes together can take the map above it.
+ */
 export class Version3Quota implements Quota {
   readonly needsEviction = false;
   readonly isOverfull = false;
@@ -19,7 +23,10 @@ export class Version3Quota implements Quota {
   readonly #parts: QuotaParts;
   #data = 0;
   #recipes = 0;
-  /** The sizes before the command, plus the growth that is exempt. */
+  /**
+   * The sizes that the current command may reach even in a full map: those from before the command, plus what
+   * `forAcceptedJobs` has exempted. `bytes` is for the whole map, and `data` for ordinary keys, jobs and rate limits.
+   */
   #allowed = { bytes: 0, data: 0 };
 
   constructor(parts: QuotaParts) {

@@ -4,8 +4,9 @@ import { countStall, jobTransitions, requeue } from '../recipes/queue/transition
 import { flatKey } from '../tree/flat-key.js';
 
 /**
- * What differs in application version 4. Interruptions have no bound, every stall marks its job for isolation, and a
- * record is evicted whole. It must never change.
+ * The job lifecycle of application version 4, where it differs from the current one. Worker shutdowns may interrupt a
+ * job any number of times. A single stall (an expired claim) marks the job to run alone. Eviction deletes a completed
+ * job's whole record, including its custom id. Old log entries replay through these rules, so they must never change.
  */
 export const version4Jobs: JobRules = {
   ...jobTransitions,
@@ -21,7 +22,8 @@ export const version4Jobs: JobRules = {
 
   evictResults({ store, queues, quota }, { index }) {
     for (let evicted = 0; evicted < maxEvictions && quota.needsEviction; evicted++) {
-      // Results of the current entry are spared, because waiting callers must see them.
+      // Do not evict a result that the current log entry has written: the callers that wait for it have not seen it
+      // yet.
       const queue = queues.byResults.find(({ results }) => results.oldest!.version < index);
       if (queue === undefined) return;
       store.delete(flatKey(queue.prefix, `results/${queue.results.oldest!.name}`), index);

@@ -14,7 +14,11 @@ const interruptionBackoff = { delayMs: 1_000, maxDelayMs: 30_000 };
 const interruptedTooOften =
   'the job was interrupted too often, as by a shutdown of its worker. Check whether it makes its process exit. If deploys are the cause, raise its maxStalls';
 
-/** What differs in application version 5. Interruptions add points, and no job is parked. It must never change. */
+/**
+ * The job lifecycle of application version 5, where it differs from version 6. Each interrupted run adds `points` to
+ * its job, and a job that fails on a full map is not parked (see `recipes/queue/parking.ts`). Old log entries replay
+ * through these rules, so they must never change.
+ */
 export const version5Jobs: JobRules = {
   ...version6Jobs,
 

@@ -14,12 +14,17 @@ import {
 } from '../recipes/queue/transitions.js';
 
 const interruptionsOfSuspect = 10;
-/** A queue keeps results of about this share of the quota, and the ids of a larger queue are evicted first. */
+/**
+ * A fraction of the quota. Once every queue's evictable results are below about this size, eviction turns to the queue
+ * whose records are largest in total, even if that loses custom job ids.
+ */
 const sparedShare = 1 / 256;
 
 /**
- * What differs in application version 6. Interruptions have no limit, one uncaught exception makes a suspect, and ids
- * can be evicted before the results of another queue. It must never change.
+ * The job lifecycle of application version 6, where it differs from the current one. Graceful shutdowns may interrupt a
+ * job any number of times. After one uncaught exception, the job is suspected of crashing workers. One queue's custom
+ * job ids can be evicted while another queue still has results. Old log entries replay through these rules, so they
+ * must never change.
  */
 export const version6Jobs: JobRules = {
   ...jobTransitions,

@@ -8,6 +8,8 @@ import type { Sliced } from './operations.js';
 import { type ByteOrder, pairsOf, type State, type Visitor } from './scan.js';
 
 /**
+ * Reads keys in the order of their bytes, as etcd's protocol requires. The map's tree orders them by UTF-16 code units.
+ *
  * A *run* is the keys that continue one ASCII prefix with a character that is not ASCII, such as `/städte` and
  * `/stück`. A run has the same place in the tree as in the order of bytes. Only the order within it differs, and
  * `Store.byBytes` has that order.
@@ -53,7 +55,11 @@ export class IndexedByteOrder implements ByteOrder {
     return total;
   }
 
-  /** The number of keys that sort before `bound`: those before its run, plus those before it within the run. */
+  /**
+   * Counts the keys that come before `bound` in byte order. For an ASCII bound, the main tree has the answer. For a
+   * bound such as `/stück`, the main tree counts up to the first key that continues `/st` with a non-ASCII character,
+   * and the index of non-ASCII keys counts from there to the bound.
+   */
   #rank(view: TreeView<KvRecord>, bound: string): number {
     const start = runOf(bound)?.start ?? bound;
     const within = this.#byBytes.rank((key) => key < bound) - this.#byBytes.rank((key) => key < start);
@@ -62,14 +68,15 @@ export class IndexedByteOrder implements ByteOrder {
 }
 
 /**
- * The range of the key's run; undefined for an ASCII key. The bounds are valid for stored keys and for byte strings.
+ * Returns the range of all keys that have the same leading ASCII characters as `key`, followed by a non-ASCII
+ * character. Undefined if `key` is all ASCII. The bounds are valid both for stored keys and for byte strings.
  */
 function runOf(key: string): KeyRange | undefined {
   const length = asciiLength(key);
   return length < 0 ? undefined : { start: `${key.slice(0, length)}\x80`, end: prefixEnd(key.slice(0, length)) };
 }
 
-/** Returns false if the visitor has ended the scan. */
+/** Visits a range of the index of non-ASCII keys. Returns false if the visitor has ended the scan. */
 function* scanRun(index: Omit<State, 'byteOrder'>, range: KeyRange, meter: Meter, visit: Visitor): Sliced<boolean> {
   for (const pair of pairsOf(index, range, false)) {
     meter.visit();

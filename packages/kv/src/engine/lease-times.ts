@@ -8,12 +8,13 @@ export interface Moment {
   readonly index: number;
   readonly clusterTime: number;
   readonly wallTime?: number | undefined;
-  /** On whose behalf its command runs. Default: the command may do everything. */
+  /** The user who sent the entry's command, and whose permissions apply. Default: full access. */
   readonly principal?: StatePrincipal | undefined;
 }
 
 /**
- * A wake-up ends about this many leases and keys, and leaves the rest to the next, so that it does not block the node.
+ * How many leases and keys one wake-up (a log entry for work that is due) deletes in each pass of `expireLeases`. The
+ * rest is left to the next wake-up, so that a mass expiry does not block the node.
  */
 const workPerWake = 4_000;
 
@@ -33,8 +34,9 @@ export function statusOf({ leases }: Store, id: string, { clusterTime }: Moment)
 }
 
 /**
- * Ends some of the leases that are due. Key TTLs, the oldest other leases and the newest each get a share of the work,
- * so the lease of a lock does not wait behind a backlog of any kind.
+ * Deletes expired leases and their keys, in three passes of limited size: the leases of clients and workers that
+ * expired first, those that expired last, and then key TTLs. So a lock whose lease has just expired is released
+ * promptly, even behind a large backlog of other expiries.
  */
 export function expireLeases(store: Store, { index, clusterTime }: Moment): void {
   const { leases } = store;

@@ -5,13 +5,17 @@ import { Refusal } from './refusal.js';
 
 export type WorkLimits = Pick<KvLimits, 'maxKeysVisited' | 'maxBytesTouched'>;
 
-/** The work of one slice, in units of about a microsecond: a visit of a key, or this many bytes. */
+/**
+ * How much work a query does before it yields to the event loop. A unit takes about a microsecond, and stands for
+ * visiting one key or processing `bytesPerUnit` bytes.
+ */
 const unitsPerSlice = 4_000;
 const bytesPerUnit = 128;
 
 /**
- * Counts the work of one request. It decides a command's result, so it counts only what follows from the replicated
- * state, and never time or memory.
+ * Counts the keys and bytes that one request processes, and rejects the request when it exceeds the work limits. All
+ * members must reject the same commands, so the count depends only on replicated state, never on measured time or
+ * memory.
  */
 export class Meter {
   #keys = 0;
@@ -52,7 +56,10 @@ export class Meter {
     return new Refusal({ kind: 'limitExceeded', limit, max: this.limits![limit] });
   }
 
-  /** Adds work that has no limit of its own, and returns whether it is time to pause. */
+  /**
+   * Records work that does not count towards the limits, and returns whether a query should now yield to the event
+   * loop.
+   */
   pauses(units = 0, bytes = 0): boolean {
     this.#units += units + bytes / bytesPerUnit;
     if (this.#units < unitsPerSlice) return false;

@@ -13,7 +13,7 @@ import type { Meter } from './meter.js';
 
 export type Keys =
   | { readonly kind: 'one'; readonly key: string }
-  /** In the order of the tree. */
+  /** A range in the map's own key order, which compares UTF-16 code units. */
   | { readonly kind: 'range'; readonly range: KeyRange }
   /** In the order of the keys' bytes. The bounds are byte strings: see `byte-keys.ts`. */
   | { readonly kind: 'byteRange'; readonly range: KeyRange };
@@ -24,9 +24,12 @@ export type Condition = { readonly is: KvComparison } & (
   | { readonly on: 'count'; readonly keys: Keys; readonly operand: number }
   /** Holds if the comparison holds for every key. If no key exists, the operand is compared with 0. */
   | { readonly on: NumberField | 'lease'; readonly keys: Keys; readonly operand: number | bigint }
-  /** Compares the bytes of every value with those of a stored one. It does not hold without keys. */
+  /** Holds if the bytes of every selected key's value compare with `operand` as required. False if no key exists. */
   | { readonly on: 'bytes'; readonly keys: Keys; readonly operand: string }
-  /** JSON equals only JSON, and bytes (a stored value) only bytes. Only `!=` holds for an absent key. */
+  /**
+   * Compares one key's value with JSON, or with bytes if `operand` is a string. JSON never equals bytes. For an absent
+   * key, only `!=` holds.
+   */
   | { readonly on: 'value'; readonly key: string; readonly operand: { readonly json: JsonValue } | string }
   /** A condition that a recipe evaluates itself, from the keys under `prefix`. */
   | { readonly on: 'recipe'; readonly prefix: string; holds(): boolean }
@@ -35,18 +38,23 @@ export type Condition = { readonly is: KvComparison } & (
 export interface Read {
   readonly op: 'read';
   readonly keys: Keys;
-  /** Default: the current state. */
+  /** The past revision to read. Default: the current state. */
   readonly at?: { readonly scale: Scale; readonly revision: number } | undefined;
-  /** The most pairs in the outcome. */
+  /** The maximum number of keys to return. */
   readonly limit: number;
-  /** Ends the page after the pair with which its values, or its keys, exceed this length. */
+  /**
+   * Ends the page once the total length of its values, or of its keys, exceeds this. The pair that exceeds it is
+   * included.
+   */
   readonly maxLength?: number;
-  /** Only for the kind `range`. */
+  /** Reads in descending key order. Supported only if `keys.kind` is `range`. */
   readonly reverse?: boolean;
   /** Whether the outcome's `count` is wanted. */
   readonly counts?: boolean;
   readonly omitsValues?: boolean;
-  /** Leaves out the pairs whose number lies outside these bounds. */
+  /**
+   * Filters on numeric fields of the records: a key is returned only if each `field` is from `min` to `max`, inclusive.
+   */
   readonly within?: readonly (readonly [field: NumberField, min: number, max: number])[];
   /** The sort is stable, so ties stay in key order. Only the first `among` keys are sorted. */
   readonly sort?:
@@ -58,7 +66,7 @@ export interface Read {
 export type Expiry = string | { readonly ttlMs: number; readonly kind: 'ttl' | 'claim' };
 
 export type Write =
-  /** Null keeps the key's value or lease. */
+  /** Writes a key. A null `value` keeps the key's current value, and a null `expiry` keeps its lease. */
   | {
       readonly op: 'put';
       readonly key: string;
@@ -77,7 +85,7 @@ export type Write =
       readonly lease?: string | undefined;
       run(moment: Moment, meter: Meter, place: number): object;
     }
-  /** With the id '', the engine chooses one. */
+  /** Creates a lease with the id `lease`. If that is '', the engine chooses the id. */
   | { readonly op: 'grant'; readonly lease: string; readonly ttlMs: number }
   | { readonly op: 'renew'; readonly lease: string }
   /** `order` is the order in which the lease's keys are deleted. */
@@ -88,7 +96,7 @@ export type Write =
    */
   | { readonly op: 'timeLeft'; readonly of: string | Keys };
 
-/** All conditions, also those of inner branches, see the state before the first write. */
+/** An if-then-else step. All conditions, also those of inner branches, see the state before the first write. */
 export interface Branch<Leaf> {
   readonly op: 'branch';
   readonly conditions: readonly Condition[];
@@ -114,9 +122,9 @@ export interface Outcome {
   readonly count: number;
   /** There are pairs after the page. */
   readonly more: boolean;
-  /** The change number after the step. */
+  /** The map's revision after the step, as etcd's protocol counts it: see `Store.changeNumber`. */
   readonly number: number;
-  /** The conditions of a branch held, or the lease was alive. */
+  /** For a branch: whether its conditions held. For `renew` and `revoke`: whether the lease was still alive. */
   readonly held: boolean;
   /** The outcomes of a branch's steps. */
   readonly outcomes: readonly Outcome[];

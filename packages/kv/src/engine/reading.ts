@@ -136,7 +136,10 @@ export class Reading {
     return new Refusal({ kind: 'compacted', revision, oldest });
   }
 
-  /** Reconstructs the records as of `position`: each key's first change since then holds its previous record. */
+  /**
+   * Returns the records that changed keys in `range` had at a past `position` of the history, with null for a key that
+   * did not exist. Each is the `previous` record of the key's first change since that position.
+   */
   *#earlier(range: KeyRange, position: number, at: NonNullable<Read['at']>): Sliced<State['earlier']> {
     const { history } = this.store;
     const earlier = new Tree<KvRecord | null>();

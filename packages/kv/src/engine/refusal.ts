@@ -2,7 +2,9 @@ import type { Denial } from '../access/types.js';
 
 export type Reason =
   | { readonly kind: Denial; readonly problem: string }
-  /** `oldest` is the first revision from which nothing is missing. */
+  /**
+   * The history no longer has the requested `revision`. `oldest` is the first revision from which nothing is missing.
+   */
   | { readonly kind: 'compacted'; readonly revision: number; readonly oldest: number }
   | { readonly kind: 'futureRevision' | 'keyNotFound' | 'leaseExists' | 'resultTooLarge' }
   | { readonly kind: 'leaseNotFound'; readonly lease: string }

@@ -6,8 +6,8 @@ import type { Meter } from './meter.js';
 import type { Keys, Sliced } from './operations.js';
 
 /**
- * The keys at some revision: the tree, and the earlier records of those that have changed since, or null for an absent
- * one.
+ * The map's keys at one revision. `view` has the current records. For a past revision, `earlier` overrides the keys
+ * that have changed since: it has their old record, or null if they did not exist.
  */
 export interface State {
   readonly view: TreeView<KvRecord>;
@@ -20,7 +20,9 @@ export interface ByteOrder {
   /** A range of the tree that contains all keys of `range`, and may be wider. */
   treeRange(range: KeyRange): KeyRange;
   scan(state: State, range: KeyRange, meter: Meter, visit: Visitor): Sliced<void>;
-  /** Only for a range with a bound that is not ASCII. */
+  /**
+   * Counts the keys in a range that has a non-ASCII bound. Ranges with ASCII bounds are counted directly in the tree.
+   */
   count(state: State, range: KeyRange, meter: Meter): Sliced<number>;
 }
 
@@ -54,7 +56,10 @@ export function* scan(state: State, keys: Keys, meter: Meter, visit: Visitor, re
   }
 }
 
-/** Subtracts the ranks of the two bounds where it can, instead of visiting the keys. */
+/**
+ * Counts the selected keys. A range is not scanned: its size is the difference between the positions of its two bounds
+ * in the tree, corrected for later changes if a past revision is read.
+ */
 export function* count(state: State, keys: Keys, meter: Meter): Sliced<number> {
   let total = 0;
   if (keys.kind === 'byteRange' && asciiLength(keys.range.start + (keys.range.end ?? '')) >= 0)
@@ -74,7 +79,10 @@ export function* count(state: State, keys: Keys, meter: Meter): Sliced<number> {
   return total;
 }
 
-/** Merges the two trees. It gives null for a key that was absent, so that the caller can count the visit and pause. */
+/**
+ * Yields the pairs of a range in order, with the records of `earlier` overriding those of `view`. For a key that did
+ * not exist at that revision it yields null, so that the caller can still count the work and pause.
+ */
 export function* pairsOf(
   { view, earlier }: Omit<State, 'byteOrder'>,
   range: KeyRange,

@@ -33,7 +33,10 @@ export interface CommandContext {
   readonly leaseOwner: string | undefined;
 }
 
-/** One command. Each step sees the writes of those before it. The caller commits them, or rolls them back. */
+/**
+ * Executes one command. Each step sees the writes of the steps before it. The caller commits the writes, or rolls them
+ * back.
+ */
 export class Writing extends Reading {
   declare protected readonly store: Store;
   readonly #program: Program;
@@ -81,7 +84,10 @@ export class Writing extends Reading {
     return this.store.changeNumber + Number(this.store.hasPendingChanges);
   }
 
-  /** A command may read only the shared history. Members keep different amounts of older changes, and would diverge. */
+  /**
+   * The lowest revision that a command may read: the start of the history that all members have. Members keep different
+   * amounts of older changes, so reading those would give different results.
+   */
   protected override oldest(): number {
     return this.store.history.shared.number;
   }
@@ -133,7 +139,10 @@ export class Writing extends Reading {
     return this.#replaced(previous === undefined ? [] : [[key, previous]], step);
   }
 
-  /** The record whose value or lease a put keeps; undefined if it keeps neither. */
+  /**
+   * Returns the key's current record if the put reuses its value or lease, and throws if there is none. Undefined for
+   * any other put.
+   */
   #kept({ key, value, expiry }: Of<'put'>): KvRecord | undefined {
     if (value !== null && expiry !== null) return undefined;
     const record = this.store.tree.get(key);
@@ -229,7 +238,7 @@ export class Writing extends Reading {
     return this.outcome({ name: id });
   }
 
-  /** Like `#revoke`, it cannot be rolled back, so it must be the only step. */
+  /** Renews a lease. Like a revocation, a renewal cannot be rolled back, so it must be the command's only step. */
   #renew({ lease: id }: Of<'renew'>): Outcome {
     const { leases } = this.store;
     const lease = leases.live(id, this.#context.moment.clusterTime);

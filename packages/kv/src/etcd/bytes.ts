@@ -19,15 +19,15 @@ export function isJsonText(text: string): boolean {
 }
 
 /**
- * The portable form of a value: JSON in UTF-8 stays as it is written, and reads natively as JSON; anything else reads
- * as bytes.
+ * Converts an etcd value to the text that commands carry (its portable form). Valid JSON in UTF-8 is kept exactly, and
+ * `KvClient` reads it as JSON. Anything else becomes `base64Mark` plus base64, and `KvClient` reads it as bytes.
  */
 export function textOfBytes(bytes: Buffer): string {
   const text = isUtf8(bytes) ? bytes.toString() : '';
   return isJsonText(text) ? text : base64Mark + bytes.toString('base64');
 }
 
-/** The bytes of a value in its portable or its stored form. */
+/** The reverse of `textOfBytes`. It also accepts the form in which the map stores bytes: see `store/value.ts`. */
 export function bytesOfText(text: string): Buffer {
   if (isBytes(text)) return Buffer.from(text.slice(1), 'latin1');
   return text.startsWith(base64Mark) ? Buffer.from(text.slice(1), 'base64') : Buffer.from(text);

@@ -39,7 +39,7 @@ function listOf(test: Test, maxLength: number): Test {
 function hasShape(value: unknown, shape: Shape, depth: number): boolean {
   if (!isObject(value)) return false;
   for (const field in shape) {
-    // An attachment was checked before it was attached.
+    // An attachment (a large value that stays unparsed) was already validated when the command was encoded.
     if (field === 'text' && attachmentAt(value, field) !== undefined) continue;
     if (!shape[field]!(value[field], depth)) return false;
   }

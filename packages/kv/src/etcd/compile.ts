@@ -84,15 +84,15 @@ function readOf(range: EtcdRange): Read {
   };
 }
 
-/** The stored form of a value that is an attachment. */
+/** If the field `name` is an attachment (a large value that stays unparsed), returns it as the map stores it. */
 function attached(holder: object, name: string): string | undefined {
   const found = attachmentAt(holder, name);
   return found?.form === 'base64' ? rawMark + found.data : found?.data;
 }
 
 /**
- * The values of a request that are valid and worth attaching. The request has not been checked, and `apply` trusts an
- * attachment.
+ * Finds the large values of a request, to encode them as attachments, which members store without parsing. The request
+ * may be malformed, and `apply` does not validate attachments, so only valid values are returned.
  */
 export function etcdAttachments(request: unknown, path: Attachment['path']): Attachment[] {
   if (!isObject(request) || path.length > 2 * maxTxnDepth + 2) return [];

@@ -4,7 +4,9 @@ import { contains, type KeyRange, keyAfter, sharedPrefix } from '../store/key-ra
 import type { WatchScope } from '../watch/watch-index.js';
 import type { EtcdKeys } from './types.js';
 
-/** A range of byte strings. */
+/**
+ * Converts etcd's `key` and `end` to a range of byte strings. An `end` of '' means one key, and '\0' no upper bound.
+ */
 export function byteRange({ key, end }: EtcdKeys): KeyRange {
   return { start: key, end: end === '' ? keyAfter(key) : end === '\0' ? null : end };
 }

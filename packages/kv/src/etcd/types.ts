@@ -37,7 +37,7 @@ export interface EtcdRange extends EtcdKeys {
   readonly maxCreated: number;
 }
 
-/** Null keeps the key's value or lease. */
+/** Writes a key. A null `text` keeps the key's current value, and a null `lease` keeps its lease. */
 export interface EtcdPut {
   readonly op: 'put';
   readonly key: string;
@@ -68,7 +68,8 @@ export interface EtcdTxn {
 export type EtcdOperation = EtcdRange | EtcdPut | EtcdDelete | EtcdTxn;
 
 /**
- * `pairs` are those of a range, or the previous ones of a write; `count` is the number of keys in the range, or
+ * The result of an operation. For a range, `pairs` are the keys that were read, and `count` is the number of keys in
+ * the range. For a write, `pairs` are the previous values if requested, and `count` is the number of keys written or
  * deleted.
  */
 export type EtcdOutcome = { readonly revision: number } & (
@@ -106,9 +107,12 @@ export interface EtcdEvent {
   readonly previous: EtcdPair | null;
 }
 
-/** The changes on one member. */
+/** Lets the etcd server open watches on the change history of the member in its own process. */
 export interface EtcdWatchSource {
-  /** Changes up to this revision are the next to leave the part of the history that survives a restart. */
+  /**
+   * Changes up to this revision will soon be too old for snapshots, so a watch may be unable to resume from them after
+   * a restart. See `History.agingNumber`.
+   */
   readonly agingRevision?: number;
   readonly revision: number;
   /** Why the source's principal may not watch these keys; undefined if it may. */
@@ -137,14 +141,14 @@ export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
   readonly compact: object;
   readonly grant: { readonly lease: string };
   readonly revoke: object;
-  /** 0 for a lease that has ended. */
+  /** `ttlMs` is the TTL of the renewed lease, or 0 if the lease has already ended. */
   readonly keepAlive: { readonly ttlMs: number };
   readonly timeToLive: { readonly status: { readonly ttlMs: number; readonly remainingMs: number } | null };
   readonly advertise: object;
   readonly disarm: object;
   /**
-   * `bytes` is 0 for a confined user. `compacted` is the revision of the last compaction by a client, or 0. For
-   * `isFull`, see `MapState.isFull`.
+   * `bytes` is the size that counts towards the quota, or 0 for a user who is restricted to some keys. `compacted` is
+   * the revision of the last compaction by a client, or 0. For `isFull`, see `MapState.isFull`.
    */
   readonly status: { readonly bytes: number; readonly compacted: number; readonly isFull: boolean };
   /** Only for a caller in the member's own process. */
@@ -152,7 +156,10 @@ export interface EtcdResults extends Record<EtcdOperation['op'], EtcdOutcome> {
   readonly leases: { readonly leases: readonly string[] };
   readonly clientUrls: { readonly urls: readonly (readonly [member: string, url: string])[] };
   readonly leaseKeys: { readonly keys: readonly string[] };
-  /** Complete up to the revision `through`. None if `from` is below `oldest`. */
+  /**
+   * All events from the requested revision up to `through`. Empty if that revision is below `oldest`, where the history
+   * starts.
+   */
   readonly events: { readonly events: readonly EtcdEvent[]; readonly through: number; readonly oldest: number };
 }
 
@@ -169,7 +176,10 @@ export type EtcdFailure =
   | 'limitExceeded'
   | 'quotaExceeded';
 
-/** A failure is a result and not a rejection, so that a session repeats it exactly. Nothing was changed. */
+/**
+ * The result of a request that has failed and changed nothing. The failure is returned instead of thrown: the client's
+ * session caches the returned value, so a retry of the command gets exactly the same failure.
+ */
 export interface EtcdFailed {
   readonly failure: EtcdFailure;
 }

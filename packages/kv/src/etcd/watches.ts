@@ -26,7 +26,7 @@ export class EtcdWatches implements EtcdWatchSource {
 
   get agingRevision(): number {
     const { history, compactedNumber } = this.#watches.map.store;
-    // Report no aging changes below a client's compaction, because etcd would not have those either.
+    // Report 0 (none) if a client has compacted past this revision. A watch could not resume from there in etcd either.
     return history.agingNumber < compactedNumber ? 0 : history.agingNumber;
   }
 
@@ -70,7 +70,10 @@ function take(cursor: OpenCursor, form: ValueForm): Exclude<ReturnType<EtcdCurso
   }
 }
 
-/** One page of events. It serves the first release of `@raft/etcd-api`, as `watchAll` does. */
+/**
+ * Returns one page of events, starting at the revision `from`. This function and `watchAll` exist for the first release
+ * of `@raft/etcd-api`, which does not use `EtcdWatches`.
+ */
 export function eventsFrom(watches: Watches, from: number, keys: EtcdKeys): EtcdResults['events'] {
   const options = { scope: storedScopeOf(keys), scale: 'number', from, needsPrevious: true, notify() {} } as const;
   const cursor = watches.open(options, keysOf(keys), undefined);

@@ -84,7 +84,8 @@ function applyToMap(
 
 function raiseSequence({ store, queues }: MapState, sequence: number, moment: Moment): NativeResult {
   if (sequence > store.sequence) {
-    // Dates the imported jobs as if the other cluster had issued its last number just now.
+    // A job's push date is derived from its id, which is a sequence number. For imported jobs, assume that the source
+    // cluster issued its last number just now.
     queues.dates.note(store.sequence + 1, sequence, moment.wallTime ?? 0);
     store.sequence = sequence;
   }

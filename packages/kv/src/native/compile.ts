@@ -11,13 +11,13 @@ import type { KvCommand, KvKeys, KvQuery, KvRange } from '../types.js';
 import { storedValue } from '../values.js';
 
 export const defaultLimit = 100;
-/** UTF-16 units of values after which a page ends: at most two bytes each. */
+/** A page ends once its values, or its keys, exceed this total length in UTF-16 code units (at most two bytes each). */
 const maxPageLength = 2 * 1024 * 1024;
 
 const one = (key: string): Keys => ({ kind: 'one', key });
 const all = ({ prefix, start, end }: KvKeys): Keys => ({ kind: 'range', range: rangeOf({ prefix, start, end }) });
 
-/** The commands of application version 1, which ignore the fields that they do not know. */
+/** Compiles `set`, `cas` or `delete`. These commands date from application version 1, and ignore unknown fields. */
 export function compileSingleKey(command: KvCommand): Step {
   const { key } = command;
   const write: Write =
@@ -38,7 +38,7 @@ export function compileSingleKey(command: KvCommand): Step {
   };
 }
 
-/** `lease` is the id for the transaction's `grantMs`. */
+/** Compiles a transaction. If it has `grantMs`, `lease` is the id of the lease that it grants. */
 export function compileTxn(txn: TxnCommand, map: MapState, lease?: string): Step {
   const steps = (txn.then ?? []).map((operation) =>
     stepOf(

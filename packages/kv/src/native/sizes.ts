@@ -34,7 +34,10 @@ export interface MapSizes extends Size {
 
 const maxParts = 10;
 
-/** Visits the keys in slices, and keeps only the largest parts. A queue knows its size, so its keys are skipped. */
+/**
+ * Adds up the sizes of the keys under `prefix`, and lists the largest keys, prefixes and queues among them. It pauses
+ * regularly. A queue's index already has the queue's size, so its keys are skipped.
+ */
 export function* sizesUnder(map: Pick<ReadableMap, 'store' | 'queues'>, prefix: string): Sliced<MapSizes> {
   const [view, meter, largest] = [map.store.tree.peek(), new Meter(null), new Largest()];
   let part: SizePart | undefined;

@@ -17,7 +17,7 @@ const maxValueLength = 8_192;
 export class Schedules {
   readonly #prefixes = new Set<string>();
 
-  /** `at` is the length of the key's namespace. */
+  /** Updates the index after a key was written or deleted. `at` is the length of the key's namespace. */
   replace(key: string, at: number, record: KvRecord | undefined): void {
     if (!key.startsWith(allPrefix, at) || !key.endsWith('/state')) return;
     const prefix = key.slice(0, -'state'.length);
@@ -35,7 +35,8 @@ function figuresOf(view: TreeView<KvRecord>, prefix: string, wallNow: number): S
   const part = (name: string): unknown => parsed(view.get(prefix + name));
   const { due, claimed, missedTicks } = Object(part('state'));
   const tick = part('tick');
-  // An earlier release claims ticks without updating `state`.
+  // Check that no process has claimed the tick that is due. Earlier releases update the key `tick` but not `state`, so
+  // if the two disagree, `due` counts only if it is later than `tick`.
   const isUnclaimed = (tick === claimed || numberOf(due) > numberOf(tick)) && Object(part('control')).paused !== true;
   return {
     name: qualifiedName(prefix),

@@ -2,20 +2,29 @@ import type { CronFields, ZoneOffsets } from './cron-types.js';
 
 export const dayMs = 86_400_000;
 const hourMs = 3_600_000;
-/** The rarest day, such as a fifth Monday in February, comes every 40 years at most. */
+/**
+ * How far ahead to search for the next tick. The rarest day that an expression can select, such as a fifth Monday in
+ * February, can take 40 years to recur.
+ */
 export const searchMs = 41 * 366 * dayMs;
 
 export interface TimeZone {
-  /** `day` is a local midnight, written as if it were UTC. */
+  /**
+   * Returns the zone's UTC offsets before and after any clock change around a calendar day. `day` identifies that day
+   * by the timestamp of its date at 00:00 UTC: for 1 March 2026 it is `Date.UTC(2026, 2, 1)` in every zone.
+   */
   around(day: number): ZoneOffsets;
 }
 
 /**
- * The ticks of a cron expression, in milliseconds since 1970. A *local* time is what the zone's clocks show, written as
- * if it were UTC. When the clocks change, an expression that selects every hour follows them. For any other, a repeated
- * time counts the first time, and a skipped time moves into the hour after the change.
+ * Computes the times at which a cron expression fires (its ticks), in milliseconds since 1970. In this class, a *local*
+ * time is a timestamp plus the zone's UTC offset, so its UTC fields are what the zone's clocks show.
  *
- * The state machine uses it, so its results must be equal in every release that has application version 4.
+ * When daylight saving time begins or ends, an expression that selects every hour fires whenever the clocks show a
+ * matching time. Other expressions neither repeat nor lose a tick. For example, a tick at 02:30 fires only the first
+ * time if 02:30 occurs twice, and fires at 03:30 if the clocks jump from 02:00 to 03:00.
+ *
+ * The state machine uses this class, so its results must be equal in every release that has application version 4.
  */
 export class CronTicks {
   readonly #fields: CronFields;
@@ -36,7 +45,10 @@ export class CronTicks {
     return first;
   }
 
-  /** As in a crontab, a day needs to match only one of the two fields for days if both are given. */
+  /**
+   * Whether the expression fires on this day. As in a crontab, if both the day of the month and the weekday are given,
+   * matching either is enough.
+   */
   #selects(day: number): boolean {
     const { months, days, weekdays, week } = this.#fields;
     const date = new Date(day);

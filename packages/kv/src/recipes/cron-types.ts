@@ -4,11 +4,11 @@ export interface CronFields {
   readonly minutes: readonly number[];
   readonly hours: readonly number[];
   readonly months: readonly number[];
-  /** Null stands for `*`, and `L` for the last day. */
+  /** The days of the month. Null stands for `*`, and `L` for the last day. */
   readonly days: readonly (number | string)[] | null;
   /** Null stands for `*`, 0 for Sunday, and `5L` for the last Friday. */
   readonly weekdays: readonly (number | string)[] | null;
-  /** The number after `#`, or 0. */
+  /** Which occurrence of the weekday in its month is selected: 2 for `5#2`, the second Friday. 0 selects all. */
   readonly week: number;
 }
 

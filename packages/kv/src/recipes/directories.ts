@@ -18,11 +18,17 @@ const entryBytes = 80;
 
 const listedPrefixes = listedKinds.map(kindPrefix);
 
-/** A directory is a namespace followed by a `kindPrefix`. */
+/**
+ * Tracks which directories have keys. A directory is the prefix of one kind of recipe in one namespace, such as
+ * `team-a/_coordination/lock/`.
+ */
 export class RecipeDirectories {
   readonly #keyCounts = new Map<string, number>();
 
-  /** `at` is the length of the key's namespace. Returns by how many bytes this index has grown. */
+  /**
+   * Records that a key was created (1) or deleted (-1). `at` is the length of the key's namespace. Returns by how many
+   * bytes this index has grown.
+   */
   count(key: string, at: number, change: 1 | -1): number {
     const kind = listedPrefixes.find((prefix) => key.startsWith(prefix, at));
     if (kind === undefined) return 0;

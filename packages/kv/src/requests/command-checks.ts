@@ -85,13 +85,16 @@ function grantProblem(txn: Fields): Problem {
   return only(txn, 'if', 'then', 'else', 'grantMs') ?? ttlProblem(txn.grantMs);
 }
 
-/** For a step of a transaction that grants a lease. */
+/**
+ * Validates a step of a transaction that grants a lease. A `set` or `append` may give `newLease` in place of a lease
+ * id.
+ */
 function leasedProblem(step: Fields): Problem {
   const isWrite = step.type === 'set' || step.type === 'append';
   return operationProblem(isWrite && step.lease === newLease ? { ...step, lease: '1' } : step);
 }
 
-/** Null stands for the default. */
+/** Validates the limits of a `limit` command. Null is valid, and resets a limit to its default. */
 export function limitsProblem(limits: Fields): Problem {
   const problems = Object.entries(limitRanges).map(([name, [min, max]]) =>
     optionalIntegerProblem(name, limits[name] ?? undefined, min, max),

@@ -13,7 +13,10 @@ import { quotaAdviceOf } from './quota-advice.js';
 /** Members announce their default quota only once the map has this size, because a smaller map fits every heap. */
 const leastBytesForQuota = 1024 * 1024;
 
-/** The hooks that only read the state. `current` gives the state, which a snapshot replaces. */
+/**
+ * Builds the node's hooks that only read the map. `current` is a function, because restoring a snapshot replaces the
+ * state.
+ */
 export function mapHooks(current: () => MapState): MachineHooks {
   return {
     access: mapAccess(current),

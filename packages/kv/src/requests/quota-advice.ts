@@ -8,7 +8,11 @@ type Advice = ReturnType<NonNullable<MachineHooks['quotaAdvice']>>;
 
 const mebibytes = (bytes: number): string => `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
 
-/** Says where the quota comes from, and what the map will take once the cluster is upgraded and jobs count more. */
+/**
+ * Builds the advice for an operator whose map is filling up: which setting or member determines the quota, and how to
+ * raise it. Below application version 4, it also predicts the map's size after an upgrade (`upgradedBytes`). Later
+ * versions reserve space for each job's claim and failure record, so the same jobs use more of the quota.
+ */
 export function quotaAdviceOf(map: MapState, nodeId: string): Advice {
   const upgraded = map.store.level < 4 && { upgradedBytes: upgradedBytesOf(map) };
   return { ...originOf(map.settings, nodeId), ...upgraded };

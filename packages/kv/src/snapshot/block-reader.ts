@@ -41,7 +41,7 @@ export class BlockReader {
     return length === 0 ? '' : this.#block.toString(encoding, this.#skip(length), this.#at);
   }
 
-  /** A stored value: JSON in UTF-8, or bytes behind their mark. */
+  /** Reads a stored value. It is JSON in UTF-8, or raw bytes if its first byte is 0 (`rawMark`). */
   value(): string {
     const length = this.u32();
     const start = this.#skip(length);

@@ -18,9 +18,9 @@ export const signature = Buffer.from('RAFTKV\0', 'latin1');
 /** Begins a snapshot of `@raft/node` that has the map and other state machines. */
 export const withMachinesMagic = Buffer.from('RAFTSET1');
 export const blockBytes = 64 * 1024;
-/** Length and checksum. */
+/** The size of a block's header: its length and its checksum, four bytes each. */
 export const blockHeaderBytes = 8;
-/** The number of records. */
+/** The size of the record count at the end of a snapshot. */
 export const trailerBytes = 8;
 
 const twoTo32 = 2 ** 32;

@@ -40,8 +40,9 @@ const leaseKinds = ['granted', 'claim', 'granted', 'ttl'] as const;
 const Previous = { none: 0, present: 1, dropped: 2 } as const;
 
 /**
- * A snapshot has this much of the history's older changes, without their values. It must stay small, since the disk
- * holds several.
+ * Limits the changes that a snapshot stores from before the history that all members share. They are stored without
+ * values, and each counts as its key plus `overheadBytes`. The limit is small, because the disk holds several
+ * snapshots.
  */
 const older = { maxBytes: 2 * 1024 * 1024, overheadBytes: 22 };
 
@@ -105,7 +106,10 @@ function withoutValue(change: Change): Change {
   return change.previous === undefined ? change : { ...change, previous: droppedRecord };
 }
 
-/** The newest changes that fit into `older.maxBytes`. Raises `reach` past the changes that are left out. */
+/**
+ * Returns the newest changes that fit into `older.maxBytes`. Advances `reach`, the start of the snapshot's history,
+ * past the changes that are left out.
+ */
 function newestThatFit(changes: readonly Change[], reach: HistoryStart): readonly Change[] {
   let bytes = 0;
   const last = changes.findLastIndex(({ key }) => {

@@ -18,7 +18,10 @@ export class SnapshotWriter {
     return magic;
   }
 
-  /** Two lengths (u32), a number (u64), and two strings in UTF-8. */
+  /**
+   * Writes a record of format 1: the lengths of key and value (u32 each), the version (u64), then key and value in
+   * UTF-8.
+   */
   pair(key: string, text: string, version: number): void {
     // UTF-8 takes at most three bytes for each unit of UTF-16.
     this.#reserve(16 + 3 * (key.length + text.length));
@@ -47,7 +50,10 @@ export class SnapshotWriter {
     this.#end = this.#buffer.writeUInt32LE(length, this.#end) + length;
   }
 
-  /** False if the text is not ASCII. */
+  /**
+   * Copies the text into the block, one byte per character. Returns false if it is not ASCII, and must be written
+   * again.
+   */
   #copyAscii(text: string, at: number): boolean {
     const buffer = this.#buffer;
     let bits = 0;

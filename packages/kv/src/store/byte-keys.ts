@@ -42,7 +42,9 @@ export function storedPrefix(bytePrefix: string): string {
 }
 
 /**
- * The tree's order and byte order agree wherever one side is ASCII, so other bounds are widened to their ASCII prefix.
+ * Converts a range of byte strings to a range of the tree that contains all its keys. An ASCII bound means the same in
+ * both orders. Any other bound is moved outwards: `/stück` to the start or end of all keys that continue `/st` with a
+ * non-ASCII character.
  */
 export function storedRange({ start, end }: KeyRange): KeyRange {
   const [first, last] = [asciiLength(start), asciiLength(end ?? '')];

@@ -14,11 +14,15 @@ class Chunk {
 }
 
 /**
- * A queue of changes, in which each keeps its position. It stores their fields in columns: a million objects would take
- * twice the memory, and the garbage collector would have to move each of them.
+ * A first-in, first-out list of changes. Each change gets the next position (0, 1, 2, …), and keeps it when older
+ * changes are removed. Each field is stored in its own array: a million objects would take twice the memory, and the
+ * garbage collector would have to move each of them.
  */
 export class ChangeList {
-  /** The position of the oldest change, and of the next one. */
+  /**
+   * The list holds the positions from `first` to `end - 1`. `first` is the position of the oldest change that is still
+   * stored, and `end` is the position that the next pushed change will get.
+   */
   first = 0;
   end = 0;
   readonly #chunks: Chunk[] = [];
@@ -60,7 +64,10 @@ export class ChangeList {
     return Array.from({ length: to - from }, (_, i) => this.at(from + i));
   }
 
-  /** Forgets the value that a change has replaced, also in the earlier change that wrote it. */
+  /**
+   * Frees the value that the change at `position` has replaced. The earlier change that wrote this value refers to it
+   * too, so both references become `droppedRecord`.
+   */
   dropPrevious(position: number): void {
     const { previous } = this.#chunkOf(position);
     const written = previous[position % rowsPerChunk]!.position;

@@ -20,9 +20,15 @@ export class ElapsedClock {
   term = 0;
   /** An upper bound on the date at which the elapsed time was 0, by the wall clocks of this term. */
   origin: number | null = null;
-  /** The `origin` from before this term, while the downtime can still be counted. */
+  /**
+   * The `origin` from before this term, against which `observe` measures the downtime. Null once the downtime has been
+   * counted, or a new delay has started.
+   */
   previousOrigin: number | null = null;
-  /** The cluster time has jumped since the last entry, by an amount that says nothing about real time. */
+  /**
+   * Set when the next entry's cluster time may jump, as after a restore. `advance` then keeps that jump out of the
+   * elapsed time.
+   */
   hasJumped = false;
 
   /** Call before each entry. */
@@ -46,7 +52,9 @@ export class ElapsedClock {
   }
 
   /**
-   * Adds the downtime that these bounds on the current date prove. While clocks disagree, a later entry may prove more.
+   * Adds the cluster's downtime to the clock. By the members' wall clocks, the current date is between `earliest` and
+   * `latest`. Only the time up to `earliest` has certainly passed, so if the two are far apart, a later call may add
+   * more.
    */
   observe({ earliest, latest }: ClockContext): void {
     if (this.previousOrigin !== null && earliest !== null) {

@@ -10,7 +10,7 @@ export interface HistoryLimits {
   readonly maxBytes: number;
 }
 
-/** The limits on the older changes that this member keeps. The shared changes count towards them too. */
+/** The limits on this member's whole history. Only its *older* changes are dropped to meet them: see `History`. */
 export interface OlderLimits extends HistoryLimits {
   readonly maxAgeMs: number;
   /** The heap limit for changes and their values together. */
@@ -42,7 +42,10 @@ export type ReadableHistory = Pick<
   | 'agingNumber'
 >;
 
-/** Kept small: the shared changes are in every snapshot, and with the log take about four times their size on disk. */
+/**
+ * The default limits on the recent changes that every member keeps. They are low, because these changes are in every
+ * snapshot, and together with the log take about four times their size on disk.
+ */
 export const defaultSharedLimits: HistoryLimits = { maxChanges: 20_000, maxBytes: 4 * 1024 * 1024 };
 
 /** The heap overhead of a change, excluding its key and values. */
@@ -105,7 +108,10 @@ export class History {
   /** The changes before this position are older than `maxAgeMs`. */
   #firstRecent = 0;
 
-  /** Takes the changes of a snapshot, of which the first `olderCount` have no replaced values. */
+  /**
+   * Loads the changes of a snapshot. The first `olderCount` are older changes, stored without the values that they
+   * replaced.
+   */
   load(changes: readonly Change[], olderCount: number): void {
     for (const change of changes) this.#push(change);
     this.#firstShared = olderCount;
@@ -182,7 +188,9 @@ export class History {
     this.trim();
   }
 
-  /** Call before each entry. */
+  /**
+   * Records the cluster time, and drops the older changes that have exceeded `maxAgeMs`. Call before each log entry.
+   */
   advance(time: number): void {
     const times = this.#times;
     if (this.olderLimits === null || time < (times.at(-1)?.time ?? Number.NEGATIVE_INFINITY) + timeStepMs) return;
@@ -209,8 +217,9 @@ export class History {
   }
 
   /**
-   * Forgets the changes below a change number. That can split an entry, whose revision can then be read but not
-   * watched.
+   * Drops the changes below a change number (an etcd revision). One log entry can have several change numbers, as when
+   * it expires several leases. If only some are dropped, the state after that entry can be read, but no watch can start
+   * at it.
    */
   compactNumber(number: number): void {
     const position = this.find('number', number);

@@ -34,7 +34,10 @@ export class Leases {
   readonly #byId = new Tree<Lease>();
   readonly #byClusterTime = new Tree<Lease>();
   readonly #byElapsedTime = new Tree<Lease>();
-  /** Most leases have one key, which is kept without a set. */
+  /**
+   * The keys attached to each lease, by lease id. Most leases have one key, which is stored without a `Set` to save
+   * memory.
+   */
   readonly #keys = new Map<string, string | Set<string>>();
   readonly #clock: ElapsedClock;
   /** The number of leases of the kind `granted`. */
@@ -135,7 +138,10 @@ export class Leases {
     else this.#keys.delete(id);
   }
 
-  /** Removes a lease that has no keys, unless it was granted. */
+  /**
+   * Removes a lease that has no keys, if the map created it for a TTL or a claim. A lease that a client has granted
+   * stays.
+   */
   dropIfUnused(id: string): void {
     if (!this.#keys.has(id) && this.get(id)?.kind !== 'granted') this.delete(id);
   }

@@ -13,7 +13,7 @@ interface SizeClass {
 class ValuesBySize {
   bytes = 0;
   readonly #classes: SizeClass[] = Array.from({ length: 33 }, () => ({ positions: [], head: 0, bytes: 0 }));
-  /** The classes outside this range have always been empty. */
+  /** The lowest and highest index in `#classes` that has ever held a value. `take` searches only between them. */
   readonly #used = { first: 32, last: 0 };
   readonly #sizeAt: (position: number) => number;
 
@@ -87,12 +87,17 @@ export class OldValues {
     return this.#others.bytes + this.#needed.bytes;
   }
 
-  /** The change at `position` must have a previous value, and come after those that were added before. */
+  /**
+   * Tracks the value that the change at `position` has replaced. It must have one, and positions must be added in
+   * ascending order.
+   */
   add(position: number): void {
     this.#others.add(position);
   }
 
-  /** The change at `position` must be the oldest that was added and not taken. */
+  /**
+   * Stops tracking the value at `position`, whose change is leaving the history. It must be the oldest tracked value.
+   */
   removeOldest(position: number): void {
     if (!this.#others.removeIfOldest(position)) this.#needed.removeIfOldest(position);
   }

@@ -9,7 +9,10 @@ interface PagedRead {
 
 const maxReads = 128;
 
-/** The latest reads on this member that have more pages to come. The history drops the values of those pages last. */
+/**
+ * Tracks this member's recent range reads that span several pages. Their later pages may need values that have been
+ * overwritten since, so the history drops those values last.
+ */
 export class PagedReads {
   readonly #reads: PagedRead[] = [];
 

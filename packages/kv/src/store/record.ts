@@ -2,7 +2,7 @@ import { sizeOfText, sizeOfValue } from './value.js';
 
 /** A stored value. The tree, its views, the history and answers share it. */
 export interface KvRecord {
-  /** See `value.ts`. */
+  /** The value: JSON text, or `rawMark` followed by one character per byte. See `value.ts`. */
   readonly text: string;
   /** The log index of the entry that wrote it. */
   readonly version: number;
@@ -25,7 +25,8 @@ export type Pair = readonly [key: string, record: KvRecord];
 export const recordOverheadBytes = 170;
 
 /**
- * A record as application version 1 knows it. The other fields follow from the version, so every member has the same.
+ * Creates a record of application version 1, which stores only a value and its version. The other fields are derived
+ * from the version, so they are equal on every member.
  */
 export function plainRecord(key: string, text: string, version: number): KvRecord {
   return recordOf(key, text, version, '', version, version, 1);
@@ -45,7 +46,10 @@ export function recordOf(
   return { text, version, lease, modified, created, writes, bytes, position: -1 };
 }
 
-/** Most keys of a large map were written once and have no lease. Their records need three fields fewer. */
+/**
+ * A compact record for a key that was written once and has no lease, as most keys of a large map are. It saves memory
+ * by not storing `lease`, `created` and `writes`.
+ */
 class FirstRecord implements KvRecord {
   position = -1;
 

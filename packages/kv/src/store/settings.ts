@@ -72,7 +72,10 @@ export class Settings {
     this.#applyLimits();
   }
 
-  /** Call on reaching application version 3. Chosen limits of the history stay, and the others get the new defaults. */
+  /**
+   * Call on reaching application version 3. History limits that differ from the old defaults become cluster-wide
+   * limits, and the others get the new defaults.
+   */
   adoptHistoryLimits(): void {
     const { maxChanges, maxBytes } = this.#store.history.limits;
     this.setLimits({

@@ -46,7 +46,7 @@ export class Store {
   compactedNumber = 0;
   /** Where each member serves etcd's protocol, by its id. */
   readonly clientUrls = new Map<string, string>();
-  /** The number in the last appended key. */
+  /** The last sequence number that was issued, as for the key of an `append` step or the id of a job. */
   sequence = 0;
   /**
    * The log index of the last restore or recovery, or 0. Not stored in snapshots, because core passes it to `restore`.
@@ -140,7 +140,8 @@ export class Store {
 
   /** Removes a lease that is due, and commits. Returns the number of its keys. */
   expire(id: string, version: number): number {
-    // Sorted, because the order of attachment is not in snapshots.
+    // Sort the keys, so that all members delete them in the same order. A member that has loaded a snapshot lists them
+    // differently.
     const keys = this.leases.keysOf(id).sort();
     this.revoke(id, version, keys);
     return keys.length;
@@ -206,7 +207,9 @@ export class Store {
   }
 }
 
-/** One change per key, so that a version never stands for two values. */
+/**
+ * Merges a command's repeated changes of a key into one change, so that a key never has two values at the same version.
+ */
 function merged(changes: Change[]): Change[] {
   // Fast path: strictly ascending keys have no duplicates. This matters after a large range deletion.
   if (changes.every(({ key }, i) => i === 0 || changes[i - 1]!.key < key)) return changes;

@@ -40,7 +40,10 @@ export class TreeBuilder<V> {
   }
 }
 
-/** `separators[i]` stands between `nodes[i]` and `nodes[i + 1]`; those between two parents go up with them. */
+/**
+ * Groups one level of nodes under new parents, and returns the parents and the separator keys between them.
+ * `separators[i]` is the key that divides `nodes[i]` from `nodes[i + 1]`.
+ */
 function oneLevelUp<V>(nodes: Node<V>[], separators: string[]): [Node<V>[], string[]] {
   const parents: Node<V>[] = [];
   const between: string[] = [];

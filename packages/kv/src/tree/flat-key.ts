@@ -1,5 +1,5 @@
 /**
- * Joins two non-empty strings into a key that has its own characters. V8 represents `a + b` and `a.slice()` as
+ * Concatenates two non-empty strings into one contiguous (flat) string. V8 represents `a + b` and `a.slice()` as
  * references to other strings, which keeps those alive and makes every comparison several times slower.
  */
 export const flatKey = (head: string, tail: string): string => [head, tail].join('');

@@ -1,12 +1,15 @@
 /** Maximum keys per leaf and children per branch. Wider nodes cost more to copy; narrower ones make the tree deeper. */
 export const maxWidth = 64;
-/** A narrower node merges with its sibling or borrows from it. */
+/** A node with fewer keys or children than this after a deletion merges with its sibling, or borrows from it. */
 export const minWidth = maxWidth / 4;
 
 /** Holds the pairs: `values[i]` belongs to `keys[i]`, keys ascending. */
 export interface Leaf<V> {
   readonly isLeaf: true;
-  /** The tree's epoch when this node was made: only in that epoch may it be changed in place. */
+  /**
+   * The tree's epoch when this node was created. Each `Tree.view()` starts a new epoch. A node of an earlier epoch may
+   * be part of a view, so it must be copied before it is changed.
+   */
   readonly epoch: number;
   keys: string[];
   values: V[];
@@ -38,12 +41,14 @@ export function sizeOf<V>(node: Node<V>): number {
   return node.isLeaf ? node.keys.length : node.size;
 }
 
-/** Keys of a leaf, children of a branch. */
+/** The number of keys in a leaf, or of children in a branch. */
 export function widthOf<V>(node: Node<V>): number {
   return node.isLeaf ? node.keys.length : node.children.length;
 }
 
-/** The node itself when it belongs to `epoch`, else a copy that does. */
+/**
+ * Returns a node that may be changed in place: `node` if it was created in the current `epoch`, and otherwise a copy.
+ */
 export function ownedBy<V>(epoch: number, node: Node<V>): Node<V> {
   if (node.epoch === epoch) return node;
   if (node.isLeaf) return leafOf(epoch, node.keys.slice(), node.values.slice());

@@ -7,8 +7,9 @@ export interface Split<V> {
 }
 
 /**
- * Splits an owned node if it is too wide. A node that has grown at its end, by the key `added`, keeps most of its keys.
- * Keys that arrive in order then leave nearly full nodes behind them instead of half-empty ones.
+ * Splits a node that exceeds `maxWidth`. It is changed in place, so no view may share it. If the new key `added` is at
+ * the node's end, the left part keeps most keys, so inserting in ascending order leaves nearly full nodes instead of
+ * half-empty ones.
  */
 export function split<V>(node: Node<V>, added?: string): Split<V> | undefined {
   const width = widthOf(node);
@@ -16,20 +17,23 @@ export function split<V>(node: Node<V>, added?: string): Split<V> | undefined {
   const at = added !== undefined && added >= node.keys.at(-1)! ? width - minWidth / 2 : width >>> 1;
   if (node.isLeaf) {
     const right = leafOf(node.epoch, node.keys.slice(at), node.values.slice(at));
-    // A copy has no spare capacity, unlike an array that has grown.
+    // Copy the arrays instead of truncating them, to release their spare capacity.
     node.keys = node.keys.slice(0, at);
     node.values = node.values.slice(0, at);
     return { separator: right.keys[0]!, right };
   }
   const keys = node.keys.splice(at);
   const right = branchOf(node.epoch, keys, node.children.splice(at));
-  // The separator between the two halves belongs to neither.
+  // The key that separates the two halves moves up into the parent.
   const separator = node.keys.pop()!;
   node.size -= right.size;
   return { separator, right };
 }
 
-/** Restores the width of `parent.children[at]` after a deletion below it. `parent` and that child are owned. */
+/**
+ * If a deletion has left `parent.children[at]` below `minWidth`, merges it with a sibling, and splits the result if
+ * that is too wide. `parent` is changed in place, so no view may share it.
+ */
 export function rebalance<V>(parent: Branch<V>, at: number): void {
   if (widthOf(parent.children[at]!) >= minWidth || parent.children.length === 1) return;
   const leftAt = at === 0 ? 0 : at - 1;

@@ -77,7 +77,10 @@ export class Tree<V> {
 
 type ValueFor<V> = (previous: V | undefined, key: string) => V;
 
-/** Puts a pair under an owned node, which may become too wide. Returns the previous value. */
+/**
+ * Sets a key in the subtree of `node`, and returns its previous value. `node` is changed in place, so no view may share
+ * it. The caller must split it if it has become too wide.
+ */
 function insert<V>(node: Node<V>, key: string, valueFor: ValueFor<V>): V | undefined {
   if (node.isLeaf) {
     const at = lowerBound(node.keys, key);
@@ -102,7 +105,9 @@ function insert<V>(node: Node<V>, key: string, valueFor: ValueFor<V>): V | undef
   return undefined;
 }
 
-/** Removes a key from an owned node's subtree, and returns its value. */
+/**
+ * Removes a key from the subtree of `node`, and returns its value. `node` is changed in place, so no view may share it.
+ */
 function remove<V>(node: Node<V>, key: string): V | undefined {
   if (node.isLeaf) {
     const at = lowerBound(node.keys, key);

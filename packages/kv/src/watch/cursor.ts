@@ -17,14 +17,14 @@ export interface CursorOptions {
 /** What a cursor needs of `Watches`. */
 export interface CursorHost {
   readonly history: ReadableHistory;
-  /** The cursor has reached the end of the history, or has left it. */
+  /** Starts pushing new changes to a cursor that has caught up, or stops when it falls behind or is closed. */
   setLive(cursor: Cursor, isLive: boolean): void;
   /** Called when the size of the cursor's buffer has changed by `bytes`. */
   held(cursor: Cursor, bytes: number): void;
 }
 
 export interface Batch {
-  /** Complete revisions, in order. */
+  /** The changes in order. The changes of one revision are never split across batches. */
   readonly changes: readonly Change[];
   /** Set if more changes may be ready: the last revision that this batch covers. */
   readonly through?: number;
@@ -125,8 +125,8 @@ export class Cursor {
     const { scale, needsPrevious } = this.#options;
     const start = scale === 'version' ? 'watch' : 'number';
     const compacted = (oldest: number): Refusal => new Refusal({ kind: 'compacted', revision: this.#next, oldest });
-    // Report to `KvClient` the oldest revision that has all its values. etcd clients expect their own compaction's
-    // revision.
+    // The history no longer has the next change. Tell a `KvClient` the oldest revision from which no value was dropped.
+    // Tell an etcd client where the history starts, because it expects the revision of its own compaction.
     if (this.#next < history.reach[start]) throw compacted(history[scale === 'version' ? 'complete' : 'reach'][start]);
     const changes: Change[] = [];
     const first = history.find(scale, this.#next);

@@ -2,7 +2,7 @@
 export interface WatchScope {
   /** All of its keys have this prefix. */
   readonly prefix: string;
-  /** The prefix is its only key. */
+  /** Whether the watch is on the single key `prefix`, and not on a range. */
   readonly isOneKey: boolean;
   has(key: string): boolean;
 }

@@ -22,7 +22,10 @@ export class Watches implements CursorHost {
   /** The options of the cursors whose permissions must be checked again when users or roles change. */
   readonly #guarded = new Set<CursorOptions>();
   readonly #holding = new Set<Cursor>();
-  /** The size of all buffers. A shared change counts once per cursor; this overestimate only drops buffers earlier. */
+  /**
+   * The total size of all cursors' buffers. A change in several buffers is counted for each, although it is in memory
+   * once. That is safe, because it only makes buffers be dropped earlier.
+   */
   #heldBytes = 0;
   #entry = { version: 0, steps: 0 };
 
@@ -33,8 +36,8 @@ export class Watches implements CursorHost {
   }
 
   /**
-   * `keys` are those of the scope. A principal must be allowed to read them at every `take`, which otherwise throws a
-   * `Refusal`.
+   * Opens a cursor. `keys` must select the same keys as `options.scope`. With a `principal`, every `take` checks that
+   * this user may still read them, and otherwise throws a `Refusal`.
    */
   open(options: CursorOptions, keys: Keys, principal: KvPrincipal | undefined): OpenCursor {
     const cursor = new Cursor(this, options);

@@ -41,7 +41,10 @@ export class Contents<V> {
     }
   }
 
-  /** The events that turn `earlier` into these contents. When a key was deleted is unknown, so it gets `revision`. */
+  /**
+   * Yields the events that turn `earlier` into these contents. The revision of a deletion is unknown, so each delete
+   * event has `revision` as its version.
+   */
   *changesSince(earlier: Contents<V>, revision: number): Generator<KvEvent<V>> {
     for (const [key, { value, version }] of this.#items) {
       if (earlier.#items.get(key)?.version !== version) yield { type: 'put', key, value, version };
@@ -60,7 +63,8 @@ export function exposed<V>(value: V): V {
 function itemOf<V>({ type, key, value, version }: KvEvent<V>): Item<V> | undefined {
   if (type === 'delete') return undefined;
   const bytes = bytesPerItem + heapSizeOf(key);
-  // A small Buffer is a slice of Node's pool, all of which it would keep in memory.
+  // Copy the bytes. A small Buffer is a slice of Node's shared pool, and storing it would keep the whole pool in
+  // memory.
   if (isUint8Array(value)) return { value: new Uint8Array(value) as V, version, bytes: bytes + value.length };
   freeze(value);
   return { value, version, bytes: bytes + heapSizeOf(value) };

@@ -14,9 +14,9 @@ export interface FeedOptions<V> {
   readonly progressIntervalMs: number;
   /** The options of each read. Aborting the signal also ends the feed. */
   readonly call: { readonly signal: AbortSignal; readonly timeoutMs?: number };
-  /** The revision has advanced, with or without events. */
+  /** Called when the feed has reached a new revision. `events` is empty if no mirrored key has changed. */
   advanced(events: readonly KvEvent<V>[]): void;
-  /** An attempt has failed, and so has its immediate retry. The feed keeps trying. */
+  /** Called when listing or watching the keys has failed, and so has the immediate retry. The feed keeps trying. */
   failed(error: RaftError): void;
 }
 
@@ -31,7 +31,10 @@ export class Feed<V> {
   /** The highest revision that a caller of `sync` has waited for. */
   #wanted = 0;
   #failures = 0;
-  /** Ends the current retry delay, or the current watch unless `hurryTo` has already replaced it. */
+  /**
+   * Lets `hurryTo` cut the current wait short: it ends the retry delay, or closes the watch. Undefined while the watch
+   * is one that was opened to report its progress at once.
+   */
   #interrupt: (() => void) | undefined;
 
   constructor(options: FeedOptions<V>) {

@@ -18,8 +18,9 @@ interface Waiter {
 
 const defaults = { maxBytes: 64 * 1024 * 1024, staleAfterMs: 5_000, syncTimeoutMs: 10_000 };
 /**
- * The number of check intervals in `staleAfterMs`. Two progress reports and the delay between them take up to three,
- * which leaves a margin of two.
+ * `staleAfterMs` is divided by this number to get the interval of freshness checks and of the watch's progress reports.
+ * Each check may wait one interval for a report, and checks are one interval apart. So a healthy mirror is confirmed
+ * within three intervals, which leaves a margin of two.
  */
 const intervalsUntilStale = 5;
 
@@ -47,7 +48,8 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
       await mirror.#feed.load();
       void mirror.#feed.run().then(mirror.close);
       mirror.#confirmed(startedAt);
-      // The listing was slow, for example because it had to wait for an election.
+      // If loading the keys was slow, as during an election, catch up first, so that the new mirror is not nearly
+      // stale.
       if (clock.now() - startedAt > mirror.#intervalMs) await mirror.sync();
       mirror.#scheduleCheck();
       return mirror;
@@ -145,7 +147,10 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
     return this.#staleAfterMs / intervalsUntilStale;
   }
 
-  /** A watch on a member that is cut off is merely silent. Only a linearizable read proves contact with a majority. */
+  /**
+   * Schedules the next check that the mirror is current. The watch cannot prove that: on a partitioned member it just
+   * delivers nothing. So each check makes a linearizable read, which needs a majority.
+   */
   #scheduleCheck(): void {
     const { signal } = this.#closed;
     if (signal.aborted) return;
@@ -185,7 +190,7 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
     }
   }
 
-  /** The mirror has every write that completed before the time `at`. */
+  /** Records that the mirror has every write that completed before the time `at`, and restarts the staleness timer. */
   #confirmed(at: number): void {
     this.#staleAt = Math.max(this.#staleAt, at + this.#staleAfterMs);
     if (this.isStale) return;

@@ -13,7 +13,10 @@ const gapsAfter = [16, 32, 64, 128, 256, 512, 1_024];
 const gapShare = 1 / 12;
 const rememberedKeys = 1_000;
 
-/** This process's consecutive commits on a key: their number, their span of time, and the last one's revision and duration. */
+/**
+ * A series of consecutive commits by this process on one key. It has `count` commits, between the times `since` and
+ * `until`. `revision` belongs to the last commit, and `runMs` is how long its callback and the commit took together.
+ */
 interface Streak {
   readonly count: number;
   readonly since: number;
@@ -39,7 +42,10 @@ export class Contention {
   readonly #lines = new Map<string, Promise<void>>();
   readonly #streaks = new Map<string, Streak>();
 
-  /** Joins the lines of all keys at once, so that no two calls wait for each other. */
+  /**
+   * Queues a transaction behind the earlier ones on each of its keys. It joins all these queues at once, so two
+   * transactions have the same order on every key, and cannot deadlock.
+   */
   join(keys: readonly string[]): Turn {
     let end = (): void => {};
     const ended = new Promise<void>((resolve) => {
@@ -77,7 +83,8 @@ export class Contention {
   }
 
   committed(key: string, revision: number, startedAt: number, until: number): void {
-    // The first run may have waited through an outage, which must not lengthen the streak's gaps.
+    // Count at most `maxPauseMs` of a streak's first transaction. It may have waited through an outage, and `gapMs`
+    // grows with the streak's duration.
     const { count = 0, since = Math.max(startedAt, until - maxPauseMs) } = this.#streakAt(key, startedAt) ?? {};
     // A Map keeps its order, so the first key is the one that was written longest ago.
     this.#streaks.delete(key);
@@ -95,7 +102,10 @@ export class Contention {
     return Math.min(maxPauseMs, until - since + Math.random() * commitMs * Math.min(2 ** losses, 16));
   }
 
-  /** A streak is over once its key has been idle for longer than a run takes. */
+  /**
+   * Returns the key's streak of commits if it still continues at `time`. A streak ends at a conflict, or once the key
+   * has been idle for longer than the average time per commit.
+   */
   #streakAt(key: string, time: number): Streak | undefined {
     const streak = this.#streaks.get(key);
     return streak?.count && time - streak.until <= (streak.until - streak.since) / streak.count ? streak : undefined;

@@ -5,7 +5,7 @@ import type { Committer } from './types.js';
 interface Limits {
   readonly timeoutMs: number;
   readonly signal: AbortSignal | undefined;
-  /** A job's run timeout. */
+  /** A second deadline, if the transaction belongs to a queue's job: the end of that job's `runTimeoutMs`. */
   readonly outer: Committer<unknown>['deadline'];
   timeoutError(): RaftError;
 }
@@ -29,7 +29,10 @@ export class Deadline {
     return this.limits.signal?.aborted === true || this.leftMs <= 0;
   }
 
-  /** The options of a request. The job's deadline does not cut it short, so that the outcome of a commit is known. */
+  /**
+   * Returns the signal and timeout for one request: the transaction's remaining time, but at least `leastMs`. A job's
+   * deadline is ignored here, because abandoning a commit would leave its outcome unknown.
+   */
   options(leastMs: number): CallOptions {
     const { signal } = this.limits;
     return { timeoutMs: Math.max(leastMs, this.#at - this.clock.now()), ...(signal && { signal }) };

@@ -12,7 +12,7 @@ import type { PageQuery, Snapshot } from './snapshot.js';
 type Steps = readonly KvOperation<unknown>[];
 type Entry = KvEntry<unknown> | null;
 
-/** The keys that a step may write. A push writes only reserved ones. */
+/** The range of keys that a step may write. It is empty for a push, which writes only a queue's internal keys. */
 function writtenBy(step: KvOperation<unknown>): KeyRange {
   return step.type === 'push' || step.type === 'timeToLive' ? { start: '', end: '' } : rangeOf(step);
 }

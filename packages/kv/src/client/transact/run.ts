@@ -83,7 +83,10 @@ export class Run {
 
   constructor(readonly snapshot: Snapshot) {}
 
-  /** Throws what the function throws, or for a read that it has not awaited. */
+  /**
+   * Calls the transaction's callback, and returns its result. Throws if the callback throws, or leaves a read
+   * unawaited.
+   */
   async call<V, R>(work: (tx: KvTransaction<V>) => R | PromiseLike<R>): Promise<R> {
     try {
       // The values' type is the caller's assertion, as in `KvClient`.
@@ -112,7 +115,10 @@ export class Run {
     return page;
   }
 
-  /** Every page shows the same `steps`, so that a loop never meets the keys that it adds. */
+  /**
+   * Implements `tx.scan`. Every page reflects only `steps`, the writes made before the scan began, so a loop that adds
+   * keys does not iterate over them.
+   */
   async *#scan(steps: readonly KvOperation<unknown>[], range: PageQuery): AsyncGenerator<KvEntry<unknown>, void> {
     for await (const page of pagesOf(range, (rest) => this.#read('scan()', () => this.#page(steps, rest))))
       yield* page.entries;
@@ -148,7 +154,9 @@ export class Run {
   }
 }
 
-/** The caller may change its objects before the commit. */
+/**
+ * Copies a step or condition together with its value, because the caller may modify the originals before the commit.
+ */
 function withOwnValue<T extends object>(item: T): T {
   if (typeof item !== 'object' || item === null) return item;
   return 'value' in item ? { ...item, value: storedCopy(item.value) } : { ...item };

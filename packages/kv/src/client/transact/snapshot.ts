@@ -16,14 +16,17 @@ export type PageQuery = Omit<KvRange, 'type' | 'revision'>;
 type Count = Extract<KvCondition, { readonly count: number }>;
 type Copier = () => KvEntry<unknown> | null;
 
-/** A repeated read needs no request, so a long loop of them would block the event loop unless it yields. */
+/**
+ * After this many reads from the cache, `Snapshot` yields to the event loop. Cached reads do no I/O, so a long loop of
+ * them would otherwise block the process.
+ */
 const repeatsPerYield = 32;
 
 /**
  * Reads the map at one revision, and collects the conditions under which every read would still give the same result.
  *
- * A page needs two kinds. If its keys keep their versions, none was changed or deleted. If the range also keeps its
- * number of keys, none was added.
+ * A page of a range needs two kinds of condition. Each returned key must keep its version, which detects changes and
+ * deletions. The range must also keep its number of keys, which detects insertions.
  */
 export class Snapshot {
   /** The revision of the first read, which is linearizable. It is 0 until that read has returned. */
@@ -99,7 +102,10 @@ export class Snapshot {
     return page;
   }
 
-  /** Whether some count has bounds, which the map has only from application version 5. */
+  /**
+   * Whether a condition counts the keys between `start` and `end`, and not a whole prefix. That needs application
+   * version 5.
+   */
   get hasBounds(): boolean {
     return [...this.counts.values()].some(({ start }) => start !== undefined);
   }
@@ -163,7 +169,7 @@ export class Snapshot {
   }
 
   async #read<A>(asked: MapQuery, node = this.#node): Promise<A> {
-    // If the first read fails, the next one takes its place.
+    // The first read chooses the revision, so concurrent reads wait for it. If it fails, the next read chooses instead.
     while (this.revision === 0 && this.#first !== undefined) await this.#first;
     if (this.revision > 0) return this.#readAt(node, asked);
     const first = this.#query<A>(node, asked, this.#options()).then(({ value, index }) => {
@@ -197,7 +203,10 @@ export class Snapshot {
   }
 }
 
-/** Keeps an object as JSON text, which takes a fraction of its memory. */
+/**
+ * Returns a function that makes a fresh copy of the entry on each call. A JSON value is kept as text, which takes far
+ * less memory than parsed objects.
+ */
 function copierOf(entry: KvEntry<unknown> | null): Copier {
   if (entry === null) return () => null;
   const fields = { ...entry, value: null };

@@ -34,7 +34,7 @@ export class Transact<V, R> {
   readonly #deadline: Deadline;
   readonly #turns: Turns;
   #conflicts = 0;
-  /** The duration of the slowest commit, or read of an earlier run. */
+  /** The duration of the slowest request so far, among all commits and the reads of the callback's finished runs. */
   #requestMs = 0;
   #snapshot: Snapshot | undefined;
 
@@ -72,7 +72,9 @@ export class Transact<V, R> {
     }
   }
 
-  /** The plan is null if there is nothing to commit. */
+  /**
+   * Runs the callback once. Returns its result, and the conditions and writes to commit (null if no commit is needed).
+   */
   async #plan(run: Run, work: (tx: KvTransaction<V>) => R | PromiseLike<R>): Promise<{ result: R; plan: Plan | null }> {
     const { snapshot, steps, required } = run;
     const result = await run.call(work);

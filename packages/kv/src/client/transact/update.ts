@@ -16,7 +16,7 @@ export async function update(
   async function work(tx: KvTransaction<unknown>): Promise<unknown> {
     const read = await tx.get(key);
     const entry = read?.lease !== undefined && read.lease === endedLease ? null : read;
-    // `change` may modify its argument, and then return undefined.
+    // Give `change` a copy. It may modify its argument and return undefined, and the original value is returned then.
     const value = storedCopy(await change(storedCopy(entry?.value) as never));
     if (value === undefined) return entry?.value;
     tx.set(key, value, (hasExpiry ? { ttlMs, lease } : { lease: entry?.lease }) as KvExpiry);
@@ -26,7 +26,8 @@ export async function update(
   try {
     return await commands.transact(work, call);
   } catch (error) {
-    // The key has expired, and the entry that deletes it is yet to come.
+    // A key can still be read after its lease has expired, until a log entry deletes it. Writing it back with that
+    // lease fails. In that case, run again and treat the key as absent.
     const hasEnded = error instanceof RaftError && error.code === 'RAFT_LEASE_EXPIRED' && error.details.lease === kept;
     if (kept === undefined || !hasEnded) throw error;
     endedLease = kept;

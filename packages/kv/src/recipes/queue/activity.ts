@@ -3,8 +3,9 @@ import type { QueueIndex } from './queue-index.js';
 import type { Sorted } from './sorted.js';
 
 /**
- * How many jobs ended in each step, the oldest step first. It counts the records and dead letters that the queue still
- * has, so a step before the oldest of them is null: its jobs may have been removed.
+ * How many jobs completed or became dead letters in each interval of `stepMs` from `startsAt`. The counts come from the
+ * finished jobs that the queue still keeps. An interval before the oldest of those is null, and not 0, because its jobs
+ * may have been removed.
  */
 export interface QueueActivity {
   readonly startsAt: number;
@@ -16,7 +17,9 @@ export interface QueueActivity {
 const stepMs = 60_000;
 const steps = 60;
 
-/** Bisects the indexes, so its work hardly depends on the number of jobs. */
+/**
+ * Counts the jobs that ended in each minute of the last hour. It uses binary search, so large queues cost little more.
+ */
 export function activityOf(store: ReadableStore, queue: QueueIndex, now: number): QueueActivity {
   const startsAt = (Math.floor(now / stepMs) + 1 - steps) * stepMs;
   const offsetMs = dateOffsetOf(store, queue);
@@ -28,7 +31,10 @@ export function activityOf(store: ReadableStore, queue: QueueIndex, now: number)
   };
 }
 
-/** The index has elapsed times only. The newest record also has a date, which relates the two clocks. */
+/**
+ * Returns what to add to a time of the map's `ElapsedClock` to get a date. The index of results has only such times.
+ * The newest completed job's record also stores its date, which gives the difference.
+ */
 function dateOffsetOf({ tree }: ReadableStore, { prefix, results }: QueueIndex): number {
   const [newest] = results.completed.entriesBefore(null);
   if (newest === undefined) return 0;

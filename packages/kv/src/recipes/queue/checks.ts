@@ -25,7 +25,7 @@ export const maxJobsPerStep = 1_000;
 const maxProgressLength = 16 * 1024;
 const maxDate = 1e13;
 const maxNameLength = 1_000;
-/** About 30 years, which keeps due times among the safe integers. */
+/** The longest delay of a job: about 30 years, so that every due time is a safe integer. */
 const maxDelayMs = 1e12;
 const states: readonly unknown[] = ['waiting', 'delayed', 'active', 'dead'];
 

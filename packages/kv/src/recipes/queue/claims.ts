@@ -8,10 +8,16 @@ import { countOf, noMeta, progressOf, waiterOf } from './records.js';
 import type { Action, KvClaimedJob, KvQueueResult, Liveness } from './types.js';
 import { withoutUndefined, withValue } from './values.js';
 
-/** A step takes no further job once their values have this size. It decides results, so it must never change. */
+/**
+ * A claim or bulk retry takes no further job once the values of its jobs total this many bytes. The results of logged
+ * commands depend on this number, so it must never change.
+ */
 const bytesPerStep = 1024 * 1024;
 
-/** How many jobs and bytes one step takes, so that it stays within the meter's limits, however low those are set. */
+/**
+ * The most jobs and bytes that one step may handle. They shrink with the map's work limits, so that low limits make a
+ * step smaller instead of rejecting it.
+ */
 export function roomOf({ host }: QueueEditor): { readonly jobs: number; readonly bytes: number } {
   const { workLimits } = host.settings;
   return {
@@ -45,7 +51,9 @@ export function claim(editor: QueueEditor, step: Action<'claim'>, place: number)
 interface Taken {
   readonly jobs: readonly KvClaimedJob[];
   readonly lease?: string;
-  /** True if the worker skips suspects, from the start or after it has taken one. */
+  /**
+   * True if the worker skips jobs that are suspected of crashing workers: it asked to, or has just taken one such job.
+   */
   readonly passes: boolean;
   /**
    * Set only for the modes `stop` and `alone` of application version 4: the worker does not wait for further jobs, or
@@ -116,8 +124,8 @@ function detailsOf(editor: QueueEditor, job: Job): object | undefined {
 }
 
 /**
- * Puts the waiter at the end of the line. Returns `woken: true` if a job is already available, so the worker can claim
- * without opening a watch.
+ * Registers an idle worker (a waiter) for `count` jobs, behind the other idle workers. A `count` of 0 unregisters it.
+ * Returns `woken: true` if a job is already available, so the worker can claim without opening a watch.
  */
 function wait(editor: QueueEditor, step: Omit<Action<'wait'>, 'action'>, place: number, passes = false): KvQueueResult {
   const { queue } = editor;

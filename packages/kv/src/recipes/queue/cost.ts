@@ -27,7 +27,7 @@ export function keyCostOf(prefix: string): number {
   return keyOverheadOf(key) + sizeOfText(key);
 }
 
-/** The size of a key other than the job's value. */
+/** The bytes that the quota counts for a bookkeeping key, such as a job's `meta/ID` or `claims/ID`. */
 export function sideCostOf(keyCost: number, record: KvRecord | undefined): number {
   if (record === undefined) return 0;
   return keyCost + Buffer.byteLength(record.text) + (record.lease === '' ? 0 : leaseOverheadBytes);
@@ -49,8 +49,9 @@ const deliveryCostOf = (keyCost: number): number =>
   3 * keyCost + jsonBytes.attempts + leaseOverheadBytes + jsonBytes.claim + paidBytes.worker + jsonBytes.meta;
 
 /**
- * The full cost of a job without its value. `sideBytes` exceeds the reserved amount only with a long worker name or
- * hand-edited keys.
+ * The bytes that a job may come to need besides its value: its index entries, options, claim and failure record. The
+ * actual size of its bookkeeping keys (`sideBytes`) counts instead if it is larger, which happens only with a long
+ * worker name or hand-edited keys.
  */
 export function jobCostOf(keyCost: number, job: JobSize): number {
   if (job.folders === 0) return indexBytes.job + job.sideBytes;
@@ -72,13 +73,14 @@ export function deferredCostOf(keyCost: number, fullCost: number): number {
 
 const advanceOf = (keyCost: number): number => Math.floor(1.25 * keyCost) + 170;
 
-/** How much of its `deferred` cost the job uses now. */
+/** How many of the `deferred` bytes, which its push did not reserve, the job's claim and failure record take now. */
 export function usedCostOf(keyCost: number, job: JobSize, deferred: number): number {
   if (job.folders === 0) return deferred;
   if (job.sideBytes === 0) return 0;
   const { group, dedupeKey, error, id, schedule, trace } = job.meta;
   let used = job.sideBytes - advanceOf(keyCost) + (job.meta === noMeta ? 0 : parsedMetaBytes);
-  // The push has paid for the names in `sideBytes`. An error counts twice, and a long one is already in the full cost.
+  // Avoid counting bytes twice. The push has already reserved space for these names. An error takes memory both as JSON
+  // and parsed, but `jobCostOf` already includes the extra size of a long error.
   for (const name of [group, dedupeKey, id, schedule, trace]) if (name !== undefined) used -= Buffer.byteLength(name);
   if (error !== undefined)
     used += 2 * sizeOfText(error) - Buffer.byteLength(error) - errorCostOf(error) + paidBytes.error;
@@ -96,7 +98,7 @@ function errorCostOf(error: string | undefined): number {
   return Buffer.byteLength(json) <= paidBytes.error + 2 ? paidBytes.error : 2 * sizeOfText(json);
 }
 
-/** The part of a job's full cost that only its long error causes. */
+/** The bytes that a job's error message costs beyond the `paidBytes.error` that its push has reserved. */
 export function longErrorCostOf({ folders, meta }: JobSize): number {
   return folders === 0 || meta.error === undefined ? 0 : errorCostOf(meta.error) - paidBytes.error;
 }

@@ -1,4 +1,4 @@
-/** From this sequence number on, a number's date is `offset` plus the number as microseconds. */
+/** Converts sequence numbers to dates: a number `n` from `from` on was issued at `offset + n / 1000` ms since 1970. */
 export type DateMark = readonly [from: number, offset: number];
 
 const toleranceMs = 250;

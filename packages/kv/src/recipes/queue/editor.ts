@@ -24,14 +24,14 @@ export interface JobRules {
   /** `value` is the stored form of the result. */
   complete(editor: QueueEditor, job: Job, step: Action<'ack'>, value: string | undefined): KvQueueResult;
   requeue(editor: QueueEditor, job: Job, step: Action<'fail' | 'nack' | 'release'>): void;
-  /** The job's claim has expired. */
+  /** Handles a stall: the job's claim has expired before its worker reported an outcome. */
   stall(editor: QueueEditor, job: Job, error: string): void;
   remove(editor: QueueEditor, job: Job, outcome: 'removed' | 'cancelled'): void;
   /** Whether a dead letter may be retried. */
   mayRetry(queue: QueueIndex, job: Job): boolean;
   /** Deletes one expired result, notice or dead letter. Returns false if there is none. */
   expire(editor: QueueEditor): boolean;
-  /** Frees some of the bytes of the queue's results, of which it has at least one. */
+  /** Evicts or shrinks one stored result of the queue. The queue must have at least one. */
   shrinkResults(editor: QueueEditor): void;
   /** Evicts results of any queue, as far as the quota needs it. */
   evictResults(host: QueueHost, moment: Moment): void;
@@ -63,7 +63,7 @@ export class QueueEditor {
     this.store = host.store;
   }
 
-  /** The elapsed time of the entry. */
+  /** The time of the current log entry on the map's `ElapsedClock`, in milliseconds. Due times use this clock. */
   get now(): number {
     return this.store.clock.at(this.moment.clusterTime);
   }
@@ -99,7 +99,10 @@ export class QueueEditor {
     return Math.ceil((this.store.clock.startDelay(this.moment.clusterTime) + keepMs) / stepMs) * stepMs;
   }
 
-  /** A lease that ends with its last key. `step` tells the leases of one entry apart. */
+  /**
+   * Creates a lease that is removed with its last key, and returns its id. `step` goes into the id, so that the leases
+   * of one log entry differ.
+   */
   grant(ttlMs: number, step: number): string {
     const id = newLeaseId(this.store, this.moment, step);
     this.store.grant({ id, ttlMs, kind: 'claim' }, this.moment.clusterTime);
@@ -130,7 +133,7 @@ export class QueueEditor {
     };
   }
 
-  /** Makes a delayed or dead job wait for a worker. Returns the bytes that it has moved. */
+  /** Moves a delayed or dead job to the waiting state. Returns the size in bytes of the value that was moved. */
   makeDue(job: Job, changes?: Meta): number {
     const since = this.store.nextSequence(this.moment.clusterTime);
     this.setMeta(job.id, { ...changes, due: undefined, dueAt: undefined, since });
@@ -174,7 +177,10 @@ export class QueueEditor {
   }
 }
 
-/** The delay after so many failures. It multiplies in a loop, because `**` may round differently in another V8. */
+/**
+ * The retry delay in milliseconds after this number of failures. It multiplies in a loop, because `**` may round
+ * differently in another version of V8, and members would diverge.
+ */
 export function backoffOf({ id }: Job, backoff: KvBackoff, failures = 1): number {
   const { delayMs, factor = 2, maxDelayMs = Math.max(delayMs, defaultMaxBackoffMs), jitter = 0 } = backoff;
   let delay = delayMs;

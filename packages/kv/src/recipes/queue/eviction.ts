@@ -23,7 +23,10 @@ export const maxEvictions = 20_000;
  * first, until each queue is down to `spared`. A queue without a retention keeps about as much as `spared`.
  */
 export const retainedShares = { total: 1 / 8, spared: 1 / 16 };
-/** The share of the quota that a queue keeps for results, however many ids other queues have, unless the map is full. */
+/**
+ * When results exceed their budget, each queue's results are first trimmed to about this fraction of the quota. After
+ * that, the largest queue loses records, even with custom job ids. A full map can trim results further.
+ */
 const latestShare = 1 / 256;
 const evictedResult = 'it was evicted to make room';
 
@@ -57,7 +60,8 @@ function nextQueue({ account, queues, quota, settings }: QueueHost, index: numbe
     queues.byExpendable.find((queue) => matches(queue) && queue.results.oldestExpendable!.version < index, leastBytes);
   const retains = ({ retention }: QueueIndex): boolean => retention.completed !== null;
   if (quota.exceedsResultBudget) {
-    // The map itself may be nearly empty, so each queue keeps its latest results for the callers that are about to ask.
+    // Only the budget for results may be exceeded, while the map has room. So leave each queue its latest results,
+    // which callers may be about to read.
     const overBudget =
       withResult((queue) => !retains(queue), settings.quotaBytes * latestShare) ?? queues.byUnretained.find(hasAny);
     if (overBudget !== undefined || !quota.isOverfull) return overBudget;
@@ -69,13 +73,17 @@ function nextQueue({ account, queues, quota, settings }: QueueHost, index: numbe
   return retaining ?? withResult(() => true) ?? retainingIds() ?? queues.byResults.find(hasAny);
 }
 
-/** Results of the current entry are spared, because waiting callers must see them. */
+/**
+ * Returns the queue's next result to evict, preferring one that loses no custom job id. Results of the current log
+ * entry (`index`) are skipped, because the callers that wait for them have not seen them yet.
+ */
 export function nextEntry({ results }: QueueIndex, index: number): ResultEntry | undefined {
   return [results.oldestExpendable, results.oldest].find((entry) => entry !== undefined && entry.version < index);
 }
 
 /**
- * Deletes an entry, but keeps the custom job id of an expendable record. Returns the numbers of lost results and ids.
+ * Evicts one key under `results/`. If a large record has a custom job id, a small record with that id replaces it, so
+ * the job still cannot be pushed twice. Returns the numbers of lost results and ids.
  */
 function evict(editor: QueueEditor, entry: ResultEntry): KvEvictions {
   const { queue, store, moment } = editor;

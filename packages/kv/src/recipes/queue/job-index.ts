@@ -10,10 +10,16 @@ import type { KvJobState } from './types.js';
 
 /** The in-memory state of one job, derived from its keys. */
 export class Job {
-  /** One bit for each of `valueFolders` that has the job. */
+  /**
+   * A bit mask of the directories that hold the job's value: bit `i` stands for `valueFolders[i]`. 0 if it has no
+   * value.
+   */
   folders = 0;
   claim: 'none' | 'held' | 'delay' = 'none';
-  /** The version of `attempts/ID`; 0 before the first delivery. */
+  /**
+   * Identifies the job's latest delivery to a worker. It is the version of the key `attempts/ID`, or 0 before the
+   * first.
+   */
   token = 0;
   meta: Meta = noMeta;
   hasProgress = false;
@@ -47,7 +53,10 @@ function stateOf({ folder, claim }: Job): KvJobState | undefined {
   return claim === 'held' ? 'active' : 'delayed';
 }
 
-/** The sort key of a parked job, or one that a version 2 worker has delayed. It sorts after every due time. */
+/**
+ * Replaces the due time in the sort key of a delayed job that waits for room in the map, or that a worker of
+ * application version 2 has delayed. It sorts after every real due time.
+ */
 const noDueTime = '~';
 
 /**
@@ -79,12 +88,15 @@ export class JobIndex {
   /** The keys of these two indexes begin with a JSON-quoted name, so a prefix search never matches a longer name. */
   readonly #byDedupeKey = new Sorted<Job>();
   readonly #byOwnId = new Sorted<Job>();
-  /** The delayed jobs that are parked, the one that has waited longest first. */
+  /** The delayed jobs that wait for room in the map (see `parking.ts`), the one that has waited longest first. */
   readonly parked = new Sorted<Job>();
   /** Dead letters, the oldest first. */
   readonly byDeath = new Sorted<Job>();
 
-  /** The full cost of all jobs, the part of it that application version 5 defers, and how much of that is in use. */
+  /**
+   * Totals over all jobs, for the quota (see `cost.ts`). `bytes` is their full cost. `deferredBytes` is the part that
+   * pushes do not reserve from application version 5, and `usedBytes` is how much of that part is in use.
+   */
   bytes = 0;
   deferredBytes = 0;
   usedBytes = 0;
@@ -100,7 +112,10 @@ export class JobIndex {
     return this.#byId.size;
   }
 
-  /** The elapsed time at which the first parked job is retried. */
+  /**
+   * When the first job that waits for room in the map is retried, on the map's `ElapsedClock`; infinity if there is
+   * none.
+   */
   get nextProbe(): number {
     return this.parked.size === 0 ? Number.POSITIVE_INFINITY : (this.parked.first()![1].meta.due ?? 0);
   }
@@ -117,7 +132,10 @@ export class JobIndex {
     return (ordinary === undefined || (suspect !== undefined && suspect[0] < ordinary[0]) ? suspect : ordinary)?.[1];
   }
 
-  /** The value of `Meta.behind` that lets up to `count` ready jobs of the same priority pass this one. */
+  /**
+   * Finds a later place in the delivery order for `job`, so that up to `count` ready jobs of the same priority overtake
+   * it. The result is for `Meta.behind`.
+   */
   placeAfter(job: Job, count: number): number | undefined {
     let [place, left] = [job.meta.behind, count];
     for (const [, { id, meta }] of this.ready.entries(keyAfter(readyKey(job)))) {
@@ -142,7 +160,7 @@ export class JobIndex {
     return this.#byGroup.firstWith(JSON.stringify(group));
   }
 
-  /** `folder` is one of `jobFolders`. */
+  /** Updates the index after the key `folder/id` was written or deleted. `folder` is one of `jobFolders`. */
   changed(folder: string, id: string, previous: KvRecord | undefined, record: KvRecord | undefined): void {
     let job = this.#byId.get(id);
     // Attempts and progress do not affect a job's position in the indexes, unless the job has no value.

@@ -39,12 +39,15 @@ export type ValueFolder = (typeof valueFolders)[number];
 export const jobFolders: readonly string[] = [...valueFolders, 'meta', 'attempts', 'claims', 'progress'];
 
 export const idSuffix = '-id';
-/** Whether a name under `results/` is that of a record, and not of a notice. */
+/** Whether a key under `results/` holds a completed job's record. The other keys there are short-lived notices. */
 export const isRecordName = (name: string): boolean => /^\d{16}(?:-id)?$/.test(name);
 
 export const abortPrefix = 'abort-';
 export const removalMarker = 'removed';
-/** For how long the marker is kept. It decides the results of commands, so it must never change. */
+/**
+ * How long the notices of a removed job are kept, including `removalMarker`. The results of logged commands depend on
+ * this number, so it must never change.
+ */
 export const removalKeptMs = 60_000;
 
 export function queuePrefix({ queue, namespace = '' }: InNamespace & { readonly queue: string }): string {
@@ -64,7 +67,10 @@ export function queueKeyOf(
   return { prefix: `${key.slice(0, at)}${queuesPrefix}${queue}/`, folder, name };
 }
 
-/** Whether a worker holds this key. Workers of application version 2 write their claims with a plain `ttlMs`. */
+/**
+ * Whether the key is a worker's claim on a job, or the key of an idle worker. Workers of application version 2 write
+ * their claims with a plain `ttlMs`, so only the key's name shows that it needs a lease of the kind `claim`.
+ */
 export function isClaimKey(key: string): boolean {
   const folder = queueKeyOf(key)?.folder;
   return folder === 'claims' || folder === 'waiters';

@@ -12,7 +12,10 @@ import { runSchedule } from './schedules.js';
 const answerWithinMs = 500;
 /** How many workers are woken for each one that did not respond, so that a few rounds skip many dead workers. */
 const wokenPerLapse = 4;
-/** The maintenance budget of one log entry. The rest is left to a wake-up, so that the node is not blocked. */
+/**
+ * How much maintenance one log entry may do: `steps` counts actions such as moving a job or waking a worker, and
+ * `bytes` the job values that are copied. A later entry does the rest, so that the node is not blocked.
+ */
 const perEntry = { steps: 5_000, bytes: 16 * 1024 * 1024 };
 const stepsPerTick = 8;
 const maxWindowParts = 32;
@@ -133,8 +136,9 @@ function countTimeout(editor: QueueEditor, { path, record }: Lapse): void {
 }
 
 /**
- * Drops the claims that have left the window of the rate limit, and adds new ones. Claims that are close in time share
- * one part, with the time of the latest, so the window has a bounded size and never allows too many.
+ * Updates the sliding window of the queue's rate limit: drops the claims that have left it, and adds `claims` new ones.
+ * To bound its size, claims that are close in time are merged into one `[time, count]` pair. The pair has the time of
+ * its latest claim, so merging can only make the limit stricter.
  */
 export function countInWindow(editor: QueueEditor, claims: number): void {
   const { settings, window } = editor.queue;

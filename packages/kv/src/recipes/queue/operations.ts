@@ -19,7 +19,10 @@ export function retry(editor: QueueEditor, job: Job | undefined): number | undef
   return mayRetry ? editor.makeDue(job, freshStart) : undefined;
 }
 
-/** The results of replicated commands depend on this number, so it must never change. */
+/**
+ * How many jobs `retryAll` and `removeAll` handle per step when they need several steps. The results of replicated
+ * commands depend on this number, so it must never change.
+ */
 const jobsPerSlice = 50;
 
 /**

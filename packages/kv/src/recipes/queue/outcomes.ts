@@ -1,4 +1,8 @@
-/** How jobs end, from application version 4: each end writes a record or a notice, so no client has to infer it. */
+/**
+ * Stores the outcomes of jobs, from application version 4. A completed job leaves a *record* under `results/`. A job
+ * that is removed, or whose result is not to be kept, leaves a short-lived *notice* there. So a waiting client can read
+ * the outcome, and need not infer it from deleted keys.
+ */
 import type { KvRecord } from '../../store/record.js';
 import { base64Of, isBytes, sizeOfText } from '../../store/value.js';
 import { resultIndexBytes } from './cost.js';
@@ -14,9 +18,9 @@ import { isJobId } from './version.js';
 export const maxResults = 10_000;
 export const noRoomForResult = 'the map was at its quota';
 const maxNotices = 3_000;
-/** How long a result is kept if the acknowledgement has no `keepMs`, as with earlier releases. */
+/** How long a result is kept if the acknowledgement has no `keepMs`, which workers of earlier releases may omit. */
 const defaultKeepMs = 3_600_000;
-/** A record includes the job's own value up to this length. */
+/** A completed job's record also stores the value that was pushed, if its stored text is at most this long. */
 const maxKeptValueLength = 1_024;
 /** A result that is not to be kept stays for up to this long, for the callers that already wait. */
 const briefMs = 1_000;
@@ -39,7 +43,10 @@ export function factsOf({ id, meta, folder }: Job, get: Get): JobFacts {
   return { id, ownId: meta.id, attempt: countOf(get(`attempts/${id}`)), value: get(`${folder}/${id}`)!.text };
 }
 
-/** A stored value as a further field of a JSON object. */
+/**
+ * Formats a stored value for appending to a JSON object: `,"value":JSON`, or `,"bytes":"BASE64"` for bytes. `names`
+ * replaces these two field names.
+ */
 export function valueField(value: string | undefined, names = ['value', 'bytes']): string {
   if (value === undefined) return '';
   return isBytes(value) ? `,"${names[1]}":"${base64Of(value)}"` : `,"${names[0]}":${value}`;
@@ -82,7 +89,10 @@ export function recordCompletion(
   return hasRoom ? { ok: true } : { ok: true, dropped: noRoomForResult };
 }
 
-/** Call before the job's keys are deleted. */
+/**
+ * Writes the notices that tell waiting callers, and the job's worker, that the job was removed. Call before the job's
+ * keys are deleted.
+ */
 export function recordRemoval(editor: QueueEditor, job: Job, outcome: 'removed' | 'cancelled'): void {
   const until = editor.keptUntil(removalKeptMs);
   const textOf = (ownId?: string): string => `${headOf(editor, until, ownId)},"outcome":"${outcome}"}`;
@@ -97,7 +107,10 @@ function headOf({ now }: QueueEditor, until: number, ownId: string | undefined):
   return `{"until":${until},"at":${Math.floor(now)}${ownId === undefined ? '' : `,"id":${JSON.stringify(ownId)}`}`;
 }
 
-/** Notices are limited in number, so that removing a backlog does not push out the records of completed jobs. */
+/**
+ * Writes a short-lived notice under `results/`, and evicts old ones above `maxNotices`. Without that limit, removing a
+ * large backlog would push out the records of completed jobs.
+ */
 function putNotice(editor: QueueEditor, name: string, text: string): void {
   const { notices } = editor.queue.results;
   while (notices.size >= maxNotices && notices.first()![1].version < editor.moment.index)

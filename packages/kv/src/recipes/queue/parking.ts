@@ -19,7 +19,10 @@ const probePauseMs = { least: 1_000, most: 10_000 };
  */
 const freedShare = 1 / 16;
 
-/** Reads the error's code from its text, which workers of earlier releases send too. */
+/**
+ * Whether a worker is returning its job because the map is full. The error code is searched for in the error's text,
+ * because workers of earlier releases send that text too.
+ */
 export function needsRoom({ action, delayMs = 0, error }: Action<'fail' | 'nack' | 'release'>): boolean {
   return action === 'release' && delayMs > 0 && error?.includes('RAFT_QUOTA_EXCEEDED') === true;
 }
@@ -45,7 +48,10 @@ export function probe(editor: QueueEditor): number {
   return bytes;
 }
 
-/** Call when a run of the job ends without a rejection by the quota. */
+/**
+ * If this job had been parked, makes up to two other parked jobs due. Call when a run of the job ends without a
+ * rejection by the quota.
+ */
 export function unparkAfter({ host, queue, moment }: QueueEditor, job: Job): void {
   if (job.meta.parkedAt === undefined) return;
   // This editor has no meter, because the size of other jobs must not make an acknowledgement fail.

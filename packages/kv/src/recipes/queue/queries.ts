@@ -91,8 +91,8 @@ export function answerQueue(
 }
 
 /**
- * The date on which a contender joined its line. Its key ends with a sequence number, which is the cluster time in
- * microseconds.
+ * The date on which the holder or waiter of a lock, semaphore or election made its request. Its key ends with a
+ * sequence number, which is the cluster time in microseconds.
  */
 function requestOf({ store, dateOffsetMs }: QueriedMap, key: string): { readonly requestedAt?: number } {
   const clusterTime = Math.floor(Number(key.slice(-16)) / 1_000);

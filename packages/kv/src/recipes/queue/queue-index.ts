@@ -29,9 +29,12 @@ export interface Waiter {
 /** The in-memory index of one queue. Like `JobIndex`, it is derived from the keys alone. */
 export class QueueIndex {
   readonly jobs: JobIndex;
-  /** The waiters that were not woken, the one that has waited longest first. */
+  /** The idle workers that have not been woken for a job, the one that has waited longest first. */
   readonly asleep = new Sorted<Waiter>();
-  /** The waiters in `asleep` that have not been told of the next suspect, and so must be woken for it. */
+  /**
+   * The workers in `asleep` that have not declined a job suspected of crashing workers. Only these are woken for such a
+   * job.
+   */
   readonly #unaware = new Sorted<Waiter>();
   /** The number of jobs reserved for woken workers that have not claimed yet. */
   promised = 0;
@@ -49,11 +52,11 @@ export class QueueIndex {
   keys = 0;
   /** The key under which `Queues` has this queue's wake time. */
   timerKey: string | undefined;
-  /** The queue's rank in each `Ranking`, by its name. */
+  /** The queue's size class in each `Ranking`, keyed by the name of the ranking. */
   readonly ranks: Record<string, number> = {};
   /** The bytes that count towards the quota, by kind of key. `own` is for the keys of the queue as a whole. */
   readonly #bytes = { waiters: 0, results: 0, schedules: 0, own: 0, unknown: 0 };
-  /** What the quota counts for the queue as a whole. */
+  /** The queue's fixed cost in bytes, whatever its number of jobs: see `queueCostOf`. */
   #cost: number;
 
   constructor(readonly prefix: string) {
@@ -116,14 +119,15 @@ export class QueueIndex {
   }
 
   /**
-   * For the status only. A worker can have neither a claim nor a waiter's key, as when its handler continues after
-   * `job.ack()`. So the registered workers count too, as far as they outnumber the active jobs.
+   * Estimates the number of idle workers, for the queue's status only. A worker can have neither a claim nor a key
+   * under `waiters/`, as when its handler continues after `job.ack()`. So the result is at least the number of
+   * registered workers minus the number of active jobs.
    */
   get idleWorkers(): number {
     return Math.max(this.asleep.size + this.awake, this.#registered - this.jobs.byState.active.size);
   }
 
-  /** The number of claims that the limits allow. */
+  /** How many more jobs may be claimed now under the queue's concurrency and rate limits; 0 while it is paused. */
   get allowed(): number {
     return Math.max(0, Math.min(this.#allowedAtAnyRate(), this.#allowedByRate()));
   }
@@ -153,7 +157,10 @@ export class QueueIndex {
     return wanted > Math.max(0, this.#allowedByRate()) ? this.window[0]![0] + rate.windowMs : Number.POSITIVE_INFINITY;
   }
 
-  /** The elapsed time at which the queue next needs maintenance; 0 if the last entry ran out of budget for it. */
+  /**
+   * When the queue next needs maintenance, on the map's `ElapsedClock`. 0 means at once: the last log entry reached its
+   * work limit before the maintenance was done.
+   */
   get wakeTime(): number {
     if (this.jobs.orphans.size > 0 || (this.asleep.size > 0 && this.available > this.promised)) return 0;
     if (this.waiterForSuspect !== undefined) return 0;
@@ -187,7 +194,10 @@ export class QueueIndex {
     return expiryOf(rule, byDeath.first()![1].meta.diedAt ?? since, byDeath.size);
   }
 
-  /** A retention replaces the expiry times that the records were written with. */
+  /**
+   * The completed job whose record expires first. With a retention rule that is the oldest one, because the rule
+   * overrides the expiry time stored in each record.
+   */
   get nextRecordToExpire(): ResultEntry | undefined {
     const { byExpiry, completed } = this.results;
     return (this.retention.completed === null ? byExpiry : completed).first()?.[1];
@@ -246,7 +256,7 @@ function expiryOf(
 ): number {
   if (count > maxCount || maxAgeMs === 0) return endedAt + 1;
   if (maxAgeMs === undefined) return Number.POSITIVE_INFINITY;
-  // Jobs expire together, so that a few wake-ups delete them all.
+  // Round the time up, so that many jobs expire together and one log entry deletes them all.
   const stepMs = Math.min(Math.ceil(maxAgeMs / 8), 60_000);
   return Math.ceil((endedAt + maxAgeMs) / stepMs) * stepMs;
 }

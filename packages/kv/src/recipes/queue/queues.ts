@@ -7,7 +7,7 @@ import { QueueIndex } from './queue-index.js';
 import { Ranking } from './ranking.js';
 import { Sorted } from './sorted.js';
 
-/** A key of a queue that was deleted with its lease. */
+/** A queue's key that was deleted because its lease expired, such as the claim of a worker that has died. */
 export interface Lapse {
   readonly queue: QueueIndex;
   readonly path: string;
@@ -23,7 +23,11 @@ export class Queues {
   /** Collects the deletions while leases expire. */
   #lapses: Lapse[] | null = null;
   readonly #timers = new Sorted<{ readonly queue: QueueIndex; readonly time: number }>();
-  /** The queues by the size of all their results, of the expendable ones, and of those that no retention keeps. */
+  /**
+   * Three rankings of the queues, largest first, from which `eviction.ts` chooses the queue that loses a job result.
+   * `byResults` measures all stored results. `byExpendable` measures those that can be evicted without losing a custom
+   * job id. `byUnretained` is like `byResults`, but omits queues that have a retention rule for completed jobs.
+   */
   readonly byResults = new Ranking('all', ({ results }) => results.bytes);
   readonly byExpendable = new Ranking('expendable', ({ results }) => results.expendableBytes);
   readonly byUnretained = new Ranking('unretained', ({ results, retention }) =>
@@ -37,7 +41,10 @@ export class Queues {
     this.#account = account;
   }
 
-  /** Counts all queues by the rules of this application version, now and from here on. */
+  /**
+   * Recomputes the quota usage of all queues by the rules of this application version, and uses those rules from now
+   * on.
+   */
   countAt(version: number): void {
     Object.assign(this.#account, this.accountAt(version));
     this.#version = version;
@@ -79,7 +86,10 @@ export class Queues {
     return queue;
   }
 
-  /** Indexes and counts a key of a queue, or returns false. `at` is the length of the key's namespace. */
+  /**
+   * Updates a queue's index and quota usage after one of its keys has changed. Returns false if the key belongs to no
+   * queue. `at` is the length of the key's namespace.
+   */
   replace(key: string, at: number, previous: KvRecord | undefined, record: KvRecord | undefined): boolean {
     if (!key.startsWith(queuesPrefix, at)) return false;
     const end = key.indexOf('/', at + queuesPrefix.length) + 1;

@@ -24,7 +24,10 @@ export class Ranking {
     this.#queues.toggle(flatKey(String.fromCharCode(rank), queue.prefix), queue, rank !== unranked);
   }
 
-  /** The largest queue that `matches`. The search ends before the first magnitude that is below `leastBytes`. */
+  /**
+   * Returns the highest-ranked queue that `matches`. Queues smaller than `leastBytes`, rounded down to a power of two,
+   * are ignored.
+   */
   find(matches: (queue: QueueIndex) => boolean, leastBytes = 0): QueueIndex | undefined {
     for (const [key, queue] of this.#queues.entries()) {
       if (key.charCodeAt(0) > Math.clz32(leastBytes)) break;

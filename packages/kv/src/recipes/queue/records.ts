@@ -10,7 +10,7 @@ import { jobOptionsProblem, queueSettingsProblem, retentionProblem, scheduleProb
 import type { KvEvictions, KvJobOptions, KvQueueLimits, KvRetention, KvScheduleRule } from './types.js';
 
 export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
-  /** `due` is the elapsed time at which a delayed job is due, and `dueAt` the corresponding estimated date. */
+  /** When a delayed job is due: `due` on the map's `ElapsedClock`, and `dueAt` as an estimated date. */
   readonly due?: number | undefined;
   readonly dueAt?: number | undefined;
   /** The map's sequence number when the job last became due. Default: its id. */
@@ -22,7 +22,7 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   /** Deliveries up to this token have failed or were released, and can no longer be acknowledged. */
   readonly ended?: number | undefined;
   readonly stalls?: number | undefined;
-  /** In application version 4: the latest delivery has stalled. */
+  /** Only in application version 4: the job's latest claim expired before its worker reported an outcome. */
   readonly hasStalled?: true | undefined;
   /** The job is a *suspect*: it has stalled or been interrupted so often that it may be what crashes its workers. */
   readonly isSuspect?: true | undefined;
@@ -38,11 +38,17 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
   readonly behind?: number | undefined;
   /** The number of deliveries in a row that have ended by `nack`. */
   readonly nacks?: number | undefined;
-  /** The token of a delivery whose worker is shutting down, and the flags of its `excuse` step. */
+  /**
+   * The token of a delivery whose worker has announced its shutdown with an `excuse` step. If that claim expires, it
+   * counts as an interruption and not as a stall. `isEarly` and `isCrash` are copied from that step.
+   */
   readonly excused?: number | undefined;
   readonly isEarly?: boolean | undefined;
   readonly isCrash?: boolean | undefined;
-  /** The elapsed time at which the job was parked. It stays until the next run has ended. */
+  /**
+   * When the job began to wait for room in the map (see `parking.ts`), on the map's `ElapsedClock`. The field stays
+   * until the job's next run has ended.
+   */
   readonly parkedAt?: number | undefined;
   /** The unused bytes of the quota when the job was parked, if any. */
   readonly room?: number | undefined;
@@ -57,7 +63,8 @@ export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
 
 export interface Retention extends KvRetention {
   /**
-   * The elapsed time at which the retention was set. Dead letters of application version 3 count their age from then.
+   * When the retention rules were first set, on the map's `ElapsedClock`. Jobs that finished under application version
+   * 3 have no end time on that clock, so their age counts from here.
    */
   readonly since: number;
   readonly evicted?: KvEvictions | undefined;
@@ -77,7 +84,10 @@ export interface Settings extends KvQueueLimits {
   readonly paused: boolean;
 }
 
-/** Claims that count towards the rate limit: the elapsed time of the latest, and their number. Oldest first. */
+/**
+ * The recent claims that count towards the queue's rate limit, in groups, oldest first. Each pair has the
+ * `ElapsedClock` time of the group's latest claim, and its number of claims.
+ */
 export type Window = readonly (readonly [time: number, count: number])[];
 
 export const noRetention: Retention = Object.freeze({ completed: null, dead: null, since: 0 });
@@ -114,7 +124,8 @@ export function metaOf(record: KvRecord | undefined): Meta {
     jobOptionsProblem(fields) === undefined &&
     counts.every((name) => fields[name] === undefined || isCount(fields[name])) &&
     (fields.error === undefined || typeof fields.error === 'string') &&
-    // Unknown fields are written back with the others, and serializing a deep one could exhaust the stack.
+    // Reject nested objects. Unknown fields are written back with the others, and serializing a deep one could exhaust
+    // the stack.
     Object.entries(fields).every(([name, value]) => name === 'backoff' || typeof value !== 'object');
   return isValid ? fields : {};
 }

@@ -23,7 +23,10 @@ const head =
  */
 const bareLength = 128;
 
-/** The records of one queue's completed jobs, and its notices. */
+/**
+ * Indexes one queue's keys under `results/`: the *records* of completed jobs, and the short-lived *notices* that report
+ * other outcomes, such as a removal, to waiting clients.
+ */
 export class ResultIndex {
   /** The records, oldest first. */
   readonly completed = new Sorted<ResultEntry>();
@@ -40,19 +43,20 @@ export class ResultIndex {
   readonly #byOwnId = new Sorted<ResultEntry>();
   size = 0;
   bytes = 0;
-  /** The size of the expendable records, and of the notices. */
+  /** The total size of the notices, and of the records that can be evicted or shrunk without losing a custom job id. */
   expendableBytes = 0;
-  /** The length of the keys of `#byOwnId`. */
+  /** The total length of the keys in `#byOwnId`, whose memory counts towards the quota. */
   ownIdLength = 0;
 
-  /** The first to expire. */
+  /** The record or notice that expires first. */
   get first(): ResultEntry | undefined {
     const [record, notice] = [this.byExpiry.first(), this.notices.first()];
     return (record === undefined || (notice !== undefined && notice[0] < record[0]) ? notice : record)?.[1];
   }
 
   /**
-   * The next entry to evict. It is chosen by age, since a new notice expires first but its watchers have yet to see it.
+   * The oldest record or notice, which is evicted next. Evicting by expiry time would be wrong: a new notice expires
+   * soon, but its watchers may not have seen it yet.
    */
   get oldest(): ResultEntry | undefined {
     return this.#olderOf(this.completed);

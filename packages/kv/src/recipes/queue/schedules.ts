@@ -1,6 +1,6 @@
 /**
- * Schedules as data. The state machine pushes their jobs itself, so they need no process and cost nothing between
- * ticks.
+ * Job schedules that are stored in the map. The state machine itself pushes a job at each scheduled time (a tick), so a
+ * schedule needs no client process, and costs no work between ticks.
  */
 import { isDeepStrictEqual } from 'node:util';
 import { dayMs, searchMs } from '../cron-ticks.js';
@@ -40,13 +40,14 @@ export function unschedule(editor: QueueEditor, id: string): KvQueueResult {
 }
 
 /**
- * Pushes the job of a schedule that is due, and plans the first tick after now. So ticks that were missed become one
- * job. Returns the work that it has done.
+ * Pushes the job of a schedule that is due, and plans the first tick after now, so several missed ticks produce one
+ * job. Returns the steps and bytes to count towards the log entry's maintenance limit.
  */
 export function runSchedule(editor: QueueEditor, id: string): { readonly steps: number; readonly bytes: number } {
   const stored = scheduleOf(editor.get(`schedules/${id}`))!;
   const value = editor.get(`schedule-values/${id}`);
-  // The date can be behind the elapsed time, after the leader's clock was set or the schedule was imported.
+  // The schedule can come due before the date of its tick, if the leader's clock was set back or the schedule was
+  // imported. Then only plan it again.
   if (value === undefined || editor.date < stored.tick) return { steps: plan(editor, id, stored), bytes: 0 };
   const meta = { ...stored.job, schedule: id, tick: stored.tick };
   const { keyCost } = editor.queue.jobs;
@@ -59,7 +60,10 @@ export function runSchedule(editor: QueueEditor, id: string): { readonly steps: 
   return { steps: plan(editor, id, { ...stored, ranAt: editor.date }), bytes: value.bytes };
 }
 
-/** Stores the schedule with its next tick, and returns the work of the search. */
+/**
+ * Stores the schedule with its next tick, or deletes it if there is none. Returns the cost of the search, in key
+ * visits.
+ */
 function plan(editor: QueueEditor, id: string, { rule, job, ranAt }: Omit<StoredSchedule, 'due' | 'tick'>): number {
   const isClockBehind = editor.date < ranAt && ranAt - editor.date <= maxClockSkewMs;
   const tick = tickAfter(rule, isClockBehind ? ranAt : editor.date);

@@ -28,7 +28,7 @@ export class Sorted<V> {
     return this.#tree?.peek().first(from);
   }
 
-  /** Valid until the next change. */
+  /** Iterates over the pairs from the key `from` on. The iterator is valid only until this map changes. */
   entries(from = ''): IterableIterator<readonly [key: string, value: V]> {
     return this.#tree?.peek().entries(from) ?? [].values();
   }

@@ -1,9 +1,10 @@
 /**
- * The job lifecycle: docs/internals/queue.md has the diagram. A throw uses an attempt, a crash is a stall, and a
- * graceful stop costs neither until the job has used up its free stops.
+ * The job lifecycle: docs/internals/queue.md has the diagram. A run can end without success in three ways, which are
+ * counted separately. If the handler throws, the job uses up an *attempt*. If the claim expires, as after a crash, that
+ * is a *stall*. If the worker shuts down, that is a *stop*, which counts as a stall only beyond `freeStops`.
  *
- * All of it decides the results of commands, so it must be equal in every release that has application version 7.
- * Versions 4 to 6 share the parts that their files in `compat/` do not replace.
+ * The results of commands depend on this file, so it must behave equally in every release that has application version
+ * 7. Versions 4 to 6 share the parts that their files in `compat/` do not replace.
  */
 import { backoffOf, defaultAttempts, defaultBackoff, type JobRules, type QueueEditor } from './editor.js';
 import { evictResults, shrinkResults } from './eviction.js';
@@ -52,7 +53,8 @@ export const jobTransitions: JobRules = {
   complete(editor, job, step, value) {
     unparkAfter(editor, job);
     const facts = factsOf(job, (path) => editor.get(path));
-    // Delete this key first, so that a job without options is not indexed as an orphan while it is being erased.
+    // Delete this key before the job's value. Otherwise the index would briefly list a job without options among its
+    // `orphans`, the jobs that have keys but no value.
     editor.delete(`attempts/${job.id}`);
     editor.erase(job);
     editor.host.quota.openJobReserve(1);
@@ -88,7 +90,10 @@ export const jobTransitions: JobRules = {
   shareOf: (jobs, workers) => Math.ceil(jobs / Math.max(1, workers)),
 };
 
-/** The rules for a delivery that ends without an acknowledgement, given the rule for an interruption. */
+/**
+ * Builds the rules for a run that ends without an acknowledgement. `onInterruption` handles a run that a worker's
+ * shutdown has ended, which differs between application versions.
+ */
 export function endingsWith(onInterruption: typeof interrupt): Pick<JobRules, 'requeue' | 'stall'> {
   return {
     requeue(editor, job, step) {
@@ -138,7 +143,10 @@ export function requeue(editor: QueueEditor, job: Job, step: Requeue, marks?: Me
   if (delayMs > 0) editor.move(job, 'delayed');
 }
 
-/** `marksOf` gives further changes for the job's new number of stalls. */
+/**
+ * Records a stall, and makes the job a dead letter if it now has more than `maxStalls`. `marksOf` gets the new number
+ * of stalls, and returns further fields to store with the job.
+ */
 export function countStall(
   editor: QueueEditor,
   job: Job,
@@ -197,8 +205,8 @@ function interrupt(editor: QueueEditor, job: Job, isCrash = false, ending?: Meta
 }
 
 /**
- * The default follows `attempts`: with 1 a job must start at most once, and with many it must not become a dead letter
- * early.
+ * How many stalls a job survives. The default depends on `attempts`. A job with one attempt must start at most once, so
+ * it survives none. Any other job survives one fewer than `attempts` or `defaultAttempts`, whichever is greater.
  */
 export function maxStallsOf({ maxStalls, attempts = defaultAttempts }: Meta): number {
   return maxStalls ?? (attempts === 1 ? 0 : Math.max(attempts, defaultAttempts) - 1);

@@ -54,7 +54,8 @@ export type PushResult =
 export type KvJobOptions = Omit<KvPushStep, 'type' | 'queue' | 'namespace' | 'value'>;
 
 /**
- * A cron expression, parsed by the client. Members may differ in their parsers and time zone data, and would diverge.
+ * A cron expression, parsed by the client. If members parsed it, differences in their parsers or time zone data would
+ * make them diverge.
  */
 export interface KvScheduleRule {
   readonly expression: string;
@@ -98,7 +99,10 @@ export interface KvQueueLimits {
   readonly rate: { readonly limit: number; readonly windowMs: number } | null;
 }
 
-/** One delivery of a job. The token is the version of its `attempts/` key, which a restore never gives out again. */
+/**
+ * Identifies one delivery of a job to a worker. `token` is the version of the job's `attempts/ID` key after the claim.
+ * No later delivery gets the same token, even after a restore from a backup.
+ */
 export interface Delivery {
   readonly id: string;
   readonly token: number;
@@ -120,8 +124,9 @@ export type KvQueueAction =
       readonly worker: string;
       readonly waiter?: string | undefined;
       /**
-       * What to do at a suspect: `pass` it, or take `one` and pass the others. Application version 4 can only `stop`
-       * before it, or take it `alone`. Default: take it like any other job.
+       * How the claim treats jobs that are suspected of crashing workers: `pass` skips them, and `one` takes at most
+       * one. Application version 4 has two other modes: `stop` ends the claim before such a job, and `alone` takes only
+       * that job if it is next. Default: take them like any other job.
        */
       readonly stalled?: 'pass' | 'one' | 'stop' | 'alone' | undefined;
     })
@@ -138,8 +143,9 @@ export type KvQueueAction =
       readonly dropped?: string | undefined;
     })
   /**
-   * `fail` uses up an attempt, `nack` does if the job has a number of attempts, and `release` never does. A `release`
-   * without a `delayMs` is an interruption.
+   * Returns an unfinished job to the queue. `fail` uses up an attempt, `nack` does so only if the job was pushed with
+   * `attempts`, and `release` does not. A `release` without `delayMs` means that the run was interrupted, as by a
+   * shutdown.
    */
   | (Delivery & {
       readonly action: 'fail' | 'nack' | 'release';
@@ -185,11 +191,14 @@ export interface KvClaimedJob<V = unknown> {
   readonly value: V;
   readonly attempt: number;
   readonly group?: string;
-  /** The id that `push` was given. Steps name the job by `id`. */
+  /** The custom id that was given to `push`, if any. Steps such as `ack` use the generated `id` instead. */
   readonly ownId?: string;
   readonly runTimeoutMs?: number;
   readonly trace?: string;
-  /** Set for a suspect: the number of its stalls, and at least 1. In application version 4, one stall makes a suspect. */
+  /**
+   * Set only if the job is suspected of crashing workers: how often it has stalled, but at least 1. In application
+   * version 4, a single stall causes that suspicion.
+   */
   readonly stalls?: number;
   readonly isLastAttempt?: true;
   readonly lastProgress?: JsonValue;
@@ -206,14 +215,16 @@ export interface KvQueueResult {
   readonly jobs?: readonly KvClaimedJob[];
   readonly lease?: string;
   readonly waiter?: string;
-  /** The waiter was woken at once. */
+  /** The worker should claim again at once, instead of waiting to be woken. */
   readonly woken?: boolean;
   readonly count?: number;
-  /** The jobs that are left in the state. */
+  /** After `retryAll` or `removeAll`: how many jobs remain in the state that the step works on. */
   readonly left?: number;
   /** Where `retryAll` continues. */
   readonly next?: string;
-  /** The claim has stopped before a job that has stalled, and its waiter is not in the line. */
+  /**
+   * The claim has stopped before a job that has stalled, and the worker was not registered to wait for further jobs.
+   */
   readonly isStalledNext?: boolean;
   /** After the claim, the next job to deliver is suspected of crashing its worker. */
   readonly isSuspectNext?: boolean;
@@ -286,7 +297,10 @@ export type KvQueueQuery =
   | { readonly read: 'sequence' }
   /** The prefixes that the caller may read. */
   | { readonly read: 'prefixes' }
-  /** A page of the whole keys of one kind of recipe that the caller may read, also in nested namespaces. */
+  /**
+   * A page of the keys of one kind of recipe, such as all locks, including those in nested namespaces. Keys include
+   * their namespace, and those that the caller may not read are left out.
+   */
   | {
       readonly read: 'recipes';
       readonly kind: RecipeKind;

@@ -3,7 +3,10 @@ import type { KvRecord } from '../../store/record.js';
 import { base64Of, isBytes } from '../../store/value.js';
 import { leastUnparsedLength } from '../../values.js';
 
-/** Adds a job's value in the form of an entry's: bytes as base64, and large JSON unparsed until it is read. */
+/**
+ * Returns a copy of `fields` with the record's `value`. Bytes become base64, and large JSON is parsed only when it is
+ * read.
+ */
 export function withValue<T extends object>(fields: T, { text }: KvRecord): T & { readonly value: unknown } {
   // Not a spread: adding fields after a leading spread is very slow on Node 20.
   if (isBytes(text)) return Object.assign({}, fields, { value: base64Of(text), encoding: 'base64' });

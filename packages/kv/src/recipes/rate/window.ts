@@ -17,11 +17,12 @@ interface RateHost extends GuardedMap {
   run(program: Program, moment: Moment): unknown;
 }
 
-/** Calls that leave the window together, at a cluster time. */
+/** A group of calls: the cluster time at which they leave the window, and their total cost. */
 type Batch = readonly [leavesAt: number, cost: number];
 
 /**
- * Calls are merged only within one slice of the window, so a call is counted for at most 1/64 of the window too long.
+ * The window is divided into this many equal intervals. Only calls in the same interval are merged into one batch, so a
+ * call is counted for at most 1/64 of the window too long.
  */
 const slices = 64;
 /**
@@ -100,7 +101,7 @@ function batchesOf({ tree, leases }: Store, key: string, now: number): Batch[] {
 
 /** The value of the key `batches` with the new call. */
 function textWith(earlier: readonly Batch[], { windowMs, cost }: RateCommand, now: number): string {
-  // The same as the deadline of the key's new lease.
+  // The new call leaves the window exactly when the key's new lease expires. The stored times are relative to this.
   const deadline = Math.ceil(now + windowMs);
   const batches: Batch[] = [...earlier, [deadline, cost]];
   const sliceOf = (i: number): number => Math.floor((batches[i]![0] * slices) / windowMs);
