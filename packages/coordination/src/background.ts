@@ -3,7 +3,10 @@ import { detached } from '@raft/core/internal';
 import { errorText } from './error-text.js';
 import { loadOpenTelemetry } from './load-opentelemetry.cjs';
 
-/** All copies of the API share their SDK through this global. */
+/**
+ * The global key under which `@opentelemetry/api` registers the application's SDK, for all installed copies of that
+ * package.
+ */
 const registry = Symbol.for('opentelemetry.js.api.1');
 
 /** A process without an OpenTelemetry SDK loads nothing for tracing. */

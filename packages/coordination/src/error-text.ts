@@ -20,7 +20,10 @@ export function fieldOf(thrown: unknown, name: string | number): unknown {
 const textOf = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' ? String(value) : '';
 
-/** Empty for an object that has none of the three fields. */
+/**
+ * Formats an error as `name: message (code)`, truncated to `length`. `fallback` is used if it has neither name nor
+ * message.
+ */
 function titleOf(error: unknown, length: number, fallback = ''): string {
   if (error !== Object(error)) return textOf(error).slice(0, length);
   const [name, message, code = ''] = ['name', 'message', 'code'].map((field) => textOf(fieldOf(error, field)));
@@ -42,7 +45,10 @@ export function causesText(error: unknown): string {
   return titles.map((title) => title && separator + title).join('');
 }
 
-/** The causes are on the first line, which is all that lists show. The error's own stack follows. */
+/**
+ * Formats a thrown value for storage. The causes follow the message directly, because lists of jobs show only the first
+ * line. The error's own stack comes last.
+ */
 export function errorText(error: unknown): string {
   if (error !== Object(error)) return String(error).slice(0, maxLength);
   const causes = causesText(error);

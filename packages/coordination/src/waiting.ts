@@ -71,7 +71,7 @@ export async function persist<T>(
   what: string,
   attempt: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
-  // Without limits of its own, the wait needs no signal of its own.
+  // Create a combined signal only if the caller gave a signal or a timeout. Otherwise the node's stop signal is enough.
   using scope = signal || timeoutMs !== undefined ? new Scope(signal, holdings.stopping) : undefined;
   let cause: unknown;
   const late = (): RaftError =>

@@ -159,7 +159,10 @@ export function checkJoinOptions(options: JoinOptions, surplus: unknown): JoinOp
 export const isOwnDiscovery = (discovery: unknown): discovery is Discovery =>
   typeof Object(discovery).getNodes === 'function';
 
-/** Paths are resolved now, because the member may start in this process much later. */
+/**
+ * Converts the options to plain data for the member's thread. Paths are made absolute now, because the member may start
+ * much later, after the working directory has changed.
+ */
 export function memberPlanOf(
   options: JoinAsMember,
   loaded: Machines<LoadedMachine>,

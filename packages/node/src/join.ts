@@ -67,7 +67,8 @@ export function joinCluster<C = unknown, R = unknown, Q = unknown, A = unknown>(
 export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | JoinedStateMachine> {
   const options = checkJoinOptions(given, arguments[1]);
   if (allOf(options).length > 0) rejectInMemberThread();
-  // Connections and threads outlive the request that may have made this call, and call listeners in their context.
+  // Leave the caller's async context. Connections and threads outlive this call, and their listeners would otherwise
+  // run in the context of whichever request made it.
   return detached(() => join(options));
 }
 

@@ -10,7 +10,10 @@ const maxCached = 2_000;
 /** Parsing takes far longer than finding a tick, and a list of schedules needs every expression each time. */
 const cache = new Map<string, CronFields>();
 
-/** `seed` fixes the value of `H`. Throws an `Error` that says what is wrong. */
+/**
+ * Parses a cron expression, or throws an `Error` that says what is wrong. `H` in a field stands for a pseudo-random
+ * value, which is derived from `seed`.
+ */
 export function parseExpression(expression: string, seed: string): CronFields {
   if (expression.length > maxLength) throw new Error(`it has more than ${maxLength} characters`);
   const key = JSON.stringify([expression, expression.includes('H') && seed]);
@@ -47,7 +50,8 @@ function parseLeniently(expression: string, seed: string): CronFieldCollection {
   } catch {
     const fields = ['0', ...expression.split(/\s+/)].slice(-fieldNames.length);
     fields[weekdayField] = fields[weekdayField]!.split(',').map(unwrapped).join(',');
-    // The months come first, because `H` among the days depends on them.
+    // Remove duplicates from each field's list. Start with the months, because the pseudo-random day that `H` selects
+    // depends on them.
     for (const field of [monthField, 0, 1, 2, 3, weekdayField]) fields[field] = withoutOverlap(fields, field, seed);
     return parse(fields.join(' '), seed);
   }

@@ -11,7 +11,10 @@ export class Schedule {
   readonly #ticks: CronTicks;
   readonly #zone: Zone;
 
-  /** `seed` fixes the value of `H`, which must be the same on every instance. */
+  /**
+   * `H` in an expression stands for a pseudo-random value derived from `seed`, so every instance must pass the same
+   * seed.
+   */
   constructor(
     readonly expression: string,
     readonly timeZone: string,
@@ -58,7 +61,9 @@ export class Schedule {
     return this.after(time - 1) === time;
   }
 
-  /** The last tick from `tick` up to `time`. */
+  /**
+   * The latest tick at or before `time`. The binary search starts from `tick`, a known tick that is not after `time`.
+   */
   latest(tick: number, time: number): number {
     let found = tick;
     for (let bound = time; this.after(found) <= bound; ) {

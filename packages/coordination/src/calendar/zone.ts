@@ -25,7 +25,10 @@ export class Zone {
     return zone;
   }
 
-  /** `day` is a local midnight, written as if it were UTC. No zone changes its clocks twice within three days. */
+  /**
+   * Returns the zone's UTC offsets before and after any clock change around a calendar day. `day` is the timestamp of
+   * that date at 00:00 UTC. The search covers three days, in which no zone changes its clocks twice.
+   */
   around(day: number): ZoneOffsets {
     const offsets = this.#days.get(day) ?? this.#between(day - dayMs, day + 2 * dayMs);
     if (this.#days.size >= maxCachedDays) this.#days.clear();

@@ -34,7 +34,8 @@ export class UpgradingConsumer implements Consumer {
     try {
       return await this.#active.claim(count, signal, options);
     } catch (error) {
-      // A new cluster starts at version 1, and may have risen only to 2.
+      // A new cluster starts at application version 1, and may have upgraded itself only to 2 since the check above.
+      // Return no job, so that the next claim uses the consumer for version 2.
       if (this.#active === this.#current && mayBeTooOld(error) && (await api.isVersion2(signal))) return null;
       throw error;
     }

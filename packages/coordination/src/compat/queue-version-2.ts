@@ -94,7 +94,10 @@ export class Version2Consumer implements Consumer {
     return null;
   }
 
-  /** A claim that was sent is not aborted: its job would be hidden until the claim ends. */
+  /**
+   * Tries to claim one job. `signal` does not abort the transaction once it is sent: it might still be applied, and no
+   * worker would get the job until that claim expired.
+   */
   async #claim(id: string, { key, value }: KvEntry<unknown>, signal: AbortSignal | undefined): Promise<Claim | null> {
     signal?.throwIfAborted();
     const { kv, prefix } = this.#api;

@@ -91,7 +91,10 @@ function conditionsOf(stored: Stored, { isManual }: Claim): KvCondition<never>[]
   return isManual ? stored.unchanged('running', 'last', 'request') : stored.unchanged('running', 'last');
 }
 
-/** The writes that start a run. They also record an interrupted previous run, which could not do that itself. */
+/**
+ * The writes that start a run. If the previous run's process died before recording an outcome, they record that run as
+ * a failure.
+ */
 function begin(stored: Stored, { steps }: Claim): Step[] {
   const last = stored.run('last');
   const failure = last?.state === 'interrupted' ? [stored.set('failure', last), stored.count('failures')] : [];

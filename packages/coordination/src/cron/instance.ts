@@ -91,8 +91,13 @@ export class Instance {
   }
 
   /**
-   * Asks the other instances to confirm the stored tick, and opens a gap if none does. Without asking, an instance with
-   * a slow clock would run old ticks alongside the instances with correct clocks.
+   * Handles a last claimed tick that is in the future by this instance's clock. Either the instance that claimed it had
+   * a fast clock, or this instance has a slow one.
+   *
+   * To find out, it writes the key `doubt` and waits for `objectionMs`. Any instance whose clock agrees with the
+   * claimed tick deletes that key. If none does, this instance applies `steps`, which let it run the ticks that the
+   * claim has skipped (see `gaps.ts`). Without this check, an instance with a slow clock would run old ticks while the
+   * others run current ones.
    */
   async #doubt(
     stored: Stored,
@@ -113,7 +118,8 @@ export class Instance {
       { signal },
     );
     const now = kv.clock.wallNow();
-    // Another instance may have opened the gap first.
+    // The transaction also fails if another instance has reached the same conclusion first, and has already made the
+    // skipped ticks runnable. That does not count as an objection.
     const isSettled = ok || new Stored(prefix, results[0] ? [results[0]] : []).state?.gaps.some(({ isOpen }) => isOpen);
     this.#objection = { at: now, pauseMs: isSettled ? 0 : Math.min(recheckMs, 2 * this.#objection.pauseMs || 2_000) };
     if (ok) reporter.report(notice);

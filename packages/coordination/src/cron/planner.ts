@@ -93,7 +93,10 @@ export class Planner {
     return { kind: 'write', steps: [stored.set('tick', now), ...this.#store(stored, state, 0)] };
   }
 
-  /** Takes over from an earlier release, whose expression is unknown. */
+  /**
+   * Creates the key `state` for a schedule that only an earlier release has run. That release did not store its cron
+   * expression, so overdue ticks are skipped unless it appears to have been the same.
+   */
   async #inherit(
     stored: Stored,
     claimed: number,
@@ -161,7 +164,10 @@ export class Planner {
     return { kind: 'claim', tick: stored.number('request') ?? now, token, isManual: true, steps };
   }
 
-  /** Claims the tick that is due, or waits for the next. With `gap`, the ticks are those in it. */
+  /**
+   * Claims the tick that is due, or waits for the next. With `gap`, it considers only the ticks in that span, which a
+   * claim by a fast clock has skipped.
+   */
   #advance(place: Place, gap?: Gap): Plan {
     const { stored, state, isOwn, now, floor } = place;
     const { schedule } = this.#setup;
@@ -252,8 +258,8 @@ export class Planner {
   }
 
   /**
-   * Finds a gap in the map's history. Ignores gaps that are recorded or may have been dropped from the list, because
-   * some of their ticks may have run.
+   * Searches the past values of the key `tick` for a skipped span that contains `now`. Ignores spans that `state.gaps`
+   * lists or may have dropped, because some of their ticks may have run.
    */
   async #unrecordedGap(stored: Stored, { gaps }: State, now: number, reading: Reading): Promise<Gap | undefined> {
     if (gaps.length >= maxGaps) return undefined;

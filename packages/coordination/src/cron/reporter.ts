@@ -30,7 +30,10 @@ export class Reporter {
     );
   }
 
-  /** Reports a problem of a kind when its subject is new, and then once an hour. */
+  /**
+   * Reports a lasting problem at most once an hour for each `kind`. A different `subject`, such as another error code,
+   * is reported at once.
+   */
   remind(kind: string, subject: unknown, now: number, error: () => unknown): void {
     const last = this.#lasting.get(kind);
     if (last !== undefined && last.subject === subject && Math.abs(now - last.at) < repeatMs) return;

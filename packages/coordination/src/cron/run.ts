@@ -37,7 +37,10 @@ export function mayAwait(instance: Setup): boolean {
   return !awaited.has(caller.setup);
 }
 
-/** `stopping` is the signal of the instance, and `leased` that of the run's lease. */
+/**
+ * Calls the job for one tick, and returns its outcome. `stopping` aborts when this instance stops, and `leased` when
+ * the run's lease may be lost.
+ */
 export async function perform(
   setup: Setup,
   job: (context: CronContext) => unknown,

@@ -68,7 +68,7 @@ export class Stored {
     return new Stored(prefix, (await kv.range({ prefix }, options)).entries);
   }
 
-  /** A time or a count. */
+  /** Reads a key that holds a timestamp or a counter. Undefined if the key is absent or its value is invalid. */
   number(part: Part): number | undefined {
     const value = this.entries[part]?.value;
     return isTime(value) ? value : undefined;
@@ -132,15 +132,15 @@ export class Stored {
   }
 
   /**
-   * Increments a counter with `set`, which an invalid stored value cannot fail. The transaction must exclude concurrent
-   * runs.
+   * Returns a step that raises a counter. It uses `set`, because `increment` would fail the transaction if the stored
+   * value were not an integer. So the transaction's conditions must exclude concurrent runs.
    */
   count(part: 'runs' | 'failures', by = 1): Step {
     return this.set(part, (this.number(part) ?? 0) + by);
   }
 }
 
-/** Within the range of a `Date`, with room to search for the next tick. */
+/** Whether the value is a number within the range of a `Date`, with a margin for searching for the next tick. */
 function isTime(value: unknown): value is number {
   return typeof value === 'number' && Math.abs(value) < 8e15;
 }

@@ -37,7 +37,8 @@ export function nextProof(
   if (first === undefined || last === undefined) return isEmpty(prefix);
   const permitsOf = ({ value }: KvEntry<unknown>): unknown =>
     (value as { permits?: number } | null)?.permits ?? permits;
-  // Trust the first contender. The last may be of an earlier release, which joins before it checks its number.
+  // Compare with the first contender's number of permits. The last contender may have a wrong number, because earlier
+  // releases join first and check afterwards.
   if (permitsOf(first) !== permits) {
     throw invalidArgument(
       `the semaphore is in use with ${permitsOf(first)} permits, not ${permits}: give the same number, or use another name`,

@@ -154,7 +154,9 @@ export function nextChange(kv: Kv, keys: KvKeys, revision: number, signal: Abort
   });
 }
 
-/** `index` is a revision at which the key is known to exist. */
+/**
+ * Creates the handle of an acquired lock. Its key is known to exist at the revision `index`, and is watched from there.
+ */
 function hold(kv: Kv, lease: OwnLease, { key, version, sequence: token }: Appended, index: number): Held {
   // Made on demand, because a short hold seldom needs a signal.
   let lost: Scope | undefined;

@@ -42,7 +42,10 @@ export class QueueApi {
     return { type: 'queue', queue: this.name, ...action };
   }
 
-  /** `what` names the call for the error of a cluster that is too old. */
+  /**
+   * Sends a transaction. `what` names the operation in the error message if the cluster's application version is too
+   * low.
+   */
   async send(what: string, txn: QueueTxn, options?: ApplyOptions): Promise<QueueTxnResult> {
     const commands = commandsWith(this.kv, 'queueTxn');
     try {

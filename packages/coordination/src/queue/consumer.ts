@@ -7,7 +7,10 @@ export const leastClaimTimeoutMs = 30_000;
 /** The timeout for leaving the line of idle workers. A consumer that fails to leave only delays one job briefly. */
 export const leaveWithinMs = 1_000;
 
-/** The jobs of one claim. `token` identifies their deliveries, and `sentAt` is a time before the lease began. */
+/**
+ * The jobs that one claim has obtained. `token` is the claim's log index, which a worker must present to acknowledge
+ * them. `sentAt` is when the claim was sent, so its lease lasts at least its TTL from then.
+ */
 export interface Claim {
   readonly jobs: readonly KvClaimedJob[];
   readonly token: number;
@@ -59,7 +62,7 @@ export interface FinishResult {
 
 /** How one worker, loop or `take` gets the jobs of a queue, whatever the cluster's application version. */
 export interface Consumer {
-  /** A claim would get nothing until `wait` has resolved. */
+  /** True while no job is available for this consumer. Call `wait` before claiming again. */
   readonly isAsleep: boolean;
   /** The maximum length of `ClaimOptions.endings`. */
   readonly maxEndings: number;

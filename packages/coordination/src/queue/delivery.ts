@@ -35,7 +35,7 @@ export interface RunDeadline {
 export interface Holder {
   /** The number of jobs that the consumer wants next, once this delivery has ended. */
   wants(): number;
-  /** The delivery is over. `isInLine` says whether the consumer now waits. */
+  /** Called when the delivery has ended. `isInLine` is true if the same command has registered the consumer as idle. */
   ended(isInLine: boolean): void;
   extended?(): void;
   /** Set if the run has a `runTimeoutMs`. */
@@ -89,7 +89,10 @@ export class Delivery<T> {
     };
   }
 
-  /** Throws for a result that cannot be kept. */
+  /**
+   * Builds the step that acknowledges the job. If results are kept, it throws for a result that is invalid or too
+   * large.
+   */
   ackStep(result: unknown): Ending & { readonly action: 'ack' } {
     const { api, settings } = this.#source;
     const step = { action: 'ack', ...this.ids, keepMs: Math.max(1, settings.keepResultsMs) } as const;
@@ -157,7 +160,10 @@ export class Delivery<T> {
     return { action, ...this.ids, ...(isEarly && { isEarly }) };
   }
 
-  /** Tells the map that the process is shutting down, so that an expiry of the claim is no stall. Never throws. */
+  /**
+   * Tells the map that the process is shutting down. If the job's claim then expires, that counts as an interrupted
+   * run, and not as a crashed worker (a stall). Never throws.
+   */
   async excuse(): Promise<void> {
     const { api } = this.#source;
     if (!supports(api.kv, 'stalls') || api.kv.holdings.hasEnded) return;

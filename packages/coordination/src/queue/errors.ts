@@ -23,8 +23,8 @@ export function isClusterTrouble(error: unknown, hasAdvanced: boolean, depth = 0
   // A timeout with `waitedMs` comes from a lock, a transaction or another job, and also happens in a healthy cluster.
   if (!(error instanceof RaftError) || error.details.waitedMs !== undefined)
     return isClusterTrouble(fieldOf(error, 'cause'), hasAdvanced, depth + 1);
-  // A `pushMany` that has added jobs has filled the map itself. If the next run starts at the same point, free retries
-  // would push those jobs again, for ever.
+  // A full map is not the job's fault, unless the job's own `pushMany` added jobs before it failed. Without saved
+  // progress, each retry would push those jobs again, so such a failure must use up an attempt.
   if (error.code === 'RAFT_QUOTA_EXCEEDED') return hasAdvanced || !error.details.added;
   return error.code === 'RAFT_TIMEOUT' || isRetryable(error) || isIndeterminate(error);
 }

@@ -39,7 +39,9 @@ export class JobExecution<T> {
   /** The calls of `ack`, `transact`, `nack` and `snooze` that the handler has made. */
   readonly #calls: Promise<unknown>[] = [];
   readonly #timers: Timer[] = [];
-  /** Set while `run` waits. It ends that wait with an error. */
+  /**
+   * Set while `run` waits for the handler, or for an earlier run of the job. Calling it ends that wait with an error.
+   */
   #cutOff: ((reason: RaftError) => void) | undefined;
   #hasStarted = false;
   #deadline: RunDeadline | undefined;

@@ -20,7 +20,10 @@ export class ProgressWriter {
     this.#write = write;
   }
 
-  /** Resolves to whether the value is stored by then. */
+  /**
+   * Sets the job's progress. Resolves to true if the value was written at once, and to false if the write is postponed
+   * or fails.
+   */
   async set(value: unknown): Promise<boolean> {
     this.latest = value;
     this.#pending = { value };

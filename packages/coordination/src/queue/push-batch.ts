@@ -178,7 +178,10 @@ function batchAt(held: readonly HeldPush[], at: number, maxBytes: number): HeldP
 
 const bytesOf = (batch: readonly HeldPush[]): number => batch.reduce((sum, { bytes }) => sum + bytes, 0);
 
-/** A copy, because the caller may change its objects once `push` has returned. Undefined if the push is too large. */
+/**
+ * Copies a push for a batch and estimates its size. The caller may change its objects once `push` has returned.
+ * Undefined if the push is too large to be batched.
+ */
 function copyOf(step: Step): Pick<HeldPush, 'step' | 'bytes'> | undefined {
   const { value, backoff, queue, group = '', dedupeKey = '', id = '' } = step;
   const isBytes = isUint8Array(value);

@@ -79,7 +79,8 @@ const sendAlone = async (api: QueueApi, step: Step): Promise<string> => (await s
 
 async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOptions): Promise<readonly Pushed[]> {
   const trace = traceOf(api, call);
-  // Pushes without a trace also wait for the version, so that they cannot overtake traced ones.
+  // A push with a trace must wait to learn whether the cluster's version supports traces. Pushes without one wait too,
+  // so that they cannot overtake it.
   const probing = firstProbe(api);
   if (probing !== undefined) await probing;
   const steps =

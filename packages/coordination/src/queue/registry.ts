@@ -93,7 +93,8 @@ export class Registration {
     const { kv, prefix } = this.#api;
     const lease = await this.#presence.join(this);
     signal.throwIfAborted();
-    // Lease ids are unique in the cluster. The key is known before it is written, so a retry leaves no second one.
+    // The lease id makes the key unique in the cluster. Remember the key before writing it, so that a retry reuses it
+    // instead of listing the worker twice.
     const key = this.#place?.key ?? `${prefix}workers/${lease}-${this.#presence.nextNumber()}`;
     this.#place = { key, lease };
     const { index } = await kv.txn({ then: [{ type: 'set', key, lease, value: this.#value() }] });

@@ -121,7 +121,10 @@ export const rules = {
   extend: apply.with({ call: 'extend', isRequest: isTime }),
 } satisfies Record<string, OptionRules>;
 
-/** The job's value, if the options repeat all its fields, as with `each: (row) => row`. Those fields are data. */
+/**
+ * Returns the job's value if the options contain all its fields, as with `each: (row) => row`. The check of the options
+ * then treats those fields as the caller's data, and not as misspelt options.
+ */
 export function repeatedRow(value: unknown, options: object | undefined): object | undefined {
   if (!options || typeof value !== 'object' || value === null || Symbol.iterator in value) return undefined;
   return Object.keys(value).every((name) => Object.hasOwn(options, name)) ? value : undefined;

@@ -22,7 +22,7 @@ export interface RunnerOwner<T> extends Omit<ExecutionOwner<T>, 'ended'> {
  * Runs the handlers of one worker. The jobs of a claim share a lease, which is renewed until all of them have ended.
  */
 export class Runner<T> {
-  /** The executions that have a slot. */
+  /** The runs that currently count towards the worker's `concurrency`. */
   readonly running = new Set<JobExecution<T>>();
   readonly #isolation: Isolation;
   readonly #source: Source;

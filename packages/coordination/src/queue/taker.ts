@@ -24,7 +24,10 @@ interface Taken<T> {
  * always registers, so that the queue's status counts it between two jobs.
  */
 export class Taker<T> {
-  /** The consumers that stay in the line for the next `take`, each with the function that unparks it. */
+  /**
+   * The consumers that stay registered as idle until the next `take`. Each maps to a function that takes it out of this
+   * table and cancels its timeout.
+   */
   readonly #parked = new Map<Consumer, () => void>();
   /**
    * The deliveries that a stop waits for, earliest first. Maps each one's cleanup function to the expiry of its claim.
@@ -54,7 +57,8 @@ export class Taker<T> {
         () => this.#hasWaited,
         (placed) => this.#park(placed),
       );
-      // The consumer has no place in the line now, but may still hold the lease of a long wait.
+      // The consumer has its job, and is no longer registered as idle. But after a long wait it may still share the
+      // lease that shows this process to be alive, and `leave` gives that up.
       void consumer.leave();
       return job;
     } catch (error) {
@@ -199,7 +203,7 @@ export class Taker<T> {
   }
 }
 
-/** Resolves when the timer that an abort starts has fired. */
+/** Calls `start` to set a timer when `signal` aborts. The returned promise resolves when that timer fires. */
 function afterAbort(
   signal: AbortSignal,
   start: (fire: () => void) => { cancel(): void },

@@ -35,7 +35,7 @@ export function traceOf(api: QueueApi, call?: ApplyOptions): string | undefined 
   return trace;
 }
 
-/** Undefined unless the first request for the version is under way. */
+/** The client's first request for the cluster's application version while it is pending; otherwise undefined. */
 export const firstProbe = ({ kv }: QueueApi): Promise<unknown> | undefined => firstPolls.get(kv);
 
 export function spanOf(queue: string, { id, attempt, trace }: Job<unknown>): RunSpan {

@@ -24,8 +24,9 @@ import { sendTogether } from './together.js';
 const atVersion4 = { pass: 'stop', one: 'alone', pollMs: 1_000 } as const;
 
 /**
- * The consumer from application version 3 on, where the state machine assigns the jobs. A claim that gets too few takes
- * a place in the line of idle workers, and the state machine wakes the waiter by changing its key.
+ * Gets jobs from application version 3 on, where the state machine assigns them. A claim that gets fewer jobs than it
+ * asked for registers the consumer as idle, with a key under `waiters/`. The consumer watches that key, and the state
+ * machine rewrites it when a job is available.
  */
 export class Waiter implements Consumer {
   readonly maxEndings: number = perWrite.steps - 1;

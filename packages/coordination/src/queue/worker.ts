@@ -65,7 +65,7 @@ export class Worker<T> {
       draining,
       report: this.#report,
       mayStart: () => !this.settings.paused && this.#runner.running.size < this.settings.concurrency,
-      // The handler that calls `ack` is about to free its slot.
+      // Count one more free slot, because the handler that is ending its job is about to return.
       wants: () => this.#freeSlots(1),
       finished: (execution, step) => {
         if (step !== undefined) this.#finished.push({ execution, step });
@@ -95,7 +95,8 @@ export class Worker<T> {
   configure(changes: Partial<WorkerSettings>): void {
     this.settings = { ...this.settings, ...changes };
     this.#registration.publish();
-    // Leave the line, because the waiter's key still has the old number of free slots.
+    // Unregister as an idle worker, because the map still has the old number of free slots. The next claim registers
+    // again.
     void this.#leave();
     this.#onChange?.();
   }
@@ -150,7 +151,8 @@ export class Worker<T> {
   }
 
   #idle(): Promise<void> {
-    // A worker that takes no jobs must not be woken in place of another.
+    // A stopping or paused worker unregisters as idle. Otherwise the map could wake it for a job instead of a worker
+    // that would run it.
     if (this.#draining.signal.aborted || this.settings.paused) void this.#leave();
     else this.#watch();
     return new Promise((resolve) => {
@@ -257,7 +259,7 @@ export class Worker<T> {
         });
       } catch (error) {
         if (isTransient(error)) throw error;
-        // The claim expires, and the job is delivered again.
+        // Give up on reporting this outcome. The claim will expire, and the job will be delivered again.
         if (!this.#abandoned.signal.aborted) this.#report(error, execution.job);
         execution.end();
       }

@@ -16,7 +16,7 @@ const machineOf = ({ module }: Profile): string => (module === null ? 'the map' 
  * encryption key.
  */
 export function conflictWithRecord(recorded: Profile, given: Profile, extendsMap = false): string | null {
-  // A state machine that is given as an object has no name.
+  // A state machine that is given as an object has the module name '', and could be the same as any named one.
   const mayBeSame = recorded.module !== null && given.module !== null && [recorded.module, given.module].includes('');
   if (recorded.module !== given.module && !mayBeSame && !(recorded.module === null && extendsMap)) {
     return `runs ${machineOf(recorded)}, but this process has ${machineOf(given)}`;

@@ -18,7 +18,7 @@ export class DirectoryGuard {
   readonly profile: Profile;
   readonly #dir: string;
   readonly #node: GuardedNode;
-  /** Undefined for a server. */
+  /** The options of `joinCluster` or `startNode`. Undefined for a standalone server such as `raft start`. */
   readonly #settings: MemberSettings | undefined;
   readonly #warn: (message: string) => void;
 
@@ -74,7 +74,10 @@ export class DirectoryGuard {
     return type !== 'postgres' && storeTypesIn(path).length === 0;
   }
 
-  /** A server with its data elsewhere does not use `storage.path`, which may be read-only or another program's. */
+  /**
+   * Whether the member has a data directory to check. With PostgreSQL or in-memory storage, a standalone server does
+   * not use `storage.path`, which may then be read-only or belong to another program.
+   */
   #hasDirectory(): boolean {
     if (this.#settings !== undefined) return this.#settings.hasOwn?.storage !== true;
     return !['postgres', 'memory'].includes(this.#node.config.storage.type);

@@ -13,8 +13,8 @@ export interface Profile {
   /** The name of the state machine's module; null for the map. */
   readonly module: string | null;
   /**
-   * `machines` names this process's state machines beside the map. `neededMachines`, only in the record, names the
-   * cluster's.
+   * `machines` names the state machines that this process runs beside the map. `neededMachines` names those that the
+   * cluster already uses, and is set only in the directory's `member.json`.
    */
   readonly machines?: readonly string[] | undefined;
   readonly neededMachines?: readonly string[] | undefined;

@@ -8,7 +8,10 @@ import type { Profile } from './profile.js';
 
 export const recordFileOf = (dir: string): string => join(dir, 'member.json');
 
-/** Undefined for a directory that is new, restored or of an earlier release, and for a file that is not a record. */
+/**
+ * Reads the settings with which the directory's member last ran. Undefined if the file is invalid or missing, as in a
+ * directory that is new, restored, or written by an earlier release.
+ */
 export function readRecord(dir: string): Profile | undefined {
   try {
     const record: Profile = JSON.parse(readFileSync(recordFileOf(dir), 'utf8'));

@@ -14,8 +14,8 @@ import type { MemberPlan, Route } from '../thread/protocol.js';
 import type { Thread } from './thread.js';
 
 /**
- * This process's profile. The recorded one is reused if the options are equal; otherwise the thread loads the
- * configuration.
+ * Returns the summary of this process's settings that a running member compares with its own. It is reused from the
+ * directory's `member.json` if the options are equal; otherwise the thread loads the configuration.
  */
 export async function profileFor(plan: MemberPlan, thread: Thread): Promise<Profile | null> {
   const recorded = readRecord(plan.dir);

@@ -20,7 +20,10 @@ function flagsIn(words: readonly string[]): Flag[] {
   });
 }
 
-/** A long flag is joined with its value, because a worker ignores everything after a word that it does not expect. */
+/**
+ * Converts a flag to arguments for `execArgv`. A long flag becomes `--name=value`, because a worker ignores all
+ * arguments after one that it does not expect.
+ */
 const wordsOf = ([name, value]: Flag): string[] =>
   value === undefined ? [name] : name.startsWith('--') ? [`${name}=${value}`] : [name, value];
 

@@ -62,7 +62,10 @@ export class Membership {
     });
   }
 
-  /** A failure is reported by `closed` alone, so that a handler of a signal can call this without a `catch`. */
+  /**
+   * Stops the client and the thread. A failure of the member rejects only `closed`, so a `SIGTERM` handler can call
+   * this without a `catch`.
+   */
   stop(options: StopOptions): Promise<void> {
     if (options.graceful === false) this.client.fail(new RaftError('RAFT_STOPPED', 'the process has left the cluster'));
     this.#stopping ??= this.#stop(options);

@@ -40,7 +40,9 @@ export class ThreadRenewer implements Renewer {
     const sentAt = sharedNow() - ageMs;
     const offer = this.#offers.offer({ id, ttlMs, sentAt }, sentAt + ttlMs * trustedShare);
     const trustedUntil = offer?.trustedUntil ?? sharedTime(sentAt + ttlMs * trustedShare);
-    /** The final deadline. It is copied at the stop, because the slot may then be reused for another lease. */
+    /**
+     * The lease's deadline when renewal stopped. It is copied out of shared memory, which another lease may then reuse.
+     */
     let lastUntil: number | undefined;
     const trustedMs = (): number => (lastUntil ?? timeOf(trustedUntil)) - sharedNow();
     // This timer also keeps the process alive, and ends the lease if the thread itself is blocked.

@@ -48,7 +48,7 @@ export class Thread extends EventEmitter<Events> {
   readonly #heartbeat: NodeJS.Timeout;
   /** Why the thread cannot load a state machine, once it is `online`. */
   loadError: RaftError | undefined;
-  /** What the thread's state machines can apply, once it is `online`. */
+  /** The versions and command types that the thread's state machines support. Set once the thread is `online`. */
   code: MachineCode | undefined;
   #worker: Worker | MessagePort | undefined;
   #online: Promise<void> | undefined;
@@ -100,9 +100,12 @@ export class Thread extends EventEmitter<Events> {
     return this.#exited.finally(() => clearInterval(this.#heartbeat));
   }
 
-  /** A thread that is blocked in a call to the disk cannot report that itself. */
+  /**
+   * Gives up on a stopping thread that has sent no heartbeat for `maxStalledSeconds`. A thread that is blocked on the
+   * disk cannot report that itself.
+   */
   #abandonIfSilent(): void {
-    // Counts ticks, so that a stall of this event loop is not blamed on the thread.
+    // Count timer ticks instead of reading a clock, so that a stall of this event loop is not blamed on the thread.
     let seconds = 0;
     this.on('stopping', () => {
       seconds = 0;

@@ -1,12 +1,15 @@
-/** The client protocol between two threads. A frame is a string or bytes, and `null` confirms a large one. */
+/**
+ * The client protocol between two threads, over a `MessagePort`. A frame is a string or bytes. The client posts `null`
+ * to acknowledge each frame that is longer than `smallLength`.
+ */
 import type { MessagePort } from 'node:worker_threads';
 import type { Wire, WireEvents } from '@raft/client/carrier';
 import type { ClientServer, ConnectionOptions } from '@raft/client-server';
 import { RaftError } from '@raft/core';
 
 /**
- * A frame above this length counts towards the member's budget until the client confirms it. Otherwise the frames for
- * a blocked client would pile up without a limit.
+ * A frame above this length counts as unsent in the member's flow control until the client acknowledges it. Otherwise
+ * the frames for a blocked client would pile up without a limit.
  */
 const smallLength = 8 * 1024;
 
@@ -27,7 +30,7 @@ export function portWire(port: MessagePort, events: WireEvents): Wire {
   return wire;
 }
 
-/** Throws what `ClientServer.accept` does. */
+/** Serves the client protocol on a port. Throws if `ClientServer.accept` rejects the connection. */
 export function servePort(server: ClientServer, port: MessagePort, options: ConnectionOptions): void {
   const unconfirmed: (() => void)[] = [];
   /** A port cannot be paused, so frames are buffered here. The client's flow control bounds their number. */

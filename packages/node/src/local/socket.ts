@@ -20,7 +20,7 @@ export interface Hello {
   readonly id: string | null;
   readonly hasStateMachine: boolean;
   readonly resultsInCodec: boolean;
-  /** Whether the client answers `prepare`. */
+  /** Whether the client's process can take the member over, and so responds to a `prepare` notice. */
   readonly canTakeOver: boolean;
   /** `profile` and `pid` are absent from version 0.2.0, and from the connection that renews leases. */
   readonly profile?: Profile;
@@ -113,7 +113,10 @@ export class FramedSocket {
   }
 }
 
-/** `failureOf` gets the socket's error, if it had one. */
+/**
+ * Adapts a socket to the client's `Wire` interface. When the socket closes, `failureOf` turns its error, or null, into
+ * the error that the client gets.
+ */
 export function socketWire(
   framed: FramedSocket,
   events: WireEvents,
@@ -132,7 +135,7 @@ export function socketWire(
   };
 }
 
-/** Throws what `ClientServer.accept` does. */
+/** Serves the client protocol on a socket. Throws if `ClientServer.accept` rejects the connection. */
 export function serveSocket(server: ClientServer, framed: FramedSocket, options: ConnectionOptions): void {
   const { socket } = framed;
   const connection: ClientConnection = server.accept(

@@ -34,7 +34,10 @@ export async function applicationFileOf(url: string): Promise<string | undefined
   return undefined;
 }
 
-/** Undefined if `loading` does not end, as when the module is awaiting the very call that imports it. */
+/**
+ * Waits for a module to load, or returns undefined after `loadWithinMs`. A module never finishes loading if its
+ * top-level code awaits the `joinCluster` call that is importing it.
+ */
 export async function unlessStuck<T>(loading: Promise<T>): Promise<T | undefined> {
   let timer: NodeJS.Timeout | undefined;
   const stuck = new Promise<undefined>((resolve) => {

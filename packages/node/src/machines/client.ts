@@ -36,7 +36,10 @@ export interface WithMachines<M extends MachineSources> {
   readonly machines: { readonly [Name in keyof M]: ClientOf<M[Name]> };
 }
 
-/** A state machine of unknown type: its client takes the arguments of a definition's, and those of a class's. */
+/**
+ * The type for a state machine that TypeScript cannot infer. Its client accepts any arguments, so calls compile both
+ * for a `defineStateMachine` and for a class.
+ */
 export interface UntypedMachine {
   create(): never;
   client(node: never): Pick<MachineNode, 'watch'> & {
@@ -52,7 +55,8 @@ export function machineClients(
 ): Record<string, unknown> {
   const clientOf = (name: string, loaded: LoadedMachine): unknown => {
     const plain = machineNode(node, name, loaded, ask);
-    // A URL has no type, so its calls are always those of a `MachineNode`.
+    // TypeScript cannot infer a typed client from a URL, so a state machine given that way always gets the generic
+    // `MachineNode`.
     const isGivenAsUrl = loaded.location !== undefined && loaded.location.isDefinition !== true;
     return (isDefinition(loaded.made) && !isGivenAsUrl && loaded.made.client?.(plain as never)) || plain;
   };
@@ -65,7 +69,7 @@ export function machineNode(node: MachineNode, name: string, loaded: LoadedMachi
   const fail = async (error: unknown): Promise<never> => {
     throw await explained(error, name, ask);
   };
-  // A test cluster has no server between this client and its node.
+  // Convert a query's error as a server would. A test cluster has no server between this client and its node.
   const failQuery = (options?: { readonly signal?: AbortSignal }) => (error: unknown) =>
     fail(queryFailure(error, options?.signal));
   return {

@@ -165,7 +165,8 @@ export class HostedMachine {
   }
 
   /**
-   * The initial state always has version 1, so a state machine that is added at a higher version is migrated at once.
+   * Starts the state machine or upgrades it to `version`. The initial state always has version 1, so a state machine
+   * that is added at a higher version is migrated at once.
    */
   async raise(version: number, entry: EntryContext): Promise<void> {
     if (version <= this.version) return;

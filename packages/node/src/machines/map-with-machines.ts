@@ -15,7 +15,7 @@ import { isMachineCall, type MachineCall } from './messages.js';
 import { SectionReader, writeSections } from './sections.js';
 import type { StateMachineParts } from './source.js';
 
-/** The map's version of the first release that has state machines beside it. */
+/** The lowest application version of the map at which other state machines can run beside it. */
 const firstMapVersion = 4;
 
 /**
@@ -168,12 +168,18 @@ export class MapWithMachines implements StateMachine {
     return this.#all.find(({ name }) => name === part)?.machine.raftHooks;
   }
 
-  /** A call for a state machine without a version goes to the map, which rejects it. */
+  /**
+   * Finds the state machine that a call names, by default among those that the cluster has started. If there is none,
+   * the caller passes the call to the map, which rejects it.
+   */
   #targetOf(call: unknown, among = this.#active): HostedMachine | undefined {
     return isMachineCall(call) ? among.find(({ name }) => name === call.name) : undefined;
   }
 
-  /** A state machine that every member has can be read before its first command. */
+  /**
+   * Finds the state machine for a query or watch. It can be read even before its first command, once every member has
+   * its code.
+   */
   #readerOf(call: unknown): HostedMachine | undefined {
     const target = this.#targetOf(call, this.#all);
     return target !== undefined && (target.version > 0 || target.startVersion > 0) ? target : undefined;
@@ -182,7 +188,8 @@ export class MapWithMachines implements StateMachine {
   /** The names of the state machines whose parts of two digests differ. The first part is the map's, and is ignored. */
   #differing([, ...ours]: readonly string[], [, ...theirs]: readonly string[]): string[] {
     const names = this.#active.map(({ name }) => name);
-    // A state machine's own digest may have spaces too.
+    // The combined digest was split at spaces. If a state machine's own digest contains one, the pieces cannot be
+    // matched to names, so any difference is reported for all of them.
     if (ours.length !== names.length || theirs.length !== names.length)
       return ours.join() === theirs.join() ? [] : names;
     return names.filter((_, i) => ours[i] !== theirs[i]);

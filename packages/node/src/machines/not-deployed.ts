@@ -5,10 +5,16 @@
 import { type ClusterInfo, type NodeInfo, RaftError } from '@raft/core';
 import { notDeployed } from './messages.js';
 
-/** Resolves with undefined if the member does not answer, or this user may not ask. */
+/**
+ * Requests the cluster's members and their state machines. Resolves to undefined if the member does not respond, or the
+ * user lacks permission.
+ */
 export type AskCluster = () => Promise<ClusterInfo | undefined>;
 
-/** The answer only improves a message, so it must not delay the error for long. */
+/**
+ * The timeout for finding out which members lack a state machine. It is short, because that only improves an error
+ * message.
+ */
 const askWithinMs = 1_000;
 
 /** Calls that fail together share one request. */

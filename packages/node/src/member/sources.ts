@@ -40,7 +40,8 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
     const own = { id: node_id, address: '127.0.0.1', port: 7_000 };
     return [{ node_id, bind_addr: own.address, peers: [own], transport: { type: 'memory' } }, ...sources];
   }
-  // A cluster on one machine is not exposed to the network.
+  // If this member's address in `peers` is a loopback address, listen only there, so that a local cluster is not
+  // exposed to the network.
   const own = read.peers.find((peer) => peer.id === node_id);
   return own !== undefined && /^(127\.[\d.]+|::1|localhost)$/.test(own.address)
     ? [{ node_id, bind_addr: own.address }, ...sources]
@@ -51,7 +52,7 @@ function baseOf(settings: MemberSettings): Config {
   const { id = loneId, peers, discovery, bootstrapExpect, dir, secret, adminPort, hasLogger } = settings;
   return {
     node_id: id,
-    // The configuration also reads peers as text, which its type does not say.
+    // The cast is safe: the configuration also accepts peers as strings, although its type does not say so.
     ...(peers !== undefined && { peers: peers as PeerAddress[] }),
     ...(discovery !== undefined && { discovery }),
     ...(bootstrapExpect !== undefined && !settings.hasOwn?.discovery && { bootstrap_expect: bootstrapExpect }),

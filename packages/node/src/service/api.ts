@@ -80,7 +80,7 @@ function methodOf(name: OperationName, source: ServiceSource): (...args: unknown
   const { args: names = [], options } = adminOperations[name];
   const arity = names.length;
   const types = { timeoutMs: 'number', signal: 'unknown', ...options } as const;
-  // A misspelt `dryRun` must not change the cluster.
+  // Reject unknown options. If a misspelt `dryRun` were ignored, the call would really change the cluster.
   const rules = callRules.none.with({ call: name, types, isStrict: true });
   const optionsIn = (args: unknown[]): CallOptions => rules.check(args[arity] as CallOptions, args[arity + 1]) ?? {};
   if (name === 'backup') return (...args) => source.backup(optionsIn(args));

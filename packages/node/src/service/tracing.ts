@@ -14,8 +14,8 @@ export interface MemberSpans {
     | (SpanEnd & { readonly name: string; readonly startTime: number; readonly endTime: number });
 }
 
-// The API ignores an SDK that was registered through an older minor version, so package.json asks for the oldest
-// version of the API.
+// The tracing modules, loaded on first use. `@opentelemetry/api` ignores an SDK that was registered through an older
+// minor version of itself, so package.json asks for its oldest version.
 let modules:
   | Promise<[typeof import('@raft/observability'), { default: Pick<typeof import('@opentelemetry/api'), 'trace'> }]>
   | undefined;

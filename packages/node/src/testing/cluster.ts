@@ -47,7 +47,7 @@ export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<
 export function createTestCluster<V extends JsonValue | Uint8Array | JsonFields<V> = JsonValue>(
   options?: TestClusterOptions & Machines<MachineSource>,
 ): Promise<TestCluster<V>>;
-// `ReturnType` reads the last signature, and would replace `V` by its constraint.
+// This last overload is not generic, so that `ReturnType<typeof createTestCluster>` has the default type of values.
 export function createTestCluster(options?: TestClusterOptions & Machines<MachineSource>): Promise<TestCluster>;
 export async function createTestCluster(options?: TestClusterOptions & Machines<MachineSource>): Promise<TestCluster> {
   const { now, handlerWaitMs } = rules.create.check(options, arguments[1]) ?? {};

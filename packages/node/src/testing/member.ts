@@ -6,7 +6,8 @@ import type { VirtualTime } from './virtual-time.js';
 export type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 
 /**
- * A lone member needs no heartbeats, and each would be a step of `advance`. The map's wake-ups have their own timers.
+ * The heartbeat interval: an hour. A single member needs no heartbeats, and `advance` would have to simulate each one.
+ * Expiries and due jobs have their own timers, and are not delayed.
  */
 const tickMs = 3_600_000;
 

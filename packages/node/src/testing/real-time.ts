@@ -14,7 +14,7 @@ export class Turns {
     this.rest();
   }
 
-  /** Keeps the process alive until `rest`. */
+  /** Schedules one call of `onTurn`, and keeps the process alive until `rest` is called. */
   request(): void {
     if (this.#isRequested) return;
     this.#isRequested = true;

@@ -19,7 +19,9 @@ export class Renewals {
     this.#direct = new KvClient(member);
   }
 
-  /** Call when a process can no longer renew. */
+  /**
+   * Makes all leases of this process expire normally again. Call it when the process is paused, partitioned or crashed.
+   */
   wakeAll(simulated: SimulatedProcess): void {
     for (const lease of this.#resting.values()) if (lease.simulated === simulated) lease.wake();
   }

@@ -21,7 +21,7 @@ export function testService(member: Member, time: VirtualTime): ServiceSource {
         return (await (await instrumentation).metrics()).body;
       }
       const result = callMethod(member, name, args, options);
-      // Only these calls wait for another member, which never responds.
+      // These calls wait for a new member, which never responds in a test cluster. Advance virtual time until they end.
       if (/^(add|promote|replace)Node/.test(name)) await time.through(result);
       return result;
     },

@@ -23,7 +23,9 @@ export class VirtualTime implements Clock {
   readonly #timers = new TimerQueue();
   readonly #turns = new Turns(() => this.#turn());
   readonly #goals = new Set<Goal>();
-  /** These timers keep the process alive. */
+  /**
+   * The pending timers of `setDualTimer`. They can fire in real time, so the process is kept alive while there are any.
+   */
   readonly #dualTimers = new Set<Timer>();
   #deferred: (() => void)[] = [];
   #now = 0;

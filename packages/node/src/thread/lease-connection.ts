@@ -67,7 +67,7 @@ export class LeaseConnection {
     }
   }
 
-  /** Renewals that were not aborted continue on a new connection. */
+  /** Closes the current connection. Pending renewals that were not aborted are retried on a new one. */
   async close(): Promise<void> {
     const connection = this.#current;
     this.#current = undefined;

@@ -8,7 +8,10 @@ import type { SharedTime, ToThread } from './protocol.js';
 
 export type Renew = Extract<ToThread, { type: 'renew' }>;
 
-/** The delay between the request for a scan and the scan of the slots. */
+/**
+ * How long the renewing thread waits, after the application has notified it of a new lease, before it scans the slots
+ * in shared memory. Leases that are released within this time need no further message, and are never renewed.
+ */
 export const scanAfterMs = 100;
 /** A lease with a shorter TTL is sent in a message, because its first renewal cannot wait for a scan. */
 const leastTtlMs = 20 * scanAfterMs;
@@ -34,7 +37,7 @@ export interface Offer {
   withdraw(): boolean;
 }
 
-/** The application's side. */
+/** Writes leases into the shared slots. It runs in the application's thread. */
 export class LeaseOffers {
   readonly #cells: BigInt64Array;
   #ticket = 0;
@@ -43,7 +46,10 @@ export class LeaseOffers {
     this.#cells = cells;
   }
 
-  /** Undefined if the lease must be sent in a message. */
+  /**
+   * Writes a lease into the next slot. Returns undefined if that slot is in use or the TTL is too short; the caller
+   * must then send the lease in a message.
+   */
   offer({ id, ttlMs, sentAt }: Pick<Renew, 'id' | 'ttlMs' | 'sentAt'>, trustedUntil: number): Offer | undefined {
     const cells = this.#cells;
     const at = (++this.#ticket % slotCount) * cellsPerSlot;

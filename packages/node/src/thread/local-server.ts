@@ -27,8 +27,8 @@ export class LocalServer {
   #waiting: Set<() => void> | null = new Set();
   #removeFile = (): void => {};
   /**
-   * Set when the server closes. A connection that ends afterwards does not mean that its process has left, so that
-   * process's code still limits what the member accepts.
+   * Set when the server closes. That ends the connections of processes that are still running, so they must stay in
+   * `SharedCode`. Otherwise the stopping member could accept commands that its successor cannot apply.
    */
   #isClosed = false;
   readonly #node: ConfiguredNode;

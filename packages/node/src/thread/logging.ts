@@ -18,7 +18,7 @@ export const standardError = {
   },
 };
 
-/** Further lines are dropped while the host reads none. */
+/** The most log lines and span messages that may wait for the application's thread. Further ones are dropped. */
 const maxUnreadLines = 10_000;
 
 export function tellUnlessFlooded(unreadLines: Int32Array, tell: (message: ToHost) => void, message: Telemetry): void {

@@ -1,4 +1,4 @@
-/** The thread beside the application. */
+/** The entry point of the worker thread that `joinCluster` starts to renew leases and run the member. */
 import { createRequire } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';

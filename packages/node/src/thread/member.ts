@@ -103,7 +103,10 @@ export class Member implements OwnMember {
     await node?.stop(options);
   }
 
-  /** A start cannot be interrupted while it waits for the disk. The host then goes on without waiting for this thread. */
+  /**
+   * Waits for a start that is in progress. A start that is blocked on the disk cannot be interrupted, so after
+   * `maxStalledSeconds` the application's thread is told to stop waiting for this thread.
+   */
   async #startEnded(): Promise<void> {
     const timer = setTimeout(() => {
       const what = `the member was asked to stop, and is still starting after ${maxStalledSeconds} s`;

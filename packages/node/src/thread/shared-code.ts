@@ -4,8 +4,8 @@ import type { MachineCode } from '@raft/core/internal';
 import type { Hello } from '../local/socket.js';
 
 /**
- * The time that the other processes need to reconnect after a takeover; they dial every 50 ms. The member waits `usual`
- * before it serves, and `most` before it lets a version rise.
+ * How long a member waits after a takeover for the directory's other processes to reconnect; they dial every 50 ms. It
+ * waits `usual` before it serves clients, and `most` before it allows a state machine's version to be upgraded.
  */
 const reconnectMs = { usual: 100, most: 1_000 };
 
@@ -39,7 +39,8 @@ export class SharedCode {
   }
 
   add(connection: object, hello: Hello): void {
-    // A process has a second connection for its leases, which says nothing of its code.
+    // Ignore the second connection that each process opens to renew leases. It does not describe the process's state
+    // machines.
     if (!hello.canTakeOver) return;
     this.#others.set(connection, hello.code ?? this.#assumedCode(hello));
     this.#update();
