@@ -86,7 +86,7 @@ describe('a clock', () => {
     },
   );
 
-  it('that was ahead when the schedule began, changed or was resumed does not stop it', async () => {
+  it('that was far ahead while a schedule was created, changed and resumed does not block ticks after it is corrected', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '2028-01-01T00:30');
     await (await machine.start(daily)).stop();

@@ -134,7 +134,7 @@ describe.each([hour, -hour])('a clock that is wrong by %i ms', (errorMs) => {
     await delays.expectOnTime();
   });
 
-  it('on one of the first two members to restart ends no delay early, and delays end on time once the third is back', async () => {
+  it('on one of three members ends no delay early while only two have restarted, and delays end on time once all three run', async () => {
     const { errors, cluster } = await withClocks(['a', 'b', 'c']);
     await using _ = cluster;
     const delays = await startDelays(cluster);

@@ -115,7 +115,7 @@ describe('the limit on the work of one request', () => {
     await expect(kv.txn(twice('doc', {}))).rejects.toMatchObject(exceeded('maxBytesTouched'));
   });
 
-  it('parses no value for a condition with another type', async () => {
+  it('is not exceeded by 900 conditions that compare a stored document with a number, because the document is never parsed', async () => {
     const { kv } = await smallMap();
     const parse = vi.spyOn(JSON, 'parse');
     const { ok } = await kv.txn({ if: times(900, () => ({ key: 'doc', op: '!=', value: 0 })) });

@@ -180,7 +180,7 @@ describe.each([
     expect(await limitsOf()).toEqual({ ...defaults, quotaBytes: 9_000 });
   });
 
-  it('fills its quota to the last byte, with leases and recipes, and then takes only what does not grow', async () => {
+  it('accepts writes up to the exact quota, then accepts a same-size overwrite but rejects a longer value, a TTL or a rate limit key', async () => {
     const { kv } = new Member();
     await kv.set('_coordination/lock/it/1', 1, { ttlMs: 100 });
     await kv.set('k', 'xx');

@@ -201,16 +201,18 @@ describe('on three members', () => {
     }),
   );
 
-  describe.each(['log', 'snapshot'])('older code stops at the %s, and loses nothing', (source) => {
-    it.each([['without the state machine'], ['with an earlier version', bank]])('%s', (_, older) =>
-      scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
-        await deployAll(bankWithBonus);
-        await bankAt(2).apply('book', 1n);
-        if (source === 'snapshot') await nodes[2].snapshot();
-        await expect(deploy(2, older).then(() => Promise.reject(nodes[2].failure))).rejects.toThrow(/state machine/);
-        await deploy(2, bankWithBonus);
-        expect((await bankAt(2).read('balance')).value).toBe(101n);
-      })(),
+  describe.each(['log', 'snapshot'])('a member whose %s needs a newer state machine', (source) => {
+    it.each([['without the state machine'], ['with an earlier version', bank]])(
+      'fails when started %s, and has all its data once the newer code is back',
+      (_, older) =>
+        scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
+          await deployAll(bankWithBonus);
+          await bankAt(2).apply('book', 1n);
+          if (source === 'snapshot') await nodes[2].snapshot();
+          await expect(deploy(2, older).then(() => Promise.reject(nodes[2].failure))).rejects.toThrow(/state machine/);
+          await deploy(2, bankWithBonus);
+          expect((await bankAt(2).read('balance')).value).toBe(101n);
+        })(),
     );
   });
 });

@@ -50,26 +50,28 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       await allHave({ mail: 'ann', totals: { runs: 1 } });
     }));
 
-  it.each([1, 3])('each of %i members runs a migration once if no command follows its trial run', (size) =>
-    inVirtualTime(async () => {
-      await using cluster = new DeployedCluster(size, form);
-      await cluster.joinAll(user());
-      await cluster.at(0).apply('set', 'ann');
-      for (const i of cluster.all) {
-        const constant = { runs: 0 };
-        const migration = (state, entry) => {
-          state.totals = constant;
-          state.totals.runs++;
-          state.entry = entry;
-          vi.setSystemTime(Date.now() + 5);
-        };
-        await cluster.stop(i);
-        await cluster.join(i, user({ initial: { ...initial, entry: null }, version: 2, migrate: { 2: migration } }));
-      }
-      await sleep(2_000);
-      const states = await Promise.all(cluster.all.map(async (i) => (await cluster.at(i).read('all')).value));
-      for (const state of states) expect(state).toEqual({ mail: 'ann', totals: { runs: 1 }, entry: states[0].entry });
-    }),
+  it.each([1, 3])(
+    'in a cluster of %i with no writes during the upgrade, each member calls the migration once, and all reach the same state',
+    (size) =>
+      inVirtualTime(async () => {
+        await using cluster = new DeployedCluster(size, form);
+        await cluster.joinAll(user());
+        await cluster.at(0).apply('set', 'ann');
+        for (const i of cluster.all) {
+          const constant = { runs: 0 };
+          const migration = (state, entry) => {
+            state.totals = constant;
+            state.totals.runs++;
+            state.entry = entry;
+            vi.setSystemTime(Date.now() + 5);
+          };
+          await cluster.stop(i);
+          await cluster.join(i, user({ initial: { ...initial, entry: null }, version: 2, migrate: { 2: migration } }));
+        }
+        await sleep(2_000);
+        const states = await Promise.all(cluster.all.map(async (i) => (await cluster.at(i).read('all')).value));
+        for (const state of states) expect(state).toEqual({ mail: 'ann', totals: { runs: 1 }, entry: states[0].entry });
+      }),
   );
 
   it('the version rises even if the leader loses leadership during every trial run of the migration', () =>

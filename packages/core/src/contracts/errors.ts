@@ -141,7 +141,9 @@ export class RaftError extends Error {
   protected static readonly only: { readonly code: RaftErrorCode; readonly field?: string } | null = null;
 
   /**
-   * A subclass matches every error with its code and fields, including those from another process or installed copy.
+   * Makes `instanceof` work for errors that were deserialized, or created by another installed copy of this package. It
+   * ignores the prototype chain: any `RaftError` is an instance of a subclass if it has the code, and the field if any,
+   * that the subclass declares in `only`.
    */
   static override [Symbol.hasInstance](value: unknown): boolean {
     if (typeof value !== 'object' || value === null || !(brand in value)) return false;

@@ -61,7 +61,10 @@ export interface Storage {
    * after a restart, until `acceptLoss` has resolved. Opens an intact store as `open` does.
    */
   openDamaged?(): Promise<void>;
-  /** Call on the open store once the loss is handled: `open` succeeds again. Durable when it resolves. */
+  /**
+   * Clears the store's record of lost writes, so that `open` succeeds again. Call it after `openDamaged`, once the
+   * caller has dealt with the missing writes. The change is durable when the promise resolves.
+   */
   acceptLoss?(): Promise<void>;
   /** Waits for pending operations, then closes. Idempotent. */
   close(): Promise<void>;

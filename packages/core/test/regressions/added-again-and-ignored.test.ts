@@ -43,7 +43,7 @@ describe('a node that a committed change has removed', () => {
     expect(solo.replica.term).toBe(1);
   });
 
-  it('gets a response while there is no leader, because entries that only it has may have re-added it', () => {
+  it('is granted a vote while there is no leader, because entries that the voter lacks may have added the node again', () => {
     const solo = follower(blocks, 2);
     solo.replica.setLeader(null);
     expect(solo.answer('d', request)).toMatchObject([{ to: 'd', message: { granted: true, term: 5 } }]);

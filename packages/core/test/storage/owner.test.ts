@@ -37,7 +37,7 @@ describe.skipIf(!existsSync('/dev/fd')).each([
   });
 });
 
-test('a lock on an owner file that was replaced meanwhile does not count', async () => {
+test('a store is reported as in use if its owner file is replaced while that file is being locked', async () => {
   const path = newPath();
   const tryLock = (): boolean => {
     rmSync(`${path}-owner`);

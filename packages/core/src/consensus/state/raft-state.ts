@@ -51,7 +51,9 @@ export class RaftState {
   /** Whether this node, as leader, asks its followers for the promises that make a lease. */
   wantsLease = true;
   /**
-   * Enough members have admitted this boot. Until then the node does not campaign and processes no consensus messages.
+   * Whether this node may take part in consensus. After each start, a majority must first confirm that the node's data
+   * is not an outdated copy or another node's (see docs/internals/identity.md). Until then this is false, and the node
+   * neither campaigns nor processes consensus messages.
    */
   admitted = true;
   /**

@@ -65,8 +65,10 @@ export class ClockProposer {
   }
 
   /**
-   * Whether to record the date. In a cluster of several members, the leader waits until control entries are already in
-   * use. Otherwise this entry would raise the feature level, and prevent a rollback to an older release.
+   * Whether the leader should append entries that tell the state machine's `onClock` hook the current date. They are
+   * control entries, a kind of log entry that older releases cannot read. So a cluster of several members appends them
+   * only once it already uses control entries. Otherwise recording the date would be enough to prevent a rollback to
+   * such a release.
    */
   get #isWanted(): boolean {
     const { replica, options, capabilities } = this.#parts;

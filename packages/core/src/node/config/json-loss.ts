@@ -4,7 +4,7 @@ import { isBoxedPrimitive, isMap, isNativeError, isRegExp, isSet } from 'node:ut
 export interface JsonLoss {
   /** From the root, as in JavaScript: `.items[2].tags`. Empty for the root itself. */
   path: string;
-  /** For a message: `a Map`, `NaN`. */
+  /** Describes the unsupported value in words for an error message, such as `a Map` or `NaN`. */
   readonly what: string;
 }
 

@@ -23,7 +23,7 @@ describe('a node outside its latest, not yet committed configuration may campaig
     expect(solo.replica.role).toBe('leader');
   });
 
-  it('commits once those voters have acknowledged, not counting its own disk', () => {
+  it('as leader, commits an entry only when a majority of the new voters has stored it, not counting its own copy', () => {
     const cluster = new Cluster({ ...before, logs: { a: log, b: log, c: log } });
     const restore = cluster.network.drop({ from: 'c', type: 'appendResponse' });
     const a = cluster.elect('a');

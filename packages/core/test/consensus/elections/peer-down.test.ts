@@ -47,7 +47,7 @@ it('an earlier peer-down hint does not block a hint about the leader, if the lea
   expect(after([waiving, 'c', waiving, 'a'])).toMatchObject({ isEarly: true, votes: true });
 });
 
-it('a hint that a second peer is down cancels the early campaign', () => {
+it('a follower whose leader is reported down waits the full election timeout if another peer is then reported down too', () => {
   expect(after([waiving, 'a', 'c']).isEarly).toBe(false);
 });
 

@@ -176,7 +176,7 @@ describe('a member that has lost its storage', () => {
     expect(cluster.machine('a').total).toBe(7);
   });
 
-  it('is not mistaken for a running member whose id a second process uses', async () => {
+  it('does not change the membership if another process is still running as the member with that id', async () => {
     await using cluster = await ScaledCluster.of(three);
     const leader = await cluster.leader();
     const real = await cluster.follower();

@@ -6,7 +6,7 @@ import { KnownBoots } from '../../../src/node/identity/known-boots.js';
 import { addressOf } from '../support/cluster.js';
 import { contextWith } from '../support/context.js';
 
-it('the boots of all members are remembered, but only those of the latest non-members', async () => {
+it('a node keeps the stored boot id of a member, but those of only the 100 most recent non-members', async () => {
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([{ ...addressOf('m'), incarnation: 'm1' }]) };
