@@ -6,7 +6,7 @@ import type { RaftError } from '../contracts/errors.js';
  * @internal
  */
 export interface Holding {
-  /** Tells the holder to finish. The holding stays valid meanwhile. */
+  /** Asks the code that uses the lease or job to finish. The lease or job stays valid meanwhile. */
   interrupt(reason: RaftError): void;
   /** Whether the holder is known to have finished, so that a stop may release the holding. Default: not known. */
   isUnused?(): boolean;
@@ -23,7 +23,10 @@ export interface WindDownOptions {
   readonly releaseAfterMs?: number | undefined;
 }
 
-/** Long enough for an election, and short enough for a process that is cut off to end soon. */
+/**
+ * How long a stop waits for leases and jobs to be released. It allows for an election, but lets a process that cannot
+ * reach the cluster exit soon.
+ */
 const releaseTimeoutMs = 2_000;
 
 /**
@@ -91,7 +94,10 @@ export class Holdings {
     return this.#isEmpty() ? undefined : this.#handOver(clock, options);
   }
 
-  /** Call when the node accepts no more calls. */
+  /**
+   * Abandons all remaining leases and jobs, which then expire in the cluster. Call it when the node accepts no more
+   * calls.
+   */
   end(reason: RaftError): void {
     this.#hasEnded = true;
     this.#stopping.abort(reason);
@@ -101,7 +107,10 @@ export class Holdings {
     this.#onChange?.();
   }
 
-  /** The node has failed, so loops end with that error even during a graceful stop. */
+  /**
+   * Like `end`, for a node that has failed. Loops that wait for work then end with `reason` as an error, even if a
+   * graceful stop had begun.
+   */
   fail(reason: RaftError): void {
     this.#isGraceful = false;
     this.end(reason);

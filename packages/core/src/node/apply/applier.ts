@@ -26,7 +26,7 @@ const blockSliceMs = 20;
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
 
-/** The state as it was between two applies. */
+/** The replicated state, taken between two applies so that it can be written as a snapshot. */
 export interface Capture {
   readonly index: number;
   readonly term: number;
@@ -66,7 +66,10 @@ export interface ApplierParts<C, R, Q, A> extends ContextWith<'store' | 'applied
  * promises, in the same order.
  */
 export class Applier<C, R, Q, A> {
-  /** The time spent on the entries since the last capture or restore, which a restart would spend again. */
+  /**
+   * Milliseconds spent applying entries since the last snapshot was captured or restored. A restart would need about as
+   * long to replay them.
+   */
   replayMs = 0;
   private busySince = 0;
   private target = 0;
@@ -80,9 +83,9 @@ export class Applier<C, R, Q, A> {
   /** An apply, capture or restore is in progress: synchronously, or in `running`. */
   private busy = false;
   private stopped = false;
-  /** See `finish`. */
+  /** Set by `finish`: entries that are committed from then on are not applied. */
   private isFinishing = false;
-  /** Ends the wait for the state machine's `snapshot`, while there is one. */
+  /** Rejects the pending wait for the state machine's `snapshot()`; null until there has been such a wait. */
   private abandon: (() => void) | null = null;
   private yieldsAt = 0;
   private pausesAt = 0;
@@ -108,7 +111,7 @@ export class Applier<C, R, Q, A> {
     return !this.busy && !this.stopped && this.parts.applied.current >= this.machineApplied;
   }
 
-  /** Entries up to `index` are committed and durable here. */
+  /** Applies the entries up to `index`, which must be committed and durable on this node. */
   applyTo(index: number): void {
     if (index <= this.target || this.isFinishing) return;
     this.target = index;
@@ -242,7 +245,7 @@ export class Applier<C, R, Q, A> {
     this.exclusiveUntil = 2 * clock.now() - since;
   }
 
-  /** From the cache where possible; entries that left it are read from the disk. */
+  /** The next blocks of entries to apply. They come from the log cache, or from the disk if they were evicted. */
   private async nextBlocks(): Promise<readonly EntryBlock[]> {
     const { applied, log, durable } = this.parts;
     const next = applied.current + 1;
@@ -311,8 +314,8 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * A state machine may modify the bytes of a command. It gets a copy, unless the block is committed and durable and no
-   * message refers to it.
+   * The entries of `block` to pass to the state machine. With a custom codec, the state machine may modify their bytes.
+   * So it gets copies, unless the block is committed and durable and no outgoing message refers to it.
    */
   private entriesOf(block: EntryBlock, first: number, last: number): readonly LogEntry[] {
     if (!sharesMemory(this.parts.codec)) return block.entries(first, last);
@@ -321,8 +324,8 @@ export class Applier<C, R, Q, A> {
   }
 
   /**
-   * The asynchronous path. Readers are blocked while an entry is being applied, and then see exactly that entry's
-   * index.
+   * Applies the rest of a block after an entry has returned a promise or the time slice has run out. Readers are
+   * blocked while an entry's promise is pending, so they never see a half-applied entry.
    */
   private async applyRest(
     block: EntryBlock,

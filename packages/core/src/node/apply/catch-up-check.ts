@@ -6,7 +6,10 @@ import type { ReplayGuard } from './replay-guard.js';
 
 type Digests = Readonly<Record<string, string>>;
 
-/** The delay before repeating the request to a member that has not applied the barrier yet. */
+/**
+ * How long to wait before asking a member for its state digests again, if it has not yet applied the entry at which
+ * they are compared.
+ */
 const askAgainMs = 20;
 
 export interface CatchUpCheckParts extends DivergenceParts, ContextWith<'peerRpc' | 'conditions'> {

@@ -14,12 +14,17 @@ export interface WallOffset {
 }
 
 export interface ClockProposerParts extends ContextWith<'driver' | 'capabilities'> {
-  /** The times of the last entry or snapshot that was found at the start. */
+  /**
+   * The cluster time and wall-clock time of the last entry or snapshot that this node found in its storage at startup.
+   */
   readonly beforeStart: ClockContext['beforeStart'];
   wallOffsetOf(id: string): WallOffset;
 }
 
-/** The leader records the date again only when a bound has moved by more than this. */
+/**
+ * The leader appends another entry with the date only when a bound of the voters' agreed `WallOffset` has moved by more
+ * than this many milliseconds.
+ */
 const toleranceMs = 100;
 
 /** On the leader: records the date that a quorum of the voters' clocks confirms. See `MachineHooks.onClock`. */
@@ -34,7 +39,10 @@ export class ClockProposer {
     if (parts.replica.others().length === 0) this.#beforeStart = parts.beforeStart;
   }
 
-  /** Call before commands are proposed, so that the date precedes the first command of a term. */
+  /**
+   * Appends an entry with the current date once per term, if one is needed. Call it before proposing commands, so that
+   * the state machine learns the date before the term's first command.
+   */
   feed(time: Time): void {
     const { leadership, term } = this.#parts.replica;
     if (leadership === null || term === this.#fedTerm) return;
@@ -43,7 +51,9 @@ export class ClockProposer {
     this.#beforeStart = undefined;
   }
 
-  /** Call on every tick. */
+  /**
+   * Appends the date again if the voters' wall clocks have shifted since it was last recorded. Call it on every tick.
+   */
   poll(): void {
     const { replica, driver } = this.#parts;
     if (replica.leadership === null || replica.term !== this.#fedTerm || !this.#isWanted) return;
@@ -60,7 +70,7 @@ export class ClockProposer {
     const { low, high } = this.#agreed(time);
     this.#recorded = { term: replica.term, low, high };
     const dateOf = (offset: number): number | null => (Number.isFinite(offset) ? time.now + offset : null);
-    // A wall clock is rounded down to a millisecond.
+    // Wall-clock readings are rounded down to a millisecond, so the true date can be up to 1 ms later.
     return { earliest: dateOf(low), latest: dateOf(high + 1) };
   }
 

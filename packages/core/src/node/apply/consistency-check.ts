@@ -64,7 +64,10 @@ export class ConsistencyCheck {
     });
   }
 
-  /** This node has computed a state hash. */
+  /**
+   * Called when this node has computed a state hash. A follower sends it to the leader for comparison, at most once per
+   * `restMs`.
+   */
   reached(stateHash: StateHash): void {
     const { replica, peerRpc, clock } = this.parts;
     const { leader, id } = replica;
@@ -122,8 +125,8 @@ export class ConsistencyCheck {
   }
 
   /**
-   * A node stops only if its own hash differs. Absence from the majority proves nothing: it may have responded late, or
-   * restarted since.
+   * Handles the leader's report that hashes differ. This node stops only if its own hash differs from the majority's.
+   * Not being listed in that majority proves nothing: the node may have responded late.
    */
   private heard({ index, part, agreed }: Finding): void {
     const { replica, clock, options, logger, onFailure, stateHashes } = this.parts;
@@ -170,7 +173,7 @@ export class ConsistencyCheck {
 
 function differenceOf(a: StateHash, b: StateHash): Part | null {
   if (a.log !== b.log) return 'log';
-  // An application version without a digest is not compared.
+  // An empty `state` means that the member's state machine has no digest, so the states cannot be compared.
   if (a.state !== b.state && a.state !== '' && b.state !== '') return 'state';
   return a.result === b.result ? null : 'result';
 }

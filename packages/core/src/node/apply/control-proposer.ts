@@ -20,7 +20,10 @@ const unrecordedMs = { usual: 1_000, most: 60_000 };
 
 /** On the leader: appends the entries that raise the application version and wake the state machine, one at a time. */
 export class ControlProposer {
-  /** The last entry that was appended, and when. */
+  /**
+   * The last control entry that this node appended: its position, when it was appended, and the wake time that it
+   * served (NaN if none).
+   */
   private last = { term: 0, index: 0, at: Number.NEGATIVE_INFINITY, wakeTime: Number.NaN };
   private timer: { readonly timer: Timer; readonly at: number } | null = null;
   private hasWarned = false;
@@ -32,11 +35,12 @@ export class ControlProposer {
     this.trial = new MigrationTrial(parts);
   }
 
-  /** Call on every tick. */
+  /** Appends an entry that raises a version or wakes the state machine, if one is due. Call it on every tick. */
   poll(): void {
     const { driver, options, memberCodes, clock } = this.parts;
     options.hooks.parts?.onStartVersions?.(memberCodes.startVersions());
-    // The entry gets the time that its migration was tried with, so that the state machine can keep the trial's result.
+    // Use the same time for the trial run of a migration and for its log entry, so that the state machine can reuse the
+    // trial's result when it applies the entry.
     const time = { now: clock.now(), wall: clock.wallNow() };
     const control = this.due(time);
     if (control === null) this.schedule();

@@ -21,7 +21,10 @@ function failure({ index, term }: LogEntry, error: unknown, next: string): RaftE
 
 const fixAdvice = 'fix the state machine and start it again';
 
-/** Gives one entry to the state machine, and keeps what core needs to know of its state. `Applier` decides when. */
+/**
+ * Calls the state machine for one entry at a time, and tracks its application version, next wake time and command
+ * outcomes. `Applier` decides when each entry is applied.
+ */
 export class MachineRunner<C, R> {
   /** Commands applied since the start, and those of them that were rejected. */
   appliedCommands = 0;
@@ -93,7 +96,7 @@ export class MachineRunner<C, R> {
     }
   }
 
-  /** Call between applies, when the state may have changed. */
+  /** Refreshes `wakeTime` from the state machine. Call it between applies, whenever the state may have changed. */
   readWakeTime(): void {
     this.wakeTime = this.options.stateMachine.nextWakeTime?.() ?? undefined;
   }
@@ -148,7 +151,8 @@ export class MachineRunner<C, R> {
     }
     if (control.version <= previousVersion) {
       if (clock === undefined) return undefined;
-      // `onClock` counts as a call, because it can expire the keys of a map that the application's state machine wraps.
+      // Record `onClock` as a call of application code, so that it is checked on replay: it can expire the keys of a
+      // map that the application's state machine wraps.
       if (this.tracksCalls && hooks.onClock !== undefined) this.lastCall = { part: wholeMachine, kind: 'wake-up' };
       // No outcome is recorded for this entry. Earlier releases record none, and would report a difference.
       return this.call(entry, (context) => hooks.onClock?.({ ...context, ...clock, beforeStart: undefined }));

@@ -27,7 +27,7 @@ class ResultHasher {
     try {
       return withoutParsing(this.mixResult, result);
     } catch {
-      // A getter has thrown.
+      // A getter of the result has thrown. Use a fixed hash, so that hashing never fails a command.
       return 0;
     }
   }
@@ -84,7 +84,10 @@ export class Outcomes {
     this.last = index;
   }
 
-  /** Call for every entry, in order. */
+  /**
+   * Marks the entry as not applied until a result or rejection is recorded for it. Call it for every entry, in log
+   * order.
+   */
   begin(index: number): void {
     this.last = index;
     this.ring[index % capacity] = notApplied;
@@ -102,7 +105,10 @@ export class Outcomes {
     this.ring[index % capacity] = rejected;
   }
 
-  /** False for core's own entries, rejected commands, and retries that a session answered from its cache. */
+  /**
+   * Whether the state machine applied the entry successfully. False for entries that never reach it, rejected commands,
+   * and retries that a client session answered from its cache.
+   */
   tookEffect(index: number): boolean {
     return this.ring[index % capacity]! < 0;
   }

@@ -6,7 +6,10 @@ import type { NodeOptions } from '../context/context.js';
 import { type CallOutcome, describeCall, rejectedOutcome } from './own-calls.js';
 
 const manual = 'see docs/guides/state-machines.md#a-start-that-is-refused';
-/** A message names at most this many kinds of call. */
+/**
+ * The error message for a changed replay lists at most this many kinds of call, such as command types, as possible
+ * causes.
+ */
 const maxNamed = 5;
 
 export interface ReplayCheckParts {
@@ -58,7 +61,7 @@ export class ReplayCheck {
     this.budget = new TimeBudget(parts.options.clock);
   }
 
-  /** Whether the entry was in the log before any record was written. */
+  /** Whether the entry dates from before this node kept replay records, so that its original outcome is unknown. */
   isUnrecorded({ index, term }: LogPosition): boolean {
     return this.unrecorded !== null && index <= this.unrecorded.index && term <= this.unrecorded.term;
   }
@@ -87,7 +90,8 @@ export class ReplayCheck {
       const { calls } = this.suspects.get(call.part)!;
       if (calls.size < maxNamed) calls.add(describeCall(call));
     }
-    // Only the last digest decides. The others narrow the difference down to a command, as far as time allows.
+    // Only the last recorded state digest decides whether the start fails. Earlier digests help to name the command
+    // that caused a difference, and are checked only while the time budget lasts.
     if (index === this.lastDigestAt || (this.digests.has(index) && this.budget.hasTime)) this.checkState(index);
     if (index >= this.lastDigestAt) for (const [part, first] of this.differences) throw this.refusal(part, first);
     if (index < this.through) return;
@@ -117,7 +121,8 @@ export class ReplayCheck {
     const digests = this.budget.spend(() => this.parts.digests());
     for (const [part, before] of Object.entries(this.digests.get(index)!)) {
       if (digests[part] === before) this.differences.delete(part);
-      // A release may leave out the digest, in order to change how it is computed.
+      // A state machine that now has no digest is not compared. This lets an application drop its digest for one
+      // release, in order to change how it is computed.
       if ((digests[part] ?? before) === before) continue;
       const { from = index, calls = ['a call'] } = this.suspects.get(part) ?? {};
       const where = from === index ? `in entry ${index}` : `in entries ${from} to ${index}`;

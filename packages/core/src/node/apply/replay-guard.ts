@@ -100,12 +100,18 @@ export class ReplayGuard {
     if (entry.index > this.check.through) this.recorder?.add(entry, call.outcome);
   }
 
-  /** Call after a batch of entries, before their callers get the results. */
+  /**
+   * Starts storing the outcomes of the entries just applied. Call it after each batch, before the callers get their
+   * results.
+   */
   batchApplied(): void {
     if (!this.isHolding) this.recorder?.recordSoon();
   }
 
-  /** Call on every tick. */
+  /**
+   * Stores the outcomes that are not recorded yet. A state digest is added only if `isIdle`, meaning that no entry is
+   * being applied. Call it on every tick.
+   */
   poll(isIdle: boolean): void {
     if (this.isHolding) return;
     try {
@@ -143,7 +149,7 @@ export class ReplayGuard {
     this.writing ??= (recorder?.written() ?? Promise.resolve()).then(mark).catch(onFailure);
   }
 
-  /** Call after the applier has stopped. */
+  /** Writes the remaining replay records, and waits for those writes. Call it after the applier has stopped. */
   async stop(): Promise<void> {
     this.poll(false);
     await Promise.all([this.writing, this.recorder?.written()]);

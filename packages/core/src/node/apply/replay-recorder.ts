@@ -7,7 +7,10 @@ import type { LogPosition } from '../../log/terms.js';
 import { TimeBudget } from '../../util/time-budget.js';
 import type { NodeOptions } from '../context/context.js';
 
-/** A digest that takes longer would delay the caller's result, so it is left to the next tick. */
+/**
+ * If the last state digest took this many milliseconds or more, the next is postponed to a tick, so that it does not
+ * delay a command's result.
+ */
 const quickDigestMs = 5;
 
 export interface ReplayRecorderParts {
@@ -47,13 +50,19 @@ export class ReplayRecorder {
     this.term = term;
   }
 
-  /** Call after a batch of entries, before the state changes again. */
+  /**
+   * Records the collected outcomes now, unless such writes have used up their time budget. Call it after a batch of
+   * entries, before the state changes again.
+   */
   recordSoon(): void {
     if (this.outcomes.length === 0 || !this.writeBudget.hasTime) return;
     this.record(this.digestMs < quickDigestMs);
   }
 
-  /** `mayDigest` must be false unless the state is exactly the state after the last entry that was added. */
+  /**
+   * Writes the collected outcomes as a replay record. `mayDigest` allows adding state digests: pass true only if the
+   * state is exactly that after the last entry given to `add`.
+   */
   record(mayDigest: boolean): void {
     if (this.outcomes.length > 0) {
       this.undigested = { index: this.outcomes.at(-1)![0], term: this.term, outcomes: this.outcomes };

@@ -4,7 +4,7 @@ import type { StateMachine } from '../../contracts/state-machine.js';
 
 /** All members hash their state every this many entries. */
 const spacing = 128;
-/** Hashes kept for comparison with members that lag slightly. */
+/** How many recent state hashes are kept, for comparison with members that lag slightly. */
 const remembered = 512;
 
 /** A member's hashes after it applied the entry at `index`. They must be equal on all members. */

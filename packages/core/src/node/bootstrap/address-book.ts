@@ -10,7 +10,10 @@ import { membershipChanges } from '../membership/diff.js';
 import { type DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 
 export interface AddressBookParts extends NodeContext {
-  /** The initial members that this node has accepted, while there is no configuration. */
+  /**
+   * The members of the bootstrap proposal that this node has accepted. Their addresses are used until the log has a
+   * configuration.
+   */
   accepted(): readonly PeerAddress[];
   /**
    * The peers from the discovery registry; null without one. They supply addresses before there is a configuration, and
@@ -69,7 +72,10 @@ export class AddressBook {
     return ids.length > 0 && !ids.includes(id);
   }
 
-  /** The transport knows the members of the active configuration, and the configured and discovered peers. */
+  /**
+   * Updates the transport's peer list to the members of the active configuration, plus the configured and discovered
+   * peers.
+   */
   syncPeers(): void {
     const { replica, transport, accepted, options, discoveredPeers } = this.parts;
     const { members } = replica.configuration;
@@ -142,7 +148,11 @@ export class AddressBook {
     this.stated.delete(id);
   }
 
-  /** The registry does not redirect a member that is reachable; a change of the stored address does. */
+  /**
+   * Chooses the address at which to dial a member. With a discovery registry, a reachable member keeps its current
+   * address and any other gets its registered one. Without a registry, the current address is kept until the address in
+   * the configuration changes.
+   */
   private addressOf(member: PeerAddress): PeerAddress {
     const { discoveredPeers, isReached } = this.parts;
     const dialled = this.known.get(member.id);
@@ -152,7 +162,10 @@ export class AddressBook {
     return dialled !== undefined && before !== undefined && isSamePlace(before, member) ? dialled : member;
   }
 
-  /** A configuration was committed. A joint one emits no events, and neither does a replayed one. */
+  /**
+   * Emits the membership events for a committed configuration. Joint configurations emit none, nor do those replayed
+   * after a restart.
+   */
   committedAt(index: number): void {
     const { replica, emitter, logger } = this.parts;
     const { committedConfiguration } = replica;

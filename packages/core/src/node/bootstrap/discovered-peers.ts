@@ -26,7 +26,7 @@ export interface DiscoveredPeersParts extends NodeContext {
   isNonMember(id: string): boolean;
   /** A node was added, removed or updated. */
   onChange(): void;
-  /** `place` has changed. */
+  /** Called when the registry reports a new address for this node itself: see `DiscoveredPeers.place`. */
   onMoved(): void;
 }
 
@@ -37,7 +37,10 @@ export interface DiscoveredPeersParts extends NodeContext {
 export class DiscoveredPeers {
   /** This node's address according to the registry, if the node does not know it itself. */
   place: Place | null = null;
-  /** The registry was listed after this node registered, so any node missing from the list will see this one. */
+  /**
+   * Whether the registry has returned its list of nodes. This node registers before it reads the list, so a node that
+   * registers later will see this one.
+   */
   hasResponded = false;
   /** Why the registry was last unavailable. */
   failure: string | null = null;
@@ -72,12 +75,15 @@ export class DiscoveredPeers {
     return this.suspected.has(id);
   }
 
-  /** Why the list lacks nodes that the registry has. */
+  /** Why the discovery can list only some of the registered nodes; undefined if it reports no such problem. */
   get incomplete(): string | undefined {
     return this.parts.discovery.describe?.().incomplete;
   }
 
-  /** A dial of `place` has failed, perhaps because the id was a wrong guess. */
+  /**
+   * Handles a failed connection to `place`. If the registry only guessed the node id at that address, the real id is
+   * taken from the error text in `reason`.
+   */
   unreachable(place: Place, reason: string): void {
     const isGuess = [...this.listed.values()].some((node) => node.isIdGuessed === true && isSamePlace(node, place));
     if (isGuess && this.guessedIds.learn(place, reason)) this.update();

@@ -30,7 +30,7 @@ export function idAfter(highest: string, incarnation: string): string {
   return `${round.toString(16).padStart(8, '0')}.${incarnation}`;
 }
 
-/** The higher of two ids. A malformed `received` is ignored. */
+/** The higher of two proposal ids. `heard` comes from a peer, and is ignored if it is malformed. */
 export function higherId(known: string, heard: string): string {
   return idPattern.test(heard) && heard > known ? heard : known;
 }
@@ -44,7 +44,10 @@ export function hasAccepted({ members }: FormationProposal): boolean {
   return members.length > 0;
 }
 
-/** Whether this message from one of its members proves that `accepted` can never succeed. */
+/**
+ * Whether a peer's message proves that the bootstrap proposal `accepted` can never succeed, because the peer is one of
+ * its members and has moved on to another proposal.
+ */
 export function isLost(
   accepted: FormationProposal,
   from: { readonly id: string; readonly incarnation: string },

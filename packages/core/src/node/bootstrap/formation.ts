@@ -45,9 +45,12 @@ export interface FormationParts extends NodeContext {
   onPromised(): void;
   /** Whether this node has a log, which means that its cluster exists. */
   isFormed(): boolean;
-  /** This peer belongs to a cluster that was bootstrapped without this incarnation, which may have been added since. */
+  /**
+   * Called when a peer turns out to be in a cluster that this node, with its current storage, did not help to
+   * bootstrap. The node may have been added to that cluster since.
+   */
   onFormedWithout(peer: string): void;
-  /** All members have accepted: this is the first configuration. */
+  /** Called with the cluster's first configuration, once all initial members have accepted the bootstrap proposal. */
   onFormed(configuration: Configuration, proposedHere: boolean): void;
 }
 
@@ -66,9 +69,12 @@ interface PeerState {
  * if nodes disagree about the initial members or are wiped: see `formation-ballots.ts`.
  */
 export class Formation {
-  /** The highest proposal that this node has moved to; accepted if it has members. Durable. */
+  /**
+   * The highest bootstrap proposal that this node has stored; it accepts no lower one. If the member list is empty,
+   * only the id is reserved and nothing was accepted.
+   */
   private promised = nothingPromised;
-  /** The accepted proposal can never succeed. */
+  /** True once the proposal that this node accepted is known to have failed, so that it may accept another. */
   private isFreed = false;
   /** This node's own proposal. The node accepts it only after all other members have. */
   private proposed: FormationProposal | null = null;
@@ -87,7 +93,10 @@ export class Formation {
 
   constructor(private readonly parts: FormationParts) {}
 
-  /** A corrupt record is harmless: the node has a log and no longer needs it, or continues under a new incarnation. */
+  /**
+   * Loads the stored bootstrap proposal. A corrupt record counts as missing, which is safe: the node either has a log
+   * and no longer needs the record, or continues under a new incarnation (storage identity).
+   */
   async load(): Promise<void> {
     const { storage, nodeId } = this.parts;
     this.promised = (await readRecord<FormationProposal>(storage, formationKey)) ?? nothingPromised;
@@ -219,7 +228,10 @@ export class Formation {
     return formed && !this.hasBootstrapped ? { id, members: [] } : this.promised;
   }
 
-  /** There is no contact with a leader, perhaps because this node was removed: asks the members. */
+  /**
+   * Asks the other members whether this node is still a member. Called when there is no contact with a leader, which
+   * may mean that the node was removed.
+   */
   askMembership(configuration: Configuration): void {
     this.asked = configuration;
     for (const { id } of configuration.members) if (id !== this.parts.nodeId) this.sendTo(id, 'query');
@@ -306,7 +318,10 @@ export class Formation {
     this.promise({ id: this.nextId(), members: [] }, () => this.proceed());
   }
 
-  /** The proposer bootstraps once all have accepted, and proposes once all have reported the same initial members. */
+  /**
+   * Takes the proposer's next step. It proposes once all initial members report the same member list, and forms the
+   * cluster once they have all accepted.
+   */
   proceed(): void {
     if (!this.forming || this.writing !== null) return;
     const { proposed, acceptances } = this;
@@ -364,7 +379,10 @@ export class Formation {
     answer();
   }
 
-  /** Whether the proposal comes from its lowest id, includes this incarnation, and has the expected members. */
+  /**
+   * Whether this node can accept the proposal: the sender is the member with the lowest id, this node is listed with
+   * its current incarnation, and the members are the expected ones.
+   */
   private fits(from: PeerIdentity, { id, members }: FormationProposal): boolean {
     const { nodeId, incarnation, discovers, options } = this.parts;
     if (higherId('', id) !== id || proposerOf(members) !== from.id) return false;
@@ -391,7 +409,10 @@ export class Formation {
       .catch((error: unknown) => this.parts.onFailure(RaftError.from(error, 'RAFT_STORAGE_FAILED')));
   }
 
-  /** All members have accepted the proposal that this node accepted. */
+  /**
+   * Completes the bootstrap after all initial members have accepted the proposal: reports the first configuration, and
+   * notifies the other members.
+   */
   private formed(): void {
     const { nodeId, onFormed } = this.parts;
     const { id: origin, members } = this.promised;

@@ -11,7 +11,7 @@ const keyOf = ({ address, port }: Place): string => `${address} ${port}`;
  * only says whom to dial, and the handshake checks it.
  */
 export class GuessedIds {
-  /** The id that was stated at each address, oldest first. */
+  /** For each address, the id that the node there gave in its handshake. The oldest entry comes first. */
   private readonly stated = new Map<string, string>();
 
   /** Takes the id from the reason for a failed dial of `place`. Returns whether it is new. */

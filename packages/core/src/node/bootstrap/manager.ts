@@ -114,7 +114,7 @@ export class Bootstrapper {
     await Promise.all([this.discoveredPeers?.stop(), this.formation.stop(), this.restoredStart.stop()]);
   }
 
-  /** Called about once a heartbeat. */
+  /** Runs the periodic work of bootstrap and discovery. Called about once per heartbeat interval. */
   poll(now: number): void {
     this.probes.poll(now);
     this.restoredStart.poll(now);
@@ -189,7 +189,7 @@ export class Bootstrapper {
     });
   }
 
-  /** `peer` belongs to a cluster that this node is not part of. */
+  /** Requests to join the cluster that `peer` belongs to, unless this node has no address that the peer could dial. */
   private join(peer: string): void {
     if (this.search.lacksAddressFor(peer)) return;
     if (this.rejoining === null) this.joining.ask(peer);

@@ -29,7 +29,10 @@ export class OwnAddress {
     return { address, port };
   }
 
-  /** A member reaches this node at `place`. */
+  /**
+   * Called when a member has reached this node at `place`. If that is the configured or advertised address, it is now
+   * known to work and is stored in the membership.
+   */
   reachedAt(place: Place): void {
     if (isSamePlace(place, this.current) || isSamePlace(place, this.parts.advertised())) this.update(place);
   }

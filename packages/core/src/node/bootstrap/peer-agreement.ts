@@ -15,7 +15,7 @@ export interface PeerAgreementParts extends NodeContext {
   onChange(): void;
 }
 
-/** How the built-in transports say that a peer has another cluster id. */
+/** Matches the connection errors in which the built-in transports report that a peer has another cluster id. */
 const otherClusterId = /is in cluster |cluster \S+ is at this address|belongs to another cluster/;
 
 /** Grace period for nodes that are joining or leaving, in maximum election timeouts. */

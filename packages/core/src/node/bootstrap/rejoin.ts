@@ -24,7 +24,7 @@ export interface RejoiningParts extends ChangingParts, ContextWith<'peerRpc'> {
   address(): Place;
   /** The ids of the other nodes in the registry. */
   listed(): readonly string[];
-  /** The peer's release lacks this request. */
+  /** Called when the peer answers the `rejoin` request with an error, as releases without that request do. */
   onUnsupported(peer: string): void;
 }
 

@@ -45,7 +45,10 @@ export class RestoredStart {
     this.since = parts.replica.time.now;
   }
 
-  /** Null once this node has started or joined the new cluster. */
+  /**
+   * The restore or recovery from which this node is waiting to start a cluster, as reported to peers. Null if there is
+   * none, or once the node has started or joined the new cluster.
+   */
   get report(): PeerReport['held'] {
     if (this.held?.kind === 'restored' && this.parts.replica.hasCluster) this.held = null;
     if (this.held === null) return null;
@@ -59,7 +62,10 @@ export class RestoredStart {
     return `was ${report.kind === 'restored' ? `restored from backup ${report.source}` : 'recovered'} and ${this.obstacle.reason}`;
   }
 
-  /** While the start is held, only messages from the cluster restored from the same backup are processed. */
+  /**
+   * Whether to drop messages from the peer `id`. While this node waits to start after a restore or recovery, it listens
+   * only to a cluster that was restored from the same backup.
+   */
   ignores(id: string): boolean {
     return this.held !== null && this.report !== null && !(this.held.kind === 'restored' && this.isSibling(id));
   }
@@ -148,7 +154,10 @@ export class RestoredStart {
     };
   }
 
-  /** Of several survivors that were all recovered, the one with the most up-to-date log starts. */
+  /**
+   * Why this recovered node must not start a cluster; null if it may. If several survivors were recovered, only the one
+   * with the most up-to-date log starts, and the lowest id breaks a tie.
+   */
   private againstRecovery(peers: readonly string[], { source, last }: HeldStart): Obstacle | null {
     const { probes, replica } = this.parts;
     const rival = peers.find((id) => {
@@ -164,7 +173,7 @@ export class RestoredStart {
     };
   }
 
-  /** Whether the peer belongs to a cluster that was started from the same source. */
+  /** Whether the peer belongs to a cluster that was started from the same backup or recovery as this node's data. */
   private isSibling(id: string): boolean {
     const { report } = this.parts.probes.of(id);
     return report !== null && report.held === null && sourceOf(report.origin) === this.held?.source;

@@ -62,7 +62,10 @@ export function textOf(command: unknown, { path, form, prefix = '' }: Attachment
   return form === 'json' ? JSON.stringify(value) : (value as string).slice(prefix.length);
 }
 
-/** `texts` are those of the attachments, and `toJson` writes the rest of the command. */
+/**
+ * Encodes a command as a JSON header followed by the bytes of its attachments. `texts` holds the content of each
+ * attachment, and `toJson` serializes the rest of the command.
+ */
 export function encodeWithAttachments(
   command: unknown,
   attachments: readonly Attachment[],
@@ -100,7 +103,10 @@ export type Place = (holder: Holder, name: string | number, value: AttachedValue
 
 const shortAttachment: Attachment = { path: ['value'], form: 'json' };
 
-/** By default the command equals the one that was encoded, and an attachment is converted only if its property is read. */
+/**
+ * Decodes a command that has attachments. With the default `place`, the result equals the original command, and each
+ * attachment is converted only when its property is read.
+ */
 export function decodeWithAttachments(buffer: Buffer, place: Place = attach): unknown {
   if (buffer[0] === shortMark) return decodeShortForm(buffer, place);
   let at = headerAt + buffer.readUInt32LE(1);
@@ -170,7 +176,10 @@ function attach(holder: Holder, name: string | number, value: AttachedValue, att
   Object.defineProperty(holder, name, { get, set });
 }
 
-/** A remote client can send these bytes too, so a path must not lead into a prototype. */
+/**
+ * Reads one step of an attachment's path, and throws unless it is an own property. The path may come from a remote
+ * client, and must not reach a prototype through a name such as `__proto__`.
+ */
 function ownProperty(holder: Holder, name: string | number): Holder {
   if (!Object.hasOwn(holder, name)) throw new Error(`the command has no place for the attachment '${name}'`);
   return holder[name] as Holder;

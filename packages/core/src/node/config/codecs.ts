@@ -35,7 +35,7 @@ function unserializable(value: unknown, cause: unknown): RaftError {
     const loss = findJsonLoss(value, new Set());
     if (loss !== null) return lossy(loss, { cause });
   } catch {
-    // A getter that throws, or too deep a nesting: `cause` says which.
+    // The search failed too, because a getter threw or the nesting is too deep. Fall back to the general error below.
   }
   return new RaftError('RAFT_INVALID_COMMAND', 'the command cannot be serialized as JSON', { cause });
 }
@@ -71,7 +71,10 @@ export const rawCodec: Codec<Uint8Array> = Object.freeze({
   decode: (bytes: Uint8Array) => bytes,
 });
 
-/** False for the JSON codec, whose bytes and values share no memory. Another codec may return views of either. */
+/**
+ * Whether a decoded command may share memory with its encoded bytes. This is assumed of every codec except the built-in
+ * JSON codec.
+ */
 export function sharesMemory<T>(codec: Codec<T>): boolean {
   return codec.encode !== encodeJson || codec.decode !== decodeJson;
 }

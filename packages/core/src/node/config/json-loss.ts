@@ -2,7 +2,10 @@ import { isBoxedPrimitive, isMap, isNativeError, isRegExp, isSet } from 'node:ut
 
 /** A part of a value that JSON cannot represent. */
 export interface JsonLoss {
-  /** From the root, as in JavaScript: `.items[2].tags`. Empty for the root itself. */
+  /**
+   * Where the unsupported part is within the value, in JavaScript notation such as `.items[2].tags`. Empty if it is the
+   * whole value.
+   */
   path: string;
   /** Describes the unsupported value in words for an error message, such as `a Map` or `NaN`. */
   readonly what: string;

@@ -34,7 +34,8 @@ function attachmentsOf<C>(command: C, hooks: MachineHooks<C>): readonly Attachme
 }
 
 /**
- * Throws `RAFT_INVALID_COMMAND` for what JSON would lose. The list of attachments never takes a command beyond `maxBytes`.
+ * Encodes a JSON command as the bytes that the log stores. Throws `RAFT_INVALID_COMMAND` for a value that JSON would
+ * lose, such as a `Map`. If the form with attachments exceeds `maxBytes` and plain JSON is smaller, plain JSON is used.
  * @internal
  */
 export function toLogForm<C>(command: C, hooks: MachineHooks<C>, maxBytes = Number.POSITIVE_INFINITY): Buffer {

@@ -196,7 +196,10 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
   ];
 }
 
-/** A command too large for a message would block all entries after it. */
+/**
+ * Checks that commands, batches and snapshot chunks fit into one transport message. A command that does not fit could
+ * never be replicated, and would block all entries after it.
+ */
 function messageProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[] {
   const most = options.transport?.maxMessageBytes;
   if (most === undefined) return [];

@@ -22,7 +22,10 @@ export class HealthMonitor {
   private readonly alsoDue = new Set<string>();
   private soon: Timer | null = null;
   private running = false;
-  /** Until then the node is still finding its peers and a leader, so no warning is logged. */
+  /**
+   * The monotonic time before which bad health is not logged, because a starting node is still finding its peers and a
+   * leader.
+   */
   private settledAt = 0;
   private hasWarned = false;
   /** Aborts the current round when the node stops. */

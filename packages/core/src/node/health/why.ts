@@ -55,7 +55,7 @@ export function why({ nodeId, state, failure, replay, runtime }: WhyParts): stri
 const usesRegistry = ({ options }: RunningParts): boolean =>
   options.discovery !== undefined && options.peers.length === 0;
 
-/** The ids with the addresses that are dialled. */
+/** Formats node ids with their addresses for a message, such as `n2 (10.0.0.2:7000)`. */
 function located({ bootstrapper }: RunningParts, ids: readonly string[], separator: string): string {
   return ids
     .map((id) => {

@@ -28,8 +28,9 @@ export interface AdmissionParts extends ContextWith<'peerRpc' | 'capabilities'> 
 }
 
 /**
- * Gets this boot admitted by the other members before the node participates. An old copy of the data, or another
- * incarnation, is rejected. See docs/internals/identity.md.
+ * Asks the other members to admit this boot (one run of the process) before the node takes part in Raft. They reject a
+ * node that starts from an old copy of its data, or from other storage (another incarnation) than they know. See
+ * docs/internals/identity.md.
  */
 export class Admission {
   private readonly responses = new Map<string, AdmissionResult>();

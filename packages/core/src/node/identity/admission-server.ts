@@ -23,7 +23,10 @@ export interface AdmissionRequest {
   readonly memberSince: LogPosition | null;
   /** The cluster UUID of the requester's log; empty if it has none. */
   readonly origin: string;
-  /** The current boot epoch. The boot id in `life` contains the epoch at which the boot started. */
+  /**
+   * The requester's current boot epoch, a counter that rises at each start and periodically after it. The boot id in
+   * `life` contains the epoch at which this run started.
+   */
   readonly boot: number;
   /** The requester's previous boot. */
   readonly previous: Boot | null;
@@ -63,8 +66,8 @@ export interface AdmissionResponse {
   /** The requester's incarnation in this configuration; empty if it has none. */
   readonly incarnation: string;
   /**
-   * `counted` is the match index that a leader has for an earlier boot of the requester. `term` is the responder's
-   * term.
+   * The highest index that the requester acknowledged to this leader before it restarted; 0 if unknown. A requester
+   * whose log ends earlier has lost entries. `term` is the responder's term.
    */
   readonly counted: number;
   readonly term: number;
@@ -159,7 +162,8 @@ export class AdmissionServer {
     const { knownBoots, replica, onHardStateLost } = this.parts;
     const expected = knownBoots.incarnationOf(id);
     if (expected === '' || expected === incarnation) return null;
-    // A node that lost part of its log lost the later configurations too.
+    // This node cannot judge the requester if it is not admitted itself, or has lost part of its log and with it
+    // perhaps a later configuration.
     if (!replica.admitted || !replica.log.isWhole) return 'unsure';
     // Unlike a leader, a follower may have missed the change that readmitted the requester. Positions compare by term
     // first, so entries that a deposed leader kept appending do not count as later.
@@ -199,7 +203,7 @@ export class AdmissionServer {
       this.relayed.set(state, responses);
     }
     const heard = responses;
-    // Includes peers that already accepted: they may have learned of a change since.
+    // Also ask the peers that have already accepted the request: they may have learned of a change since.
     for (const peer of replica.others()) {
       if (peer === id) continue;
       peerRpc.ask(peer, 'admit', { ...request, relay: false }, ({ ruling }: AdmissionResponse) => {

@@ -12,7 +12,10 @@ import type { NodeContext } from '../context/context.js';
 interface PeerRecord {
   readonly life: string;
   readonly boot: number;
-  /** Retired incarnations: a node that presents one has an old copy. */
+  /**
+   * The peer's earlier incarnations (storage identities). A node that presents one of them runs on an old copy of the
+   * data.
+   */
   readonly formerly?: readonly string[];
 }
 
@@ -44,7 +47,10 @@ export class KnownBoots {
     }
   }
 
-  /** A storage with its own checksums fails a whole range for one corrupt record. */
+  /**
+   * Reads the stored records of all peers. Returns none on corruption, because a storage with its own checksums fails
+   * the whole range read for one corrupt record.
+   */
   private async records(): Promise<readonly KeyValue[]> {
     try {
       return await this.context.storage.getRange(peersStart, peersEnd);
@@ -67,7 +73,8 @@ export class KnownBoots {
     // A sender with another incarnation is passed on: the consensus layer handles and reports the mismatch.
     const expected = this.incarnationOf(peerIdentity.id);
     if (expected !== '' && expected !== peerIdentity.incarnation) return peerIdentity;
-    // A configuration from before the readmission still lists the retired incarnation.
+    // Ignore an incarnation that the peer has abandoned. This node's configuration may be out of date and still list
+    // it.
     if (known?.formerly.includes(peerIdentity.incarnation)) return null;
     if (known?.peerIdentity.incarnation === peerIdentity.incarnation && peerIdentity.boot <= known.boot) return null;
     // The peer sends consensus messages, so it was admitted. A failed write stops the node through `onFailure`.
@@ -102,7 +109,7 @@ export class KnownBoots {
   async accept(peerIdentity: PeerIdentity, boot: number, formerly: readonly string[] = []): Promise<void> {
     const known = this.known.get(peerIdentity.id);
     if (known?.peerIdentity.life === peerIdentity.life && known.boot >= boot) return known.durable;
-    // A retired incarnation stays retired.
+    // Keep the peer's abandoned incarnations from the earlier record, so that they are never accepted again.
     const over = [...new Set([...(known?.formerly ?? []), ...formerly])];
     const record: PeerRecord = { life: peerIdentity.life, boot, formerly: over };
     const durable = this.write(peerIdentity.id, record, this.expendable(peerIdentity.id));

@@ -7,7 +7,10 @@ export interface OwnBootParts extends NodeContext {
   onRaised(): void;
 }
 
-/** This node's current boot, as stored. Its boot epoch is raised periodically. */
+/**
+ * The stored record of this node's current boot (one run of the process). Its counter, the boot epoch, is raised
+ * periodically, so that peers can recognize a copy of the data that was made earlier in the same run.
+ */
 export class OwnBoot {
   private writing: Promise<void> = Promise.resolve();
 

@@ -16,7 +16,10 @@ export interface PeerReport {
 }
 
 export interface Probe {
-  /** The latest response; null before the first, after messages were lost, and from the first release, which gives none. */
+  /**
+   * The peer's latest response. Null before the first response, after messages to the peer were lost, or if its release
+   * is too old to send a report.
+   */
   readonly report: PeerReport | null;
   /** The peer has responded, and no message to it was lost since. */
   readonly hasResponded: boolean;
@@ -69,7 +72,7 @@ export class Probes {
     if (this.askedAt.has(id)) this.probes.set(id, { ...unknown, loss: reason });
   }
 
-  /** Called about once a heartbeat. */
+  /** Sends an `identify` request to each peer for which one is due. Called about once per heartbeat interval. */
   poll(now: number): void {
     const { replica, options, peers, held } = this.parts;
     const ids = peers();

@@ -3,7 +3,10 @@ import type { NodeContext } from '../../context/context.js';
 
 const nextStep = 'find the blocking code with `node --cpu-prof`, and move it to a worker thread';
 
-/** A loop that is late by a heartbeat is `degraded`; by an election timeout, `unhealthy`: it would lose leadership. */
+/**
+ * Checks the p99 event-loop delay. It is `degraded` from one heartbeat interval, and `unhealthy` from the minimum
+ * election timeout, at which a leader can lose its leadership.
+ */
 export function eventLoopCheck({ options }: NodeContext, delayP99Ms: () => number): HealthProbe {
   return () => {
     const delay = delayP99Ms();

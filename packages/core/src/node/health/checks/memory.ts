@@ -3,7 +3,10 @@ import type { NodeContext } from '../../context/context.js';
 
 const MiB = 1024 ** 2;
 
-/** Above `maxMemoryBytes` is `degraded`: memory kept growing although proposals were rejected. */
+/**
+ * Reports `degraded` if the log and its queues use more than `maxMemoryBytes`. Proposals are rejected at that limit, so
+ * usage should not exceed it.
+ */
 export function memoryCheck({ options }: NodeContext, memory: { readonly bytes: number }): HealthProbe {
   return () => {
     const { bytes } = memory;

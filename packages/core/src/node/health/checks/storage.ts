@@ -18,7 +18,8 @@ export function storageCheck({ storage, options, clock, replica, onFailure }: No
       await storage.delete(healthCheckKey);
     } catch (cause) {
       const error = RaftError.from(cause, 'RAFT_STORAGE_FAILED');
-      // After any other failure, the state of the disk is unknown.
+      // `RAFT_STORAGE_UNAVAILABLE` means that nothing was written. Any other error leaves the disk in an unknown state,
+      // and stops the node.
       if (!signal.aborted && error.code !== 'RAFT_STORAGE_UNAVAILABLE') onFailure(error);
       return { level: 'unhealthy', message: error.message, nextStep: 'check the disk and the log of this node' };
     }
