@@ -117,7 +117,10 @@ export class Replica extends RaftState {
     commitInherited(this);
   }
 
-  /** Replaces the inherited log by its snapshot, at the index of `pendingJump`. */
+  /**
+   * After a restore or recovery, replaces the lost cluster's log by a snapshot of its state at the much higher index
+   * `pendingJump`.
+   */
   jump(snapshot: SnapshotMetadata, time: Time): void {
     this.advance(time);
     jump(this, snapshot);
@@ -254,7 +257,10 @@ export class Replica extends RaftState {
     retime(this, timing);
   }
 
-  /** A stickiness of `ms` is now persisted, so this node may promise leaders not to vote for that long. */
+  /**
+   * Called once a `leaderStickinessMs` of `ms` is stored. From then on, this node may promise a leader not to vote for
+   * another for that long.
+   */
   promiseStickiness(ms: number): void {
     Object.assign(this.options, { promisedStickinessMs: ms });
   }

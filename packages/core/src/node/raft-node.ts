@@ -145,7 +145,11 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     this.lifecycle.runtime?.store.pace?.hurry();
   }
 
-  /** @internal Rejects if `CatchUpCheck` has stopped the node. */
+  /**
+   * Compares this node's state with the other voters' after it has caught up. Rejects if the node has stopped, as it
+   * does when a majority has a different state.
+   * @internal
+   */
   async confirmState(): Promise<void> {
     const left = this.deadlineOf(undefined, 2 * this.options.electionTimeoutMaxMs);
     await this.lifecycle.running().catchUpCheck.run(async () => {

@@ -23,8 +23,8 @@ export function handleVoteRequest(replica: RaftState, from: string, message: Vot
 }
 
 /**
- * Stickiness applies in the current term too: this node may have learned the term from a third node while an older
- * leader's lease still holds.
+ * Whether to grant a real vote. A node that has recently heard from a leader refuses even within its current term: it
+ * may have learned that term from a third node while the older leader's lease still holds.
  */
 function doesVote(replica: RaftState, candidate: string, { transfer }: VoteRequest): boolean {
   return mayVote(replica, candidate) && (replica.vote === candidate || transfer || !isSticky(replica));

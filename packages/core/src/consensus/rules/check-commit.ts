@@ -6,8 +6,8 @@ import { stepDown } from './roles.js';
 /** A stall is reported after one maximum election timeout, and the leader steps down after this many. */
 const stallTimeouts = 2;
 /**
- * The limit doubles after each stall, up to this many times, so that a link too slow for one append does not depose
- * leaders forever.
+ * The time that a leader may go without committing doubles each time it steps down for that reason, at most this many
+ * times. Otherwise a link that needs longer for one append would depose every leader.
  */
 const maxDoublings = 6;
 

@@ -19,7 +19,7 @@ const firstEpochTerms = 2 ** 32;
 const epochWidth = 2 ** 20;
 /** The lowest term that comes from the clock. It is above the terms that the first release drew at random. */
 const clockBase = 2 ** 50;
-/** The start of 2020. */
+/** The start of 2020 in Unix milliseconds. Terms that are derived from the wall clock count from this date. */
 const clockStart = 1_577_836_800_000;
 /**
  * Terms per millisecond of the wall clock: faster than any cluster elects. Terms stay safe integers until the year

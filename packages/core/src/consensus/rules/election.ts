@@ -21,7 +21,7 @@ export function campaignTimedOut(replica: RaftState): void {
     return;
   }
   if (replica.time.now < replica.stickyUntil) {
-    // The stickiness promised to the leader also forbids this node's own candidacy.
+    // This node has promised its last leader to support no election before `stickyUntil`, and that includes its own.
     replica.electionDeadline = replica.stickyUntil;
     return;
   }

@@ -26,12 +26,18 @@ export function isJumping(replica: RaftState): boolean {
   return installing.index === restoredIndexOf(installing.configuration.origin) && replica.isVoter(replica.id);
 }
 
-/** The operator has chosen this log, so all of it counts as committed. */
+/**
+ * Commits the whole log that a restored or recovered node took over from the lost cluster. The operator has chosen this
+ * log, so no quorum is needed.
+ */
 export function commitInherited(replica: RaftState): void {
   if (pendingJump(replica) > 0) commitTo(replica, replica.log.lastIndex);
 }
 
-/** `snapshot` has the state after the inherited log, and the index of `pendingJump`. */
+/**
+ * Replaces the lost cluster's log by `snapshot`, which holds its final state at the index `pendingJump`, and makes the
+ * election due at once.
+ */
 export function jump(replica: RaftState, snapshot: SnapshotMetadata): void {
   replaceLog(replica, snapshot);
   replica.electionDeadline = replica.time.now;

@@ -86,7 +86,7 @@ function final(current: Configuration, { members, voters, learners }: Membership
   return { members: kept, ...sets, removed, ...originOf(current) };
 }
 
-/** The `removed` list after `current` is reduced to `kept`. */
+/** The ids of the last 64 removed members, after a change that leaves only the members `kept`. */
 function removedWith(current: Configuration, kept: readonly string[]): string[] {
   const gone = [...(current.removed ?? []), ...current.members.map(({ id }) => id)];
   return [...new Set(gone)].filter((id) => !kept.includes(id)).slice(-64);

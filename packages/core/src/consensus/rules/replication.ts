@@ -131,7 +131,8 @@ function sendCommit(replica: RaftState, leadership: Leadership, peer: string, pr
   if (progress.state === 'replicate') {
     if (progress.commitSent >= replica.commit) return false;
     if (leadership.commitNotice.defers(replica.time.now)) return false;
-    // No delay if the committed change removes this leader.
+    // Wait one iteration for entries that could carry the new commit index. A leader that is no longer a voter does not
+    // wait, because it is about to step down.
     if (leadership.commitHasMoved && replica.isVoter(replica.id)) {
       replica.outbox.again = true;
       return false;

@@ -74,8 +74,9 @@ export function advanceTransfer(replica: RaftState, leadership: Leadership): voi
 }
 
 /**
- * The TimeoutNow may merely be delayed, and while it could elect the target this leader has no lease. A new term
- * invalidates it. The election is marked as a transfer, so that stickiness does not block it.
+ * Starts a new election after a failed leadership transfer. The TimeoutNow message may still arrive and elect its
+ * target, so this leader can hold no lease until a new term invalidates it. The election is marked as a transfer, so
+ * that followers vote although they have just heard from a leader.
  */
 function campaignInNewTerm(replica: RaftState): void {
   stepDown(replica, 'leadership transfer failed: campaigning in a new term');

@@ -15,7 +15,7 @@ import type { ContextWith } from '../shared/shared-parts.js';
 /** The methods that the leader runs for any member, by name. Arguments and results are JSON. */
 export type LeaderMethods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
 
-/** Room for the other fields of a request. */
+/** Bytes reserved in a request message for the fields other than its JSON body. */
 const callOverheadBytes = 1_024;
 
 interface RequestBody {
@@ -73,7 +73,10 @@ interface Attempts {
   readonly repeatable: boolean;
   readonly deadline: number;
   readonly options: CallOptions | undefined;
-  /** An attempt may have taken effect. */
+  /**
+   * True once an earlier attempt may have taken effect on a leader. A later timeout is then reported as an unknown
+   * outcome.
+   */
   mayBeDone: boolean;
 }
 
@@ -87,7 +90,10 @@ export class LeaderRpc {
 
   constructor(private readonly parts: LeaderRpcParts) {}
 
-  /** `repeatable`: the method is idempotent, so it is retried if the leader is lost. */
+  /**
+   * Runs `method` on the current leader, and resolves with its result. Pass `repeatable` for an idempotent method,
+   * which is then retried even if a lost leader may have run it already.
+   */
   async call(
     method: string,
     args: unknown,
@@ -160,7 +166,10 @@ export class LeaderRpc {
     else this.parts.calls.reject(call, RaftError.fromJSON(JSON.parse(error) as RaftErrorJson));
   }
 
-  /** The nodes with pending requests may no longer be leader, but live ones still respond to them. */
+  /**
+   * Called when the leader changes. A former leader that is still alive responds to the requests that it has, so they
+   * fail only after a grace period.
+   */
   leaderChanged(): void {
     const lost = [...this.asked.values()];
     if (lost.length === 0) return;
@@ -201,7 +210,8 @@ export class LeaderRpc {
       const call = new LeaderCall(leader, term, method, repeatable, resolve, reject);
       if (!calls.open(call, timeoutMs, options?.signal)) return;
       call.isAsked = true;
-      // The leader times out first, because its error says more than a missing response.
+      // Give the leader a slightly shorter timeout than the caller's. Its error names the cause, while a local timeout
+      // can only report a missing response.
       const itsTimeoutMs = Math.max(timeoutMs / 2, timeoutMs - this.parts.options.heartbeatIntervalMs);
       if (leader === replica.id) {
         methods[method]!(args, itsTimeoutMs).then(
@@ -263,12 +273,17 @@ export class LeaderRpc {
   }
 }
 
-/** Another configuration change is in progress. After an earlier attempt, it may be this very change. */
+/**
+ * Whether the leader rejected the request because a membership change is in progress. On a retry, that may be the
+ * change that the first attempt started.
+ */
 function isChangeInProgress(error: unknown): boolean {
   return error instanceof RaftError && error.code === 'RAFT_CONFIG_CHANGE_IN_PROGRESS';
 }
 
-/** No further attempt is possible. */
+/**
+ * Fails a call that cannot be retried. If an attempt may have taken effect, the error says that the outcome is unknown.
+ */
 function giveUp({ method, mayBeDone }: Attempts, error: unknown): never {
   throw mayBeDone ? uncertain(method, error) : error;
 }

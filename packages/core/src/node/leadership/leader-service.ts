@@ -81,17 +81,19 @@ export class LeaderService {
     return index;
   }
 
-  /** A member has lost its hard state, and continues as `incarnation`. */
+  /** Makes a member that has lost its stored term and vote a learner, under its new storage identity `incarnation`. */
   readmit(id: string, incarnation: string): void {
     this.membership.readmit(id, incarnation, this.parts.options.electionTimeoutMaxMs);
   }
 
-  /** A transfer on this node's own initiative. */
+  /** Transfers leadership without a caller's request, for example because this node's disk is nearly full. */
   resign(target: string | null): Promise<unknown> {
     return this.transfers.transfer(target, taskTimeoutMs + this.parts.options.electionTimeoutMaxMs);
   }
 
-  /** A task of `onLeadership` has failed here. */
+  /**
+   * Gives up leadership after a task of `onLeadership` has thrown. If the transfer fails, this node steps down anyway.
+   */
   private transferLeadership(): void {
     const { driver, replica, options } = this.parts;
     const { leadership } = replica;

@@ -4,14 +4,18 @@ import { stickinessKey } from '../../disk/keys.js';
 import { encodeRecord, readRecord } from '../../disk/record.js';
 import type { NodeContext } from '../context/context.js';
 
-/** The stickiness that an earlier boot may have promised; 0 if there is none or it is unreadable. */
+/**
+ * Reads the `leaderStickinessMs` stored before the restart: how long this node may have promised a leader not to vote
+ * for another. 0 if the record is missing or unreadable.
+ */
 export async function loadPromisedStickiness(storage: Storage): Promise<number> {
   return (await readRecord<number>(storage, stickinessKey)) ?? 0;
 }
 
 /**
- * Persists the stickiness that this node promises its leader, because leases depend on it. After a restart with a
- * shorter value, the old promise is honoured first. A longer value is promised only once it is durable.
+ * Stores `leaderStickinessMs`, the time after a heartbeat for which this node promises not to vote for another leader.
+ * Leader leases depend on that promise, so it must survive a restart with a shorter setting. A longer time is promised
+ * only once it is stored.
  */
 export class PromisedStickiness {
   private timer: Timer | null = null;
@@ -19,7 +23,7 @@ export class PromisedStickiness {
 
   constructor(private readonly context: NodeContext) {}
 
-  /** The option may have changed. */
+  /** Brings the stored value in line with `leaderStickinessMs`. Call it at startup and whenever the options change. */
   update(): void {
     const { replica, clock } = this.context;
     const { leaderStickinessMs, promisedStickinessMs } = replica.options;

@@ -24,7 +24,10 @@ export interface LeaderArguments {
   readonly replaceNode: { readonly id: string; readonly address?: string; readonly port?: number };
   /** A dry run is a separate method, because a leader of the first release would ignore a flag and make the change. */
   readonly checkChange: { readonly method: MembershipMethod; readonly args: object };
-  /** Up to 0.3.0, a leader ignores `keepsDigests`. */
+  /**
+   * `keepsDigests` makes every member keep its state digests at this entry, for comparison. Leaders of releases up to
+   * 0.3.0 ignore it.
+   */
   readonly barrier: { readonly keepsDigests?: boolean };
   readonly transferLeadership: { readonly target: string | null };
 }
@@ -65,7 +68,7 @@ export function leaderMethods(
     checkChange: async ({ method, args }, timeoutMs) => {
       if (!/Nodes?$/.test(method) || !Object.hasOwn(methods, method))
         throw new RaftError('RAFT_UNSUPPORTED_VERSION', `the leader cannot check '${method}'`);
-      // The caller has paired the arguments with their method.
+      // The cast is safe: the requester sends the arguments that belong to `method`.
       return methods[method]({ ...args, dryRun: true } as never, timeoutMs);
     },
     barrier,

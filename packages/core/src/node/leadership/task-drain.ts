@@ -47,7 +47,10 @@ export class TaskDrain {
     }
   }
 
-  /** Resolves after `timeoutMs` too: a task that ignores its signal must not keep this node the leader. */
+  /**
+   * Waits until `isDone` holds. After `timeoutMs` it logs a warning and resolves anyway, so that a task that ignores
+   * its abort signal cannot block a change of leader.
+   */
   private async wait(isDone: () => boolean, timeoutMs: number, call?: CallOptions): Promise<void> {
     const { conditions, logger } = this.parts;
     const late = new TimeoutError('a leader task has not finished in time after its signal aborted');

@@ -102,7 +102,10 @@ export class LeadershipTasks {
     };
   }
 
-  /** Makes a call that waits for the tasks. If a task is the caller, it is not waited for: that would deadlock. */
+  /**
+   * Runs `call`, an operation such as `stop` that waits for all leader tasks to finish. If a leader task made the call,
+   * that task counts as finished meanwhile; otherwise it would wait for itself.
+   */
   exemptCaller<T>(call: () => Promise<T>): Promise<T> {
     const names = this.busy.size === 0 ? [] : callerNames();
     const run = [...this.busy.values()].find(({ marker }) => names.includes(marker));
@@ -116,7 +119,8 @@ export class LeadershipTasks {
   poll(): void {
     const { replica, clock, options } = this.parts;
     const hasTasks = this.tasks.size > 0 || this.running !== null;
-    // Without a lease, the followers can replace this node as soon as its process dies.
+    // Ask the followers for a lease only if tasks or reads need one. Without a lease, they can elect a successor as
+    // soon as this process dies.
     replica.wantLease(hasTasks || options.enableLeasedReads);
     if (!hasTasks) return;
     const now = clock.now();
@@ -141,7 +145,10 @@ export class LeadershipTasks {
     return !this.isStopped && replica.term === term && now < replica.tasksUntil(now);
   }
 
-  /** A leader with a quorum but no lease has followers with too little stickiness, or too slow a network. */
+  /**
+   * Warns once if this leader has had a quorum but no lease for an election timeout, so that its tasks cannot run. The
+   * usual causes are too small a `leaderStickinessMs` on the followers, or a slow network.
+   */
   private noteBlocked(holds: boolean, now: number): void {
     const { replica, logger } = this.parts;
     const isBlocked = !holds && replica.leadership !== null && hasQuorum(replica, now);

@@ -26,7 +26,10 @@ export class Transfers {
     this.failure = new RaftError('RAFT_TRANSFER_FAILED', `leadership was not transferred to ${target}: ${why}`);
   }
 
-  /** Ends the leader tasks first, unless the request is rejected or changes nothing. */
+  /**
+   * Transfers leadership to `target`, or to the most up-to-date voter if it is null. The `onLeadership` tasks are ended
+   * first, unless the request is rejected or names this node.
+   */
   transfer(target: string | null, timeoutMs: number, options?: CallOptions): Promise<TransferResult> {
     const { replica, taskDrain } = this.parts;
     const outcome = checkTransfer(replica, target);
@@ -35,7 +38,7 @@ export class Transfers {
     return taskDrain.before((leftMs, call) => this.transferNow(target, leftMs, call), timeoutMs, options);
   }
 
-  /** Does not wait for leader tasks. */
+  /** Like `transfer`, but starts at once, without waiting for the `onLeadership` tasks to end. */
   async transferNow(target: string | null, timeoutMs: number, options?: CallOptions): Promise<TransferResult> {
     const { replica, driver, conditions, emitter } = this.parts;
     this.failure = null;

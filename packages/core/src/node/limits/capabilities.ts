@@ -52,7 +52,7 @@ export class Capabilities {
     return { featureLevel: supportedLevel, levelInUse: this.levelInUse, ...limit, ...(isListed && { code }) };
   }
 
-  /** The code of another member's state machine, as that member last stated it. */
+  /** The state machine versions and command types that another member last reported supporting. */
   codeOf(id: string): MachineCode | undefined {
     return this.members.get(id)?.code;
   }
@@ -93,7 +93,10 @@ export class Capabilities {
     throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { level, members } });
   }
 
-  /** A member of this cluster has stated its capabilities; the first release states none. */
+  /**
+   * Records the feature level and limits that a member has reported. `stated` is undefined if its release is too old to
+   * report them.
+   */
   learn(id: string, stated: StatedCapabilities | undefined): void {
     const { replica, transport } = this.parts;
     const others = replica.others();
@@ -110,7 +113,10 @@ export class Capabilities {
     this.store();
   }
 
-  /** The members, or what is known of them, have changed. */
+  /**
+   * Recomputes the largest message that every member can receive, and limits appends to it. Call it when the members or
+   * their limits change.
+   */
   refresh(): void {
     const { replica, options } = this.parts;
     this.limit = this.smallestLimit();

@@ -16,7 +16,7 @@ export interface DiskReserveParts extends NodeContext {
 const pollEveryMs = 1_000;
 /** Assumed disk usage per byte of log: stores write it twice at first. */
 const amplification = 2;
-/** Reclaiming blocks the storage, so it is not repeated sooner than this. */
+/** The minimum time between two compactions that free disk space, since a compaction blocks the storage. */
 const reclaimEveryMs = 10_000;
 const MiB = 1024 * 1024;
 const firstMeasureBytes = MiB / 4;
@@ -36,7 +36,10 @@ export class DiskReserve {
   isLow = false;
   /** The last measurement. */
   space: DiskSpace | null = null;
-  /** Free bytes above the reserve at the last poll, and what was written and admitted since. */
+  /**
+   * `headroom` is the number of free bytes above the reserve at the last measurement. Since then, `written` bytes of
+   * log have reached the disk, and `admitted` bytes of commands were accepted.
+   */
   private headroom = Number.POSITIVE_INFINITY;
   private written = 0;
   private admitted = 0;
@@ -87,7 +90,10 @@ export class DiskReserve {
     if (this.written > this.measureAfter) this.measure();
   }
 
-  /** Called about once a heartbeat. */
+  /**
+   * Measures the free space when that is due, and reacts to a low disk by compacting, rejecting writes or transferring
+   * leadership. Called about once per heartbeat interval.
+   */
   poll(now: number): void {
     if (now - this.polledAt >= pollEveryMs) {
       this.polledAt = now;

@@ -37,7 +37,7 @@ export class MemberCodes {
     return id === replica.id || peers().isReached(id) || peers().lossOf(id) !== null;
   }
 
-  /** The members that lack the command, according to their last reports. */
+  /** The members whose code does not support this command type, according to their last reports. */
   lackingType({ part, type }: CommandNeeds): readonly string[] {
     const { replica, options, capabilities } = this.parts;
     if (type === undefined) return [];
@@ -60,7 +60,8 @@ export class MemberCodes {
   /** Names a member that lacks a command of `part`, with the reason, for an error message. */
   describe(id: string, part: string): string {
     const { replica, peers } = this.parts;
-    // This node has checked that its own code has the command.
+    // The command was already checked against this process's code. So if this member lacks it, the cause is another
+    // process that shares its directory.
     if (id === replica.id) return `${id} (another process of its directory has older code)`;
     if (!peers().isReached(id)) return `${id} (not reached)`;
     return part === wholeMachine ? id : `${id} (${this.versionOf(id, part, false) || 'not deployed'})`;

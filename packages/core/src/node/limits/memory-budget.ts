@@ -19,7 +19,10 @@ export class Memory {
     return replica.log.cache.heldBytes + calls.heldBytes + this.toSend;
   }
 
-  /** Whether there is room for a command of this size. An urgent command may exceed `admittedShare`. */
+  /**
+   * Whether a command of this size fits into the memory limit. Urgent commands may use all of `maxMemoryBytes`, others
+   * only the fraction `admittedShare`.
+   */
   admits(bytes: number, isUrgent = false): boolean {
     return this.bytes + bytes <= (isUrgent ? 1 : admittedShare) * this.parts.options.maxMemoryBytes;
   }

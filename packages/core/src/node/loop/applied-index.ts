@@ -56,7 +56,7 @@ export class AppliedIndex {
     };
   }
 
-  /** The state machine begins a change that spans event-loop iterations: waiters continue after `advance`. */
+  /** Blocks readers until the next `advance`. Call it when the state machine begins an asynchronous change. */
   hold(): void {
     this.isHeld = true;
   }
@@ -76,7 +76,7 @@ export class AppliedIndex {
     this.onQueriesEnded = null;
   }
 
-  /** Moves the index and keeps the state held: another `advance` must follow. */
+  /** Sets the applied index but keeps readers blocked. A later call of `advance` must release them. */
   advanceHeld(index: number): void {
     this.index = index;
     this.isHeld = true;

@@ -11,14 +11,20 @@ import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 
 /** What the driver delegates: everything except sending, writing and time. */
 export interface DriverHooks {
-  /** Called before each drain, to submit waiting proposals and reads. */
+  /**
+   * Submits waiting proposals and reads to the replica. Called at each flush, just before the replica's effects are
+   * collected.
+   */
   feed(time: Time): void;
   /** The stored snapshot that `write` installs. */
   installing(write: LogWrite): StoredSnapshot | null;
   readonly salvage: Salvage;
   /** The write is durable, after this many milliseconds. */
   written(write: LogWrite, durationMs: number): void;
-  /** Executes the remaining effects. The argument `applyTo` overrides `effects.applyTo`. */
+  /**
+   * Executes the effects other than messages, log writes and events. Entries are applied up to the argument `applyTo`,
+   * which replaces `effects.applyTo` and is 0 if applying is postponed.
+   */
   carryOut(effects: Effects, applyTo: number): void;
   /** The entries up to `index` are committed and durable. */
   applyTo(index: number): void;
@@ -57,9 +63,9 @@ export class Driver {
   private timer: Timer | null = null;
   private timerAt = Number.POSITIVE_INFINITY;
   private writing: Promise<void> | null = null;
-  /** The `applyTo` of the last flush that has sent something. */
+  /** The index up to which entries could be applied, as of the last flush that sent messages. */
   private appliesTo = 0;
-  /** The `applyTo` of the last flush. */
+  /** The index up to which entries could be applied, as of the last flush. */
   private drainedTo = 0;
 
   constructor(
@@ -189,8 +195,8 @@ export class Driver {
   }
 
   /**
-   * Messages are flushed first, so that the peers' disks work in parallel with this one. Returns true if applying is left to
-   * the end of that flush.
+   * Starts the log write, if there is one. Outgoing messages are sent first, so that the peers' disks work in parallel
+   * with this one. Returns true if applying entries is postponed until the transport has sent them.
    */
   private write({ write, messages, applyTo }: Effects): boolean {
     const hasSent = messages.length > 0;

@@ -81,7 +81,7 @@ export class Emitter {
   }
 
   private callAll(listeners: Map<Listener, boolean>, event: RaftEvent): void {
-    // A listener may add itself again.
+    // Iterate over a copy: a listener that registers itself again would otherwise be called forever.
     for (const [listener, once] of [...listeners]) {
       if (once) listeners.delete(listener);
       this.call(listener, event);

@@ -2,7 +2,7 @@ import type { Replica } from '../../consensus/replica.js';
 import { NoLeaderError, NotLeaderError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { MessageLimit } from '../../log/message-limit.js';
 
-/** See `maxMemoryBytes`. */
+/** The reason given to a caller whose command is rejected because the node is near its memory limit. */
 export const memoryIsShort = 'the log and its queues are close to maxMemoryBytes';
 
 /** Backpressure: the command was rejected before it reached a log. */

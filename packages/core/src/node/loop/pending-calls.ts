@@ -6,7 +6,7 @@ import { invalidArgument } from '../../util/invalid-argument.js';
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {
   settled = false;
-  /** Memory held until the call settles. */
+  /** The bytes of memory that this call holds until it settles. They count towards `maxMemoryBytes`. */
   bytes = 0;
   /** The deadline, and the links of the queue of calls with the same timeout, which is in deadline order. */
   deadline = 0;
@@ -14,7 +14,7 @@ export abstract class Call<T> {
   next: Call<never> | null = null;
   queue: TimeoutQueue | null = null;
   signalGroup: SignalGroup | null = null;
-  /** Counted in `Calls.awaited`. */
+  /** Whether a graceful stop waits for this call, which is then counted in `Calls.awaited`. */
   isAwaited = false;
 
   /** Whether the outcome is expected soon, without action by other parties. A graceful stop waits for such calls. */
@@ -94,7 +94,10 @@ function shared(errorOf: (call: AnyCall) => unknown): (call: AnyCall) => unknown
 export class Calls {
   /** Memory held by all pending calls. */
   heldBytes = 0;
-  /** The pending calls with `isNear` that were opened before `awaitNoMore`. */
+  /**
+   * The number of pending calls that a graceful stop waits for: those expected to finish soon (`isNear`) that were
+   * opened before `awaitNoMore`.
+   */
   awaited = 0;
   private isClosing = false;
   private readonly queues = new Map<number, TimeoutQueue>();
@@ -111,7 +114,10 @@ export class Calls {
     this.isClosing = true;
   }
 
-  /** Returns false, with the call rejected, if the signal is already aborted. */
+  /**
+   * Registers a call, so that it is rejected at its timeout or when `signal` aborts. If the signal has already aborted,
+   * rejects the call at once and returns false.
+   */
   open<T>(opened: Call<T>, timeoutMs: number, signal: AbortSignal | undefined): boolean {
     const call = opened as unknown as AnyCall;
     if (signal !== undefined) {

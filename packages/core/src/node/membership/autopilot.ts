@@ -19,7 +19,10 @@ export class Autopilot {
 
   constructor(private readonly parts: AutopilotParts) {}
 
-  /** Called periodically. */
+  /**
+   * On the leader, promotes one learner that has caught up, or else removes one dead member if that is enabled. Called
+   * on every tick.
+   */
   poll(now: number): void {
     const { replica, options } = this.parts;
     const hasWork = replica.configuration.learners.length + this.expedited.size > 0 || options.deadServerCleanup;

@@ -94,7 +94,10 @@ export class Membership {
     return { index: replica.log.configurationIndex };
   }
 
-  /** Gives up early when one of `ids` has made no contact for `reachTimeoutMs`. */
+  /**
+   * Waits until `isDone` reports that the learners `ids` have caught up. Fails early if one is unreachable or in
+   * another cluster for `reachTimeoutMs`. `next` is advice for the error message.
+   */
   private untilCaughtUp(
     ids: readonly string[],
     isDone: () => boolean,
@@ -189,7 +192,10 @@ export class Membership {
     );
   }
 
-  /** The new members are not running yet, so this checks only their addition, and that a voter remains. */
+  /**
+   * The dry run of `replace`. The new members may not be running yet, so it checks only that they can be added and that
+   * a voter remains.
+   */
   private checkReplacement(
     add: readonly NewMember[],
     remove: readonly string[],
@@ -277,7 +283,10 @@ export class Membership {
     return leadership !== null && !target.voters.includes(id) && rejectionOf(replica, leadership, target) === null;
   }
 
-  /** "Nothing to change" holds only if no newer leader exists. */
+  /**
+   * Confirms with a majority that this node is still the leader. Without this, a deposed leader could answer "nothing
+   * to change" from an outdated configuration.
+   */
   private async confirmLeadership(timeoutMs: number, options?: CallOptions): Promise<void> {
     const { replica, confirmLeader } = this.parts;
     const { leadership } = replica;
@@ -285,7 +294,7 @@ export class Membership {
     if (replica.leadership !== leadership) throw leadershipLost();
   }
 
-  /** A new leader first commits an entry of its own term. */
+  /** Waits until this leader has committed an entry of its own term. Before that, it must not change the membership. */
   private untilReady(timeoutMs: number, options?: CallOptions): Promise<void> {
     const { replica } = this.parts;
     const isReady = (): boolean => replica.leadership !== null && replica.commit >= replica.leadership.firstIndex;

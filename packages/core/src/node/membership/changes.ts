@@ -48,7 +48,10 @@ export function planRemove(ids: readonly string[]): Plan {
   };
 }
 
-/** Promotion pins the incarnation that has caught up: no other storage under this id counts as the member. */
+/**
+ * Plans the promotion of learners to voters. It records the incarnation (storage identity) that has caught up, so that
+ * a node with the same id and other storage cannot vote in its place.
+ */
 export function planPromote(ids: readonly string[], leadership: Pick<Leadership, 'incarnationOf'> | null): Plan {
   return (configuration) => {
     for (const id of ids) requireMember(configuration, id);

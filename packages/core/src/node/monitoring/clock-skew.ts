@@ -27,7 +27,10 @@ export class ClockSkew {
   drift = 0;
   private first: Comparison | null = null;
 
-  /** The peer's reading may have been taken at any moment of the round trip. */
+  /**
+   * Updates the skew estimates from one request and its response. The peer may have read its clocks at any moment in
+   * between, so half the round-trip time is the margin of error.
+   */
   compare(theirs: ClockReading, ours: ClockReading, roundTripMs: number): void {
     const errorMs = roundTripMs / 2;
     this.wallMs = beyond(theirs.wall - (ours.wall - errorMs), errorMs);

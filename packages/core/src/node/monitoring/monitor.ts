@@ -24,11 +24,11 @@ export interface NodeMonitorParts
 
 /** Collects a running node's metrics, and monitors its peers. */
 export class NodeMonitor {
-  /** From handing a write to the storage to its completion. */
+  /** How long log writes take, from handing a write to the storage until it completes. */
   readonly syncLatency = new Histogram();
   /** Event-loop delay. */
   readonly loopDelay = new Histogram();
-  /** From the call of `apply` to its result, of calls on this node. */
+  /** How long the `apply` calls made on this node take to return their results. */
   readonly applyLatency: Histogram;
   readonly memory: Memory;
   readonly peers: Peers;
@@ -139,7 +139,7 @@ export class NodeMonitor {
     return { at, ...this.parts.applied() };
   }
 
-  /** This node's introduction to its peers. */
+  /** The status that this node sends to its peers: its versions, URLs, limits, disk state and clock readings. */
   introduction(): Introduction {
     const { clock, options } = this.parts;
     const { adminUrl = null, appUrl } = options;

@@ -14,7 +14,10 @@ export interface Introduction extends ClockReading {
   /** The version of the node's state machine. Default 1. */
   readonly applicationVersion?: number;
   readonly parts?: PartVersions;
-  /** See `NodeCode` for this field and the next. Members of release 0.3.0 send neither. */
+  /**
+   * `wantedParts` names the state machines that a waiting command needs started. `isSettling` means that other
+   * processes of this member are still connecting, so no version may rise yet. Release 0.3.0 sends neither.
+   */
   readonly wantedParts?: readonly string[];
   readonly isSettling?: boolean;
   /** A leader's cluster time. A follower that has restarted since the last entry has no other way to learn it. */

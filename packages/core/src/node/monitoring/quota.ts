@@ -30,8 +30,8 @@ export class QuotaMonitor {
   }
 
   /**
-   * A full state is only `degraded`: the node must keep its traffic, since reads and deletes go on, and every member is
-   * equally full.
+   * The result of the `quota` health check; null without a quota. A full state is `degraded` and never `unhealthy`:
+   * reads and deletes still work, and moving traffic would not help because every member is equally full.
    */
   finding(): HealthFinding | null {
     const { usage } = this;
@@ -54,7 +54,10 @@ export class QuotaMonitor {
     return degraded('writes that would exceed it are rejected', nextStep);
   }
 
-  /** Logs a full state once, and again after it has had room or when another member sets the quota. */
+  /**
+   * Logs a warning when the state reaches its quota. It is repeated only if the reported cause changes, or the size has
+   * dropped below `warningShare` of the quota in between.
+   */
   poll(): void {
     const { usage } = this;
     if (usage === undefined) return;

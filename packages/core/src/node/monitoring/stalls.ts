@@ -8,7 +8,10 @@ export class Stalls {
 
   constructor(private readonly context: NodeContext) {}
 
-  /** Called periodically. On a leader, consensus notices first. */
+  /**
+   * Reports a blocked event loop or a stalled storage write. Called on every tick; `lateMs` is how late that tick
+   * fired.
+   */
   poll(now: number, lateMs: number): void {
     const { writes, options } = this.context.replica;
     if (lateMs >= options.loopStallTimeoutMs) this.loop(now, lateMs);

@@ -9,7 +9,10 @@ export class Ticker {
 
   constructor(
     private readonly clock: Clock,
-    /** Milliseconds; read before every tick. */
+    /**
+     * Returns the time between ticks in milliseconds. It is called before every tick, so the interval can change at run
+     * time.
+     */
     private readonly interval: () => number,
     private readonly tick: Tick,
   ) {}

@@ -15,7 +15,10 @@ export class LongQueries {
 
   constructor(private readonly clock: Clock) {}
 
-  /** `step` runs the next slice, and returns whether it was the last. `restart` begins again, on the state of that time. */
+  /**
+   * Runs a long query, or queues it behind the running one. `step` runs the next time slice and returns true when the
+   * query is done. A queued query is later started from scratch with `restart`.
+   */
   add(query: LongQuery, restart: () => void, step: () => boolean): void {
     if (this.isRunning) {
       this.waiting.set(query, restart);

@@ -49,7 +49,10 @@ export class ReadIndexes {
   private waiting: IndexWaiter[] = [];
   private readonly asked = new Map<number, Asked>();
   private askedLeader: string | null = null;
-  /** The last response time; raised when a response is missing. */
+  /**
+   * How long the last read index request took, in milliseconds. It sets the retry interval, and is raised when a
+   * request goes unanswered.
+   */
   private responseMs = 0;
   private retryArmed = false;
 
@@ -81,7 +84,10 @@ export class ReadIndexes {
     this.retryLater();
   }
 
-  /** `index` is null if the responder was not the leader. */
+  /**
+   * Passes the response to request `id` on to its callers. A null `index` means that the responder was not the leader,
+   * and the request is retried.
+   */
   answered(id: number, index: number | null): void {
     const asked = this.asked.get(id);
     if (asked === undefined) return;

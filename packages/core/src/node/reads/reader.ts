@@ -78,7 +78,10 @@ export class Consistencies {
 
   constructor(
     private readonly source: ReadSource,
-    /** Used instead of a read index: an applied barrier reflects all earlier writes. */
+    /**
+     * Commits an empty entry, and resolves once it and all earlier writes are applied here. Reads use it when
+     * `enableReadIndex` is off.
+     */
     private readonly barrier: (options: CallOptions) => Promise<number>,
   ) {
     this.longQueries = new LongQueries(source.clock);
@@ -238,7 +241,10 @@ export class Consistencies {
     } else this.confirm(call);
   }
 
-  /** The latest read index bounds the staleness: once it is applied, the state is no older than that request. */
+  /**
+   * Whether the local state is at most `maxStalenessMs` old. It is if a read index was requested within that time, and
+   * this node has applied up to that index.
+   */
   private isFresh({ maxStalenessMs = defaultStalenessMs }: ReadOptions): boolean {
     const { reads, applied, clock } = this.source;
     const { newest } = reads;

@@ -54,7 +54,10 @@ class TakeCall extends Call<Taken | null> implements IndexWaiter {
     super(resolve, reject);
   }
 
-  /** Takes the events once `index` is applied, which is a moment when state and index agree. */
+  /**
+   * Takes the watcher's events once `index` is applied. That happens between applies, so the events match the index
+   * reported with them.
+   */
   takeAt(index: number): void {
     if (this.isQueued || this.settled) return;
     this.isQueued = true;
@@ -122,7 +125,8 @@ export function watchState<E>(
   };
 
   /**
-   * All calls of the watch share this function, so the gate holds it only once, however many of them time out there.
+   * Continues the watch after backpressure. All waits share this one function, so that `gate` does not collect a new
+   * callback for each wait that times out.
    */
   const resume = (): void => call?.takeAt(0);
 

@@ -4,7 +4,7 @@ import type { NodeContext } from '../context/context.js';
 import type { Snapshots } from '../snapshots/manager.js';
 import type { LogRepair } from './log-repair.js';
 
-/** Pause between two rounds. */
+/** The pause between two complete scans of the log and the snapshot. */
 const restMs = 60_000;
 
 /**
@@ -53,7 +53,10 @@ export class Scrubber {
     }, delayMs);
   }
 
-  /** Returns the delay that keeps the configured rate. */
+  /**
+   * Verifies the next piece of the log or the snapshot. Returns how many milliseconds to pause in order to keep to
+   * `scrubBytesPerSecond`.
+   */
   private async step(): Promise<number> {
     const { replica, log, options, storage } = this.parts;
     this.end = Math.min(this.end, replica.writes.durableIndex);

@@ -71,7 +71,8 @@ export async function load<C, R, Q, A>(
     },
     onFailure,
   });
-  // From now on the state machine's `lastApplied` is trusted again.
+  // The state machine now matches the restored or recovered log. Remove the marker, so that later starts use its
+  // `lastApplied` without this check.
   if (last !== undefined) await storage.delete(inheritedEndKey, { sync: true });
   const promisedStickinessMs = await loadPromisedStickiness(storage);
   return { runner, replayGuard, identity, durable, store, ...start, recovered, promisedStickinessMs };

@@ -37,7 +37,8 @@ export async function openData(
   const known = forgot || state.identity === null ? newIdentity(state, options) : state.identity;
   const identity = nextBoot(known, options.random);
   await writeIdentity(storage, identity, opsFor(state));
-  // The new incarnation is durable, so the store need not remember the loss any longer.
+  // The node's new incarnation (storage identity) is now durable, and tells peers that it has lost writes. So the
+  // storage can clear its own record of the loss.
   if (parts.lostWrites) await storage.acceptLoss?.();
   return { identity, state };
 }

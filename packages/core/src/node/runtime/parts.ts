@@ -28,7 +28,7 @@ export interface Loop<C, R, Q, A> extends NodeContext<C, R, Q, A>, Omit<SharedPa
   readonly clock: ScopedClock;
   readonly runner: MachineRunner<C, R>;
   readonly replayGuard: ReplayGuard | null;
-  /** The health checks should run before their next round. */
+  /** Asks for the cluster-related health checks to run soon, ahead of their regular interval. */
   onHealthChanged(): void;
 }
 

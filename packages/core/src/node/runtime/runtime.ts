@@ -7,7 +7,10 @@ import { routes } from './router.js';
 
 /** The components of a running node, and their start and stop. */
 export interface Runtime<C, R, Q, A> extends Parts<C, R, Q, A> {
-  /** See `Replica.leaseUntil`. A leader whose event loop was blocked has none, whatever its clock says. */
+  /**
+   * The monotonic time at which the leader lease ends. Overdue timers are processed first, so a leader whose event loop
+   * was blocked too long steps down and reports no lease.
+   */
   leaseUntil(): number;
   /** Starts the transport and all features. */
   start(): Promise<void>;
@@ -50,7 +53,8 @@ async function replayRecorded<C, R, Q, A>(
   onReplay(() => ({ applied: applied.current - from, total: through - from }));
   applier.applyTo(through);
   await applier.idle();
-  // The applier has reported the cause, which takes the place of this error.
+  // Abort the start. The applier has already reported why the replay failed, and the caller of `start` gets that error
+  // instead of this one.
   if (applied.current < through) throw new RaftError('RAFT_STATE_MACHINE_FAILED', 'the log was not replayed');
 }
 

@@ -11,8 +11,9 @@ export interface IndexJumpParts extends ContextWith<'driver' | 'applied' | 'capa
 }
 
 /**
- * Carries out the jump of `consensus/rules/index-jump.ts`. One atomic write installs its snapshot, so a node that is stopped
- * before that write begins again at its next start.
+ * After a restore or recovery, moves the log to an index above any that the lost cluster used (see
+ * `consensus/rules/index-jump.ts`). One atomic write installs a snapshot at that index, so an interrupted jump is
+ * repeated at the next start.
  */
 export class IndexJump {
   private running: Promise<void> | null = null;
@@ -20,7 +21,10 @@ export class IndexJump {
 
   constructor(private readonly parts: IndexJumpParts) {}
 
-  /** Call on every tick. */
+  /**
+   * Advances a pending jump: first commits the log inherited from the lost cluster, then writes the snapshot once that
+   * log is applied. Call it on every tick.
+   */
   poll(): void {
     const { replica, driver, applied, snapshotter } = this.parts;
     // A recovered node is not admitted while it checks whether a peer was recovered too.

@@ -106,7 +106,10 @@ export class Snapshots {
     );
   }
 
-  /** Executes the snapshot effects of a drain. */
+  /**
+   * Carries out what consensus has requested for snapshots: starts sends, handles followers' responses, and stores
+   * received chunks.
+   */
   carryOut({ snapshotResponses, snapshotsWanted, chunks }: Effects): void {
     for (const { from, response } of snapshotResponses) this.sender.answered(from, response);
     for (const peer of snapshotsWanted) this.sender.start(peer, this.latest!);

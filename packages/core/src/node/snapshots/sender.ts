@@ -11,7 +11,10 @@ const chunksAhead = 4;
 /** Attempts without a response before the send is abandoned. */
 const maxAttempts = 5;
 
-/** The rest of a chunk's header: numbers, and the ids of removed members. */
+/**
+ * Bytes reserved in each snapshot message for header fields other than the member list, such as indexes and the ids of
+ * removed members.
+ */
 const headerOverheadBytes = 16 * 1024;
 
 interface SnapshotSend {
@@ -173,7 +176,10 @@ export class SnapshotSender {
     }
   }
 
-  /** Each chunk shares its message with the snapshot's header. */
+  /**
+   * The most snapshot bytes that one message may carry. Every message also holds the snapshot's metadata, and must fit
+   * the size limit of all members.
+   */
   private chunkBytes({ configuration }: SnapshotMetadata): number {
     const { options, capabilities } = this.parts;
     const room = capabilities.limit.messageBytes - headerOverheadBytes - configurationBytes(configuration);

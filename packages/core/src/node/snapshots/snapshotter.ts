@@ -79,7 +79,10 @@ export class Snapshotter {
     this.endWait?.();
   }
 
-  /** The same stream, read in slices. It fails when the snapshot is abandoned. */
+  /**
+   * Wraps the snapshot stream so that reading it pauses regularly for other work, and fails when the snapshot is
+   * abandoned.
+   */
   private paced(stream: AsyncIterable<Uint8Array>, index: number): AsyncIterable<Uint8Array> {
     const chunks = stream[Symbol.asyncIterator]();
     const { store, replica } = this.parts;
@@ -101,7 +104,7 @@ export class Snapshotter {
         this.endWait = null;
       }
     };
-    // `writeChunks` closes the state machine's stream without waiting for it.
+    // The iterator needs no `return` method, because `writeChunks` closes the state machine's stream itself.
     return { [Symbol.asyncIterator]: () => ({ next }) };
   }
 
@@ -132,7 +135,8 @@ export class Snapshotter {
     try {
       await store.publish(snapshot, options.syncWrites);
     } catch (error) {
-      // The pointer was definitely not written, so the chunks are unreferenced.
+      // This error means that the record naming the latest snapshot was not written. Nothing refers to the new chunks,
+      // so remove them.
       if (error instanceof RaftError && error.code === 'RAFT_STORAGE_UNAVAILABLE') await store.remove(key, size);
       throw error;
     }

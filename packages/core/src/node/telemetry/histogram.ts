@@ -1,8 +1,8 @@
 /** Buckets for each doubling of the value: a percentile is off by at most five percent. */
 const perDoubling = 8;
-/** Milliseconds. Anything below counts as this. */
+/** The smallest duration that the histogram distinguishes, in milliseconds. Shorter ones go into the first bucket. */
 const smallest = 0.001;
-/** From a microsecond to a quarter of an hour. */
+/** The number of buckets. Thirty doublings cover durations from a microsecond to about 18 minutes. */
 const buckets = 30 * perDoubling;
 
 /** The values of one period. */

@@ -77,7 +77,7 @@ export class Instrumentation {
   }
 }
 
-/** The fields of a message that are short. */
+/** The fields of a message that are worth a debug log line: no objects, and no strings of over 100 characters. */
 function detailsOf(message: Message): Readonly<Record<string, unknown>> {
   const isShort = (value: unknown): boolean =>
     typeof value !== 'object' && !(typeof value === 'string' && value.length > 100);

@@ -7,9 +7,12 @@ import type { ForwardedBatch, TracedEntries } from './traced-entries.js';
 
 /** Reports the outcomes of this node's calls of `apply`, in batches. */
 export class ProposalMetrics {
-  /** From the call to its result. Sampled once per write, from its slowest call. */
+  /**
+   * The time from an `apply` call to its result. All calls of a batch are recorded with the duration of its oldest
+   * call.
+   */
   readonly latency = new Histogram();
-  /** Failures in this event-loop iteration. */
+  /** The number of calls that failed in this event-loop iteration, by reason. They are reported together at its end. */
   private failures = new Map<FailedCalls['reason'], number>();
 
   constructor(

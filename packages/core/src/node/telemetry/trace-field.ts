@@ -10,7 +10,10 @@ export interface CommandContext {
 
 const pattern = /^[\x21-\x7e]{0,126}$/;
 
-/** Encodes both as the entry's trace field, separated by a space if there is a request id. */
+/**
+ * Encodes a trace context and a request id as a log entry's trace field. The request id, if there is one, follows after
+ * a space.
+ */
 export function traceField({ trace = '', requestId = '' }: Partial<CommandContext> = {}): string {
   if (trace === '' && requestId === '') return '';
   if (!pattern.test(trace)) throw fieldError('trace');

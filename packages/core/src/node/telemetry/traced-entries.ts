@@ -12,7 +12,7 @@ export interface ForwardedBatch {
   readonly leader: string;
   readonly firstIndex: number;
   readonly term: number;
-  /** From the request to the response. */
+  /** The time from sending the commands to the leader until its response arrived. */
   readonly durationMs: number;
 }
 
@@ -31,7 +31,9 @@ export class TracedEntries {
 
   constructor(private readonly context: NodeContext) {}
 
-  /** These blocks are in the log. */
+  /**
+   * Notes the last appended block that has traced commands, so that entries after it need not be searched for traces.
+   */
   appended(blocks: readonly EntryBlock[]): void {
     for (const block of blocks) if (block.traced) this.newest = block.lastIndex;
   }

@@ -126,7 +126,10 @@ export class AppendedProposals<R> {
     }
   }
 
-  /** Fails the batch's pending calls. Their indexes may hold entries of even older terms. */
+  /**
+   * Reports the batch's pending calls as not applied. An entry of the later term `by` was applied before theirs, so
+   * theirs can never commit.
+   */
   private overwritten({ term, calls }: Batch<R>, by: number): void {
     const error = overwritten(term, by);
     for (const call of calls) if (!call.settled) this.lose(call, error);

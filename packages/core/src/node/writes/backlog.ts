@@ -1,4 +1,7 @@
-/** A shorter sample would mistake a pause of the event loop or the disk for the cluster's speed. */
+/**
+ * The minimum time over which throughput is measured. In a shorter time, one pause of the event loop or the disk would
+ * distort the estimate.
+ */
 const leastSampleMs = 1_500;
 /** After this time, earlier progress gets half its weight, so that the estimate follows changes in throughput. */
 const halfLifeMs = 10_000;
@@ -23,7 +26,7 @@ export class Backlog {
     if (elapsedMs >= halfLifeMs) this.start = { at: now - elapsedMs / 2, bytes: appliedBytes - bytes / 2 };
   }
 
-  /** The queue is empty, or the leader has changed. */
+  /** Discards the throughput estimate. Call it when the queue is empty or the leader has changed. */
   reset(): void {
     this.start = null;
     this.rate = Number.POSITIVE_INFINITY;

@@ -10,7 +10,7 @@ export interface CommandBatch {
   readonly count: number;
   /** `session.sequence` is that of the first command. */
   readonly options: ApplyOptions & { readonly session: Required<SessionCommand> };
-  /** A throw rejects only that command. */
+  /** Returns the command at position `i` of the batch. If this throws, only that command is rejected. */
   commandAt(i: number): ReceivedCommand;
   /**
    * One of these is called for each command, never from within `applyFrame`, and must not throw. `json` is the text of the
@@ -21,7 +21,8 @@ export interface CommandBatch {
 }
 
 /**
- * For a target whose own `apply` must see every command.
+ * Applies a batch through one `target.apply` call per command. This is for targets that must see every command, such as
+ * a subclass that overrides `apply`.
  * @internal
  */
 export function applyOneByOne(

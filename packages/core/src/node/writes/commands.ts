@@ -80,7 +80,7 @@ export function commandBytes({ data, type }: Proposal): number {
 }
 
 /**
- * The largest urgent command, including its session header. It must be small, because it overtakes others and uses the
- * reserves.
+ * The size limit in bytes of a command with the `urgent` option, including its session header. It is small, because
+ * urgent commands overtake others and may use the memory and queue space that is held in reserve.
  */
 export const maxUrgentBytes = 1_024;

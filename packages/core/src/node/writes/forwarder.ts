@@ -12,7 +12,10 @@ export interface Forwarded<R> {
   readonly calls: readonly ApplyCall<R>[];
   readonly bytes: number;
   readonly sentAt: number;
-  /** The id of the probes that were sent after this batch; 0 before the first. */
+  /**
+   * The request id of the probes: empty requests sent after this batch to find out whether it was lost. 0 until one is
+   * sent.
+   */
   probeId: number;
   /** The transport has reported a loss of messages to the leader since the batch was sent. */
   mayBeLost: boolean;

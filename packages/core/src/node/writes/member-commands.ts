@@ -7,13 +7,19 @@ export interface MemberCommandsParts<C, R> extends NodeContext<C, R> {
   readonly proposals: Pick<Proposals<R>, 'add'>;
 }
 
-/** Proposes what `MachineHooks.memberCommand` asks for, one command at a time. */
+/**
+ * Proposes the commands that the state machine wants to send on this member's behalf (`MachineHooks.memberCommand`),
+ * one at a time.
+ */
 export class MemberCommands<C, R> {
   private nextAt = 0;
 
   constructor(private readonly parts: MemberCommandsParts<C, R>) {}
 
-  /** Call on every tick. */
+  /**
+   * Asks the state machine for such a command, and proposes it. Call it on every tick; it proposes at most one per
+   * election timeout.
+   */
   poll(now: number): void {
     const { replica, proposals, options } = this.parts;
     const { hooks, electionTimeoutMaxMs: timeoutMs } = options;

@@ -54,7 +54,10 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
     return this.type === EntryType.session && this.mayForward && (this.fence ?? term) === term;
   }
 
-  /** The error for the caller when this attempt is rejected, which says nothing about an earlier one. */
+  /**
+   * The error to give the caller when this attempt is rejected. If an earlier attempt may still commit, the error says
+   * that the outcome is unknown.
+   */
   errorFor(rejection: RaftError): RaftError {
     return this.uncertain
       ? unsettled(LeadershipLostError, rejection.message.replace(/; nothing happened.*/, ''))

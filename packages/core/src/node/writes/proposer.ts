@@ -19,7 +19,10 @@ export type ProposalsParts = ContextWith<
   'driver' | 'calls' | 'ids' | 'proposalMetrics' | 'memory' | 'capabilities' | 'disk'
 >;
 
-/** Commands that keep their order among themselves. */
+/**
+ * A queue of commands that are appended in order. There is one lane for ordinary commands, and one for urgent commands,
+ * which may overtake them.
+ */
 interface Lane<R> {
   readonly queue: ProposalQueue<R>;
   readonly forwarder: Forwarder<R>;
@@ -64,7 +67,7 @@ export class Proposals<R> {
    * the limit.
    */
   private inFlight = 0;
-  /** Calls that the version gate held at the last `add`. */
+  /** How many calls were waiting in `VersionGate` at the last `add`. They count towards `maxPendingProposals`. */
   private gated = 0;
   /** When settled calls are next dropped. */
   private sweepAt = 0;
@@ -109,7 +112,10 @@ export class Proposals<R> {
     return lists.reduce((sum, calls) => sum + calls.filter((call) => !call.settled).length, 0);
   }
 
-  /** `gate` may keep the call, and pass it to `enqueue` later. */
+  /**
+   * Queues a call, or rejects it if the node is overloaded or short of disk space. `gate` holds back a command that not
+   * every member can apply yet, and passes it to `enqueue` later.
+   */
   add(call: ApplyCall<R>, options: ApplyOptions | undefined, timeoutMs: number, gate?: VersionGate<R>): void {
     const { calls, disk } = this.parts;
     this.gated = gate?.size ?? 0;
@@ -232,7 +238,10 @@ export class Proposals<R> {
     return calls;
   }
 
-  /** A command that a member cannot receive would block all later entries to it. */
+  /**
+   * Rejects the commands that are too large for some member to receive, and returns the rest. Once in the log, such a
+   * command would block replication to that member.
+   */
   private receivable(calls: readonly ApplyCall<R>[]): readonly ApplyCall<R>[] {
     const { limit } = this.parts.capabilities;
     if (limit.payloadBytes >= this.parts.options.maxLargeCommandBytes) return calls;

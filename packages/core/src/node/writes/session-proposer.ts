@@ -25,7 +25,7 @@ export type Numbered = Omit<SessionRequest, 'ttlMs' | 'command'>;
 type Propose = (i: number, command: Uint8Array, needs: ApplyCall<unknown>['needs']) => void;
 
 interface Listener {
-  /** A throw rejects the command. */
+  /** Receives the session table's decision on command `i`. If this throws, the command is rejected with that error. */
   decided(i: number, decision: DeduplicationResult, attempt: CommandAttempt): void;
   reject(i: number, error: unknown): void;
 }
@@ -108,7 +108,11 @@ export class SessionCalls<C, R> {
     return { ...options, session: { ...options.session, sequence: sequence + i, acknowledged } };
   }
 
-  /** The default of `acknowledged`. A retry in a session that numbers its own commands must not acknowledge the others. */
+  /**
+   * The default of `acknowledged`, the sequence number up to which cached responses may be dropped. It stays far behind
+   * if a `ClientSession` owns the session, so that a manual retry does not drop the responses of that session's other
+   * pending commands.
+   */
   private acknowledgedBefore({ id, sequence }: SessionCommand): number {
     const hasOwner = isGeneratedId(id) || this.parts.hasOwner(id);
     return Math.max(0, sequence - (hasOwner ? maxOpenCommands : openingNumbers));
@@ -133,7 +137,10 @@ export class SessionCalls<C, R> {
     return { id, holder: 0, sequence, acknowledged, inOrder };
   }
 
-  /** Throws at once if the command is invalid. */
+  /**
+   * Proposes one command under the given session id and sequence number. Throws synchronously if the command is
+   * invalid.
+   */
   apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
     const data = bytesToPropose({ command }, this.parts.options);
     const needs = checkCommand(command, data, this.parts.options);
@@ -190,8 +197,8 @@ export class SessionCalls<C, R> {
     const deadline = clock.now() + timeoutMs;
     const { term, forward = true } = options;
     const trace = traceField(options);
-    // Tombstones raise the feature level, so they are turned on only when the table is crowded. A cluster with few
-    // sessions can still be downgraded.
+    // Remember evicted sessions (as tombstones) only once the session table is crowded. Doing so raises the cluster's
+    // feature level, which rules out a downgrade to older releases.
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
     const { id, holder, acknowledged, inOrder = false } = first;
     const ended: Ended[] = [];

@@ -4,7 +4,10 @@ import { wholeMachine } from '../config/machine-code.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { ApplyCall } from './proposal.js';
 
-/** Time for the members to state their versions, and for the leader to raise the cluster's. */
+/**
+ * How long a command waits for the version that it needs before it is rejected. This gives the members time to report
+ * their versions, and the leader time to raise the cluster's.
+ */
 const riseMs = 2_000;
 
 export interface VersionGateParts<R> extends ContextWith<'applied' | 'memberCodes' | 'calls'> {
@@ -30,7 +33,10 @@ interface Obstacle {
  */
 export class VersionGate<R> {
   private readonly held: { readonly call: ApplyCall<R>; readonly since: number }[] = [];
-  /** The term in which this node has applied what was committed, and since when. */
+  /**
+   * Tracks catching up in `term`: `index` is the commit index to reach, and `at` is when this node had applied it
+   * (Infinity until then).
+   */
   private caughtUp = { term: -1, index: 0, at: Number.POSITIVE_INFINITY };
 
   constructor(private readonly parts: VersionGateParts<R>) {}
@@ -73,7 +79,10 @@ export class VersionGate<R> {
     return needs.version <= this.reached(needs.part) && this.parts.memberCodes.lackingType(needs).length === 0;
   }
 
-  /** Returns false if the call has to wait. */
+  /**
+   * Releases a held call for proposing, or rejects it. Returns false if it has to wait longer. `since` is when its wait
+   * began.
+   */
   private decide(call: ApplyCall<R>, since: number): boolean {
     const { calls, clock, release } = this.parts;
     if (this.isMet(call.needs)) {
