@@ -26,7 +26,7 @@ it('all recipes, namespaces and wrappers of a client share one request for the v
 });
 
 it.each([locking, pushing])(
-  'after a restore to a lower application version, a client learns the version from one rejection: %o',
+  "after a restore to a lower application version, a client's first call fails as unsupported, and its next call succeeds: %o",
   async (use) => {
     const machine = (version) => Object.assign(new KvStateMachine(), { version });
     await using cluster = await KvCluster.start(['a']);

@@ -64,7 +64,7 @@ describe('a job', () => {
     expect(Date.parse(lastFailure.finishedAt) - Date.parse(lastFailure.startedAt)).toBe(endsAfterMs);
   });
 
-  it('that hangs after its lease has ended does not stop the only instance', async () => {
+  it('that still hangs after its lease was revoked is recorded as interrupted, and the same instance starts the next run', async () => {
     await using cluster = await alone();
     const [kv, started] = [cluster.kv(), vi.fn(forever)];
     const job = cron(kv, 'job', everySecond, started, { ttlMs: 1_000, onError() {} });
@@ -105,7 +105,7 @@ describe("the transaction steps in cron's steps option", () => {
     expect(entries[1].version).toBe((await machine.kv.get(keyOf('tick'))).version);
   });
 
-  it('that cannot be applied fail their tick, and not the next', async () => {
+  it('count as a failed run if they throw or cannot be applied, and later ticks still run', async () => {
     await using cluster = await alone();
     const machine = new Machine(cluster, '01-01T00:30');
     await machine.kv.set('text', 'a');

@@ -23,7 +23,7 @@ describe('after an earlier release', () => {
     [daily, ['01-01T05:59', '01-01T06:00', '01-02T09:00'], daily, 1],
     [hourly, ['01-01T05:59', '01-01T06:00', '01-01T07:00', '01-01T10:30'], hourly, 3],
   ])(
-    'ran %s at %j, the schedule %s catches up on %i ticks, or reports how to run them',
+    'ran the schedule %s at the times %j, the upgraded schedule %s runs %i missed ticks, and if none, an error says how to run them',
     async (before, dates, expression, count) => {
       await using cluster = await alone();
       const { ticks, errors } = await upgrade(cluster, before, dates, expression);
@@ -32,7 +32,7 @@ describe('after an earlier release', () => {
     },
   );
 
-  it('has run the schedule, skipped ticks run once the since key is set to 0', async () => {
+  it("has run the schedule, the ticks missed during the upgrade run when an operator sets the schedule's `since` key to 0", async () => {
     await using cluster = await alone();
     const { kv, ticks } = await upgrade(cluster, hourly, ['01-01T05:59', '01-01T06:00', '01-01T08:30'], hourly);
     await kv.set(keyOf('since'), 0);
@@ -40,7 +40,7 @@ describe('after an earlier release', () => {
     expect(ticks).toEqual(['01-01T07:00', '01-01T08:00']);
   });
 
-  it('had a wrong clock, the schedule continues', async () => {
+  it('ran the schedule with a clock that was a year ahead, the upgraded instance runs the next tick on time', async () => {
     await using cluster = await alone();
     const dates = ['01-01T05:59', '01-01T06:00', '2028-01-01T01:00', '2028-01-01T02:00', '01-01T06:30'];
     const machine = await upgrade(cluster, hourly, dates, hourly);
@@ -131,19 +131,22 @@ describe('a clock', () => {
     expect(machine.ticks).toEqual(['01-01T05:00']);
   });
 
-  it.each([1, 2, 3])('that jumps at random on two machines never gets a tick twice (seed %i)', async (seed) => {
-    await using cluster = await alone();
-    const machines = [new Machine(cluster, '01-02T00:30'), new Machine(cluster, '01-02T00:30')];
-    const runs = [];
-    for (const [i, machine] of machines.entries())
-      await machine.start(hourly, { missed: ['skip', 'once', 'all'][(seed + i) % 3] }, (run) => runs.push(run));
-    for (let round = 0, random = seed; round < 12; round++) {
-      random = (random * 48_271) % 2_147_483_647;
-      const date = short(Date.UTC(2027, 0, 1, 16 + (random % 20)));
-      await Machine.set(machines.slice(round % 3 === 0 ? 1 : 0), date);
-    }
-    expect(new Set(runs.map(({ tick }) => +tick)).size).toBe(runs.length);
-    expect(runs.length).toBeGreaterThan(2);
-    expect(isGrowing(runs.map(({ token }) => token))).toBe(true);
-  });
+  it.each([1, 2, 3])(
+    'that jumps at random on two machines never causes the same tick to run twice (seed %i)',
+    async (seed) => {
+      await using cluster = await alone();
+      const machines = [new Machine(cluster, '01-02T00:30'), new Machine(cluster, '01-02T00:30')];
+      const runs = [];
+      for (const [i, machine] of machines.entries())
+        await machine.start(hourly, { missed: ['skip', 'once', 'all'][(seed + i) % 3] }, (run) => runs.push(run));
+      for (let round = 0, random = seed; round < 12; round++) {
+        random = (random * 48_271) % 2_147_483_647;
+        const date = short(Date.UTC(2027, 0, 1, 16 + (random % 20)));
+        await Machine.set(machines.slice(round % 3 === 0 ? 1 : 0), date);
+      }
+      expect(new Set(runs.map(({ tick }) => +tick)).size).toBe(runs.length);
+      expect(runs.length).toBeGreaterThan(2);
+      expect(isGrowing(runs.map(({ token }) => token))).toBe(true);
+    },
+  );
 });

@@ -9,18 +9,21 @@ describe('a changed schedule', () => {
     [hourly, all, ['01-20T16:00']],
     ['0 7 1 * *', { missed: 'once' }, []],
     [monthly, { ...all, timeZone: 'America/New_York' }, []],
-  ])('runs no tick of %s with %j from before the deploy', async (expression, options, expected) => {
-    await using cluster = await alone();
-    const machine = new Machine(cluster, '01-01T05:59');
-    const old = await machine.start(monthly, all);
-    await machine.set('01-01T06:00', '01-20T15:30');
-    await old.stop();
-    await (await machine.start(expression, options)).stop();
-    await machine.set('01-20T16:30');
-    await machine.start(expression, options);
-    expect(machine.ticks).toEqual(['01-01T06:00', ...expected]);
-    expect(machine.errors).toEqual([]);
-  });
+  ])(
+    'with the new expression %s and the options %j does not catch up on ticks from before the change',
+    async (expression, options, expected) => {
+      await using cluster = await alone();
+      const machine = new Machine(cluster, '01-01T05:59');
+      const old = await machine.start(monthly, all);
+      await machine.set('01-01T06:00', '01-20T15:30');
+      await old.stop();
+      await (await machine.start(expression, options)).stop();
+      await machine.set('01-20T16:30');
+      await machine.start(expression, options);
+      expect(machine.ticks).toEqual(['01-01T06:00', ...expected]);
+      expect(machine.errors).toEqual([]);
+    },
+  );
 
   it('is treated as unchanged if the new expression is equivalent', async () => {
     await using cluster = await alone();

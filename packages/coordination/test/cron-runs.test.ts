@@ -30,13 +30,13 @@ describe('cron', () => {
     [59_000, { missed: 'once' }, [1, 4, 5]],
     [0, { missed: 'all' }, [1, 2, 3, 4, 5]],
   ])(
-    'that restarts %i ms after a tick, with %j, runs the ticks of the minutes %j',
+    'that restarts %i ms after the latest missed tick, with the options %j, runs only the ticks at minutes %j',
     async (lateMs, options, expected) => {
       expect(await minutesAfterPause(lateMs, options)).toEqual(expected);
     },
   );
 
-  it('makes up for the latest missed tick of an uneven schedule, reports nothing, and ends with its node', async () => {
+  it("with missed: 'once' runs only the latest of unevenly spaced missed ticks, and stops without an error when its node crashes", async () => {
     await using cluster = await alone();
     await toFullMinute();
     const [kv, start, seconds, onError] = [cluster.kv(), clock.wallNow(), [], vi.fn()];
@@ -64,7 +64,7 @@ describe('cron', () => {
     expect(await nextTick('H H H * * *')).toBe(await nextTick('H H H * * *'));
   });
 
-  it('aborts a run when it is stopped, waits for it, and records it without a report', async () => {
+  it('on stop() aborts the current run, waits for the run to end, and records its failure without calling onError', async () => {
     await using cluster = await alone();
     const [kv, onError, signals] = [cluster.kv(), vi.fn(), []];
     const run = async ({ signal }) => {

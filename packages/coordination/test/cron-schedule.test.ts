@@ -54,7 +54,7 @@ describe('a schedule', () => {
     ['*/20,0-1 1,1 1,30,1 JAN-FEB,FEB 1-5,3', '0,1,20,40 1 1,30 1,2 1-5'],
     ['@midnight', '0 0 * * *'],
     [' @DAILY ', '0 0 0 * * ?'],
-  ])('reads %s as %s', (expression, plain) => {
+  ])('with the expression %s equals one with the expression %s in the same time zone', (expression, plain) => {
     const schedule = new Schedule(expression, 'Etc/UTC', 'job', 0);
     const equals = (other, zone) => schedule.equals(new Schedule(other, zone, 'job', 0));
     expect(equals(plain, 'utc')).toBe(true);

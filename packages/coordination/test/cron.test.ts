@@ -34,19 +34,22 @@ describe('cron', () => {
     ['skip', [8, 2]],
     ['once', [6, 2]],
     ['all', [2, 2]],
-  ])('follows the policy %s after all instances were down', async (missed, expected) => {
-    await using cluster = await KvCluster.start(['a']);
-    const ticks = [];
-    const start = () =>
-      cron(cluster.kv(), 'job', '*/2 * * * * *', ({ tick }) => ticks.push(+tick), { missed, graceMs: 500 });
-    const first = start();
-    await until(() => ticks.length === 1);
-    await first.stop();
-    await after(7_000);
-    await using _ = start();
-    await until(() => ticks.length >= 3);
-    expect(steps(ticks.slice(0, 3))).toEqual(expected);
-  });
+  ])(
+    'handles the ticks that passed while all instances were down according to the option missed: %s',
+    async (missed, expected) => {
+      await using cluster = await KvCluster.start(['a']);
+      const ticks = [];
+      const start = () =>
+        cron(cluster.kv(), 'job', '*/2 * * * * *', ({ tick }) => ticks.push(+tick), { missed, graceMs: 500 });
+      const first = start();
+      await until(() => ticks.length === 1);
+      await first.stop();
+      await after(7_000);
+      await using _ = start();
+      await until(() => ticks.length >= 3);
+      expect(steps(ticks.slice(0, 3))).toEqual(expected);
+    },
+  );
 
   it('never overlaps runs, and continues elsewhere when an instance dies during one', async () => {
     await using cluster = await KvCluster.start();

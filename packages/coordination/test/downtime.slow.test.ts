@@ -79,7 +79,7 @@ describe.each(Object.entries(outages))('after a %s', (_, outage) => {
     await since.expectOnTime();
   });
 
-  it('of data of application version 3, delays end on time', async () => {
+  it('with data written at application version 3, pending delays still end on time', async () => {
     await using cluster = new KvCluster(['a']);
     const startEarlier = () => cluster.start('a', Object.assign(new KvStateMachine(), { version: 3 }));
     await startEarlier();
@@ -121,7 +121,7 @@ describe.each([hour, -hour])('a clock that is wrong by %i ms', (errorMs) => {
     if (cluster.leader !== id) await cluster.nodes.get(cluster.leader).transferLeadership(id);
   }
 
-  it('on one member of three changes no delay, whichever is the leader', async () => {
+  it('on one of three members makes no delay end early or late across restarts, whichever member is the leader', async () => {
     const { errors, cluster } = await withClocks(['a', 'b', 'c']);
     await using _ = cluster;
     const delays = await startDelays(cluster);
@@ -148,7 +148,7 @@ describe.each([hour, -hour])('a clock that is wrong by %i ms', (errorMs) => {
     await delays.expectOnTime();
   });
 
-  it('after being set while a single member was running changes no delay', async () => {
+  it('because it was changed while the only member was running makes no delay end early or late after a restart', async () => {
     const { errors, cluster } = await withClocks(['a']);
     await using _ = cluster;
     const delays = await startDelays(cluster);

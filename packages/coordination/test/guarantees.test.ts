@@ -39,7 +39,7 @@ describe.each([
     expect(tokens).toEqual([...new Set(tokens)].sort((a, b) => a - b));
   });
 
-  it('aborts the signal of a holder that is cut off before the next one holds, and its guard fails', async () => {
+  it("aborts a partitioned holder's signal before the next caller acquires it, and fails transactions that use the old guard", async () => {
     await using cluster = await KvCluster.start();
     const [cut, other] = cluster.followers;
     const held = await acquire(cluster.kv(cut), { ttlMs: 1_000 });
@@ -109,7 +109,7 @@ describe('a queue', () => {
     await expect(second.take({ timeoutMs: 1_000 })).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
   });
 
-  it('gives a job to one of the workers that try at once', async () => {
+  it('delivers a job to exactly one of several workers that call take() concurrently', async () => {
     await using cluster = await KvCluster.start();
     const takes = cluster.ids.map((id) => queue(cluster.kv(id), 'mail').take({ timeoutMs: 1_000 }));
     await queue(cluster.kv(), 'mail').push(1);
@@ -133,7 +133,7 @@ describe('a queue', () => {
 describe('cron', () => {
   const everySecond = '* * * * * *';
 
-  it('gives a tick to one instance, even if another claims it after the run has finished', async () => {
+  it('runs each tick only once, even if a slow instance tries to claim the tick after another has finished running it', async () => {
     await using cluster = await KvCluster.start(['a']);
     const [kv, slow, ticks] = [cluster.kv(), cluster.kv(), []];
     slow.grant = (options) => after(300).then(() => kv.grant(options));
@@ -162,7 +162,7 @@ describe('cron', () => {
 });
 
 describe('the coordinator of node-cron', () => {
-  it('keeps a claim for an hour, for an instance whose clock is behind', async () => {
+  it('refuses a second run of the same tick for an hour, so that an instance whose clock is behind cannot repeat it', async () => {
     const slowly = { heartbeatIntervalMs: 10_000, electionTimeoutMinMs: 50_000, electionTimeoutMaxMs: 100_000 };
     await using cluster = await KvCluster.start(['a'], slowly);
     const claim = () => nodeCronCoordinator(cluster.kv()).shouldRun('report:tick', 30_000);

@@ -15,7 +15,7 @@ const holds = async (kv, guard) => (await kv.txn({ if: [guard] })).ok;
 
 describe('a guard', () => {
   it.each(Object.keys(kinds))(
-    'of a %s is true in every namespace until the release, even if it is copied',
+    'of a %s passes as a transaction condition in any namespace, also as a copy, and fails after the release',
     async (kind) => {
       await using one = await alone();
       const clients = [one.kv, one.kv.namespace('a/'), one.kv.namespace('a/').namespace('b'), one.kv.namespace('c/')];
@@ -31,7 +31,7 @@ describe('a guard', () => {
     },
   );
 
-  it('leaves the other conditions and the steps in the namespace of the writer, also at version 2', async () => {
+  it("from another namespace does not change the namespace of a transaction's other conditions and steps, at application version 2", async () => {
     await using cluster = await atVersion2();
     const orders = cluster.kv().namespace('orders/');
     const { guard } = await lock(cluster.kv().namespace('locks/'), 'x');

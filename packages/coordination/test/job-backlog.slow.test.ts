@@ -7,20 +7,23 @@ import { alone, never, quiet, times } from './queues.ts';
 const overQuota = { code: 'RAFT_QUOTA_EXCEEDED' };
 const fillTo = async ({ kv }, share) => kv.setLimits({ quotaBytes: Math.ceil((await kv.usage()).bytes / share) });
 
-it.each([0.79, 1, 2])('a backlog of %d times the quota drains after each job has failed', async (share) => {
-  await using one = await alone();
-  await one.jobs.pushMany(times(100, String));
-  await fillTo(one, share);
-  let sent = 0;
-  const handler = async ({ id, attempt }) => {
-    if (attempt === 1) throw new Error('the mail server is down');
-    sent++;
-    await one.kv.set(`sent/${id}`, true);
-  };
-  await using _ = one.jobs.work(handler, { concurrency: 20, ...quiet });
-  await after(3_000);
-  expect([sent, await one.jobs.size()]).toEqual([100, 0]);
-});
+it.each([0.79, 1, 2])(
+  'all jobs of a backlog that takes %d times the quota complete, although each fails on its first attempt',
+  async (share) => {
+    await using one = await alone();
+    await one.jobs.pushMany(times(100, String));
+    await fillTo(one, share);
+    let sent = 0;
+    const handler = async ({ id, attempt }) => {
+      if (attempt === 1) throw new Error('the mail server is down');
+      sent++;
+      await one.kv.set(`sent/${id}`, true);
+    };
+    await using _ = one.jobs.work(handler, { concurrency: 20, ...quiet });
+    await after(3_000);
+    expect([sent, await one.jobs.size()]).toEqual([100, 0]);
+  },
+);
 
 it('claims and long job errors do not reduce the quota available to writes', async () => {
   const map = new LoneMap();
@@ -53,7 +56,7 @@ it.each([
   },
 );
 
-it('a map that is full of data retries one rejected job at a time, and all once it has room', async () => {
+it('jobs whose writes a full map rejects are retried only rarely, and all complete once space is freed', async () => {
   await using one = await alone({ attempts: 1 });
   await one.kv.set('large', 'x'.repeat(300_000));
   await one.jobs.pushMany(times(100, (i) => i < 80));
@@ -76,7 +79,7 @@ it('a map that is full of data retries one rejected job at a time, and all once 
   expect(await one.jobs.status()).toMatchObject({ delayed: 0, dead: 0, failures: 0 });
 });
 
-it('a full backlog drains although its handlers wrote before they failed', async () => {
+it('all jobs of a backlog that fills the quota complete, although each handler writes a key and then fails once', async () => {
   await using one = await alone();
   await one.jobs.pushMany(times(50, String));
   await fillTo(one, 1);
@@ -90,7 +93,7 @@ it('a full backlog drains although its handlers wrote before they failed', async
   expect(await one.kv.count('sent/')).toBe(50);
 });
 
-it('when quota is freed, each job that it had blocked reruns once, even behind long or oversized jobs', async () => {
+it('when space is freed in a full map, blocked jobs whose writes now fit run again, and those still too large are retried only rarely', async () => {
   await using one = await alone();
   await one.kv.set('large', 'x'.repeat(300_000));
   await one.jobs.pushMany(times(40, (i) => (i < 20 ? 150_000 : 1)));

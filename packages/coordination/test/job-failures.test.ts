@@ -35,7 +35,7 @@ describe('a job that crashes its process', () => {
     [{ attempts: 1 }, 1],
     [{ attempts: 2 }, 5],
     [{ attempts: 1, maxStalls: 1 }, 2],
-  ])('with %j starts %i times', async (options, starts) => {
+  ])('with the options %j becomes a dead letter after %i deliveries', async (options, starts) => {
     await using one = await alone({ ackWithinMs: 100 });
     const id = await one.jobs.push(1, options);
     for (let i = 0; i < starts; i++) await one.jobs.take();
@@ -91,14 +91,14 @@ describe('a job is not penalized', () => {
     expect(await jobs.finished(id)).toBe(true);
   });
 
-  it('by a snooze', async () => {
+  it('if its handler calls snooze(): the job runs again although it has only one attempt', async () => {
     await using one = await alone({ attempts: 1 });
     const start = clock.now();
     await using _ = one.jobs.work((job) => (job.attempt < 3 ? job.snooze(1_000) : clock.now() - start));
     expect(await one.jobs.finished(await one.jobs.push(1))).toBeGreaterThanOrEqual(2_000);
   });
 
-  it('in a full map, where a pipeline still drains', async () => {
+  it('if the map is full when its acknowledgement pushes further jobs: all of those jobs still run', async () => {
     await using one = await alone({ attempts: 1 });
     const receipts = queue(one.kv, 'receipts');
     await one.jobs.pushMany(times(100, (i) => i));
@@ -182,7 +182,7 @@ it('a worker does not start a job that it is still running', async () => {
   expect(log).toEqual(['start 1', 'end 1', 'start 2', 'end 2']);
 });
 
-it('a run that has waited for the previous one gets its whole runTimeoutMs', async () => {
+it("the time that a retry waits for the job's previous handler to return does not count towards its runTimeoutMs", async () => {
   await using one = await alone({ runTimeoutMs: 1_000 });
   const handler = async (job) => {
     if (job.attempt === 1) await job.nack();
@@ -237,7 +237,7 @@ it.each([{}, { attempts: 1_000 }, { backoff: 0 }])(
   },
 );
 
-it('dead workers are not counted after ackWithinMs, and live ones stay', async () => {
+it("the queue status stops counting a killed process's idle workers after ackWithinMs, and keeps counting live workers", async () => {
   await using one = await alone({ ackWithinMs: 2_000 });
   const processes = times(2, () => mortalKv(one));
   for (const { kv } of [...processes, one]) {

@@ -18,13 +18,13 @@ async function fanOut(handler, attempts = 2) {
   return { job: await one.jobs.get(id, { includeCompleted: true }), received };
 }
 
-it('a pushMany that fills the map part-way uses an attempt', async () => {
+it("a job uses up an attempt if its handler's pushMany exceeds the quota after pushing some of the jobs", async () => {
   const { job, received } = await fanOut((_, mails) => mails.pushMany(customers));
   expect(job).toMatchObject({ state: 'dead', attempt: 2, error: expect.stringContaining('the first 1000 of 1500') });
   expect(Math.max(...received)).toBe(2);
 });
 
-it('a fan-out in pages, as the guide shows it, waits for room and pushes each job once', async () => {
+it('a handler that pushes jobs in pages and saves its progress resumes after the map was full, and pushes each job once', async () => {
   const { job, received } = await fanOut(async (job, mails) => {
     for (let at = Number(job.lastProgress ?? 0); at < customers.length; at += 500) {
       await mails.pushMany(customers.slice(at, at + 500), { each: (to) => ({ id: `${job.id}/${to}` }) });
@@ -34,7 +34,7 @@ it('a fan-out in pages, as the guide shows it, waits for room and pushes each jo
   expect([job.state, job.attempt > 1, new Set(received)]).toEqual(['completed', true, new Set([1])]);
 });
 
-it('a run that saves where its pushMany has stopped uses no attempt', async () => {
+it('a job uses up no attempt if its pushMany exceeds the quota and the handler saves how far it got as progress', async () => {
   const handler = (job, mails) =>
     mails.pushMany(customers.slice(job.lastProgress ?? 0)).catch(async (error) => {
       await job.progress((job.lastProgress ?? 0) + (error.details.ids?.length ?? 0));
@@ -44,7 +44,7 @@ it('a run that saves where its pushMany has stopped uses no attempt', async () =
   expect([job.state, new Set(received)]).toEqual(['completed', new Set([1])]);
 });
 
-it('a run that saves the same progress as the last one uses an attempt', async () => {
+it('a job uses up an attempt if its pushMany exceeds the quota and its saved progress is the same as in the previous run', async () => {
   const { job } = await fanOut(
     (job, mails) => job.progress({ step: 'mails' }).then(() => mails.pushMany(customers)),
     1,
@@ -52,7 +52,7 @@ it('a run that saves the same progress as the last one uses an attempt', async (
   expect(job.state).toBe('dead');
 });
 
-it('a repeated pushMany that finds only duplicates before the map is full uses no further attempt', async () => {
+it('a retried job uses up no further attempt if its pushMany exceeds the quota without adding any new job', async () => {
   await using one = await alone({ attempts: 2, backoff: 1_000 });
   await one.kv.setLimits({ quotaBytes: 1_600_000 });
   one.jobs.work(() => queue(one.kv, 'mails').pushMany(customers, { each: (to) => ({ id: `mail-${to}` }) }), quiet);
@@ -64,11 +64,14 @@ it('a repeated pushMany that finds only duplicates before the map is full uses n
 it.each([
   ['RAFT_QUOTA_EXCEEDED', 1],
   ['RAFT_TIMEOUT', 0],
-])('an error caused by a partial pushMany with %s uses %i attempts', async (code, failures) => {
-  await using one = await alone();
-  const cause = new RaftError(code, 'the first job was pushed', { details: { ids: ['1'], added: 1 } });
-  one.jobs.work(() => Promise.reject(new Error('no newsletter', { cause })), quiet);
-  const id = await one.jobs.push(1);
-  await after(100);
-  expect(await one.jobs.get(id)).toMatchObject({ state: 'delayed', failures });
-});
+])(
+  'a job whose error is caused by a pushMany that failed part-way with %s uses up %i attempts',
+  async (code, failures) => {
+    await using one = await alone();
+    const cause = new RaftError(code, 'the first job was pushed', { details: { ids: ['1'], added: 1 } });
+    one.jobs.work(() => Promise.reject(new Error('no newsletter', { cause })), quiet);
+    const id = await one.jobs.push(1);
+    await after(100);
+    expect(await one.jobs.get(id)).toMatchObject({ state: 'delayed', failures });
+  },
+);

@@ -13,7 +13,7 @@ const oddJobs = {
   images: { 40: 'hangs once', 90: 'stops', 220: 'kills' },
 };
 
-it('a fleet stays near its capacity through kills, hangs, poison jobs and deploys, and every job ends', async () => {
+it('worker processes stay busy and every job ends, despite kills, deploys, and jobs that hang or crash their process', async () => {
   await using one = await alone();
   const queues = names.map((name) => queue(one.kv, name, options));
   const fleet = [];
@@ -118,7 +118,7 @@ it('rolling deploys do not penalize a long job in a quiet queue', async () => {
   await one.jobs.finished(id);
 });
 
-it('handlers that write drain a nearly full map through an outage and a deploy', async () => {
+it('in a map at 95 percent of its quota, every job that writes a key completes once, despite temporary failures and a deploy', async () => {
   await using one = await alone();
   await one.jobs.pushMany(times(400, String));
   await one.kv.setLimits({ quotaBytes: Math.ceil((await one.kv.usage()).bytes / 0.95) });

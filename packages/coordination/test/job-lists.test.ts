@@ -28,7 +28,7 @@ it.each([
   expect(await valuesOf(one.jobs, state)).toEqual([state === 'dead' ? [0, 1, 2] : [1, 2, 0]]);
 });
 
-it('newestFirst is rejected for unfinished jobs, and by a member that does not know it', async () => {
+it('list with newestFirst is rejected for waiting jobs, and advises an upgrade if the node is too old for the option', async () => {
   await using one = await alone();
   await expect(one.jobs.list('waiting', { newestFirst: true })).rejects.toThrow('only dead and completed jobs');
   vi.spyOn(one.kv.commands, 'readQueue').mockRejectedValueOnce(new RaftError('RAFT_INVALID_COMMAND', 'unknown'));

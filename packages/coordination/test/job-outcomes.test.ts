@@ -106,7 +106,7 @@ describe.each([
   });
 });
 
-it('retryAll gets past any number of dead letters whose dedupeKey is in use', async () => {
+it('retryAll skips dead letters whose dedupeKey is in use, and still retries the dead letter behind them', async () => {
   await using one = await alone({ attempts: 1 });
   for (const dedupeKey of [...times(20, () => 'same'), 'other']) {
     await one.jobs.push(1, { dedupeKey });
@@ -116,7 +116,7 @@ it('retryAll gets past any number of dead letters whose dedupeKey is in use', as
   expect(await one.jobs.retryAll()).toBe(2);
 });
 
-it('a retention by age also applies to jobs that have finished before it', async () => {
+it('a retention with maxAgeMs also applies to jobs that finished before setRetention was called', async () => {
   await using one = await alone({ attempts: 1, keepResultsMs: 1_000 });
   await one.jobs.pushMany([1, 2]);
   await drain(one.jobs, 1);
@@ -140,13 +140,16 @@ describe('with workers that differ in keepResultsMs', () => {
   }
   const keptBy = async ({ jobs }) => (await jobs.list('completed')).jobs.map(({ value }) => value);
 
-  it.each([{ maxCount: 1 }, { maxAgeMs: 6_000 }])('the retention %j deletes the oldest record', async (completed) => {
-    await using one = await alone();
-    await one.jobs.setRetention({ completed });
-    await completeBoth(one);
-    await after(2_000);
-    expect(await keptBy(one)).toEqual(['newer']);
-  });
+  it.each([{ maxCount: 1 }, { maxAgeMs: 6_000 }])(
+    'the retention %j deletes the record of the older completed job, and keeps the newer one',
+    async (completed) => {
+      await using one = await alone();
+      await one.jobs.setRetention({ completed });
+      await completeBoth(one);
+      await after(2_000);
+      expect(await keptBy(one)).toEqual(['newer']);
+    },
+  );
 
   it('records are listed by age, and each expires at its own time', async () => {
     await using one = await alone();

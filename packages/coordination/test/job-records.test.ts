@@ -112,7 +112,7 @@ it('the dates of the first and the latest jobs stay right while the clock jumps 
   for (const { pushedAt, value } of [listed[0], ...listed.slice(-100)]) expect(pushedAt).toBe(value);
 });
 
-it('jobs have the right dates when the clock returns to an earlier setting', async () => {
+it('each job keeps its own pushedAt date when the wall clock is set back between pushes', async () => {
   const map = new LoneMap();
   const jobs = queue(map.kv, 'q');
   const dates = [1_000, 2_000, 3_000, 2_000];
@@ -139,7 +139,7 @@ describe('at application version 3', () => {
     await expect(queue(map.kv, 'q')[method](argument)).rejects.toThrow(`${method} needs application version 4`);
   });
 
-  it('retryAll counts the dead letters', async () => {
+  it('retryAll returns the number of dead letters that it has retried', async () => {
     const jobs = olderQueue();
     await jobs.push(1);
     await (await jobs.take()).nack();

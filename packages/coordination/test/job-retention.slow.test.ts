@@ -83,7 +83,7 @@ describe('a retention', () => {
   });
 
   it.each([{ completed: null }, week])(
-    'that fills the map at application version 6 takes no results from a small queue with %j',
+    "that fills the map at application version 6 evicts its own queue's records, not the results of a small queue with the retention %j",
     async (retention) => {
       const { kv } = await mapWith(300_000, 6);
       const payments = queue(kv, 'payments');
@@ -121,7 +121,7 @@ describe.each([
   [5, false],
 ])('at application version %i (custom ids are evicted last: %s)', (version, isLast) => {
   it.each([{ completed: null }, week])(
-    "a full map evicts custom ids and the results of a queue with %j in that version's order",
+    'in a full map, the version decides whether custom job ids outlast the results of another queue with the retention %j',
     async (retention) => {
       const { kv } = await mapWith(MiB, version);
       const [payments, previews] = [queue(kv, 'payments'), queue(kv, 'previews')];
@@ -134,7 +134,7 @@ describe.each([
     },
   );
 
-  it("queues over their shared budget lose custom ids and the results of smaller queues in that version's order", async () => {
+  it("when job records exceed the space that all queues share, the version decides whether a large queue's custom job ids are kept", async () => {
     const { kv } = await mapWith(16 * MiB, version);
     const payments = queue(kv, 'payments');
     await complete(payments, 500);

@@ -57,7 +57,7 @@ it('10,000 schedules write nothing until their tick, which is split into log ent
   expect((await jobs.schedules({ after: next, limit: 1 })).schedules).toMatchObject([{ id: 'customer-10', value: 10 }]);
 }, 60_000);
 
-it('ticks that were delayed by a full map push a single job, even if the schedule is set again', async () => {
+it('a schedule that missed several ticks in a full map pushes just one job once there is room, even if it was updated meanwhile', async () => {
   const { map, pass, jobs } = calendar();
   await jobs.schedule('id', '@hourly', 1);
   await map.kv.setLimits({ quotaBytes: 1 });

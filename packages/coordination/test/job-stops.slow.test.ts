@@ -102,7 +102,7 @@ it.each([
   ['stop', { attempts: 1 }, 105],
   ['kill', {}, 5],
 ])(
-  'a poison job (%s, %j) is dead after %i restarts; its group and its neighbours finish',
+  'a job that ends its process (by %s, options %j) becomes a dead letter after %i restarts, and all other jobs complete',
   async (poison, options, restarts) => {
     await using fleet = await fleetOf(1, 10);
     const { jobs } = fleet;

@@ -35,7 +35,7 @@ const untilEmpty = async (jobs) => {
   for (let i = 0; i < 300 && (await jobs.size()) > 0; i++) await after(1_000);
 };
 
-it('jobs that have stalled once run like any others', async () => {
+it('jobs whose claim has expired only once still run concurrently with each other and with new jobs', async () => {
   await using one = await alone();
   await one.jobs.pushMany(times(10, String));
   await stall(one.kv, 5, 1);
@@ -85,7 +85,7 @@ describe('a job suspected of crashing its worker', () => {
   });
 
   it.each([{ concurrency: 1 }, { rate: { limit: 1, windowMs: 10 } }])(
-    'is overtaken by 100 jobs, also under the limit %j',
+    'runs after about 100 later jobs have gone ahead of it, also with the queue limits %j',
     async (limits) => {
       await using one = await alone();
       await one.jobs.pushMany(times(110, (i) => i));
@@ -170,7 +170,7 @@ it.each(['unhandledRejection', 'uncaughtException'])(
 );
 
 it.each([1, 3])(
-  'a job that stops its process without an exception backs off, at a concurrency of %i',
+  'a job that keeps stopping its process gracefully is retried with a backoff while the other jobs complete, at a concurrency of %i',
   async (concurrency) => {
     await using one = await alone({ attempts: 1 });
     const [id] = await one.jobs.pushMany([true, false, false]);
@@ -187,7 +187,7 @@ it.each([1, 3])(
 );
 
 it.each([100, 11_000])(
-  'a job counts no stall after 30 stops, each %i ms into its run, if uncaught exceptions came before the run',
+  'a job is not blamed for 30 graceful stops, each %i ms into its run, if the uncaught exceptions happened before the run began',
   async (runMs) => {
     await using one = await alone({ attempts: 1 });
     const id = await one.jobs.push(1);

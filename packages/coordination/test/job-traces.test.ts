@@ -63,7 +63,7 @@ it('a push in a span succeeds without its trace at application version 3', async
   expect((await jobs.take()).trace).toBeUndefined();
 });
 
-it('every run has a span and a context of its own, whichever request has started the work', async () => {
+it('each job run and cron run has its own root span, and inherits no async context from the caller that started the worker', async () => {
   await using one = await alone();
   exporter.reset();
   const [request, seen] = [new AsyncLocalStorage(), []];

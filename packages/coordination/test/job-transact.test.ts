@@ -53,7 +53,7 @@ it('acknowledges a job whose function writes nothing, and not one whose function
   expect(await one.kv.get('total')).toBeNull();
 });
 
-it('requires the guard of a lock of another namespace, also if the lock is lost during the function', async () => {
+it('tx.require accepts the guard of a lock in another namespace, and fails the transaction if the lock is released before the commit', async () => {
   await using one = await alone();
   const held = await lock(one.kv.namespace('locks/'), 'name');
   const kv = one.kv.namespace('data/');

@@ -116,7 +116,7 @@ describe('a late acknowledgement', () => {
     expect(seen).toEqual(times(3, () => [1, true]));
   });
 
-  it('is accepted once, even for a dead letter, unless that dead letter belongs to a group', async () => {
+  it('succeeds once for a job that has become a dead letter meanwhile, but fails if that job belongs to a group', async () => {
     await using one = await alone({ ackWithinMs: 100, attempts: 1 });
     const { jobs, kv } = one;
     await jobs.pushMany([1, 2], { each: (value) => value === 2 && { group: 'g' } });

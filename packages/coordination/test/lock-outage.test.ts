@@ -28,7 +28,7 @@ function intercepted(cluster, intercept) {
 describe.each([4, 5])('at application version %i', (version) => {
   const options = () => ({ stateMachine: Object.assign(new KvStateMachine(), { version }) });
 
-  it('only the callers that still want a lock have one after a long outage', async () => {
+  it('after a long loss of quorum, locks that were held or awaited exist, and those that were released, aborted or timed out are gone', async () => {
     await using cluster = await KvCluster.start(['a', 'b'], options);
     const [follower] = cluster.followers;
     const kv = cluster.kv(cluster.leader).namespace('team/');
@@ -116,7 +116,7 @@ it('during an outage, the cleanup of many timed-out lock requests sends one requ
   expect(await ttlsOf(kv)).toEqual([]);
 });
 
-it('a claim of cron whose response is lost does not block the later ticks', async () => {
+it('cron still runs later ticks after the response to its request to claim a tick was lost', async () => {
   await using cluster = await KvCluster.start(['a']);
   let downUntil;
   let runs = 0;

@@ -89,7 +89,7 @@ describe('a lock', () => {
     expect(await leftovers(kv)).toEqual([]);
   });
 
-  it('is not released by the signal that limited the wait', async () => {
+  it('stays held if the signal passed to lock() aborts after the lock was acquired', async () => {
     await using cluster = await KvCluster.start(['a']);
     const abort = new AbortController();
     const held = await lock(cluster.kv(), 'job', { signal: abort.signal, timeoutMs: 50 });
@@ -124,7 +124,7 @@ describe('a lock', () => {
     await next;
   });
 
-  it('keeps the place of a waiter whose watch is compacted', async () => {
+  it("is still granted in arrival order if a waiter's watch fails because the history was compacted", async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     const held = await lock(kv, 'job');

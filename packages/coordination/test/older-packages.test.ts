@@ -39,12 +39,15 @@ it.each([
   ['pause', 'queueTxn', (kv) => queue(kv, 'x').pause()],
   ['a burst of pushes', 'beforeNextWrite', pushTogether],
   ["a job's transaction", 'transact', transactInJob],
-])('%s names the package to update if its client lacks %s', async (_, missing, call) => {
-  await using cluster = await KvCluster.start(['a']);
-  const kv = cluster.kv();
-  kv.commands[missing] = undefined;
-  await expect(call(kv)).rejects.toMatchObject({
-    code: 'RAFT_UNSUPPORTED_VERSION',
-    message: expect.stringMatching(/@raft\/kv .* too old .*upgrading\.md#updating-the-packages$/),
-  });
-});
+])(
+  '%s fails with advice to update @raft/kv if the client is too old to have the method %s',
+  async (_, missing, call) => {
+    await using cluster = await KvCluster.start(['a']);
+    const kv = cluster.kv();
+    kv.commands[missing] = undefined;
+    await expect(call(kv)).rejects.toMatchObject({
+      code: 'RAFT_UNSUPPORTED_VERSION',
+      message: expect.stringMatching(/@raft\/kv .* too old .*upgrading\.md#updating-the-packages$/),
+    });
+  },
+);

@@ -76,26 +76,29 @@ it('low limits on work and on the size of a command fail no push, and keep their
   expect(map.index).toBe(index + 2);
 });
 
-it.each([false, true])('pushes keep their order with other writes (after an earlier batch: %s)', async (isWarm) => {
-  await using one = await alone();
-  const { kv, jobs } = one;
-  if (isWarm) await Promise.all(times(10, (i) => jobs.push(i)));
-  const from = (await kv.revision()) + 1;
-  const others = [
-    (value) => kv.set('set', value),
-    (value) => kv.txn({ then: [{ type: 'set', key: 'txn', value }] }),
-    (value) => one.cluster.kv().namespace('n/').set('set', value),
-    (value) => kv.setMany([{ key: 'many', value }]),
-    (value) => queue(kv, 'other').push(value),
-    (value) => jobs.push(value, { timeoutMs: 5_000 }),
-    (value) => jobs.pushMany([value]),
-  ];
-  const writes = others.flatMap((other) => [...times(3, () => (value) => jobs.push(value)), other]);
-  await Promise.all(writes.map((write, i) => write(i)));
-  const values = [];
-  for await (const { value } of kv.watch({ prefix: '', from })) if (values.push(value) === writes.length) break;
-  expect(values).toEqual(times(writes.length, (i) => i));
-});
+it.each([false, true])(
+  'batched pushes and other writes are applied in call order (after an earlier batch: %s)',
+  async (isWarm) => {
+    await using one = await alone();
+    const { kv, jobs } = one;
+    if (isWarm) await Promise.all(times(10, (i) => jobs.push(i)));
+    const from = (await kv.revision()) + 1;
+    const others = [
+      (value) => kv.set('set', value),
+      (value) => kv.txn({ then: [{ type: 'set', key: 'txn', value }] }),
+      (value) => one.cluster.kv().namespace('n/').set('set', value),
+      (value) => kv.setMany([{ key: 'many', value }]),
+      (value) => queue(kv, 'other').push(value),
+      (value) => jobs.push(value, { timeoutMs: 5_000 }),
+      (value) => jobs.pushMany([value]),
+    ];
+    const writes = others.flatMap((other) => [...times(3, () => (value) => jobs.push(value)), other]);
+    await Promise.all(writes.map((write, i) => write(i)));
+    const values = [];
+    for await (const { value } of kv.watch({ prefix: '', from })) if (values.push(value) === writes.length) break;
+    expect(values).toEqual(times(writes.length, (i) => i));
+  },
+);
 
 it('pushes that share an entry stay in their namespaces', async () => {
   const map = new LoneMap();
@@ -125,7 +128,7 @@ it.each([
   expect(values).toEqual([...times(10, (i) => i), 'last']);
 });
 
-it('pushes keep their order with other writes while those of another connection are held too', async () => {
+it('a set is applied after the earlier batched pushes of its connection, even while a second connection also batches pushes', async () => {
   const maps = [new LoneMap(), new LoneMap()];
   const pushed = Promise.all(times(4, (i) => queue(maps[i % 2].kv, 'q').push(i)));
   const { index } = await maps[0].kv.set('k', 1);
@@ -155,7 +158,7 @@ it('each push has its own entry while the cluster is at version 4', async () => 
   expect(map.index).toBe(index + 5);
 });
 
-it('pushes are sent after a second if the cluster does not tell its version', async () => {
+it("pushes are sent within a second even if the request for the cluster's application version is never answered", async () => {
   const map = new LoneMap();
   const jobs = queue(new KvClient({ apply: map.apply.bind(map), applyMany: never, read: never }, { clock }), 'q');
   const pushed = Promise.all(times(5, (i) => jobs.push(i)));

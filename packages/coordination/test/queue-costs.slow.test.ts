@@ -54,7 +54,7 @@ describe.each(Object.keys(styles))('workers that use %s', (style) => {
   );
 });
 
-it('a job gets past 200 dead workers within three seconds, with its first attempt', async () => {
+it('a job reaches a live worker within three seconds, on its first attempt, although 200 crashed workers were waiting ahead', async () => {
   await using cluster = await KvCluster.start();
   const [dying, other] = cluster.followers;
   for (let i = 0; i < 200; i++)

@@ -20,7 +20,7 @@ describe('a queue', () => {
     expect(await kv.count()).toBe(0);
   });
 
-  it("gives a job to another taker of the process if the first one's claim fails", async () => {
+  it("delivers a job to a second take() call of the same process if the first call's request fails", async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
     const jobs = queue(kv, 'it');
@@ -30,7 +30,7 @@ describe('a queue', () => {
     expect(takes).toMatchObject([{ code: 'RAFT_FORBIDDEN' }, { value: 1, attempt: 1 }]);
   });
 
-  it('wakes a taker for a job that comes together with other changes', async () => {
+  it('delivers a new job to a waiting take() call when the push coincides with the extend() of another job', async () => {
     await using cluster = await alone();
     const jobs = queue(cluster.kv(), 'it');
     await jobs.push(1);
@@ -40,7 +40,7 @@ describe('a queue', () => {
     expect((await second).value).toBe(2);
   });
 
-  it('delivers a job that was given back after its delay, and takes one write per delivery', async () => {
+  it('needs one transaction per delivery, and redelivers a job after the delayMs given to nack()', async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
     const jobs = queue(kv, 'it');

@@ -24,7 +24,7 @@ it('a pushMany that is small enough to be atomic is rejected, not split, if it e
   expect(await one.jobs.size()).toBe(0);
 });
 
-it('idle workers can leave together even if there are more than one command may remove', async () => {
+it('150 take() calls that are aborted together are all removed from the idle workers, even under the lowest limits per command', async () => {
   await using one = await alone();
   await one.kv.setLimits(lowest);
   const stop = new AbortController();

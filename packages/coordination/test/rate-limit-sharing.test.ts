@@ -33,7 +33,7 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
     expect(await round()).toEqual([2, 0, 5]);
   });
 
-  it('share one count with the earlier release', async () => {
+  it('count the calls of current clients and of clients of an earlier release against the same limit', async () => {
     await using cluster = await start(['a']);
     const [kv, options] = [cluster.kv(), { limit: 3, windowMs: 1_000 }];
     await callAsRelease(kv, options);
@@ -44,7 +44,7 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
     expect(Math.round((await rateLimit(kv, 'ann', options)).retryAfterMs / 100)).toBe(6);
   });
 
-  it('count the keys of the earlier release beside another limit, whatever their sequence numbers', async () => {
+  it('count the calls that an earlier release stored under very high sequence numbers, but not the calls of a different limit', async () => {
     await using cluster = await start(['a']);
     const kv = cluster.kv();
     await allowedOf(kv, 9, { limit: 9, windowMs: 60_000 });
@@ -54,7 +54,7 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
   });
 
   if (version === 2)
-    it('count a call of the earlier release that comes between two of their transactions', async () => {
+    it('reject a call if a client of an earlier release uses up the limit while that call is in progress', async () => {
       await using cluster = await start(['a']);
       const [kv, late] = [cluster.kv(), cluster.kv()];
       await allowedOf(kv, 2, { limit: 2, windowMs: 60_000 });

@@ -55,7 +55,7 @@ describe('a large rate limit', () => {
     expect(await kv.count(prefix)).toBe(4);
   });
 
-  it('keeps its count through an upgrade, and does not wait for a member that is down for it', async () => {
+  it('works while one member is down for an upgrade from application version 2, and keeps its count afterwards', async () => {
     await using cluster = await atVersion2(['a', 'b', 'c']);
     const kv = cluster.kv();
     const unaware = cluster.followingKv();
@@ -72,7 +72,7 @@ describe('a large rate limit', () => {
     expect(await kv.count(prefix)).toBe(11);
   });
 
-  it('is not disturbed by another value in its key', async () => {
+  it('counts from zero if its key contains a malformed value', async () => {
     await using cluster = await alone();
     for (const value of ['text', [[1]], [[1, -5]], [[0.5, 1]], Uint8Array.of(1)]) {
       await cluster.kv().set(`${prefix}limit-100-per-1000ms/batches`, value, { ttlMs: 1_000 });

@@ -29,7 +29,7 @@ describe('after a restore', () => {
     expect((await cluster.kv().txn({ if: [held.guard], then: [] })).ok).toBe(true);
   });
 
-  it('a worker of the lost cluster cannot acknowledge a new delivery with the same attempt', async () => {
+  it('an ack() for a delivery from before the restore fails, even if the new delivery has the same job id and attempt number', async () => {
     await using cluster = await KvCluster.start(['a']);
     const jobs = queue(cluster.followingKv(), 'jobs');
     await jobs.push('mail');
@@ -43,31 +43,34 @@ describe('after a restore', () => {
     expect(await current.ack()).toBe(true);
   });
 
-  it.each(['skip', 'once', 'all'])('cron with missed: %s repeats no tick of the lost cluster', async (missed) => {
-    await using cluster = await KvCluster.start(['a']);
-    const [tokens, errors] = [[], []];
-    const onError = (error) => errors.push(error.message);
-    const start = () =>
-      cron(cluster.kv(), 'job', '*/10 * * * * *', ({ token }) => tokens.push(token), { missed, onError });
-    const first = start();
-    await until(() => tokens.length === 1);
-    const backup = await cluster.backup();
-    await until(() => tokens.length === 4);
-    await first.stop();
-    await cluster.restore(backup);
-    await using _ = start();
-    await until(() => tokens.length === 6);
-    expect(tokens.map((token) => (token - tokens[0]) / 10_000)).toEqual([0, 1, 2, 3, 4, 5]);
-    expect(errors).toEqual(
-      missed === 'skip' ? [] : [expect.stringContaining(`set _coordination/cron/job/tick to ${tokens[0]}`)],
-    );
-    if (missed !== 'all') return;
-    await cluster.kv().set('_coordination/cron/job/tick', tokens[0]);
-    await until(() => tokens.length > 6);
-    expect(tokens[6]).toBe(tokens[1]);
-  });
+  it.each(['skip', 'once', 'all'])(
+    'cron with missed: %s does not repeat the ticks that ran between the backup and the restore',
+    async (missed) => {
+      await using cluster = await KvCluster.start(['a']);
+      const [tokens, errors] = [[], []];
+      const onError = (error) => errors.push(error.message);
+      const start = () =>
+        cron(cluster.kv(), 'job', '*/10 * * * * *', ({ token }) => tokens.push(token), { missed, onError });
+      const first = start();
+      await until(() => tokens.length === 1);
+      const backup = await cluster.backup();
+      await until(() => tokens.length === 4);
+      await first.stop();
+      await cluster.restore(backup);
+      await using _ = start();
+      await until(() => tokens.length === 6);
+      expect(tokens.map((token) => (token - tokens[0]) / 10_000)).toEqual([0, 1, 2, 3, 4, 5]);
+      expect(errors).toEqual(
+        missed === 'skip' ? [] : [expect.stringContaining(`set _coordination/cron/job/tick to ${tokens[0]}`)],
+      );
+      if (missed !== 'all') return;
+      await cluster.kv().set('_coordination/cron/job/tick', tokens[0]);
+      await until(() => tokens.length > 6);
+      expect(tokens[6]).toBe(tokens[1]);
+    },
+  );
 
-  it('cron drops a request to run now, which the lost cluster may have run', async () => {
+  it('cron discards a pending runNow() request from the backup, because it may have run before the restore', async () => {
     await using cluster = await KvCluster.start(['a']);
     const runs = [];
     const first = cron(cluster.kv(), 'job', '@yearly', () => {});

@@ -41,14 +41,17 @@ it.each([
   [(kv, o) => queue(kv, 'q').list('dead', o), someJobs],
   [(kv, o) => queue(kv, 'q').removeAll('waiting', o), { ...someJobs, group: 'a', grace: 1, limit: 1, ids: ['a'] }],
   [(kv, o) => queue(kv, 'q').retryAll(o), { ...someJobs, group: 'a', count: 1 }],
-])('a restriction that would be ignored throws, and nothing is written: %s', async (call, options) => {
-  const map = new LoneMap();
-  const { index } = map;
-  for (const [option, value] of Object.entries(options)) {
-    expect(await outcomeOf(() => call(map.kv, { [option]: value })), option).toMatchObject({ details: { option } });
-  }
-  expect(map.index).toBe(index);
-});
+])(
+  'an unsupported option that is unsafe to ignore, such as a condition or an expiry, throws and writes nothing: %s',
+  async (call, options) => {
+    const map = new LoneMap();
+    const { index } = map;
+    for (const [option, value] of Object.entries(options)) {
+      expect(await outcomeOf(() => call(map.kv, { [option]: value })), option).toMatchObject({ details: { option } });
+    }
+    expect(map.index).toBe(index);
+  },
+);
 
 it('a guard, prefix or queue setting is accepted in the options of a call that already applies it', async () => {
   await using cluster = await KvCluster.start(['a']);
@@ -67,7 +70,7 @@ it('a guard, prefix or queue setting is accepted in the options of a call that a
   expect(await jobs.finished(await jobs.push(1, options))).toBe('done');
 });
 
-it('setMany and pushMany take rows with other columns', async () => {
+it('setMany and pushMany accept items with extra properties that look like options, such as version or expiry', async () => {
   await using cluster = await KvCluster.start(['a']);
   collectWarnings();
   const kv = cluster.kv();

@@ -79,7 +79,7 @@ describe('the permits of a semaphore', () => {
     }
   });
 
-  it('count the contenders of the earlier release, but not one that is about to be rejected', async () => {
+  it('are also taken by callers of an earlier release, except by one that gave a different number of permits', async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     await joinAsRelease(kv, 3);

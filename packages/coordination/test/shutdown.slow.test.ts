@@ -83,7 +83,7 @@ describe('a graceful stop', () => {
   });
 
   it.each(['leader', 'follower'])(
-    'of a %s aborts the signals first, and releases after releaseAfterMs',
+    'of a %s aborts the signals of its lock holders first, and releases their locks and leases after releaseAfterMs',
     async (role) => {
       await using cluster = await deploy(role);
       const kinds = [lock, elect, (kv, name) => semaphore(kv, name, { permits: 1 })];
@@ -105,7 +105,7 @@ describe('a graceful stop', () => {
     },
   );
 
-  it('does not wait for holders that have released, and gives the others releaseAfterMs', async () => {
+  it('leaves a lock held during releaseAfterMs, and finishes as soon as the holder releases the lock', async () => {
     await using cluster = await deploy();
     const held = await lock(cluster.old, 'x', { ttlMs: 1_000 });
     const next = lock(cluster.next, 'x');

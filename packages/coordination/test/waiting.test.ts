@@ -17,26 +17,29 @@ describe('a call that waits', () => {
     ['LEADERSHIP_LOST', { retryable: false, indeterminate: true }, true],
     ['STOPPED', { indeterminate: true }, false],
     ['FORBIDDEN', {}, false],
-  ])('on the error %s %j, either retries after a pause or fails (retries: %s)', async (code, options, triesAgain) => {
-    await using cluster = await alone();
-    const [kv, error, { signal }, start] = [
-      cluster.kv(),
-      failure(`RAFT_${code}`, options),
-      new AbortController(),
-      clock.now(),
-    ];
-    vi.spyOn(kv.commands, 'leasedTxn').mockRejectedValueOnce(error);
-    const held = await outcomeOf(lock(kv, 'it', { signal, timeoutMs: 1_000 }));
-    expect(held !== error).toEqual(triesAgain);
-    // The first pause is 100 ms, which jitter shortens by up to half.
-    expect(clock.now() - start >= 50).toEqual(triesAgain);
-    expect(getEventListeners(signal, 'abort')).toEqual([]);
-    if (!triesAgain) return;
-    vi.spyOn(kv, 'revoke').mockRejectedValueOnce(error);
-    await held.release();
-  });
+  ])(
+    'for a lock and gets the error %s with the flags %j either retries after a pause or fails (retries: %s)',
+    async (code, options, triesAgain) => {
+      await using cluster = await alone();
+      const [kv, error, { signal }, start] = [
+        cluster.kv(),
+        failure(`RAFT_${code}`, options),
+        new AbortController(),
+        clock.now(),
+      ];
+      vi.spyOn(kv.commands, 'leasedTxn').mockRejectedValueOnce(error);
+      const held = await outcomeOf(lock(kv, 'it', { signal, timeoutMs: 1_000 }));
+      expect(held !== error).toEqual(triesAgain);
+      // The first pause is 100 ms, which jitter shortens by up to half.
+      expect(clock.now() - start >= 50).toEqual(triesAgain);
+      expect(getEventListeners(signal, 'abort')).toEqual([]);
+      if (!triesAgain) return;
+      vi.spyOn(kv, 'revoke').mockRejectedValueOnce(error);
+      await held.release();
+    },
+  );
 
-  it('ends with a lasting error of its watch, and with an error that is not one of the cluster', async () => {
+  it('for a lock rejects if its watch fails with RAFT_FORBIDDEN, or with an error that is not a RaftError', async () => {
     await using cluster = await alone();
     const [kv, forbidden, foreign] = [cluster.kv(), failure('RAFT_FORBIDDEN'), { code: 'RAFT_TIMEOUT' }];
     await using _ = await lock(kv, 'it');

@@ -62,7 +62,7 @@ describe('a worker', () => {
     expect(ack).not.toHaveBeenCalled();
   });
 
-  it('drops only the result that the cluster rejects', async () => {
+  it("completes a job without its result if the cluster rejects that result, and still stores a concurrent job's result", async () => {
     await using one = await alone();
     const [bad, good] = await one.jobs.pushMany(['bad', 'good']);
     const jobs = disturbed(one, 'ack', ({ value }) => value === 'bad' && Promise.reject(rejected));
@@ -71,7 +71,7 @@ describe('a worker', () => {
     expect(await one.jobs.finished(good)).toBe('good');
   });
 
-  it('lets a claim expire whose acknowledgement is rejected', async () => {
+  it('whose acknowledgement is rejected reports the error to onError, and lets its claim on the job expire', async () => {
     await using one = await alone({ attempts: 1 });
     const [id, onError] = [await one.jobs.push(1), vi.fn()];
     await using _ = disturbed(one, 'ack', () => Promise.reject(rejected)).work(() => {}, { onError });
@@ -126,7 +126,7 @@ describe('a job whose claim is applied late is released', () => {
   });
 });
 
-it('even a short stop waits until the cluster knows that a running job is interrupted', async () => {
+it("a job that is interrupted by a node's stop returns to waiting and counts no stall, even with a stop timeout of 1 ms", async () => {
   await using one = await alone({ attempts: 1 });
   const id = await one.jobs.push(1);
   disturbed(one, 'excuse', () => after(100), { ackWithinMs: 1_000 }).work(never);

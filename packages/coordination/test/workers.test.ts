@@ -26,7 +26,7 @@ it('a backlog takes at most 2.1 log entries per job, push included', async () =>
   expect((await one.kv.revision()) - before).toBeLessThanOrEqual(210);
 });
 
-it('the idle workers of a process share four renewals per ackWithinMs', async () => {
+it('20 idle workers in one process together write at most five log entries in 30 seconds', async () => {
   await using one = await alone();
   times(20, (i) => queue(one.kv, `q${i}`).work(() => {}, quiet));
   await after(31_000);
@@ -59,19 +59,22 @@ it('a single worker can be paused and have its concurrency changed, also through
 it.each([
   ['a lower concurrency', (worker) => worker.setConcurrency(2), 2],
   ['a pause', (worker) => worker.pause(), 1],
-])('%s also holds for jobs that are claimed and not yet started', async (_, change, active) => {
-  await using one = await alone({ attempts: 1 });
-  await one.jobs.pushMany(times(5, (i) => i));
-  const handler = (job) => {
-    change(worker);
-    return untilAborted(job);
-  };
-  const worker = one.jobs.work(handler, { concurrency: 5, ...quiet });
-  await after(100);
-  expect(await one.jobs.counts()).toMatchObject({ active, waiting: 5 - active });
-});
+])(
+  'after %s, a worker returns the surplus jobs that it has claimed but not yet started to the queue',
+  async (_, change, active) => {
+    await using one = await alone({ attempts: 1 });
+    await one.jobs.pushMany(times(5, (i) => i));
+    const handler = (job) => {
+      change(worker);
+      return untilAborted(job);
+    };
+    const worker = one.jobs.work(handler, { concurrency: 5, ...quiet });
+    await after(100);
+    expect(await one.jobs.counts()).toMatchObject({ active, waiting: 5 - active });
+  },
+);
 
-it('a take that had to wait stays registered as an idle worker for a moment after the acknowledgement', async () => {
+it('a caller that waited in take() counts as an idle worker just after it acknowledges the job, but not 300 ms later', async () => {
   await using one = await alone();
   await one.jobs.push(1, { delayMs: 100 });
   await drain(one.jobs, 1);
@@ -154,7 +157,7 @@ it.each([
       for await (const job of jobs.jobs()) await job.ack().then(() => after(100));
     },
   ],
-])('the status counts a worker between two jobs if its handler %s', async (_, start) => {
+])('the queue status always counts a worker exactly once, as active or idle, if its handler %s', async (_, start) => {
   await using one = await alone();
   await one.jobs.pushMany(times(3, String));
   Promise.resolve(start(one.jobs)).catch(() => {});

@@ -11,13 +11,16 @@ async function whole(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-it.each([1, 4, 5, 6, 13, 1_000])('splits sessions and state machine bytes, in pieces of %i', async (size) => {
-  const machine = Buffer.from('the state machine');
-  const bytes = await whole(joinState(['clients', ' ✓'], pieces(machine, 3)));
-  const state = await splitState(pieces(bytes, size));
-  expect(state.sessions).toBe('clients ✓');
-  expect(await whole(state.machine)).toEqual(machine);
-});
+it.each([1, 4, 5, 6, 13, 1_000])(
+  'a snapshot that is read in chunks of %i bytes is split back into its session table and its state machine data',
+  async (size) => {
+    const machine = Buffer.from('the state machine');
+    const bytes = await whole(joinState(['clients', ' ✓'], pieces(machine, 3)));
+    const state = await splitState(pieces(bytes, size));
+    expect(state.sessions).toBe('clients ✓');
+    expect(await whole(state.machine)).toEqual(machine);
+  },
+);
 
 it('rejects a truncated snapshot, and one of another version', async () => {
   const bytes = await whole(joinState(['clients'], pieces(Buffer.alloc(0), 1)));

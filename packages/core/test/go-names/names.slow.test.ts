@@ -56,7 +56,7 @@ describe('packages/core/test/go-names/names.md', () => {
     expect(rows.filter(departs).map(titleOf)).toEqual([]);
   });
 
-  test('has correct notes of the forms "the same as" and "in code"', () => {
+  test('refers only to existing names in its "in code" notes, and to names of the same type in its "the same as" notes', () => {
     const notes = rows.map((row) => ({ ...row, other: /^(?:the same as|in code) `(.+)`$/.exec(row.note)?.[1] }));
     const wrong = notes.filter(({ other, note, here, where }) => {
       if (other === undefined) return false;

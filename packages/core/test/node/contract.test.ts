@@ -80,7 +80,7 @@ it('a leader task can be added before the node runs, and removed again', async (
   expect(terms).toEqual([node.term]);
 });
 
-it('a member that has moved keeps its port unless another one is named', async () => {
+it('updateNode with a new address and no port leaves the port unchanged', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   const leader = await cluster.leader();
   const { nodeId } = await cluster.follower();

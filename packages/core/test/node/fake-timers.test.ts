@@ -35,7 +35,7 @@ it('a snapshot completes under fake timers without the test advancing them furth
   await node.stop({ graceful: false });
 });
 
-it("a snapshot's pause that began in real time still ends after fake timers are turned on", async () => {
+it('a real-time timer, as used for pauses in a snapshot, still fires if fake timers are turned on after it was set', async () => {
   const rest = new Promise((resolve) => setRealTimer(systemClock, () => resolve('ended'), 20));
   vi.useFakeTimers();
   expect(await rest).toBe('ended');

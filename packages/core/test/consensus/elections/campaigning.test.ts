@@ -184,7 +184,7 @@ describe('elections with learners and non-members', () => {
     expect(ask({ lastIndex: 2, preVote: true })).toMatchObject([{ granted: true, preVote: true }]);
   });
 
-  it('a vote request from an id unknown to the receiver is ignored under stickiness', () => {
+  it('a vote request from an id unknown to the receiver is ignored while the receiver has recent contact with a leader', () => {
     const solo = new Solo();
     solo.answer('b', appendRequest({ term: 1 }));
     solo.now = 999;
@@ -194,7 +194,7 @@ describe('elections with learners and non-members', () => {
     expect(solo.answer('stranger', voteRequest())).toMatchObject([{ message: { granted: true } }]);
   });
 
-  it('a vote request of a leadership transfer is answered despite stickiness', () => {
+  it('a vote request for a leadership transfer is granted even while the voter has recent contact with a leader', () => {
     const solo = new Solo();
     solo.answer('b', appendRequest({ term: 1 }));
     expect(solo.answer('c', voteRequest({ transfer: true }))).toMatchObject([{ message: { granted: true } }]);

@@ -26,7 +26,7 @@ describe('election events', () => {
     ]);
   });
 
-  it('the duration counts from the first attempt', () => {
+  it('the reported duration of an election that needed two attempts is measured from the first attempt', () => {
     const solo = new Solo();
     solo.timeOut();
     const since = solo.now;

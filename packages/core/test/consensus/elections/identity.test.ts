@@ -39,12 +39,12 @@ describe('a member with an incarnation mismatch', () => {
     }
   });
 
-  it('gets a response while there is no leader, because it may have been re-added', () => {
+  it('is granted a vote while there is no leader, because it may have been removed and added again', () => {
     const heard = receiveFrom(knowing(), 'b', 'second', voteRequest());
     expect(heard).toMatchObject([{ to: 'b', message: { granted: true } }]);
   });
 
-  it('is followed as leader, because others have elected it', () => {
+  it('is accepted as the leader when it sends a heartbeat or an append, because other voters have elected it', () => {
     for (const message of [heartbeat(), appendRequest()]) {
       const solo = knowing();
       receiveFrom(solo, 'b', 'second', message);
@@ -61,7 +61,7 @@ describe('a member with an incarnation mismatch', () => {
     expect(solo.replica.role).toBe('candidate');
   });
 
-  it('is detected only if the incarnation is known', () => {
+  it("is not assumed when the candidate's incarnation matches or none is recorded: the vote is granted", () => {
     for (const [id, incarnation] of [
       ['b', 'first'],
       ['c', 'any'],

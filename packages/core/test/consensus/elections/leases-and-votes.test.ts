@@ -13,7 +13,7 @@ import {
 } from '../harness/index.js';
 
 describe('the stickiness promised to a leader', () => {
-  it('blocks a vote also in a term learned from a third node', () => {
+  it('makes a follower refuse votes, except for a leadership transfer, even after a third node has told it of a newer term', () => {
     const solo = new Solo({ voters: ['a', 'b', 'c', 'd', 'e'] });
     solo.answer('b', heartbeat());
     // A rejection tells it of a newer term, in which it has no vote and no leader yet.
@@ -40,19 +40,22 @@ describe('a lease', () => {
   it.each([
     ['as long as the leader wants', 10_000, defaultOptions.leaderLeaseTimeoutMs],
     ['as long as the follower promises, less the drift of 1 %', 808, 800],
-  ])('counts from the start of its heartbeat round, however late the response is, %s', (_, stickinessMs, lengthMs) => {
-    const solo = new Solo();
-    solo.lead('b');
-    const { term, log } = solo.replica;
-    solo.receive('b', appendResponse({ term, index: log.lastIndex }));
-    solo.now = solo.replica.deadline;
-    const startedAt = solo.now;
-    solo.tick();
-    const { round } = solo.replica.leadership!;
-    solo.now += 500;
-    solo.receive('b', { type: 'heartbeatResponse', term, round, stickinessMs });
-    expect(solo.replica.leaseUntil).toBeCloseTo(startedAt + lengthMs);
-  });
+  ])(
+    'starts when the leader sends its heartbeat, not when the response arrives, and lasts %s',
+    (_, stickinessMs, lengthMs) => {
+      const solo = new Solo();
+      solo.lead('b');
+      const { term, log } = solo.replica;
+      solo.receive('b', appendResponse({ term, index: log.lastIndex }));
+      solo.now = solo.replica.deadline;
+      const startedAt = solo.now;
+      solo.tick();
+      const { round } = solo.replica.leadership!;
+      solo.now += 500;
+      solo.receive('b', { type: 'heartbeatResponse', term, round, stickinessMs });
+      expect(solo.replica.leaseUntil).toBeCloseTo(startedAt + lengthMs);
+    },
+  );
 });
 
 describe('a transfer', () => {
@@ -113,7 +116,7 @@ describe('a node that is compacting its log', () => {
 });
 
 describe('a corrupt log', () => {
-  it('restores fetched entries only if it still ends where it did when they were requested', () => {
+  it('accepts replacement entries from a peer only if its last entry is still the one that it had when they were requested', () => {
     const solo = new Solo({ log: [1, 1] });
     solo.replica.log.promised = { index: 4, term: 1 };
     const lost = [commandsAt(3, 1, 2)];

@@ -95,7 +95,7 @@ describe('{1,2,3}→{4,5,6} with the joint entry on 1, 2, 4, 5, 6 and a newer en
     }
   });
 
-  it('needs the vote of node 3, whose configuration does not include node 4', () => {
+  it('elects no leader until node 3 can vote, although node 3 does not yet know the candidates as members', () => {
     const made = cluster(newerEntries['a command']);
     made.isolate('3');
     expect(made.advanceUntil(() => made.leader !== undefined, 60_000)).toBe(false);

@@ -26,7 +26,7 @@ it('followers of a dead leader campaign one after another, and grant votes', () 
   expect(after([waiving, 'a'], { id: 'c' }).beats).toBe(1.5);
 });
 
-it('if the leader waives its lease, a follower reports a stickiness of 0, but still refuses votes', () => {
+it("if the leader needs no lease, a follower's heartbeat response has stickinessMs 0, but the follower still refuses to vote for others", () => {
   expect(new Solo({ id: 'b' }).answer('a', waiving)[0].message.stickinessMs).toBe(0);
   expect(after([waiving]).votes).toBe(false);
 });
@@ -59,7 +59,7 @@ it('after a peer-down hint, a node with a lower priority still campaigns later',
 it.each([
   ['postpones its campaign for a lower id whose pre-vote it grants', preVote, 3.5],
   ['does not wait for a lower id whose log is outdated', { ...preVote, lastIndex: 0, lastTerm: 0 }, 1.5],
-])('after a hint, a follower %s', (_, request, heartbeats) => {
+])('after its leader is reported down, a follower %s', (_, request, heartbeats) => {
   const solo = new Solo({ id: 'c' });
   solo.answer('a', waiving);
   solo.give((replica, time) => replica.peerDown('a', time));
@@ -71,13 +71,13 @@ it('a learner does not give up on its leader early after a hint', () => {
   expect(after([waiving, 'a'], { id: 'l', learners: ['l'] }).isEarly).toBe(false);
 });
 
-it('a follower promises no more stickiness than it has recorded for a restart', () => {
+it("a follower's heartbeat response promises to refuse votes only for as long as the stickiness that it has stored durably", () => {
   const solo = new Solo({ id: 'b' });
   solo.replica.promiseStickiness(300);
   expect(solo.answer('a', heartbeat)[0].message.stickinessMs).toBe(300);
 });
 
-it('a leader that begins to need its lease asks for promises at once', () => {
+it('a leader that starts to need a lease immediately sends a heartbeat that requests one', () => {
   const solo = new Solo();
   solo.replica.wantLease(false);
   solo.lead('b', 'c');
@@ -87,7 +87,7 @@ it('a leader that begins to need its lease asks for promises at once', () => {
   expect([message.type, message.waivesLease]).toEqual(['heartbeatRequest', undefined]);
 });
 
-it('priority 0 delays the early campaign by the spread of the election timeouts', () => {
+it('after its leader is reported down, a node with priority 0 waits longer to campaign, by the maximum minus the minimum election timeout', () => {
   const options = {
     electionPriority: 0,
     electionTimeoutMinMs: 1_000,
@@ -100,10 +100,13 @@ it('priority 0 delays the early campaign by the spread of the election timeouts'
 it.each([
   ['a hint', true, 'leaderDown'],
   ['silence', false, 'electionTimeout'],
-])('a campaign after %s is reported with its own event', (_, hasHint, type) => {
-  const solo = new Solo({ id: 'b' });
-  solo.answer('a', waiving);
-  if (hasHint) solo.give((replica, time) => replica.peerDown('a', time));
-  solo.timeOut();
-  expect(solo.last.events[0].type).toBe(type);
-});
+])(
+  'the event at the start of a campaign says whether the leader was reported down or timed out (cause: %s)',
+  (_, hasHint, type) => {
+    const solo = new Solo({ id: 'b' });
+    solo.answer('a', waiving);
+    if (hasHint) solo.give((replica, time) => replica.peerDown('a', time));
+    solo.timeOut();
+    expect(solo.last.events[0].type).toBe(type);
+  },
+);

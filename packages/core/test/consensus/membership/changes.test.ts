@@ -99,7 +99,7 @@ describe('a leader that removes itself while callers write', () => {
     expect(solo.replica.role).toBe('follower');
   });
 
-  it('steps down after an election timeout in any case', () => {
+  it('steps down after an election timeout, even if no other voter has taken over', () => {
     const { solo } = leaving();
     solo.now += defaultOptions.electionTimeoutMinMs;
     expect(solo.replica.deadline).toBeLessThanOrEqual(solo.now);

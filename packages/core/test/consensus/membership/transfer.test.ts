@@ -13,14 +13,14 @@ describe.each(Object.entries(withoutVote))('a transfer to a voter that is %s', (
     return solo;
   }
 
-  it('is rejected from the joint configuration on, and writes go on', () => {
+  it('is rejected as soon as that membership change has begun, and the leader still accepts proposals', () => {
     const solo = leading();
     expect(solo.replica.changeMembership(target, solo.time)).toMatchObject({ accepted: true });
     expect(solo.replica.transferLeadership('c', solo.time)).toEqual({ accepted: false, reason: 'notVoter' });
     expect(solo.propose('x')).toMatchObject({ accepted: true });
   });
 
-  it('blocks that membership change if the transfer began first', () => {
+  it('makes the leader reject that membership change if the transfer was requested first', () => {
     const solo = leading();
     expect(solo.replica.transferLeadership('c', solo.time)).toMatchObject({ accepted: true });
     expect(solo.replica.changeMembership(target, solo.time)).toEqual({ accepted: false, reason: 'transferring' });

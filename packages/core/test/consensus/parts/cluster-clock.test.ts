@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { ClusterClock } from '../../../src/consensus/state/cluster-clock.js';
 
-it('the cluster time of a leader is not used if the last entry is of a later term', () => {
+it('a node ignores the cluster time that it learned from a leader if its last log entry has a later term than that leader', () => {
   const clock = new ClusterClock();
   clock.observe(3, 60_000, 10);
   clock.contact(3, 510);

@@ -124,7 +124,7 @@ describe('the write queue', () => {
     expect(bench.queue).toMatchObject({ writing: false, durableIndex: 1 });
   });
 
-  it('releases a vote when term and vote are durable, regardless of the log', () => {
+  it('lets a vote response be sent once the term and vote are durable, without waiting for later log entries', () => {
     const bench = new Bench();
     bench.queue.setHardState({ term: 1, vote: 'b' });
     bench.queue.afterHardState('b', voteResponse());
@@ -136,7 +136,7 @@ describe('the write queue', () => {
     expect(bench.queue.allDurable).toBe(false);
   });
 
-  it('releases a rejection at once when no hard state is pending', () => {
+  it('lets a vote rejection be sent immediately if no change of term or vote is waiting to be written', () => {
     const bench = new Bench();
     bench.append(1);
     bench.queue.afterHardState('b', voteResponse({ granted: false }));

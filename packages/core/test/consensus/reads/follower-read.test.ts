@@ -7,16 +7,19 @@ it.each([
   ['a voter in an older term', 'heartbeatRequest', { termsBehind: 1 }],
   ['a voter of four', 'heartbeatRequest', { voters: [...'abcd'] }],
   ['a voter, before a commit in this term,', undefined, { acknowledged: [] }],
-])("after a read index request from %s the leader's first message is %s", (_, type, shape) => {
-  const { from = 'b', termsBehind = 0, voters = [...'abc'], acknowledged = [...'bc'] } = shape;
-  const solo = new Solo({ voters, learners: ['l'] });
-  solo.lead('b', 'c');
-  const { term, log } = solo.replica;
-  const accepted = { type: 'appendResponse', term, round: 0, accepted: true, hintIndex: 0, hintTerm: 0 };
-  for (const id of acknowledged) solo.answer(id, { ...accepted, index: log.lastIndex });
-  const [first] = solo.answer(from, { type: 'readIndexRequest', term: term - termsBehind, id: 1 });
-  expect(first?.message.type).toBe(type);
-});
+])(
+  'a leader answers a read index request directly only if it needs no further confirmation: for %s, it first sends %s',
+  (_, type, shape) => {
+    const { from = 'b', termsBehind = 0, voters = [...'abc'], acknowledged = [...'bc'] } = shape;
+    const solo = new Solo({ voters, learners: ['l'] });
+    solo.lead('b', 'c');
+    const { term, log } = solo.replica;
+    const accepted = { type: 'appendResponse', term, round: 0, accepted: true, hintIndex: 0, hintTerm: 0 };
+    for (const id of acknowledged) solo.answer(id, { ...accepted, index: log.lastIndex });
+    const [first] = solo.answer(from, { type: 'readIndexRequest', term: term - termsBehind, id: 1 });
+    expect(first?.message.type).toBe(type);
+  },
+);
 
 it.each([
   ['b', 'readIndexResponse'],

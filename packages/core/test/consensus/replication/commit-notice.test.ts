@@ -26,7 +26,7 @@ describe('under steady writes', () => {
     expect(lagOf(cluster)).toBe(1);
   });
 
-  it('followers learn the last commit within the delay', () => {
+  it('followers apply the last write within maxCommitDelayMs, although no further write follows', () => {
     const cluster = afterWrites(1);
     cluster.propose('x');
     cluster.advance(maxCommitDelayMs + 1);
@@ -57,11 +57,14 @@ describe('under steady writes', () => {
   });
 });
 
-it.each([0, maxCommitDelayMs])('writes that are %i ms apart reach the followers at once', (gapMs) => {
-  const cluster = afterWrites(gapMs);
-  cluster.propose('x');
-  expect(lagOf(cluster)).toBe(0);
-});
+it.each([0, maxCommitDelayMs])(
+  'when writes are %i ms apart, the leader sends each new commit index to the followers without delay',
+  (gapMs) => {
+    const cluster = afterWrites(gapMs);
+    cluster.propose('x');
+    expect(lagOf(cluster)).toBe(0);
+  },
+);
 
 describe('an append with only the commit index', () => {
   it('gets no response', () => {

@@ -47,7 +47,7 @@ describe('figure-7: logs converge within a bounded number of probes', () => {
     expect(network.count({ from: id, type: 'appendResponse', where: isRejection })).toBe(rejections);
   });
 
-  it('needs no more probes than there are terms that differ, however long they are', () => {
+  it('a follower with 800 conflicting entries in three terms rejects at most four appends before its log matches', () => {
     const long = (runs: readonly (readonly [number, number])[]): number[] =>
       runs.flatMap(([term, count]) => Array<number>(count).fill(term));
     const pair = ['x', 'y', 'z'];
@@ -123,7 +123,7 @@ describe('figure-8: a leader does not commit entries of earlier terms by countin
     for (const node of cluster.up) expect(node.logTerms.slice(0, 2)).toEqual([1, 3]);
   });
 
-  it('(e): an entry of term 4 on a majority commits both, and 5 cannot win any more', () => {
+  it('(e): committing an entry of term 4 also commits the entry of term 2, and node 5 can no longer be elected', () => {
     const cluster = upToC();
     const one = cluster.elect('1');
     expect(one.status).toMatchObject({ role: 'leader', term: 4 });

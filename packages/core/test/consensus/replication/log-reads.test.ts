@@ -64,7 +64,7 @@ describe('entries that left the cache', () => {
     expect(reads()).toBeLessThanOrEqual(6);
   });
 
-  it('are read again when the response came too late to be of use', () => {
+  it('still reach a follower if its acknowledgements arrive while the leader is reading older entries from disk for it', () => {
     const cluster = new Cluster({ voters, options: { logCacheBytes: 1, maxAppendEntries: 1 } });
     const a = cluster.elect('a');
     const restore = cluster.network.hold({ from: 'c', type: 'appendResponse' });

@@ -13,7 +13,7 @@ function led() {
   return { cluster, replica, write };
 }
 
-it('keeps entries until they are applied', () => {
+it("the leader's log cache keeps entries until they are applied, and then frees them", () => {
   const { replica, write } = led();
   const first = write();
   replica.applied(first - 1);
@@ -22,7 +22,7 @@ it('keeps entries until they are applied', () => {
   expect(replica.log.cache.heldBytes).toBeLessThanOrEqual(spareCacheBytes);
 });
 
-it('keeps entries that a responding follower has not acknowledged', () => {
+it("the leader's log cache keeps the entries that a reachable follower has not yet acknowledged", () => {
   const { cluster, replica, write } = led();
   cluster.network.drop({ from: 'c', type: 'appendResponse' });
   const first = write();
@@ -30,7 +30,7 @@ it('keeps entries that a responding follower has not acknowledged', () => {
   expect(replica.log.cache.holding(first)).toBeDefined();
 });
 
-it('serves a follower that was unreachable from the disk', () => {
+it("the leader's log cache keeps no entries for an unreachable follower, which later catches up from the leader's disk", () => {
   const { cluster, replica, write } = led();
   cluster.isolate('c');
   cluster.advance(2 * defaultOptions.electionTimeoutMaxMs);

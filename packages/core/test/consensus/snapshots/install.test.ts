@@ -61,7 +61,7 @@ describe('installing a snapshot', () => {
     expect(solo.replica.commit).toBe(9);
   });
 
-  it('drops acknowledgements of entries that it replaced', () => {
+  it("cancels the follower's unsent acknowledgements of the entries that the snapshot replaces", () => {
     const solo = following();
     solo.receive('b', appendRequest({ prevIndex: 3, blocks: [commandsAt(4, 2)] }));
     install(solo, snapshotAt(9, 2));
@@ -139,7 +139,7 @@ describe('installing a snapshot', () => {
     expect(sent).toMatchObject([{ to: 'b', message: { snapshotIndex: 9, offset: 1, installed: false } }]);
   });
 
-  it('a former leader gets no response', () => {
+  it('a follower sends no snapshot response to a sender that has been replaced as leader', () => {
     const solo = following();
     solo.answer('c', heartbeat({ term: 3 }));
     expect(solo.give((replica, time) => replica.snapshotChunkStored('b', 9, 1, time))).toEqual([]);
@@ -156,7 +156,7 @@ describe('installing a snapshot', () => {
     expect(solo.replica.electionDeadline).toBeGreaterThanOrEqual(1_900);
   });
 
-  it('an acknowledgement of entries does not replace the response to a snapshot', () => {
+  it('a follower still sends its snapshot response when acknowledgements of entries are queued before and after it', () => {
     const solo = following();
     solo.receive('b', appendRequest({ prevIndex: 3, blocks: [commandsAt(4, 2)] }));
     solo.receive('b', appendRequest({ prevIndex: 4, prevTerm: 2, blocks: [commandsAt(5, 2)] }));
@@ -202,7 +202,7 @@ describe('configurations and snapshots', () => {
     expect(log.configurationAt(3)).toMatchObject({ index: 3, configuration: { voters: ['a', 'b'] } });
   });
 
-  it('a configuration among the entries kept behind a snapshot is found again at a restart', () => {
+  it('a restarted node has the right configuration if the configuration entry is covered by a snapshot but still in the log', () => {
     const change = configurationEntry({ voters: ['a', 'b'] });
     const solo = new Solo({ log: logOf([1, 1, 1, 1], { voters: ['a', 'b', 'c'] }, { 3: change }) });
     solo.answer('b', appendRequest({ term: 1, prevIndex: 4, commit: 4 }));

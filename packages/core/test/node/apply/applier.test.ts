@@ -76,7 +76,7 @@ function sessionsAfter(...steps: readonly number[]): string {
   return sessions.serialize();
 }
 
-it('sessions expire at the same entry on every member, however each member batches the log', () => {
+it('a session expires in the same way whether the log entries are applied in one batch or one at a time', () => {
   expect(sessionsAfter(4)).toBe(sessionsAfter(1, 2, 3, 4));
   expect(sessionsAfter(4)).not.toContain('"id":"short"');
 });
@@ -94,7 +94,7 @@ it('after a snapshot, the state machine is given every entry that follows', asyn
   expect(machine).toMatchObject({ total: 52, seen: [6, 7] });
 });
 
-it('a snapshot settles the calls whose entries it replaced, and the state keeps its cluster time', async () => {
+it("restoring a snapshot reports the entries up to its index as skipped, and adopts the snapshot's cluster time", async () => {
   const { applier, skipped } = await restored();
   expect(skipped).toEqual([5]);
   expect(await applier.capture(() => true)).toMatchObject({ index: 5, term: 1, clusterTime: 77 });

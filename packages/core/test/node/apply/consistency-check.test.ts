@@ -135,7 +135,7 @@ describe('members that have applied the same entries', () => {
   });
 });
 
-it('a member with different results is still detected when its state differs', async () => {
+it('a member whose command results already differ from those of the others stops once its state differs too', async () => {
   await using cluster = await clusterOf((id) => (id === 'b' ? new Worsening() : new Summed()));
   await work(cluster);
   expect(statesOf(cluster)).toEqual({ a: 'running', b: 'failed', c: 'running' });
@@ -150,7 +150,7 @@ describe('a comparison of state hashes', () => {
     expect(stoppedAmong({ a: 'y', b: 'x', c: 'x' })).toEqual(['a']);
   });
 
-  it('stops no member while a new application version adds or drops a digest', () => {
+  it('stops no member if some members report a state digest and others report none', () => {
     expect(stoppedAmong({ a: '', b: '', c: 'x' })).toEqual([]);
     expect(stoppedAmong({ a: 'x', b: 'x', c: '' })).toEqual([]);
   });

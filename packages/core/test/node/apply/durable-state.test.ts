@@ -110,7 +110,7 @@ describe('with a persistent state machine', () => {
     await storage.close();
   }
 
-  it('the state machine supplies a result that core had not yet persisted', async () => {
+  it('a command that is retried after a crash gets its result from the state machine if the node had not stored it, and is not applied again', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     await crashed(cluster, kept);
@@ -164,7 +164,7 @@ describe('with a persistent state machine', () => {
     expect(kept.total).toBe(3);
   });
 
-  it('a result that is not persisted in time still ends the call', async () => {
+  it('a session command fails at its deadline with an indeterminate timeout if storing its result takes too long', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });
@@ -185,7 +185,7 @@ describe('with a persistent state machine', () => {
     expect(kept.total).toBe(3);
   });
 
-  it('entries that it applied beyond a recovered log are discarded', async () => {
+  it('after recoverCluster, state from entries that the log has lost is reset from a snapshot, or fails the start if there is no snapshot', async () => {
     for (const takesSnapshot of [true, false]) {
       const kept = emptyStore();
       await using cluster = new TestCluster(['a']);

@@ -216,7 +216,7 @@ describe('the input of a restore', () => {
 });
 
 describe('an error of one call', () => {
-  it('is a timeout when no time is left, and the call has no effect', async () => {
+  it('is a retryable RAFT_TIMEOUT if timeoutMs is zero or negative, and the call has no effect', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     for (const timeoutMs of [0, -3]) {

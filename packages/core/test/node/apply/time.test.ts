@@ -44,7 +44,7 @@ it("apply gets the leader's wall time", async () => {
 
 describe('the cluster time of an idle cluster', () => {
   it.each(['transfer', 'crash', 'restart of the followers, then crash'])(
-    'keeps the time since the last entry after a %s',
+    'still includes the time since the last log entry when the leader changes by a %s',
     async (change) => {
       await using cluster = await clusterOf(['a', 'b', 'c']);
       const leader = await cluster.leader();

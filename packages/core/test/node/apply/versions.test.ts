@@ -91,7 +91,7 @@ describe('a rolling deploy', () => {
     ]);
   });
 
-  it('applies a new command nowhere if a member with the old code has proposed it', async () => {
+  it("rejects a command of the new version, and changes no member's state, if a member with the old code proposes it", async () => {
     await using cluster = await clusterOf({ a: 1, b: 2, c: 2 });
     await expect(cluster.node('a').apply('bonus')).rejects.toThrow('unknown command');
     expect(await totals(cluster)).toEqual([0, 0, 0]);

@@ -130,7 +130,7 @@ describe('an unavailable registry', () => {
   });
 });
 
-it("a registration of another cluster, or under this node's id, bootstraps nothing", async () => {
+it("a registration of another cluster, or a second one with the node's own id, does not count towards bootstrapExpect", async () => {
   const { cluster, registry } = await discovering(['a'], 2);
   await using _ = cluster;
   registry.put({ id: 'b', address: 'memory', port: 9, metadata: { cluster: 'other' } });

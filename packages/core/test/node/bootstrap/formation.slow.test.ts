@@ -50,11 +50,11 @@ describe('an initial member that loses its disk during the bootstrap', () => {
     return initialMembers;
   }
 
-  it('participates with its new incarnation', async () => {
+  it('still becomes a member of the new cluster, with the incarnation of its new storage', async () => {
     expect([...(await wipedInTheMiddle('c')).clusters]).toEqual(['a0,b0,c1']);
   });
 
-  it('blocks the bootstrap if it was the proposer, until the others are wiped as well', async () => {
+  it("prevents the cluster from forming if it had proposed the bootstrap, until the other nodes' storage is wiped too", async () => {
     const initialMembers = await wipedInTheMiddle('a');
     const others = initialMembers.nodes.slice(1);
     expect(initialMembers.clusters.size).toBe(0);

@@ -92,23 +92,26 @@ describe('a backup restored on one node', () => {
     ['a', 'before'],
     ['c', 'before'],
     ['c', 'after'],
-  ])('(%s) forms a cluster with empty nodes that are started %s addNode is called', async (id, when) => {
-    const { newer } = await backups();
-    await using cluster = new TestCluster(ids, { stabilizationTimeMs: 0 });
-    await restore(cluster, id, newer);
-    const node = await cluster.start(id);
-    const others = ids.filter((other) => other !== id);
-    if (when === 'before') {
-      await Promise.all(others.map((other) => cluster.start(other)));
-      await node.apply({ add: 0 });
-    } else {
-      await after(1_000);
-      expect(node.why()).toMatch(/is waiting for a.*addNode/);
-    }
-    for (const other of others)
-      await Promise.all([node.addNode(...placeOf(other)), when === 'after' && cluster.start(other)]);
-    expect((await cluster.node('b').read('total')).value).toBe(3);
-  });
+  ])(
+    '(node %s) grows into a cluster with the restored data when empty nodes are started %s addNode is called',
+    async (id, when) => {
+      const { newer } = await backups();
+      await using cluster = new TestCluster(ids, { stabilizationTimeMs: 0 });
+      await restore(cluster, id, newer);
+      const node = await cluster.start(id);
+      const others = ids.filter((other) => other !== id);
+      if (when === 'before') {
+        await Promise.all(others.map((other) => cluster.start(other)));
+        await node.apply({ add: 0 });
+      } else {
+        await after(1_000);
+        expect(node.why()).toMatch(/is waiting for a.*addNode/);
+      }
+      for (const other of others)
+        await Promise.all([node.addNode(...placeOf(other)), when === 'after' && cluster.start(other)]);
+      expect((await cluster.node('b').read('total')).value).toBe(3);
+    },
+  );
 
   it('starts no second cluster if its peers already run one', async () => {
     await using cluster = await TestCluster.start(ids);
@@ -123,7 +126,7 @@ describe('a backup restored on one node', () => {
   });
 });
 
-it('of survivors that were all recovered, only the one with the longest log starts', async () => {
+it('if recoverCluster was run on every node, only one node, which has the longest log, becomes a leader', async () => {
   await using cluster = await TestCluster.start(ids);
   await cluster.node('b').transferLeadership('b');
   await cluster.node('a').stop();
@@ -169,14 +172,17 @@ describe('bootstrapExpect 1', () => {
     ['c', 500],
     [null, 0],
     [null, 500],
-  ])('gives one cluster (running already: %s; the registry answers after %i ms)', async (first, delayMs) => {
-    const registry = new MemoryRegistry();
-    await using cluster = new TestCluster(ids, { peers: [], bootstrapExpect: 1, stabilizationTimeMs: 0 });
-    if (first !== null) await (await cluster.start(first, slow(registry, 0))).apply({ add: 1 });
-    await Promise.all(ids.filter((id) => id !== first).map((id) => cluster.start(id, slow(registry, delayMs))));
-    await until(() => ids.every((id) => votersOf(cluster.node(id)).length === 3));
-    expect((await cluster.node('b').read('total')).value).toBe(first === null ? 0 : 1);
-  });
+  ])(
+    'on three nodes forms a single cluster of three voters (node started first: %s; registry delay: %i ms)',
+    async (first, delayMs) => {
+      const registry = new MemoryRegistry();
+      await using cluster = new TestCluster(ids, { peers: [], bootstrapExpect: 1, stabilizationTimeMs: 0 });
+      if (first !== null) await (await cluster.start(first, slow(registry, 0))).apply({ add: 1 });
+      await Promise.all(ids.filter((id) => id !== first).map((id) => cluster.start(id, slow(registry, delayMs))));
+      await until(() => ids.every((id) => votersOf(cluster.node(id)).length === 3));
+      expect((await cluster.node('b').read('total')).value).toBe(first === null ? 0 : 1);
+    },
+  );
 
   it('waits for a listed node that does not answer, and reports the reason', async () => {
     const registry = new MemoryRegistry();
@@ -195,7 +201,7 @@ describe('peers that disagree with the membership', () => {
   it.each([
     ['with the same id', {}],
     ['with another id', { clusterId: 'other' }],
-  ])('are reported when one runs another cluster %s', async (_, overrides) => {
+  ])('cause a warning and degraded health if a configured peer belongs to another cluster %s', async (_, overrides) => {
     const logger = { ...silentLogger, warn: vi.fn(), child: () => logger };
     await using cluster = new TestCluster(['a', 'b']);
     await (await cluster.start('a', { peers: [addressOf('a')] })).barrier();

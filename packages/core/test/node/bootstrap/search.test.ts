@@ -58,7 +58,7 @@ it('a node on the IPv6 wildcard address learns its IPv4 address from the registr
   expect(isOwn({ id: 'a', address: '::1', port: 7 }, { id: 'a', address: '10.0.0.1', port: 7 })).toBe(false);
 });
 
-it('guessed ids are replaced by those that the nodes state', async () => {
+it('if a registry only guesses node ids, the cluster forms with the ids that the nodes themselves report', async () => {
   await using cluster = new TestCluster([], { bootstrapExpect: 3 });
   const registry = new MemoryRegistry();
   const ids = ['a', 'b', 'c'];

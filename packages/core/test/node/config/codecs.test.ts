@@ -75,7 +75,7 @@ describe('cached results', () => {
     ['by default', json, undefined],
     ['with a codec for commands only', rawCodec, undefined],
     ['with resultCodec: jsonCodec()', general, json],
-  ])('are encoded as JSON without a check for loss, as in the first release, %s', (_, codec, given) => {
+  ])('are encoded as plain JSON, even if that loses data such as a Map or NaN, %s', (_, codec, given) => {
     const results = resultCodecOf(codec, given);
     expect(textOf(results.encode(lossy))).toBe('{"m":{},"n":null}');
     expect(results.decode(Buffer.from('{"a":1}'))).toEqual({ a: 1 });

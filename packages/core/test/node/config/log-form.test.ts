@@ -9,7 +9,7 @@ const chosen: Attachment = { path: ['one', 'value'], form: 'base64', prefix: 'b:
 const isAccepted = (attachment: Attachment, wanted = chosen): boolean =>
   isLogForm(fromLogForm(Buffer.from(encodeWithAttachments(command, [attachment]))), { attachmentsOf: () => [wanted] });
 
-it("a client's bytes enter the log unchanged if they have the attachments that the state machine would choose", () => {
+it('a command that a client has encoded is logged without re-encoding if its attachments match those that the state machine selects', () => {
   expect(isAccepted(chosen)).toBe(true);
 });
 
@@ -19,6 +19,9 @@ it.each<[string, Attachment, Attachment?]>([
   ['prefix', { ...chosen, prefix: 'b:QUJD' }],
   ['form', { path: chosen.path, form: 'json' }, { path: chosen.path, form: 'base64' }],
   ['depth', { path: chosen.path, form: 'json' }, { path: ['one'], form: 'json' }],
-])("a client's bytes are not accepted unchanged if an attachment has a different %s", (_, attachment, wanted) => {
-  expect(isAccepted(attachment, wanted)).toBe(false);
-});
+])(
+  "a command that a client has encoded is not logged as it is if an attachment differs from the state machine's selection in its %s",
+  (_, attachment, wanted) => {
+    expect(isAccepted(attachment, wanted)).toBe(false);
+  },
+);
