@@ -52,7 +52,7 @@ it('a job uses up an attempt if its pushMany exceeds the quota and its saved pro
   expect(job.state).toBe('dead');
 });
 
-it('a retried job uses up no further attempt if its pushMany exceeds the quota without adding any new job', async () => {
+it('a repeated pushMany that finds only duplicates before the map is full uses no further attempt', async () => {
   await using one = await alone({ attempts: 2, backoff: 1_000 });
   await one.kv.setLimits({ quotaBytes: 1_600_000 });
   one.jobs.work(() => queue(one.kv, 'mails').pushMany(customers, { each: (to) => ({ id: `mail-${to}` }) }), quiet);

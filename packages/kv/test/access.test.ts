@@ -35,7 +35,7 @@ describe('permissions', () => {
       expect(await write(request)).toEqual({ failure: 'permissionDenied' });
   });
 
-  it('cover a range that only several of them cover together', () => {
+  it('for adjacent or overlapping key ranges combine to allow a range that spans them, but not a range with a gap', () => {
     const ranges = new RangeSet([
       { start: 'c', end: 'e' },
       { start: 'a', end: 'c' },
@@ -95,7 +95,7 @@ describe('permissions', () => {
     await expect(clientOf(map, 'u').count('équipe😀')).rejects.toMatchObject(forbidden);
   });
 
-  it('end an open watch as soon as they are revoked, with the events that it has not taken', async () => {
+  it("that are revoked make the user's open watches fail at once, on both the native and the etcd API", async () => {
     const map = await sharedMap();
     const [notify, notifyEtcd] = [vi.fn(), vi.fn()];
     const watcher = nodeOf(map, 'a').open({ prefix: 'a/' }, 1, notify);
@@ -133,7 +133,7 @@ describe('permissions', () => {
     await expect(clientOf(map, 'a').get('a/x')).rejects.toMatchObject(forbidden);
   });
 
-  it('wrap a command with its user without inlining its large values', () => {
+  it('add the user to a command in a way that still lets large values be encoded as separate attachments', () => {
     const { machine } = new LoneMap();
     const value = 'x'.repeat(200);
     const commands = [set('k', value), { type: 'etcd', request: put('k', { text: `"${value}"` }) }];
@@ -186,7 +186,7 @@ describe('a lease', () => {
       await expect(a.keepAlive(id)).rejects.toMatchObject(forbidden);
     });
 
-    it('cannot be renewed if root granted it later, also after a snapshot', async () => {
+    it('that root granted after authentication was enabled cannot be renewed by another user, even after a restart from a snapshot', async () => {
       const { map, a } = await withAuth();
       const { id } = await clientOf(map, 'root').grant({ ttlMs: 1_000 });
       await map.restart();
@@ -255,7 +255,7 @@ describe('users and roles', () => {
     });
   });
 
-  it('lose a role that is removed, and do not get it back with a new one of its name', async () => {
+  it('removing a role takes it from its users, who do not regain access when a role of the same name is created', async () => {
     const map = await sharedMap();
     await changeAccess(map, [{ op: 'removeRole', role: 'a' }, { op: 'addRole', role: 'a' }, permit('a', 'a/')]);
     await expect(clientOf(map, 'a').get('a/x')).rejects.toMatchObject(forbidden);
@@ -284,7 +284,7 @@ describe('users and roles', () => {
     expect(map.machine.access.principalOf(token)).toBeNull();
   });
 
-  it('let a caller without a name do everything until authentication is enabled, and root afterwards', async () => {
+  it('an anonymous caller may enable authentication but is then rejected, and only root may disable it again', async () => {
     const map = await sharedMap();
     const change = async (user, ...changes) => (await changeAccess(map, changes, undefined, { user })).failure;
     expect(await change(null, ...root, { op: 'enable' })).toBeUndefined();
@@ -304,7 +304,7 @@ describe('the changes for the audit log', () => {
     return describe((await map.apply(command)).value);
   };
 
-  it('are those of the branch that ran, or of both while that is unknown', async () => {
+  it('list the writes of the transaction branch that ran, or of both branches if the result is not known', async () => {
     const map = new LoneMap();
     const txn = {
       type: 'txn',
@@ -348,7 +348,7 @@ describe('the changes for the audit log', () => {
   });
 
   it.each([null, 'secret', { type: 'set', key: { secret: 1 } }, { type: 'txn', then: 'secret' }])(
-    'are none for %j',
+    'are empty for the malformed command %j',
     (command) => {
       expect(new LoneMap().machine.access.describe(command)()).toEqual([]);
     },
@@ -391,7 +391,7 @@ describe('a namespace', () => {
     expect(await map.keys()).toEqual(['a/0', 'a/in0', 'b/x']);
   });
 
-  it('rejects what the whole map would, and a key that is too long with its prefix', async () => {
+  it("rejects invalid keys, ranges and prefixes, including a key that is too long only once the namespace's prefix is added", async () => {
     const kv = new LoneMap().kv.namespace('a/');
     for (const call of [
       kv.get(''),

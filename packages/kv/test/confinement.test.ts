@@ -292,7 +292,7 @@ it('a request for all keys is denied, and not narrowed to those of the user', as
   expect(await send(map, 'watch', { prefix: '' })).toBe('denied');
 });
 
-it('the lists of all namespaces show a user only its own, also in their cursors', async () => {
+it('listing queues and locks across namespaces reveals only those that the user may read, in results and in page cursors', async () => {
   const map = await sharedMap();
   for (const team of ['a', 'b']) await fill(map, team);
   const locks = ['', 'a/', 'a/inner/', 'b/'].map((namespace) => `${namespace}_coordination/lock/x/1`);

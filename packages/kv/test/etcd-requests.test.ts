@@ -4,7 +4,7 @@ import { LoneMap, set } from './lone-map.ts';
 import { keysOf, put, range, txn } from './requests.ts';
 
 describe("etcd's protocol", () => {
-  it('sorts only one key more than the limit if no order is given, as etcd does', async () => {
+  it('with a sort target but no sort order, sorts only the first limit + 1 keys of a range, as etcd does', async () => {
     const map = new LoneMap();
     await writeEtcd(map, txn([put('a', '3'), put('b', '2'), put('c', '1')]));
     const first = async (more) =>
@@ -12,7 +12,7 @@ describe("etcd's protocol", () => {
     expect(await Promise.all([{}, { order: 'ascending' }, { minCreated: 1 }].map(first))).toEqual(['b', 'c', 'c']);
   });
 
-  it('keeps equal values in the order of their keys, and counts what a request has found', async () => {
+  it('orders keys with equal values by key when sorting by value, and returns the number of matching keys', async () => {
     const map = new LoneMap();
     await writeEtcd(map, txn([put('a', '#/w=='), put('b', '#/w==')]));
     expect((await map.kv.get('a')).value).toEqual(Buffer.of(255));
@@ -43,12 +43,12 @@ describe("etcd's protocol", () => {
     expect(await map.keys()).toEqual(['\u{1f480}\udcff']);
   });
 
-  it.each([0, 1.5])('rejects events from the revision %d', async (from) => {
+  it.each([0, 1.5])('rejects a request for events that starts at the invalid revision %d', async (from) => {
     const read = async () => readEtcd(new LoneMap(), { op: 'events', key: 'k', end: '', from });
     await expect(read()).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
   });
 
-  it('finds no keys for the lease 0 after a snapshot', async () => {
+  it('does not list keys without a lease as belonging to lease 0 after a restart from a snapshot', async () => {
     const map = new LoneMap();
     await map.kv.set('k', 1);
     await map.restart();

@@ -91,7 +91,7 @@ it('a snapshot keeps keys, past revisions, the compaction and the client URLs', 
   expect(copy.read({ op: 'clientUrls' }).urls).toEqual([['a', 'http://a:1']]);
 });
 
-it('a native watch never gets half of an entry that expired two leases, even after a compaction between them', () => {
+it('a native watch fails as compacted if an etcd compaction has removed one of two lease expiries in the log entry where it starts', () => {
   const { machine, next, write, read } = upgraded();
   for (const lease of ['1', '2']) {
     write({ op: 'grant', lease, ttlMs: 10 });

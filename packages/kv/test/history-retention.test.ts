@@ -27,7 +27,7 @@ describe('the history', () => {
     }
   });
 
-  it("refuses a read of etcd's protocol before its start", async () => {
+  it('answers an etcd read with a compaction error if the revision is older than the changes that it still keeps', async () => {
     const map = await limitedTo({ historyMaxChanges: 2 });
     for (const key of 'abcd') await writeEtcd(map, put(key));
     expect((await readEtcd(map, range({ revision: 2 }))).value).toEqual({ failure: 'compacted' });
@@ -50,7 +50,7 @@ describe('the history', () => {
     [4, 0],
     [5, 'RAFT_COMPACTED'],
   ])(
-    'is compacted by %i thousand changes while a read is paused after 4,000: the read gives %s',
+    'loses its oldest %i thousand changes while a count at a past revision is paused after 4,000 changes: the count gives %s',
     async (lost, expected) => {
       const { kv, machine, index: revision } = new LoneMap();
       for (let i = 0; i < 6; i++) await kv.txn({ then: times(1_000, (j) => set(`${i}/${j}`)) });
@@ -72,7 +72,7 @@ describe('the history', () => {
     expect((await map.kv.history()).oldestRevision).toBe(map.index - 3);
   });
 
-  it('keeps the values of a paged read, while other reads end or have many pages', async () => {
+  it('keeps the old values that an unfinished paged read needs, even after other scans at the same revision have finished', async () => {
     const { kv } = await limitedTo({ historyMaxBytes: 5 * 1024 * 1024 });
     const value = 'x'.repeat(100_000);
     const { index: revision } = await kv.txn({
@@ -99,7 +99,7 @@ describe('a watch', () => {
     expect(await thrownBy(() => map.batchesFrom(1))).toMatchObject(compacted);
   });
 
-  it('of a prefix continues when a watch of a key with the same length ends', async () => {
+  it('on a prefix still gets events after another watch, on a key as long as that prefix, is closed', async () => {
     const map = new LoneMap();
     const watcher = liveWatch(map, { prefix: 'a' });
     liveWatch(map, { key: 'b' }).close();

@@ -24,7 +24,7 @@ function select(entries, { prefix = '', start = '', end, after, reverse }) {
   return reverse ? found.reverse() : found;
 }
 
-it('reads at each revision what was there then, and its events rebuild the state, also after snapshots', async () => {
+it('after random transactions and snapshot restores, reads and watch events reproduce the state at every past revision', async () => {
   const commands = fc.array(fc.tuple(fc.array(step, { maxLength: 4 }), fc.boolean()), { maxLength: 15 });
   const property = fc.asyncProperty(commands, range, async (all, asked) => {
     const straight = upgraded();
@@ -89,7 +89,7 @@ it.each([
   },
 );
 
-it('leaves later writes out of a snapshot of version 2', async () => {
+it('at application version 2, a snapshot excludes writes that are applied after snapshot() is called but before it is read', async () => {
   const machine = upgraded();
   const write = (index) =>
     machine.apply({

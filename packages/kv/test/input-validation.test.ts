@@ -158,7 +158,7 @@ describe('invalid input changes nothing', () => {
   });
 });
 
-it('only the commands of single keys can be given to a member of application version 1', () => {
+it('set, cas and delete need only application version 1, unlike transactions, etcd requests, and lease and history commands', () => {
   const machine = new KvStateMachine();
   const types = ['set', 'cas', 'delete', 'txn', 'etcd', 'grant', 'keepAlive', 'revoke', 'compact', 'limitHistory'];
   expect(types.filter((type) => machine.versionOf({ type }) === 1)).toEqual(['set', 'cas', 'delete']);

@@ -98,7 +98,7 @@ describe('while a member installs a snapshot', () => {
     expect(watches.open({ key: 'key', end: '' }, 2, false, () => {}).take().events).toHaveLength(1);
   });
 
-  it('a map below application version 4 keeps its keys', async () => {
+  it('a map at application version 3 keeps its old keys if the snapshot turns out to be corrupt', async () => {
     const map = new LoneMap({ isUpgraded: false });
     map.machine = Object.assign(KvStateMachine.ownedByNode(), { version: 3 });
     map.upgrade();

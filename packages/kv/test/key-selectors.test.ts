@@ -43,7 +43,7 @@ describe('the keys of a prefix, a start and an end', () => {
   });
 });
 
-it('watches that share a key or a prefix are notified, and closed, each by itself', async () => {
+it('closing one of several watches on the same key or prefix stops notifications for that watch only', async () => {
   const { kv, machine } = new LoneMap();
   const selectors = [
     { key: 'ab' },
@@ -91,7 +91,7 @@ it('the steps of a transaction take every field of their methods, and ignore one
   expect(results).toEqual([4, { deleted: 1 }, { deleted: 1 }]);
 });
 
-it('a past revision has the keys that were deleted since, in their places, and not those that were added', async () => {
+it('a read at a past revision includes keys that were deleted later, in key order, and excludes keys that were added later', async () => {
   const map = new LoneMap();
   const { index: revision } = await map.kv.txn({ then: [...'hbgaecf'].map((key) => set(key, key)) });
   await map.kv.txn({ then: [...[...'gahbe'].map((key) => ({ type: 'delete', key })), set('d'), set('f')] });

@@ -58,14 +58,17 @@ describe('deleteAll', () => {
   it.each([
     [1_000, [1_000]],
     [1_200, [500, 1_000, 1_200]],
-  ])('deletes %i keys atomically if they fit, and otherwise in short parts', async (length, progress) => {
-    const kv = new KvClient(await sharedMap());
-    await kv.setMany(Array.from({ length }, (_, value) => ({ key: `p/${value}`, value })));
-    await kv.setLimits({ maxKeysVisited: 2_300 });
-    const seen = [];
-    await kv.deleteAll({ prefix: 'p/' }, { onProgress: ({ deleted }) => seen.push(deleted) });
-    expect(seen).toEqual(progress);
-  });
+  ])(
+    'deletes %i keys in one command if maxKeysVisited allows it, and otherwise 500 at a time',
+    async (length, progress) => {
+      const kv = new KvClient(await sharedMap());
+      await kv.setMany(Array.from({ length }, (_, value) => ({ key: `p/${value}`, value })));
+      await kv.setLimits({ maxKeysVisited: 2_300 });
+      const seen = [];
+      await kv.deleteAll({ prefix: 'p/' }, { onProgress: ({ deleted }) => seen.push(deleted) });
+      expect(seen).toEqual(progress);
+    },
+  );
 
   it('stops at its signal, and a second call deletes the rest', async () => {
     await using map = await filled();
@@ -93,7 +96,7 @@ it('scan reads smaller pages if a full one exceeds maxBytesTouched', async () =>
   expect(keys).toEqual(Array.from({ length: 300 }, (_, i) => `p/${100 + i}`));
 });
 
-it('setMany sends more entries than can be pending in waves, and keeps their order', async () => {
+it('setMany sends 100,001 entries in several batches, so that fewer than 100,000 are pending, and returns the results in order', async () => {
   let [pending, mostPending] = [0, 0];
   const applyMany = async (commands) => {
     pending += commands.length;

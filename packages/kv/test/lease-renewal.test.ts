@@ -48,7 +48,7 @@ describe('a lease that renews itself', () => {
     expect(await renewing(respond)).toEqual({ sent: sent.map(near), lostAt: near(lostAt) });
   });
 
-  it('sends no command after it is revoked, and neither does a plain lease', async () => {
+  it('is revoked when it is disposed, like a lease without renewal, and sends no renewals afterwards', async () => {
     const map = new LoneMap();
     {
       await using _plain = await map.kv.grant({ ttlMs: 100 });

@@ -47,7 +47,7 @@ describe('a lease', () => {
     expect(clock.now() - setAt).toBeLessThan(6_500);
   });
 
-  it('is detached from a key that is overwritten, and a ttlMs leaves no lease behind', async () => {
+  it('no longer deletes a key that was overwritten without it, and a lease created by ttlMs ends when its key is overwritten or deleted', async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     const lease = await kv.grant({ ttlMs: 60_000 });
@@ -104,7 +104,7 @@ describe('a lease that renews itself', () => {
     expect(await kv.count()).toBe(0);
   });
 
-  it('aborts its signal before the others see it end, when its node is cut off', async () => {
+  it("aborts its signal on a partitioned node before other nodes see the lease's keys deleted", async () => {
     await using cluster = await KvCluster.start();
     const [holder, other] = cluster.followers;
     const lease = await cluster.kv(holder).grant({ ttlMs: 1_000, renew: true });

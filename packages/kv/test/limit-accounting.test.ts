@@ -15,7 +15,7 @@ describe('the limits', () => {
     await expect(kv.grant({ ttlMs: 1_000 })).rejects.toMatchObject({ code: 'RAFT_QUOTA_EXCEEDED' });
   });
 
-  it('count nothing for a key with a ttlMs that is gone', async () => {
+  it('count no bytes and no lease as used after a key with a ttlMs is deleted', async () => {
     const { kv } = new LoneMap();
     await kv.set('k', 1, { ttlMs: 1_000 });
     await kv.delete('k');
@@ -55,7 +55,7 @@ describe('the limits', () => {
     }
   });
 
-  it('stay when a wrapper of the map changes its own version', async () => {
+  it("keep a configured historyMaxChanges when the application version changes but the map's own version does not", async () => {
     const map = await limitedTo({ historyMaxChanges: 50_000 });
     map.upgrade();
     expect((await map.kv.history()).maxChanges).toBe(50_000);

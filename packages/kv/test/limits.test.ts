@@ -69,7 +69,7 @@ describe('the limit on the work of one request', () => {
     expect(await map.kv.get('x')).toBeNull();
   });
 
-  it('refuses to delete too many keys, or to give a lease that many', async () => {
+  it('rejects a deleteRange of more than maxKeysVisited keys, and attaching more than that many keys to one lease', async () => {
     const { kv } = await smallMap();
     const { id: lease } = await kv.grant({ ttlMs: 1_000 });
     await kv.txn({ then: times(100, (i) => set(`l${i}`, 1, { lease })) });
@@ -82,7 +82,7 @@ describe('the limit on the work of one request', () => {
     expect((await kv.deleteRange({ prefix: 'k' })).deleted).toBe(300);
   });
 
-  it('lets any single value be read, and lets a query scan the whole map, but not many times over', async () => {
+  it('allows reading one oversized value or scanning all keys once, but rejects two oversized values or ten scans in one request', async () => {
     const map = await smallMap();
     await map.kv.set('large', 'x'.repeat(200_000));
     await map.kv.setLimits({ maxKeysVisited: 100 });
@@ -93,7 +93,7 @@ describe('the limit on the work of one request', () => {
     await expect(map.kv.range({ prefix: 'large' })).rejects.toMatchObject(exceeded('maxBytesTouched'));
   });
 
-  it('has the documented defaults, which entries of version 2 are not held to', async () => {
+  it('defaults to 250,000 keys and 16 MiB, and is not enforced at application version 2', async () => {
     expect((await new LoneMap().kv.usage()).limits).toMatchObject({
       maxKeysVisited: 250_000,
       maxBytesTouched: 16 * MiB,
@@ -196,7 +196,7 @@ describe('the quota', () => {
     await kv.set('k', 'x'.repeat(2_000));
   });
 
-  it('is proposed by a member by default once the map holds 1 MiB, and not while it is empty', async () => {
+  it('of a member with default settings is announced to the cluster once the map holds 1 MiB, but not while the map is empty', async () => {
     const { kv, machine } = new LoneMap();
     const asked = () => machine.memberCommand({ nodeId: 'a', members: ['a'] });
     expect(asked()).toBeUndefined();

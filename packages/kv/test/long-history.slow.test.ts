@@ -21,7 +21,7 @@ async function listed(value = 'old') {
 }
 
 describe('writes to other keys', () => {
-  it('end neither a paged read nor a watch, also across a snapshot, which stays small', async () => {
+  it('do not make reads or watches of unchanged keys at a past revision fail as compacted, even after a restart from a snapshot', async () => {
     const { map, kv, revision, churn } = await listed();
     await churn(500_000);
     for (const _ of ['before', 'after']) {
@@ -35,7 +35,7 @@ describe('writes to other keys', () => {
     }
   });
 
-  it('do not push out smaller values', async () => {
+  it("with large values do not evict a key's small past value from the history", async () => {
     const { map, kv, revision, churn } = await listed();
     await kv.set('list/b', 'new');
     await churn(500_000);
@@ -43,7 +43,7 @@ describe('writes to other keys', () => {
     expect(eventsOf(map, revision, { key: 'list/b' })).toEqual(['old', 'new']);
   });
 
-  it('do not push out values of the same size that a paged read or a paused watch needs', async () => {
+  it('do not evict large past values from the history while an unfinished paged read or a paused watch still needs them', async () => {
     const value = 'o'.repeat(100_000);
     const { map, kv, revision, churn } = await listed(value);
     const { next } = await kv.range({ prefix: 'list/', limit: 1 });

@@ -40,7 +40,7 @@ function recorded(mirror, type) {
 const setAll = (count, value) =>
   kv.txn({ then: Array.from({ length: count }, (_, i) => ({ type: 'set', key: `n/${i}`, value })) });
 
-it('reads like a Map, in key order, and an iterator keeps its state', async () => {
+it('a mirror has the read methods of a Map, lists keys in order, and does not show later writes to an existing iterator', async () => {
   using mirror = await cluster.kv(follower).mirror('f/');
   const earlier = mirror.entries();
   await kv.set('f/0', null);
@@ -76,7 +76,7 @@ it.each([false, true])('lists all pages at one revision (compaction between them
   expect(mirror.get('n/999')).toBe(mirror.get('n/0'));
 });
 
-it('syncs an idle prefix with one read, without waiting for a periodic report', async () => {
+it('mirror.sync() catches up to the latest revision with a single read when none of the mirrored keys has changed', async () => {
   const beforeRead = vi.fn();
   using mirror = await clientWith(undefined, beforeRead).namespace('f/').mirror('', { staleAfterMs: 600_000 });
   const { index } = await kv.set('other', 1);
@@ -136,7 +136,7 @@ it('is stale only while its member has no majority', async () => {
   expect(mirror.isStale).toBe(false);
 });
 
-it('dates its freshness from the start of a slow check, because writes may have completed during it', async () => {
+it('a mirror counts staleAfterMs from when its last successful check was sent, not from when the slow response arrived', async () => {
   let delayMs = 0;
   const read = async (query, options) => {
     const result = await cluster.nodes.get(follower).read(query, options);
@@ -157,7 +157,7 @@ it('dates its freshness from the start of a slow check, because writes may have 
   expect(mirror.isStale).toBe(true);
 });
 
-it('reports the difference after a restore', async () => {
+it('after the cluster is restored from a backup, a mirror emits change events for exactly the keys that differ', async () => {
   await kv.set('f/same', 1);
   const backup = await cluster.backup();
   await kv.setMany(['f/a', 'f/lost'].map((key) => ({ key, value: 2 })));

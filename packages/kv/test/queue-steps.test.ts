@@ -32,7 +32,7 @@ describe('an idle worker', () => {
   it.each([
     ['the lease of its process', false, 5_000],
     ['idleMs if that lease is gone', true, 100],
-  ])('stays registered as idle for %s', async (_, isRevoked, endsAt) => {
+  ])('stays registered with the queue for the duration of %s', async (_, isRevoked, endsAt) => {
     const map = new QueueMap();
     const { id: lease } = await map.kv.grant({ ttlMs: 5_000 });
     if (isRevoked) await map.kv.revoke(lease);
@@ -46,19 +46,22 @@ describe('an idle worker', () => {
   it.each([
     ['four others', false, 1],
     ['nobody if the job is gone', true, 5],
-  ])('that does not claim its job is replaced by %s', async (_, isGone, asleep) => {
-    const map = new QueueMap();
-    for (const waiter of 'abcdef') await map.run('wait', { waiter, count: 1 });
-    const id = await map.push();
-    if (isGone) await map.run('cancel', { id });
-    map.wakeAt(500);
-    const { entries } = await map.kv.range({ prefix: '_coordination/queue/q/waiters/' });
-    expect(entries.filter(({ value }) => !value.woken)).toHaveLength(asleep);
-    expect(map.query('status')).toMatchObject({ idleWorkers: 5 });
-  });
+  ])(
+    'that is woken for a job but does not claim the job in time makes the queue wake %s',
+    async (_, isGone, asleep) => {
+      const map = new QueueMap();
+      for (const waiter of 'abcdef') await map.run('wait', { waiter, count: 1 });
+      const id = await map.push();
+      if (isGone) await map.run('cancel', { id });
+      map.wakeAt(500);
+      const { entries } = await map.kv.range({ prefix: '_coordination/queue/q/waiters/' });
+      expect(entries.filter(({ value }) => !value.woken)).toHaveLength(asleep);
+      expect(map.query('status')).toMatchObject({ idleWorkers: 5 });
+    },
+  );
 });
 
-it('a worker that was woken for a job stays woken if it sends another wait', async () => {
+it('a worker that was notified of a job and registers as idle again is told that the notification still stands', async () => {
   const map = new QueueMap();
   for (const waiter of 'ab') await map.run('wait', { waiter, count: 1 });
   await map.push();
@@ -92,7 +95,7 @@ it('each claim leaves the window of the rate limit at its own time', async () =>
   expect(claimed).toEqual([0, 1, 0, 1]);
 });
 
-it('a release keeps the last error of the job', async () => {
+it('a job that a worker releases back to the queue keeps the error of its earlier failed attempt', async () => {
   const map = new QueueMap();
   const { id, token } = await map.deliver();
   await map.run('fail', { id, token, error: 'broken', delayMs: 0 });
@@ -108,7 +111,7 @@ it('a delayed job is listed behind the jobs that were due before it', async () =
   expect(map.query('jobs', { state: 'waiting', limit: 9 }).jobs).toMatchObject([{ id: early }, { id: late }]);
 });
 
-it('removing the rate limit forgets its recent claims', async () => {
+it("removing a queue's rate limit and setting it again resets the count of recently claimed jobs", async () => {
   const map = new QueueMap();
   const rate = { limit: 1, windowMs: 60_000 };
   await map.run('configure', { rate });
@@ -139,7 +142,7 @@ it.each([
   ['window', [[0, '9']]],
   ['window', [[0, 9, 9]]],
   ['window', [9]],
-])('the key %s counts as absent with the value %j', async (path, value) => {
+])('a queue ignores its internal key %s if that key has the malformed value %j', async (path, value) => {
   const map = new QueueMap();
   const id = await map.push();
   await map.run('configure', { rate: { limit: 1, windowMs: 60_000 } });
@@ -149,7 +152,7 @@ it.each([
   expect(await map.claim()).toHaveLength(1);
 });
 
-it('a write can evict all data of a queue that has only completion records', async () => {
+it('a write that needs space evicts every key of a queue whose jobs have all completed', async () => {
   const map = new QueueMap();
   await map.run('ack', await map.deliver());
   await map.kv.setLimits({ quotaBytes: 1_000 });
@@ -214,7 +217,7 @@ describe('the worker stops that do not count as stalls of a job', () => {
   });
 });
 
-it('a job becomes a suspect with its tenth stop after an uncaught exception', async () => {
+it('a job is marked as suspected of crashing its worker after ten runs were interrupted by uncaught exceptions', async () => {
   const map = new QueueMap();
   const id = await map.push();
   const suspected = [];

@@ -65,7 +65,7 @@ it.each([
   ['schedule', 'backoff.factor', { job: { backoff: { delayMs: 1, factor: '2' } } }],
   ['schedule', 'backoff.jitter', { job: { backoff: { delayMs: 1, jitter: 1.1 } } }],
   ['schedule', 'backoff.maxDelayMs', { job: { backoff: { delayMs: 2, maxDelayMs: 1 } } }],
-])('the step %s is rejected for its %s', async (action, name, changes) => {
+])('the queue step %s is rejected if its %s is invalid', async (action, name, changes) => {
   await expect(apply(action, changes)).rejects.toMatchObject(rejectionOf(name));
 });
 

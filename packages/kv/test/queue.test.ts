@@ -98,7 +98,7 @@ function commandsOf(seed: number) {
   };
 }
 
-it('a member that restores a snapshot before every entry agrees with one that never does, whatever is done to the keys of a queue', async () => {
+it('under random queue commands, a member that restarts from a snapshot before every entry has the same state as one that never restarts', async () => {
   for (let seed = 1; seed <= (hasAllRounds ? 8 : 1); seed++) {
     const maps = [new LoneMap(), new LoneMap()];
     const commands = commandsOf(seed);
@@ -141,7 +141,7 @@ it('a member that restores a snapshot before every entry agrees with one that ne
   }
 });
 
-it('a queue limits the size of its results, and one wake-up does a limited amount of the due work', async () => {
+it('6,000 delayed jobs that are due together become waiting over two log entries, and a queue keeps only 10 of 30 large results', async () => {
   const map = new LoneMap();
   const run = async (then) => map.kv.txn({ then });
   const step = (action, fields) => ({ type: 'queue', queue: 'q', action, ...fields });

@@ -35,7 +35,7 @@ it('the quota health check warns from 80 % usage, and a full map is logged once 
 
 const quotaCheckOf = async (node) => (await node.healthCheck()).checks.find(({ name }) => name === 'quota');
 
-it('every member names the one that has lowered the quota below the size of the map', async () => {
+it("when one member lowers the quota below the map's size, health checks and a log warning say which member did so", async () => {
   const warn = vi.fn();
   const logger = { debug() {}, info() {}, warn, error() {} };
   await using cluster = await KvCluster.start(['a', 'b', 'c'], (id) => (id === 'a' ? { logger } : {}));

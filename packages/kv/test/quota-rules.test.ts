@@ -49,7 +49,7 @@ it('the size of the map includes leases and results', () => {
   expect(during(1_000, mixed, { leases: 2 }).bytes).toBe(1_150);
 });
 
-it('data fits up to the quota, whatever the results take', () => {
+it('stored job results do not reduce the quota that is available for data', () => {
   expectLimit(400, (data) => admits(during(1_000, mixed, { data })));
   expectLimit(400, (bytes) => during(1_000, mixed).hasRoomForData(bytes));
 });
@@ -76,13 +76,13 @@ describe.each([
     });
   });
 
-  it('an idle worker can register in a full map only within the rest of the reserve', () => {
+  it('an idle worker can register in a full map only if its record fits into the unused space reserved for recipes', () => {
     const full = during(quota, { data: quota, recipes: 100 });
     expectLimit(limits.recipes - 100, (bytes) => full.hasRoomForWaiter(bytes));
   });
 
   it.each([[[1]], [[0.5]], [[1, 0.5]]])(
-    'a command that opens the fractions %j of the job reserve may use the largest one, not their sum',
+    'a command that is allowed the fractions %j of the space reserved for jobs may use the largest fraction, not their sum',
     (shares) => {
       expectLimit(shares[0] * limits.jobs, (data) => {
         const full = during(quota, { data: quota }, { data });
@@ -96,7 +96,7 @@ describe.each([
     expectLimit(limits.results, (results) => !during(quota, { results }).needsEviction);
   });
 
-  it('one result may take half of that budget', () => {
+  it('a single job result may take at most half of the space allowed for all results', () => {
     expectLimit(limits.results / 2, (bytes) => during(quota, {}).hasRoomForResult('', bytes));
   });
 });
@@ -106,7 +106,7 @@ describe('results', () => {
     expectLimit(350, (data) => !during(1_000, mixed, { data }).needsEviction);
   });
 
-  it('need no eviction if there are none', () => {
+  it('are not due for eviction in a map that is above its quota but stores no job results', () => {
     expect(during(1, {}, { locks: 100 }).needsEviction).toBe(false);
   });
 
@@ -118,13 +118,13 @@ describe('results', () => {
     expectLimit(400, (bytes) => during(1_000, mixed).hasRoomForResult('', bytes));
   });
 
-  it('are stored in a full map if their job has freed the room', () => {
+  it('are stored in a full map if they are no larger than the space that finishing their job frees', () => {
     expectLimit(70, (bytes) => during(1, mixed, { data: -70 }).hasRoomForResult('', bytes));
   });
 });
 
 describe("a job's error text", () => {
-  it('is kept whole while its copies fit into three quarters of the quota', () => {
+  it('is not truncated as long as storing it keeps the map within three quarters of its quota', () => {
     const quota = during(4_000, mixed);
     expectLimit(200, (length) => quota.keptOf('error', 'x'.repeat(length), 10, 2).length === length);
   });
@@ -136,7 +136,7 @@ describe("a job's error text", () => {
     ['💀💀💀', '💀💀'],
     ['a\ud83d', 'a'],
     ['\ud83da', '\ud83da'],
-  ])('%j is otherwise cut to whole characters within the reserved bytes', (text, kept) => {
+  ])('%j is truncated in a full map to the bytes reserved for it, without splitting a character', (text, kept) => {
     expect(during(1, mixed).keptOf('error', text, 10)).toBe(kept);
   });
 });
@@ -158,7 +158,7 @@ it('from version 6, an error text is cut if long errors would exceed an eighth o
   expectLimit(100, (length) => quota.keptOf('error', 'x'.repeat(length), 10).length === length);
 });
 
-it('in a map far above its quota, recipe records beyond their own reserve use up the job reserve', () => {
+it('in a map far above its quota, the bytes by which recipes exceed their reserved space reduce the space reserved for jobs', () => {
   expectLimit(256 * KiB - 100, (data) => {
     const full = during(MiB, { data: 9 * MiB }, { data, recipes: 512 * KiB + 100 }, 6);
     full.openJobReserve(1);

@@ -111,7 +111,7 @@ describe('results', () => {
     expect(bytesOf(map)).toBeLessThanOrEqual(MiB);
   });
 
-  it('of all queues share one budget, in which a quiet queue keeps its own', async () => {
+  it('of all queues together stay within one size limit, and busy queues do not evict the only result of a quiet queue', async () => {
     const map = await mapWith(16 * MiB);
     await finish(map, 'quiet', 1);
     for (let i = 0; i < 10; i++) await finish(map, `q${i}`, 200);
@@ -170,21 +170,24 @@ describe('far above its quota', () => {
         return map;
       },
     ],
-  ])('after %s, a pipeline whose jobs push three others drains', async (_, create) => {
-    const map = await create();
-    expect(bytesOf(map)).toBeGreaterThan(1.5 * MiB);
-    await expect(map.kv.txn({ then: [push('orders')] })).rejects.toMatchObject(overQuota);
-    for (let round = 0; round < 100; round++) {
-      for (const job of await claim(map, 20, 'orders')) {
-        await map.kv.txn({ then: [step('progress', { ...job, value: 'x'.repeat(100) }, 'orders')] });
-        await finish(map, job, 'orders', ...times(3, () => push('receipts')));
+  ])(
+    'after %s, the map rejects new pushes, but existing jobs finish even if each pushes three more jobs',
+    async (_, create) => {
+      const map = await create();
+      expect(bytesOf(map)).toBeGreaterThan(1.5 * MiB);
+      await expect(map.kv.txn({ then: [push('orders')] })).rejects.toMatchObject(overQuota);
+      for (let round = 0; round < 100; round++) {
+        for (const job of await claim(map, 20, 'orders')) {
+          await map.kv.txn({ then: [step('progress', { ...job, value: 'x'.repeat(100) }, 'orders')] });
+          await finish(map, job, 'orders', ...times(3, () => push('receipts')));
+        }
+        for (const job of await claim(map, 60, 'receipts')) await finish(map, job, 'receipts');
       }
-      for (const job of await claim(map, 60, 'receipts')) await finish(map, job, 'receipts');
-    }
-    expect([await claim(map, 1, 'orders'), await claim(map, 1, 'receipts')]).toEqual([[], []]);
-  });
+      expect([await claim(map, 1, 'orders'), await claim(map, 1, 'receipts')]).toEqual([[], []]);
+    },
+  );
 
-  it('jobs can use their reserve only once, even across a restart', async () => {
+  it('the writes of finishing jobs grow the map by no more than the space reserved for jobs in total, even across a restart', async () => {
     const map = await backlog();
     const before = bytesOf(map);
     let finished = 0;

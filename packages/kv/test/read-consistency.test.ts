@@ -34,7 +34,7 @@ it.each(Object.entries(reads))(
   },
 );
 
-it('a read at a revision, and a watch with the current entries, wait for a member that is behind', async () => {
+it('on a lagging member, a read at a newer revision and a watch with initial: true wait until that node has caught up', async () => {
   await using cluster = await KvCluster.start();
   const [behind] = cluster.followers;
   cluster.network.isolate(behind);

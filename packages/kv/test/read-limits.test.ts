@@ -28,13 +28,13 @@ describe('the data returned by one read', () => {
     await expect(kv.txn({ then: [...then, { type: 'range', limit: 1 }] })).rejects.toThrow('20000 entries');
   });
 
-  it('is a page or a batch of a few MiB', async () => {
+  it('is split into several range pages or watch batches if the values are large', async () => {
     const map = await withLargeValues(6);
     expect((await map.kv.range()).next).toBe('k2');
     expect(map.batchesFrom(0).map(({ events }) => events.length)).toEqual(Array(7).fill(1));
   });
 
-  it('is a batch that splits no transaction, and says where to resume', async () => {
+  it('is split into watch batches only between transactions, and a batch reports the last revision that it covers', async () => {
     const map = new LoneMap();
     for (let i = 0; i < 12; i++) await map.kv.txn({ then: times(900, (key) => set(`k${key}`)) });
     const batches = map.batchesFrom(0);
@@ -43,7 +43,7 @@ describe('the data returned by one read', () => {
     expect(map.batchesFrom(0, { key: 'k899' }).flatMap(({ events }) => events)).toHaveLength(12);
   });
 
-  it('is every lease, across pages', async () => {
+  it('does not limit leases(), which lists more than 1,000 leases by fetching further pages', async () => {
     const { kv } = new LoneMap();
     for (const prefix of 'ab') await kv.txn({ then: times(501, (i) => set(prefix + i, 1, { ttlMs: 5 })) });
     expect((await all(kv.leases())).length).toBe(1_002);

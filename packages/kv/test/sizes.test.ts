@@ -8,7 +8,7 @@ async function fill(kv, count, keyOf) {
   }
 }
 
-it('splits the size that the quota counts into prefixes, keys and queues', async () => {
+it("the sizes query breaks the map's quota usage down by prefix, large key and queue", async () => {
   const { kv } = new LoneMap();
   await fill(kv, 100, (i) => `user:${i}`);
   await kv.set('big', 'x'.repeat(200_000));
@@ -27,7 +27,7 @@ it('splits the size that the quota counts into prefixes, keys and queues', async
   expect((await kv.namespace('team/').commands.sizes('')).bytes).toBe(sizes.parts[1].bytes + sizes.parts[3].bytes);
 });
 
-it('pauses every few thousand keys, and measures the keys as they were at its start', async () => {
+it('the sizes query yields every few thousand keys, and is not affected by keys that are deleted while it runs', async () => {
   const { kv, machine } = new LoneMap();
   await fill(kv, 20_000, (i) => `k/${i}`);
   const slices = machine.queryInSlices({ type: 'sizes', prefix: '' });

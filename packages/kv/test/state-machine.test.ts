@@ -122,7 +122,7 @@ describe('the key-value state machine', () => {
     expect(new Set(hashes).size).toBe(states.length);
   });
 
-  test('keeps what was written when the caller changes the object afterwards, or the one that it was given', () => {
+  test('keeps a stored value unchanged when the caller mutates the object passed to set or the object returned by get', () => {
     const machine = new KvStateMachine();
     const mine = { tags: ['a'] };
     applyAt(machine, 1, { type: 'set', key: 'k', value: mine });

@@ -30,7 +30,7 @@ describe.each([
   ['a member that applies the log', LoneMap],
   ['a member that restores snapshots', RestartingMap],
 ])('%s', (_, Member) => {
-  it('keeps a lease until its deadline, rounded up, which a renewal moves', async () => {
+  it('deletes a lease and its keys at the deadline, rounded up to a whole millisecond, and postpones the deadline on keepAlive', async () => {
     const map = Object.assign(new Member(), { time: 0.5 });
     const { id } = await map.kv.grant({ ttlMs: 100 });
     await map.kv.txn({ then: ['c', 'a', 'b'].map((key) => set(key, 1, { lease: id })) });
@@ -49,7 +49,7 @@ describe.each([
     expect(map.batchesFrom(map.index)[0].events.map(({ key }) => key)).toEqual(['a', 'b', 'c']);
   });
 
-  it('treats a lease as ended at its deadline, also before the wake-up', async () => {
+  it("rejects the use or renewal of a lease from its deadline on, even before the lease's keys have been deleted", async () => {
     const map = new Member();
     const { kv } = map;
     const { id: lease } = await kv.grant({ ttlMs: 100 });
@@ -67,7 +67,7 @@ describe.each([
     expect(await map.keys()).toEqual([]);
   });
 
-  it('ends leases in the order of their deadlines, whatever their ids and digits', async () => {
+  it('expires leases in the numeric order of their deadlines, not in the order in which they were created', async () => {
     const map = new Member();
     await map.kv.txn({ then: [1_000, 20, 9, 100].map((ttlMs) => set(`k${ttlMs}`, 1, { ttlMs })) });
     for (const [i, time] of [9, 20, 100, 1_000].entries()) {
@@ -77,7 +77,7 @@ describe.each([
     }
   });
 
-  it('keeps a granted lease that has no keys, and deletes the lease of a ttlMs with its last key', async () => {
+  it('keeps a lease from grant() when its last key is gone, but deletes a lease created by ttlMs when its last key is gone', async () => {
     const { kv } = new Member();
     const { id } = await kv.grant({ ttlMs: 100 });
     await kv.set('granted', 1, { lease: id });
@@ -94,7 +94,7 @@ describe.each([
     expect(await kv.revoke(id)).toEqual({ existed: true, deleted: 0 });
   });
 
-  it('moves a key to the lease of a set, but attaches the lease of an increment only to a new key', async () => {
+  it("changes an existing key's lease on a set with a lease, whereas an increment with a lease attaches it only to a new key", async () => {
     const { kv } = new Member();
     const [one, two] = [await kv.grant({ ttlMs: 100 }), await kv.grant({ ttlMs: 200 })];
     await kv.txn({ then: [...['a', 'b', 'c'].map((key) => set(key, 1, { lease: one.id })), set('permanent')] });
@@ -110,7 +110,7 @@ describe.each([
     expect(await kv.count()).toBe(3);
   });
 
-  it('never repeats a sequence number, also after its key was deleted, and follows the cluster time', async () => {
+  it('derives the sequence number of an append from the cluster time, and does not reuse the number of a deleted key', async () => {
     const map = Object.assign(new Member(), { time: 2 });
     const first = await append(map);
     expect(first).toEqual({ key: 'q/0000000000002000', version: map.index, sequence: 2_000 });
@@ -120,7 +120,7 @@ describe.each([
     expect((await append(map)).sequence).toBe(2_001);
   });
 
-  it('keeps past values with their leases, the limits of the history, and where it starts', async () => {
+  it('returns past values with their leases, and advances the oldest readable revision when the history exceeds maxChanges', async () => {
     const map = new Member();
     const { kv } = map;
     const { index: first } = await kv.set('k', Buffer.of(0), { ttlMs: 100 });
@@ -142,7 +142,7 @@ describe.each([
     expect(await kv.history()).toMatchObject({ oldestRevision: third + 2, changes: 1, maxBytes: 5_000 });
   });
 
-  it('compacts up to a revision, which can still be read and watched, and never goes back', async () => {
+  it('after compact(revision), can read and watch that revision but not read earlier ones, and ignores a compaction to a lower revision', async () => {
     const map = new Member();
     const { kv } = map;
     await kv.set('k', 1);
@@ -216,7 +216,7 @@ describe.each([
   });
 
   it.each([true, false])(
-    'keeps large versions and long values of any characters (upgraded: %s)',
+    'stores key versions above 2^52 and long non-ASCII values without loss (upgraded: %s)',
     async (isUpgraded) => {
       const map = new Member({ isUpgraded });
       const versions = [127, 128, 16_384, 2 ** 32, 2 ** 52 + 1];
@@ -231,7 +231,7 @@ describe.each([
     },
   );
 
-  it("continues etcd's revisions above the versions from before the upgrade, and remembers their compaction", async () => {
+  it('after an upgrade, assigns etcd revisions above the existing key versions, and rejects a repeated etcd compaction', async () => {
     const map = Object.assign(new Member({ isUpgraded: false }), { index: 40 });
     await map.kv.set('old', 1);
     map.upgrade();
@@ -279,7 +279,7 @@ it('a digest tells members apart that differ in a key, a value, a version or a l
   expect(digests.size).toBe(scripts.length);
 });
 
-it('after the restore of a backup, sequence numbers and the history start at its index, and stay there', async () => {
+it('after a backup is restored, sequence numbers and the history start above the restored index, and a restart does not reset them', async () => {
   const map = new LoneMap();
   await append(map);
   const restoredIndex = 1_000_000;

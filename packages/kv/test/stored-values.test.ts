@@ -75,17 +75,20 @@ describe('a large value', () => {
     [1, { type: 'set', key: ',"value":', value: 'x'.repeat(200) }],
     [0, { value: document, type: 'set', key: 'k' }],
     [0, { type: 'cas', key: 'k', expect: { version: 0 }, value: document }],
-  ])('reaches `changes`, and any node with the JSON codec, as it was sent (%#)', async (form, command) => {
-    await using cluster = await KvCluster.start(['a']);
-    const node = cluster.nodes.get('a');
-    const changes = node.changes();
-    const { index } = await node.apply(command);
-    expect((await take(changes, 1))[0]).toMatchObject({ command });
-    const { data } = (await node.readLog({ from: index }))[0];
-    expect(data[0]).toEqual(form);
-    expect(jsonCodec().decode(data)).toEqual(command);
-    await changes.return();
-  });
+  ])(
+    'is unchanged in the command that changes() yields, and in the log entry as decoded by the JSON codec (%#)',
+    async (form, command) => {
+      await using cluster = await KvCluster.start(['a']);
+      const node = cluster.nodes.get('a');
+      const changes = node.changes();
+      const { index } = await node.apply(command);
+      expect((await take(changes, 1))[0]).toMatchObject({ command });
+      const { data } = (await node.readLog({ from: index }))[0];
+      expect(data[0]).toEqual(form);
+      expect(jsonCodec().decode(data)).toEqual(command);
+      await changes.return();
+    },
+  );
 
   it.each(['k', 'größe/✓', 'a"b', 'a\\', 'a\n', '_coordination/queue/q/x'])(
     'under the key %j gives the same state in KvStateMachine and in a subclass, whose apply gets the parsed command',
@@ -125,13 +128,13 @@ describe('a large value', () => {
     { type: 'set', key: 'k'.repeat(100_000), value: document },
     { type: 'txn', then: [set('k', '!'.repeat(2_000), { encoding: 'base64' })] },
     { type: 'etcd', request: { op: 'put', key: 'k', text: '{'.repeat(2_000), lease: '', previous: false } },
-  ])('is still checked in a command of the type $type', async (command) => {
+  ])('does not let an invalid command of the type $type bypass validation', async (command) => {
     await using cluster = await KvCluster.start(['a']);
     await expect(cluster.nodes.get('a').apply(command)).rejects.toMatchObject({ code: 'RAFT_COMMAND_REJECTED' });
   });
 });
 
-it("bytes cost their length in a command and in a snapshot, and etcd's 1.5 MiB fit", async () => {
+it('binary values have no base64 overhead in commands or snapshots, and an etcd put of 1.5 MiB succeeds', async () => {
   await using cluster = await KvCluster.start();
   const [id] = cluster.followers;
   const [kv, node] = [cluster.kv(id), cluster.nodes.get(id)];
@@ -145,7 +148,7 @@ it("bytes cost their length in a command and in a snapshot, and etcd's 1.5 MiB f
   expect((await bytesOf(cluster.machines.get(id).snapshot())).length).toBeLessThan(2.5 * MiB);
 });
 
-it('a long read runs in slices, on the state at its start', async () => {
+it('a read of 12,000 keys yields several times, and its result is not affected by writes in between', async () => {
   const { kv, machine } = new LoneMap();
   for (let i = 0; i < 12; i++) await kv.txn({ then: times(1_000, (j) => set(`k${i}/${j}`, j)) });
   const request = { ...range, order: 'descending', sortBy: 'text' };

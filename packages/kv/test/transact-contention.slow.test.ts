@@ -68,29 +68,32 @@ const situations = [
   { name: 'neighbouring ranges', calls: 9, call: (kv, i) => kv.transact(async (tx) => tx.set(`n/${i}`, await tx.count({ start: `n/${i}`, end: `n/${i}z` }))), entriesEach: 1, slowestMs: 12 },
 ];
 
-it.each(situations)('transactions stay within their limits with $name', async (row) => {
-  const { calls, call, everyMs = 0, processes = 1, failed = 0, unknown = 0, charged = 0 } = row;
-  vi.spyOn(Math, 'random').mockImplementation(seededRandom(1));
-  dropTimers();
-  const model = Object.assign(new Model(), { syncMs: row.syncMs ?? 4 });
-  const clients = Array.from({ length: processes }, () => model.process());
-  if (row.outage) void model.outage(...row.outage);
-  const errors = [];
-  const timed = async (_, i) => {
-    await after(i * everyMs);
-    const startedAt = clock.now();
-    await call(clients[i % processes], i).catch((error) => errors.push(error));
-    return clock.now() - startedAt;
-  };
-  const durations = await Promise.all(Array.from({ length: calls }, timed));
-  expect(errors.filter(({ code }) => code !== 'RAFT_TIMEOUT')).toEqual([]);
-  expect(errors.length).toBeLessThanOrEqual(failed);
-  expect(errors.filter(({ indeterminate }) => indeterminate).length).toBeLessThanOrEqual(unknown);
-  // `waitedMs` is what makes a timeout cost a job an attempt.
-  expect(errors.filter(({ details }) => details.waitedMs !== undefined).length).toBe(charged);
-  if (row.entriesEach) expect(model.entries / (calls - errors.length)).toBeLessThanOrEqual(row.entriesEach);
-  if (row.slowestMs) expect(Math.max(...durations)).toBeLessThan(row.slowestMs);
-});
+it.each(situations)(
+  'concurrent transactions have no more timeouts, log entries or latency than expected with $name',
+  async (row) => {
+    const { calls, call, everyMs = 0, processes = 1, failed = 0, unknown = 0, charged = 0 } = row;
+    vi.spyOn(Math, 'random').mockImplementation(seededRandom(1));
+    dropTimers();
+    const model = Object.assign(new Model(), { syncMs: row.syncMs ?? 4 });
+    const clients = Array.from({ length: processes }, () => model.process());
+    if (row.outage) void model.outage(...row.outage);
+    const errors = [];
+    const timed = async (_, i) => {
+      await after(i * everyMs);
+      const startedAt = clock.now();
+      await call(clients[i % processes], i).catch((error) => errors.push(error));
+      return clock.now() - startedAt;
+    };
+    const durations = await Promise.all(Array.from({ length: calls }, timed));
+    expect(errors.filter(({ code }) => code !== 'RAFT_TIMEOUT')).toEqual([]);
+    expect(errors.length).toBeLessThanOrEqual(failed);
+    expect(errors.filter(({ indeterminate }) => indeterminate).length).toBeLessThanOrEqual(unknown);
+    // `waitedMs` is what makes a timeout cost a job an attempt.
+    expect(errors.filter(({ details }) => details.waitedMs !== undefined).length).toBe(charged);
+    if (row.entriesEach) expect(model.entries / (calls - errors.length)).toBeLessThanOrEqual(row.entriesEach);
+    if (row.slowestMs) expect(Math.max(...durations)).toBeLessThan(row.slowestMs);
+  },
+);
 
 it('a loop that reads one key many times yields to the event loop', async () => {
   await new Model().process().transact(async (tx) => {

@@ -15,14 +15,17 @@ it('a process that keeps writing one key still pauses for other processes after 
 it.each([
   [50, 'job'],
   [200, 'transaction'],
-])('a transaction of 100 ms in a job that ends at %i ms fails with the timeout of the %s', (at, owner) => {
-  let now = 0;
-  const outer = { at, error: () => new Error('job') };
-  const deadline = new Deadline(
-    { now: () => now },
-    { timeoutMs: 100, outer, timeoutError: () => new Error('transaction') },
-  );
-  expect(deadline.isOver).toBe(false);
-  now = Math.min(at, 100);
-  expect(() => deadline.check()).toThrow(owner);
-});
+])(
+  'a transaction with a timeout of 100 ms, inside a job that times out at %i ms, fails with the timeout error of the %s',
+  (at, owner) => {
+    let now = 0;
+    const outer = { at, error: () => new Error('job') };
+    const deadline = new Deadline(
+      { now: () => now },
+      { timeoutMs: 100, outer, timeoutError: () => new Error('transaction') },
+    );
+    expect(deadline.isOver).toBe(false);
+    now = Math.min(at, 100);
+    expect(() => deadline.check()).toThrow(owner);
+  },
+);

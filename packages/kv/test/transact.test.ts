@@ -29,7 +29,7 @@ async function runsOf(kv, read, disturb) {
   return runs;
 }
 
-it('reads at one revision, and commits its writes together', async () => {
+it('transact reads all keys at one revision, reruns its function after a conflict, and commits all writes together', async () => {
   await using cluster = await alone();
   const kv = cluster.kv();
   await fill(kv, ['a', 'b', 'gone']);
@@ -63,7 +63,7 @@ it('reads at one revision, and commits its writes together', async () => {
   expect(await kv.get('b')).toEqual({ key: 'b', value: 3, version });
 });
 
-it('makes no log entry without writes, or after a throw, which arrives unchanged', async () => {
+it('transact writes no log entry if its function only reads or throws, and rejects with exactly the thrown value', async () => {
   await using cluster = await alone();
   const kv = cluster.kv();
   await kv.set('a', 1);
@@ -108,17 +108,20 @@ describe.each([4, 5])('at application version %i', (version) => {
     [{ prefix: 'p/', limit: 3 }, (kv) => kv.delete('p/7')],
     [{ prefix: 'p/', limit: 1, reverse: true }, (kv) => kv.set('p/8', 0)],
     [{ prefix: 'p/', after: 'p/7' }, (kv) => kv.set('p/7a', 0)],
-  ])('a key that enters or leaves %j is a conflict (%#)', async (range, disturb) => {
-    await using cluster = await start();
-    const kv = cluster.inTeam;
-    expect(
-      await runsOf(
-        kv,
-        (tx) => tx.range(range),
-        () => disturb(kv),
-      ),
-    ).toBe(2);
-  });
+  ])(
+    'a transaction that has read the range %j runs again if another caller adds or deletes a key in that range (%#)',
+    async (range, disturb) => {
+      await using cluster = await start();
+      const kv = cluster.inTeam;
+      expect(
+        await runsOf(
+          kv,
+          (tx) => tx.range(range),
+          () => disturb(kv),
+        ),
+      ).toBe(2);
+    },
+  );
 
   it.each(['p/', { start: 'p/2', end: 'p/6' }])('a count of %j conflicts with a new key', async (keys) => {
     await using cluster = await start();
@@ -128,14 +131,14 @@ describe.each([4, 5])('at application version %i', (version) => {
     expect(await runsOf(kv, count, () => kv.set('q', 1))).toBe(1);
   });
 
-  it('a scan conflicts with a key that enters any of its pages', async () => {
+  it('a transaction that has scanned a prefix runs again if another caller adds a key to any page of the scan', async () => {
     await using cluster = await start();
     const kv = cluster.inTeam;
     const scan = (tx) => keysIn(tx.scan({ prefix: 'p/', limit: 2 }));
     for (const key of ['p/0', 'p/4', 'p/9']) expect(await runsOf(kv, scan, () => kv.set(key, 0))).toBe(2);
   });
 
-  it('a new key beyond the page that was read is a conflict only before version 5', async () => {
+  it('a key that is added after the end of the page that a transaction has read causes a rerun only before version 5', async () => {
     await using cluster = await start();
     const kv = cluster.inTeam;
     const read = (tx) => tx.range({ prefix: 'p/', limit: 2 });
@@ -144,7 +147,7 @@ describe.each([4, 5])('at application version %i', (version) => {
   });
 });
 
-it('shows its own writes in pages, scans and counts, as the map does after the commit', async () => {
+it('range, scan and count inside a transaction include its uncommitted writes, and match the map after the commit', async () => {
   await using cluster = await alone();
   const random = seededRandom(1);
   const key = () => `k${drawBelow(random, 12)}`;
@@ -185,7 +188,7 @@ it('tx.scan does not return keys that its loop adds, and tx.count may exceed the
 });
 
 it.each([false, true])(
-  'warns once of a write after a page that the default limit cut (reverse: %s)',
+  'a transaction that writes after tx.range was cut off at the default limit causes one warning that suggests tx.scan (reverse: %s)',
   async (reverse) => {
     await using cluster = await alone();
     using warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
@@ -238,7 +241,7 @@ it('tx.require evaluates every condition as txn does', async () => {
   }
 });
 
-it('runs again if the history has lost its revision, even if the function swallows that error', async () => {
+it('transact reruns its function if the revision being read is compacted, even if the function catches that error', async () => {
   await using cluster = await alone();
   const kv = cluster.kv();
   let runs = 0;
@@ -349,7 +352,7 @@ describe('under contention', () => {
     expect(entriesOf(cluster) - before).toBeLessThan(70);
   });
 
-  it('a function that hangs holds up the next for a second only', async () => {
+  it('an update whose function hangs delays the next update of the same key by less than two seconds, and then times out', async () => {
     await using cluster = await alone();
     const kv = cluster.kv();
     const hangsAtRerun = (value) => (value === undefined ? 0 : new Promise(() => {}));
@@ -359,7 +362,7 @@ describe('under contention', () => {
     await expect(calls[1]).rejects.toMatchObject({ code: 'RAFT_TIMEOUT' });
   });
 
-  it('a process that is further from the leader does not starve', async () => {
+  it('processes with a higher latency to the leader still get a share of the commits on a contended key', async () => {
     await using cluster = await alone();
     const node = cluster.connection();
     const delayed =

@@ -116,7 +116,7 @@ describe('a tree', () => {
     expect(leafWidths(tree).length).toBeLessThan(200);
   });
 
-  test('copies one leaf for the first write after a view, and nothing for the next write to that leaf', () => {
+  test('copies a leaf on the first write after view() was called, and does not copy that leaf again on the next write', () => {
     const builder = new TreeBuilder<number>();
     for (let i = 0; i < 100_000; i++) builder.add(keyOf(i), i);
     const tree = builder.build();

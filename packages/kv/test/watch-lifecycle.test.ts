@@ -4,7 +4,7 @@ import { set } from './lone-map.ts';
 
 const bytes = Buffer.of(1);
 
-it('a watch that is aborted gives no further event of its batch, and one that has returned frees its node', async () => {
+it('an aborted watch yields no more buffered events, and a watch closed during its initial read never subscribes on the node', async () => {
   await using cluster = await KvCluster.start(['a']);
   const [kv, stop] = [cluster.kv(), new AbortController()];
   await kv.txn({ then: [set('a'), set('b', bytes)] });
@@ -20,7 +20,7 @@ it('a watch that is aborted gives no further event of its batch, and one that ha
   expect(opened.mock.calls).toHaveLength(0);
 });
 
-it('the current entries of a watch are those of one revision, and each later change follows once', async () => {
+it('a watch with initial: true lists the entries of a single revision, and delivers a write made during the listing afterwards', async () => {
   await using cluster = await KvCluster.start(['a']);
   const [kv, node] = [cluster.kv(), cluster.nodes.get('a')];
   for (const prefix of ['a/', 'b/']) await kv.txn({ then: Array(600).fill({ type: 'append', prefix, value: 1 }) });

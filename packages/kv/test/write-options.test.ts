@@ -30,15 +30,18 @@ const writes = {
   compact: (kv, options) => kv.compact(0, options),
 };
 
-it.each(Object.entries(writes))('%s passes its options on, and only a renewal is urgent', async (name, write) => {
-  const map = new LoneMap();
-  const lease = await map.kv.grant({ ttlMs: 1_000 });
-  const spy = vi.spyOn(map, name === 'setMany' ? 'applyMany' : 'apply');
-  const options = { timeoutMs: 77, signal: new AbortController().signal };
-  await write(map.kv, options, lease);
-  expect(spy.mock.calls.map(([, given]) => given)).toMatchObject([options]);
-  expect(spy.mock.calls[0][1].urgent === true).toBe(name.endsWith('keepAlive'));
-});
+it.each(Object.entries(writes))(
+  '%s passes timeoutMs and signal on to the node, and is marked as urgent only if it renews a lease',
+  async (name, write) => {
+    const map = new LoneMap();
+    const lease = await map.kv.grant({ ttlMs: 1_000 });
+    const spy = vi.spyOn(map, name === 'setMany' ? 'applyMany' : 'apply');
+    const options = { timeoutMs: 77, signal: new AbortController().signal };
+    await write(map.kv, options, lease);
+    expect(spy.mock.calls.map(([, given]) => given)).toMatchObject([options]);
+    expect(spy.mock.calls[0][1].urgent === true).toBe(name.endsWith('keepAlive'));
+  },
+);
 
 it.each([
   ['JSON', 1, 2],
@@ -109,7 +112,7 @@ describe('the session of a node', () => {
     ['may have applied it, never', 'RAFT_SESSION_EXPIRED', true, 1],
     ['fails otherwise, never', 'RAFT_OVERLOADED', false, 1],
   ])(
-    'is replaced to retry a command only after a definite expiry (case and retries: %s)',
+    'is reopened to retry a command only if it expired and the command was certainly not applied (case and retries: %s)',
     async (_, code, indeterminate, attempts) => {
       const apply = vi.fn().mockRejectedValue(new RaftError(code, 'no', { indeterminate }));
       const session = vi.fn(() => ({ apply }));

@@ -81,7 +81,7 @@ describe('a wrong argument is rejected before anything is sent', () => {
     'expiresIn',
     'expires_at',
     'maxAge',
-  ])('for an expiry that is called %s', (name) =>
+  ])('when set is given the option %s, with an error that suggests ttlMs', (name) =>
     expectRejected((kv) => kv.set('k', 1, { [name]: 1 }), "did you mean 'ttlMs'?"),
   );
 
@@ -291,7 +291,7 @@ it.each([
 );
 
 it.each([{ guard: { key: 'k', version: 1 } }, { expect: 1 }])(
-  'txn accepts the options %j if they repeat its condition',
+  "txn accepts the extra options %j when the transaction's `if` already has the same condition",
   async (options) => {
     const apply = vi.fn().mockRejectedValue(new Error('sent'));
     const txn = { if: [{ key: 'k', version: 1 }], then: [{ type: 'delete', key: 'k' }] };

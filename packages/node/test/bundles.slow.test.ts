@@ -49,7 +49,7 @@ const configFor = (output) =>
 const oneFile = configFor({ dir: 'dist' });
 const reporting = '.catch((error) => console.log(error.message));';
 
-it("the manual's recipe runs the state machine in the thread", async () => {
+it('an application that is bundled as the manual describes starts once, and runs its state machine with thread: true', async () => {
   const { output, starts } = await run({ 'src/app.ts': appWith('await main(bank);', 'thread: true') });
   expect([output, starts]).toEqual([expect.stringContaining('balance 5n'), 1]);
 });

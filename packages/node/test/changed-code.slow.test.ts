@@ -51,12 +51,14 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
     [seats({}, { commands: { block } }), /the command 'reserve' in entry \d+ succeeded, and now fails/],
   ];
 
-  it.each(changes)('changed code starts with the state of a graceful stop (%#)', (changed) =>
-    on(1, async (cluster, taken) => {
-      await cluster.stop(0);
-      await cluster.join(0, changed);
-      expect(await taken()).toEqual(['1A', '13A']);
-    })(),
+  it.each(changes)(
+    'after a graceful stop, a member starts with changed command handlers and keeps its earlier state (%#)',
+    (changed) =>
+      on(1, async (cluster, taken) => {
+        await cluster.stop(0);
+        await cluster.join(0, changed);
+        expect(await taken()).toEqual(['1A', '13A']);
+      })(),
   );
 
   it.each(changes)('changed code is refused after a crash, and the previous code still starts (%#)', (changed, why) =>
@@ -74,7 +76,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 
   it(
-    'a change that replays as before starts after a crash',
+    'after a crash, a member starts with changed code if replaying the log gives the same state as before',
     on(1, async (cluster, taken) => {
       await cluster.kill(0);
       await cluster.join(0, seats({ cancel, block: () => reserve(undefined) }));
@@ -83,7 +85,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 
   it(
-    'checkReplay: false accepts the replay, and later starts accept it too',
+    'checkReplay: false lets changed code replay the log to a different state, and the next start passes with the check on',
     on(1, async (cluster, taken) => {
       for (const checkReplay of [false, true]) {
         await cluster.kill(0);
@@ -132,7 +134,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 
   it(
-    'the last member takes its snapshot, though a command waits for the lost quorum',
+    'the last member to stop keeps its state for changed code, even if a command was still waiting for a quorum',
     on(3, async (cluster, taken) => {
       for (const i of [1, 2]) await cluster.stop(i);
       const waiting = cluster
@@ -147,7 +149,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 
   it(
-    'a member that missed commands gets their result, and does not apply them with newer code',
+    'a member that missed a command before a deploy gets the state that the old code produced, instead of running the new code on it',
     on(3, async (cluster, taken) => {
       await cluster.stop(2);
       await sleep(3_000);
@@ -183,7 +185,7 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   );
 
   it(
-    'a member that is rolled back stops at a command that it lacks',
+    'a member that is rolled back to older code fails to start if it must apply a command that the older code does not define',
     on(3, async (cluster, taken) => {
       await Promise.all(cluster.all.map((i) => cluster.stop(i)));
       await cluster.joinAll(seats({ cancel }));
@@ -244,28 +246,30 @@ describe('beside the map', () => {
     [undefined, []],
     [seats(), []],
     [migrating, ['crew']],
-  ])('a state machine without commands costs no snapshot, and can be taken out again (%#)', (definition, initial) =>
-    on(1, async (cluster) => {
-      await cluster.join(0, definition);
-      await sleep(2_000);
-      await new KvClient(cluster.nodes[0]).set('key', 1);
-      if (definition) expect((await cluster.at(0).read('all')).value).toEqual(initial);
-      await cluster.stop(0);
-      const [storage] = cluster.storages;
-      expect((await RaftNode.inspect(storage)).snapshot).toBeNull();
-      await storage.open();
-      expect(await storage.getRange(Buffer.from('w'), Buffer.from('y'))).toEqual([]);
-      await storage.close();
-      await cluster.join(0, definition);
-      await cluster.nodes[0].snapshot();
-      await cluster.stop(0);
-      await cluster.join(0, undefined);
-      expect((await new KvClient(cluster.nodes[0]).get('key')).value).toBe(1);
-    })(),
+  ])(
+    'a state machine that has never received a command causes no snapshot at a stop, and can be removed in a later deploy (%#)',
+    (definition, initial) =>
+      on(1, async (cluster) => {
+        await cluster.join(0, definition);
+        await sleep(2_000);
+        await new KvClient(cluster.nodes[0]).set('key', 1);
+        if (definition) expect((await cluster.at(0).read('all')).value).toEqual(initial);
+        await cluster.stop(0);
+        const [storage] = cluster.storages;
+        expect((await RaftNode.inspect(storage)).snapshot).toBeNull();
+        await storage.open();
+        expect(await storage.getRange(Buffer.from('w'), Buffer.from('y'))).toEqual([]);
+        await storage.close();
+        await cluster.join(0, definition);
+        await cluster.nodes[0].snapshot();
+        await cluster.stop(0);
+        await cluster.join(0, undefined);
+        expect((await new KvClient(cluster.nodes[0]).get('key')).value).toBe(1);
+      })(),
   );
 
   it(
-    'the first command runs the migration once, even after a query and while a member is down',
+    'a new state machine is migrated exactly once on every member, even if a query precedes its first command and one member is down',
     on(3, async (cluster) => {
       await cluster.joinAll(migrating);
       await sleep(2_000);

@@ -15,7 +15,7 @@ const takeOver = (start) =>
     report() {},
   });
 
-it('a takeover retries a port that the previous member still holds', async () => {
+it("a process that takes over a directory's member retries the start if the port is still in use", async () => {
   const start = vi.fn().mockRejectedValueOnce(listenError('EADDRINUSE')).mockResolvedValue('started');
   expect(await takeOver(start)).toBe('started');
 });

@@ -79,34 +79,37 @@ describe.each(Object.keys(forms))('with %s', (form) => {
       ['crew'],
     ],
     ['command', '', []],
-  ])('a new %s waits until the last old process has left the directory', async (_, more, migrated) => {
-    const base = { dir: newFolder(), config: quiet };
-    const old = { ...base, ...optionsFor(release(`commands: { ${reserve} }`)) };
-    const next = {
-      ...base,
-      ...optionsFor(release(`${more} commands: { ${reserve}, cancel: (s) => s.taken.shift() }`)),
-    };
-    await using first = await joinCluster(old);
-    await using second = await joinCluster(old);
-    await seatsOf(first).apply({ type: 'reserve', payload: '1A' });
-    const cancel = (cluster) => seatsOf(cluster).apply({ type: 'cancel' });
-    // The newest process takes the member over. Its deploy fails, so the member goes back.
-    await using failing = await joinCluster(next);
-    await first.stop();
-    for (let tries = 0; tries < 15; tries++) {
-      await expect(cancel(failing)).rejects.toThrow('another process of its directory has older code');
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
-    await failing.stop({ graceful: false });
-    expect(await taken(second)).toEqual(['1A']);
-    await using last = await joinCluster(next);
-    await second.stop();
-    await cancel(last);
-    expect(await taken(last)).toEqual(migrated);
-  });
+  ])(
+    "a state machine's new %s cannot be used until every process with older code that shares the directory has stopped",
+    async (_, more, migrated) => {
+      const base = { dir: newFolder(), config: quiet };
+      const old = { ...base, ...optionsFor(release(`commands: { ${reserve} }`)) };
+      const next = {
+        ...base,
+        ...optionsFor(release(`${more} commands: { ${reserve}, cancel: (s) => s.taken.shift() }`)),
+      };
+      await using first = await joinCluster(old);
+      await using second = await joinCluster(old);
+      await seatsOf(first).apply({ type: 'reserve', payload: '1A' });
+      const cancel = (cluster) => seatsOf(cluster).apply({ type: 'cancel' });
+      // The newest process takes the member over. Its deploy fails, so the member goes back.
+      await using failing = await joinCluster(next);
+      await first.stop();
+      for (let tries = 0; tries < 15; tries++) {
+        await expect(cancel(failing)).rejects.toThrow('another process of its directory has older code');
+        await new Promise((resolve) => setTimeout(resolve, 100));
+      }
+      await failing.stop({ graceful: false });
+      expect(await taken(second)).toEqual(['1A']);
+      await using last = await joinCluster(next);
+      await second.stop();
+      await cancel(last);
+      expect(await taken(last)).toEqual(migrated);
+    },
+  );
 });
 
-it('old workers outlive a worker that adds a state machine and crashes', async () => {
+it('processes with the old code can still use their directory after a process that adds a state machine crashes at startup', async () => {
   const old = { dir: newFolder(), config: quiet };
   const next = { ...old, machines: { seats: release(`commands: { ${reserve} }`) } };
   const crash = async () => {
@@ -141,14 +144,17 @@ describe('a stateMachine', () => {
     return file;
   };
 
-  it.each(['--require', '--import'])('gets the globals of %s', async (flag) => {
-    const stateMachine = release('commands: { reserve: () => Money.cents }');
-    const flags = [flag, preload('globalThis.Money = { cents: 150 };')];
-    await using service = program({ dir: newFolder(), stateMachine, thread: true }, booking, flags);
-    expect(await service.succeeds()).toContain('booked 150');
-  });
+  it.each(['--require', '--import'])(
+    'in a worker thread sees the globals set by a module that is preloaded with %s',
+    async (flag) => {
+      const stateMachine = release('commands: { reserve: () => Money.cents }');
+      const flags = [flag, preload('globalThis.Money = { cents: 150 };')];
+      await using service = program({ dir: newFolder(), stateMachine, thread: true }, booking, flags);
+      expect(await service.succeeds()).toContain('booked 150');
+    },
+  );
 
-  it('starts beside a preload that cannot run twice', async () => {
+  it('in a worker thread still starts, with a warning, if a preloaded module fails when it runs again in that thread', async () => {
     const [port] = await freePorts(1);
     const flags = ['--require', preload(`require('node:net').createServer().listen(${port}, '127.0.0.1');`)];
     const stateMachine = release(`commands: { ${reserve} }`);

@@ -23,26 +23,28 @@ it.each([
   ['machines', 3],
   ['machines', 2],
   ['stateMachine', 3],
-])('with %s, %i members that differ are degraded until they agree, also after restarts', (form, size) =>
-  inVirtualTime(async () => {
-    await using cluster = new DeployedCluster(size, form);
-    await Promise.all(cluster.all.map((i) => cluster.join(i, charging(i + 1))));
-    await sleep(1_500);
-    await cluster.at(0).apply('pay');
-    for (const i of cluster.all) {
+])(
+  'with %s, %i members whose states have diverged report degraded health, also after restarts, until their states match again',
+  (form, size) =>
+    inVirtualTime(async () => {
+      await using cluster = new DeployedCluster(size, form);
+      await Promise.all(cluster.all.map((i) => cluster.join(i, charging(i + 1))));
+      await sleep(1_500);
+      await cluster.at(0).apply('pay');
+      for (const i of cluster.all) {
+        await sleep(4_000);
+        expect(findings(cluster)).toEqual(cluster.all.map(() => differs));
+        expect(cluster.nodes[i].health().status).toBe('degraded');
+        await cluster.stop(i);
+        await cluster.join(i, charging(1));
+      }
+      await cluster.at(0).apply('reset');
       await sleep(4_000);
-      expect(findings(cluster)).toEqual(cluster.all.map(() => differs));
-      expect(cluster.nodes[i].health().status).toBe('degraded');
-      await cluster.stop(i);
-      await cluster.join(i, charging(1));
-    }
-    await cluster.at(0).apply('reset');
-    await sleep(4_000);
-    expect(findings(cluster)).toEqual(cluster.all.map(() => undefined));
-  }),
+      expect(findings(cluster)).toEqual(cluster.all.map(() => undefined));
+    }),
 );
 
-it('a state machine without a digest does not hide that another one differs, and the map keeps serving', () =>
+it('a state machine that diverges between members is reported even if a second one has no digest, and map writes still succeed', () =>
   inVirtualTime(async () => {
     await using cluster = new DeployedCluster(3);
     const join = (i) => {

@@ -36,9 +36,12 @@ describe('the directory of a stopped member', () => {
     [running('bank12.js'), running('bankv3.js'), null],
     [running('bank.js'), running('3fa9c0de7b.js'), null],
     [running('bank.js'), { stateMachine: '' }, null],
-  ])('with %j, opened with %j: %s', async (recorded, given, conflict) => {
-    expect(conflictWithRecord(await profile(recorded), await profile(given))).toEqual(saying(conflict));
-  });
+  ])(
+    'last used with the settings %j and now opened with %j, reports this conflict, if any: %s',
+    async (recorded, given, conflict) => {
+      expect(conflictWithRecord(await profile(recorded), await profile(given))).toEqual(saying(conflict));
+    },
+  );
 });
 
 describe.each([

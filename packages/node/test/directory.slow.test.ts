@@ -44,7 +44,7 @@ describe('the directory of one of several members', async () => {
       await expect(joinCluster(options)).rejects.toMatchObject(rejection(text));
     });
 
-    it('accepts the same settings in another form', async () => {
+    it('accepts a process that gives the same peers and secret through config instead of as options', async () => {
       await using script = await joinCluster({
         dir,
         config: { peers: a.peers, security: { cluster_secret: a.secret } },
@@ -53,11 +53,14 @@ describe('the directory of one of several members', async () => {
     });
   });
 
-  it.each(omissions)('rejects a process while none runs, and writes nothing: %s', async (text, options) => {
-    const before = readFileSync(join(dir, 'raft.db'));
-    await expect(joinCluster(options)).rejects.toMatchObject(rejection(text));
-    expect(readFileSync(join(dir, 'raft.db')).equals(before)).toBe(true);
-  });
+  it.each(omissions)(
+    'rejects a process that omits a setting even while no member is running, and leaves the database unchanged: %s',
+    async (text, options) => {
+      const before = readFileSync(join(dir, 'raft.db'));
+      await expect(joinCluster(options)).rejects.toMatchObject(rejection(text));
+      expect(readFileSync(join(dir, 'raft.db')).equals(before)).toBe(true);
+    },
+  );
 
   it('keeps member.json unchanged after a start that never reached the cluster', async () => {
     const before = readFileSync(join(dir, 'member.json'), 'utf8');
@@ -78,7 +81,7 @@ describe('the directory of one of several members', async () => {
     await expect(joinCluster({ dir: b.dir })).rejects.toMatchObject(rejection('one of several members'));
   });
 
-  it('opens with a new secret and new addresses, and tells each of its processes whom it waits for', async () => {
+  it('can be reopened with a new secret and new addresses, and every process that shares it warns while waiting for the cluster', async () => {
     const loggers = [recordingLogger(), recordingLogger()];
     const joining = loggers.map((logger) => joinCluster({ ...a, ...changes, logger }));
     for (const { warnings } of loggers) await eventually(() => warnings.join()).toContain('waiting for its cluster');
@@ -109,7 +112,7 @@ it('passes the member from a script to a service that has an admin port, and bac
   expect(await script.kv.txn({ if: [held.guard], then: [] })).toMatchObject({ ok: true });
 });
 
-it('stops the idle processes of a directory that was removed, and does not create it again', async () => {
+it('when a data directory is deleted, even idle processes that use it stop with an error, and do not recreate it', async () => {
   const dir = newFolder();
   const owner = await joinCluster({ dir, config: quiet });
   const sharer = await joinCluster({ dir, config: quiet });
@@ -120,7 +123,7 @@ it('stops the idle processes of a directory that was removed, and does not creat
   expect(existsSync(dir)).toBe(false);
 });
 
-it('says that it waits for a suspended process, and joins when that one resumes', async () => {
+it('joinCluster warns while the process that owns the directory is suspended, and completes when that process resumes', async () => {
   const [dir, logger] = [newFolder(), recordingLogger()];
   await using owner = program({ dir }, `await raft.joinCluster(options); console.log('ready');`);
   await owner.prints(/ready/);

@@ -21,11 +21,11 @@ it('config may be a URL and overrides the options, and variables override both',
   expect(cluster.clusterId).toBe('from-variable');
 });
 
-it('id needs peers or discovery', async () => {
+it('joinCluster rejects the id option if neither peers nor discovery is given', async () => {
   await expect(joinHere({ dir: newFolder(), id: 'a' })).rejects.toThrow('neither peers nor discovery');
 });
 
-it('dir is not opened without the state machine that has written it', async () => {
+it('joinCluster rejects a directory that was written with a custom state machine if the stateMachine option is missing', async () => {
   const [dir, stateMachine] = [newFolder(), new URL('support/bank.mjs', import.meta.url)];
   await (await joinHere({ dir, stateMachine })).stop();
   await expect(joinHere({ dir })).rejects.toThrow("runs the state machine 'bank'");
@@ -56,7 +56,7 @@ describe.each([
     expect(cluster).toMatchObject({ state: 'running', role, isLeader: shape === 'dir' });
   });
 
-  it('thread: false starts no thread, also for a lock', async () => {
+  it('thread: false starts no worker thread, even when a lock is acquired', async () => {
     const onWorker = vi.fn();
     process.on('worker', onWorker);
     onTestFinished(() => process.off('worker', onWorker));
@@ -65,7 +65,7 @@ describe.each([
     expect(onWorker).not.toHaveBeenCalled();
   });
 
-  it('logger gets what a listener throws', async () => {
+  it('an exception in an event listener is reported to the logger option', async () => {
     const log = vi.fn();
     const cluster = await joinHere({ ...options, logger: { ...recordingLogger(), warn: log, error: log } });
     cluster.on('node.stopped', () => JSON.parse('broken'));
@@ -85,7 +85,7 @@ describe.each([
     [{ timeoutMs: 0 }, 1],
     [{ timeoutMs: 600_000, releaseAfterMs: 0 }, 0],
     [{ timeoutMs: 600_000, releaseAfterMs: 0, graceful: false }, 1],
-  ])('stop(%j) leaves %i locks to expire', async (how, left) => {
+  ])('stop(%j) aborts the signal of a held lock, and leaves %i locks unreleased in the cluster', async (how, left) => {
     await member.kv.deleteRange({ prefix: '' });
     const cluster = await joinHere(options);
     const held = await lock(cluster.kv, 'report', { ttlMs: 600_000 });

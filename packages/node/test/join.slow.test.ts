@@ -103,7 +103,7 @@ describe('processes that share a folder', () => {
     }`;
   const acknowledged = ({ stdout }) => Number([...stdout.matchAll(/acknowledged (\d+)\n/g)].at(-1)?.[1] ?? 0);
 
-  it('start at once with one member and one admin port, and lose no write when that one is killed', async () => {
+  it('can start simultaneously with the same admin port, and lose no acknowledged write when they are killed one by one', async () => {
     const [adminPort] = await freePorts(1);
     const options = { dir: newFolder(), adminPort };
     const writers = [1, 2, 3].map(() => program(options, writer));
@@ -172,7 +172,7 @@ describe('a failure', () => {
     expect(service.stderr).toContain(message);
   });
 
-  it('reaches closed, calls, watches, signals and the logger, and a process that handles it lives on', async () => {
+  it('of the state machine is logged, rejects closed, calls and watches, and aborts locks, but does not end a process that handles it', async () => {
     await using service = program(
       { dir: newFolder(), stateMachine },
       `const { KvClient } = await import('${builtUrl('kv')}');
@@ -187,18 +187,21 @@ describe('a failure', () => {
     expect(await service.succeeds()).toMatch(/^(logged by a string\n)+true,true,true true\n$/);
   });
 
-  it.each(['startNode', 'joinCluster'])('of the disk under %s gives an exit code other than 0', async (start) => {
-    const [port, adminPort] = await freePorts(2);
-    const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), adminPort };
-    await using service = program(
-      { ...options, config: { ...quiet, storage: { type: 'level' } } },
-      `const { kv } = await raft.${start}(options);
+  it.each(['startNode', 'joinCluster'])(
+    'to write to disk makes a process that called %s exit with code 1',
+    async (start) => {
+      const [port, adminPort] = await freePorts(2);
+      const options = { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), adminPort };
+      await using service = program(
+        { ...options, config: { ...quiet, storage: { type: 'level' } } },
+        `const { kv } = await raft.${start}(options);
       recipes.cron(kv, 'report', '* * * * * *', () => {}, { onError() {} });
       process.on('SIGXFSZ', () => {});
       (await import('node:child_process')).execFileSync('prlimit', ['--pid', String(process.pid), '--fsize=1:1']);`,
-    );
-    expect((await service.exited).code).toBe(1);
-  });
+      );
+      expect((await service.exited).code).toBe(1);
+    },
+  );
 
   it('to listen is reported by joinCluster', async () => {
     const [adminPort] = await freePorts(1);
@@ -221,7 +224,7 @@ it('an abort ends the wait for the cluster, and frees the folder', async () => {
   await Promise.all(members.map(({ stop }) => stop()));
 });
 
-it('is not ready while the event loop of the application is blocked', async () => {
+it("the readyz endpoint reports not ready while the application's event loop is blocked, and ready again afterwards", async () => {
   const [adminPort] = await freePorts(1);
   const resume = `${newFolder()}/resume`;
   await using service = program(

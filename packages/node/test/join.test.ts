@@ -7,7 +7,7 @@ import { expectMode } from '../../../tooling/vitest/platform.ts';
 import { joinCluster } from '../src/index.ts';
 import { newFolder, quiet } from './support/setting.ts';
 
-it('two joins share one member in a long directory path, and the second takes over its data and locks', async () => {
+it('two joinCluster calls on one long directory path share a member, and the second keeps the data and its lock when the first stops', async () => {
   const dir = join(newFolder(), 'deep'.repeat(40));
   const first = await joinCluster({ dir });
   await using second = await joinCluster({ dir });

@@ -74,19 +74,22 @@ describe('the named pipe on Windows', () => {
   it.each([
     ['echoes', (socket) => socket.pipe(socket)],
     ['sends a frame', (socket) => new FramedSocket(socket).send('["forged"]', () => socket.end())],
-  ])('exchanges no frame with a listener that takes the name of a stopped member and %s', async (_, respond) => {
-    const { server, path } = await echoIn('data');
-    await once(server.close(), 'close');
-    let received = '';
-    const other = createServer((socket) => respond(socket.on('data', (chunk) => (received += chunk))));
-    await once(other.listen(path), 'listening');
-    expect(await request('data')).toBeInstanceOf(Error);
-    expect(await isServed('data')).toBe(false);
-    await echoIn('data');
-    expect(await isServed('data')).toBe(true);
-    await once(other.close(), 'close');
-    expect(received).not.toContain('private');
-  });
+  ])(
+    "is not trusted by a client, which sends no request data, if another server has reused a stopped member's pipe name and %s",
+    async (_, respond) => {
+      const { server, path } = await echoIn('data');
+      await once(server.close(), 'close');
+      let received = '';
+      const other = createServer((socket) => respond(socket.on('data', (chunk) => (received += chunk))));
+      await once(other.listen(path), 'listening');
+      expect(await request('data')).toBeInstanceOf(Error);
+      expect(await isServed('data')).toBe(false);
+      await echoIn('data');
+      expect(await isServed('data')).toBe(true);
+      await once(other.close(), 'close');
+      expect(received).not.toContain('private');
+    },
+  );
 
   it('of a directory is not reachable through a copy of that directory', async () => {
     await echoIn('data');

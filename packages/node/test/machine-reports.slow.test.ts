@@ -22,7 +22,7 @@ it.each([
   ['a definition as stateMachine', { stateMachine: seats }, (cluster) => [seats.client(cluster)]],
   ['a class as stateMachine', { stateMachine: Seats }, (cluster) => [cluster]],
 ])(
-  "with %s, callers get the state machine's own errors, locally and through endpoints",
+  'with %s, errors thrown by the state machine reach both local callers and callers connected through endpoints',
   async (_, given, clientsOf) => {
     const [adminPort] = await freePorts(1);
     await using member = await joinCluster({ dir: newFolder(), adminPort, config: quiet, thread: false, ...given });

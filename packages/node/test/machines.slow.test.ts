@@ -71,7 +71,7 @@ describe('the option thread', () => {
     }
   });
 
-  it('takes a state machine, a storage, a transport and a discovery when it is false', async () => {
+  it('must be false to pass a state machine, storage, transport and discovery as objects, which the cluster then uses', async () => {
     const [network, registry] = [new MemoryNetwork(), new MemoryRegistry()];
     const peers = [...'ab'].map((id, i) => ({ id, address: 'memory', port: i + 1 }));
     const settings = peers.map(({ id, port }) => ({
@@ -102,18 +102,21 @@ describe('the option thread', () => {
 });
 
 describe('the thread', () => {
-  it.each(['command line', 'NODE_OPTIONS'])('does not run a preload of the %s', async (source) => {
-    const preload = join(newFolder(), 'agent.cjs');
-    writeFileSync(preload, "require('node:fs').writeSync(1, 'preloaded\\n');");
-    if (source === 'NODE_OPTIONS') vi.stubEnv(source, `--require "${preload}"`);
-    await using service = program(
-      { dir: newFolder(), machines: { alarm }, thread: true },
-      'await (await raft.joinCluster(options)).stop();',
-      source === 'NODE_OPTIONS' ? [] : ['--require', preload],
-    );
-    vi.unstubAllEnvs();
-    expect(withoutLoadWarnings(await service.succeeds())).toBe('preloaded\n');
-  });
+  it.each(['command line', 'NODE_OPTIONS'])(
+    'does not run a module again that the process has preloaded with --require (source: %s)',
+    async (source) => {
+      const preload = join(newFolder(), 'agent.cjs');
+      writeFileSync(preload, "require('node:fs').writeSync(1, 'preloaded\\n');");
+      if (source === 'NODE_OPTIONS') vi.stubEnv(source, `--require "${preload}"`);
+      await using service = program(
+        { dir: newFolder(), machines: { alarm }, thread: true },
+        'await (await raft.joinCluster(options)).stop();',
+        source === 'NODE_OPTIONS' ? [] : ['--require', preload],
+      );
+      vi.unstubAllEnvs();
+      expect(withoutLoadWarnings(await service.succeeds())).toBe('preloaded\n');
+    },
+  );
 
   it('renews a lock and takes the member over after a deploy has removed the files', async () => {
     const [dir, release] = [newFolder(), join(newFolder(), 'release')];

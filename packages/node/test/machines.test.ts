@@ -38,7 +38,7 @@ describe('in a test cluster', () => {
     expect((await machines.other.apply('double')).value).toBe(200n);
   });
 
-  it('a command keeps its order with pushes that share an entry', async () => {
+  it('a state machine command is applied after the batched queue pushes that were called before it', async () => {
     await using cluster = await createTestCluster({ machines: { bank } });
     const jobs = queue(cluster.kv, 'q');
     const pushed = Promise.all([1, 2, 3].map((n) => jobs.push(n)));
@@ -67,7 +67,7 @@ describe('in a test cluster', () => {
     await expect(cluster.read('error', { signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
   });
 
-  it('stateMachine takes a definition', async () => {
+  it('the stateMachine option accepts a state machine definition, whose client can then apply commands', async () => {
     await using cluster = await createTestCluster({ stateMachine: bank });
     expect((await bank.client(cluster).apply('book', 2n)).value).toBe(2n);
   });
@@ -117,7 +117,7 @@ describe('on three members', () => {
   const notYet = { code: 'RAFT_UNSUPPORTED_VERSION' };
 
   it(
-    'a state machine starts once every member has it, and can be rolled back until then',
+    'a newly added state machine rejects calls until it is deployed on every member, and can be removed again until then',
     scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
       await deployAll();
       for (const i of [0, 1]) await deploy(i, bank);
@@ -203,7 +203,7 @@ describe('on three members', () => {
 
   describe.each(['log', 'snapshot'])('a member whose %s needs a newer state machine', (source) => {
     it.each([['without the state machine'], ['with an earlier version', bank]])(
-      'fails when started %s, and has all its data once the newer code is back',
+      'fails when started %s, and has all its data when restarted with the newer state machine',
       (_, older) =>
         scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
           await deployAll(bankWithBonus);

@@ -112,21 +112,23 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
     ['is named', {}, { initial: { mail: '', totals: { tax: 0 }, tips: 0 } }, ['state.totals.tax, state.tips']],
     ['is not named if a migration adds it', {}, adding, []],
     ['is not named if a migration has removed it', removing, removing, []],
-  ])('a field of initial that the stored state lacks %s', (_, before, after, named) =>
-    inVirtualTime(async () => {
-      await using cluster = new DeployedCluster(1, form);
-      const logger = recordingLogger();
-      await cluster.join(0, user(before));
-      await sleep(1_000);
-      await cluster.at(0).apply('set', 'ann');
-      await cluster.stop(0);
-      await cluster.join(0, user(after), { logger });
-      expect(logger.warnings.flatMap((text) => /'seats' lacks (.*), which/.exec(text)?.[1] ?? [])).toEqual(named);
-    }),
+  ])(
+    'in the startup warnings, a field that is in the initial state but missing from the stored state %s',
+    (_, before, after, named) =>
+      inVirtualTime(async () => {
+        await using cluster = new DeployedCluster(1, form);
+        const logger = recordingLogger();
+        await cluster.join(0, user(before));
+        await sleep(1_000);
+        await cluster.at(0).apply('set', 'ann');
+        await cluster.stop(0);
+        await cluster.join(0, user(after), { logger });
+        expect(logger.warnings.flatMap((text) => /'seats' lacks (.*), which/.exec(text)?.[1] ?? [])).toEqual(named);
+      }),
   );
 });
 
-it('a command that is applied between the trial and the migration is not lost', async () => {
+it("the migrated state includes a command that was applied after the migration's trial run but before the version change", async () => {
   const migrate = { 2: (state) => void Object.assign(state, { mail: state.mail.toLowerCase() }) };
   const { stateMachine } = user({ version: 2, migrate }).create();
   const entry = { index: 5, term: 1, clusterTime: 0, wallTime: 0, version: 2, previousVersion: 1 };
@@ -136,7 +138,7 @@ it('a command that is applied between the trial and the migration is not lost', 
   expect(stateMachine.query({ type: 'all' }).mail).toBe('ann');
 });
 
-it('writes to the map do not hash a state machine again', () =>
+it("a custom state machine's digest is recomputed after its own commands, but not after writes to the key-value map", () =>
   inVirtualTime(async () => {
     await using cluster = new DeployedCluster(1);
     const made = user().create();

@@ -48,12 +48,15 @@ it.each([
   [{ timeoutMs: 50_000 }, 6_000, true],
   [{ timeoutMs: 0 }, 3_000, false],
   [{ timeoutMs: 50_000, graceful: false }, 500, false],
-])('stop(%j) with a lock holder that needs %i ms (the lock is released: %s)', async (options, neededMs, isReleased) => {
-  const dir = newFolder();
-  await using observer = await joinCluster({ dir });
-  const { kv, stop } = await joinCluster({ dir });
-  const held = await lock(kv, 'report', { ttlMs: 600_000 });
-  await Promise.all([stop(options), sleep(neededMs).then(() => held.release())]);
-  await using next = await tryLock(observer.kv, 'report');
-  expect(next !== null).toBe(isReleased);
-});
+])(
+  'stop(%j) waits for a holder that releases its lock after %i ms only if the options allow it (the lock is released: %s)',
+  async (options, neededMs, isReleased) => {
+    const dir = newFolder();
+    await using observer = await joinCluster({ dir });
+    const { kv, stop } = await joinCluster({ dir });
+    const held = await lock(kv, 'report', { ttlMs: 600_000 });
+    await Promise.all([stop(options), sleep(neededMs).then(() => held.release())]);
+    await using next = await tryLock(observer.kv, 'report');
+    expect(next !== null).toBe(isReleased);
+  },
+);

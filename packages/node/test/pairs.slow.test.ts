@@ -26,7 +26,7 @@ describe.each(rows)('%s', (row) => {
   });
 });
 
-it('the manual shows the same table', () => {
+it('the table of features and outcomes in docs/reference/guarantees.md matches the outcomes that these tests expect', () => {
   const line = (cells: string[]) => `| ${cells.join(' | ')} |`;
   const exceptionsOf = (row: string) => {
     const outcomes = new Set(columns.map((column) => cellOf(row, column)));

@@ -200,7 +200,7 @@ it.each([
   [3, 'machines', 6],
   [3, 'stateMachine', 6],
 ])(
-  'random deploys to %i member(s) with %s keep what was acknowledged, or are refused',
+  'each random code change deployed to %i member(s) with %s either preserves all acknowledged commands or is rejected',
   async (size, form, seeds) => {
     const seen = new Set();
     for (let seed = firstSeed; seed < firstSeed + Number(process.env.RAFT_DEPLOY_SEEDS ?? rounds(seeds)); seed++) {

@@ -12,7 +12,7 @@ it('sends a new token to the renewal thread in advance, since a blocked applicat
   await eventually(() => thread.send.mock.lastCall).toEqual([{ type: 'route', route: { token: 'new' } }]);
 });
 
-it('a briefly held lease needs no message to the renewal thread, and a slot is reused only once that thread frees it', () => {
+it('briefly held leases do not each send a message to the renewal thread, and a shared slot is reused only after the thread frees it', () => {
   const thread = { on() {}, send: vi.fn(), leaseSlots: newLeaseSlots() };
   const renewer = new ThreadRenewer(thread);
   const start = (id, ttlMs = 10_000) => renewer.start({ id: String(id), ttlMs, ageMs: 0, lost() {} });

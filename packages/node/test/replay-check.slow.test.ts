@@ -69,18 +69,20 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
     ['a new result', add, dated],
     ['the time in a result', dated, dated],
     ['a new rejection of a command that changed nothing', add, (state, amount) => positive(state, amount || -1)],
-  ])('starts despite %s, and tells a retried command that its result was lost', (_, before, after) =>
-    on(async ({ cluster, send, restart }) => {
-      await cluster.join(0, till(before));
-      await send(5, 1);
-      await send(0, 2);
-      expect(await restart(till(after))).toBe(5);
-      await expect(send(0, 2)).rejects.toThrow(/was applied as entry \d+, but its result was lost/);
-    })(),
+  ])(
+    'succeeds if the state is the same despite %s, and a retry of the affected command fails because its result was lost',
+    (_, before, after) =>
+      on(async ({ cluster, send, restart }) => {
+        await cluster.join(0, till(before));
+        await send(5, 1);
+        await send(0, 2);
+        expect(await restart(till(after))).toBe(5);
+        await expect(send(0, 2)).rejects.toThrow(/was applied as entry \d+, but its result was lost/);
+      })(),
   );
 
   it(
-    'starts if only an intermediate state differs',
+    'succeeds if changed code reaches the same final state through different intermediate states',
     on(async ({ cluster, send, restart }) => {
       await cluster.join(0, till(add));
       for (const amount of [7, -7]) await send(amount);
@@ -120,7 +122,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'keeps a command that a class rejected as rejected, and fails if the command now changes the state',
+    'fails if a command that a state machine class had rejected now changes the state, and otherwise keeps the command rejected',
     on(async ({ cluster, send, restart }) => {
       const asClass = (handler) => till(handler, () => ({ raftHooks: undefined }));
       await cluster.join(
@@ -158,35 +160,37 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
     60_000,
   );
 
-  it.each(['kill', 'stop'])('covers a command that was applied during a snapshot, after a %s', (how) =>
-    on(async ({ cluster, send, restart }) => {
-      const lasting = (original) => ({
-        async *snapshot() {
-          yield* original.snapshot();
-          await sleep(500);
-        },
-      });
-      await cluster.join(0, till(positive, lasting));
-      await send(1);
-      const taken = cluster.nodes[0].snapshot();
-      await sleep(100);
-      await expect(send(-1)).rejects.toThrow('negative');
-      await send(7);
-      if (how === 'stop') {
-        await Promise.all([taken, cluster.stop(0)]);
-        expect(await restart(till(skipping))).toBe(8);
-        return;
-      }
-      await taken;
-      // Its record removes those that the snapshot covers.
-      await send(2);
-      await expect(restart(till(skipping))).rejects.toThrow('another state');
-      expect(await restart(till(add))).toBe(10);
-    })(),
+  it.each(['kill', 'stop'])(
+    'does not let changed code alter the effect of a command that was applied while a snapshot was being written, after a %s',
+    (how) =>
+      on(async ({ cluster, send, restart }) => {
+        const lasting = (original) => ({
+          async *snapshot() {
+            yield* original.snapshot();
+            await sleep(500);
+          },
+        });
+        await cluster.join(0, till(positive, lasting));
+        await send(1);
+        const taken = cluster.nodes[0].snapshot();
+        await sleep(100);
+        await expect(send(-1)).rejects.toThrow('negative');
+        await send(7);
+        if (how === 'stop') {
+          await Promise.all([taken, cluster.stop(0)]);
+          expect(await restart(till(skipping))).toBe(8);
+          return;
+        }
+        await taken;
+        // Its record removes those that the snapshot covers.
+        await send(2);
+        await expect(restart(till(skipping))).rejects.toThrow('another state');
+        expect(await restart(till(add))).toBe(10);
+      })(),
   );
 
   it(
-    'is checked against the last digest, however slow that is',
+    "fails if changed code reaches a different final state, even if the state machine's digest is slow to compute",
     on(async ({ cluster, send, restart }) => {
       await cluster.join(0, ...slow(add));
       for (const amount of [1, 2, 7]) await send(amount).then(() => sleep(2_000));
@@ -196,7 +200,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'compares command results after the last digest, unless such results already differed while the state matched',
+    'fails if a command after the last stored digest gives a different result, unless earlier results also differed with an equal state',
     on(async ({ cluster, send, restart }) => {
       await cluster.join(0, ...slow(add));
       for (const amount of [1, 7]) await send(amount);

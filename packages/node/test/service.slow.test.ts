@@ -49,7 +49,7 @@ describe.each(['member', 'sharer', 'endpoints', 'test cluster'])('the service AP
     expect(await metrics()).toMatch(/raft_is_leader.* 1/);
   });
 
-  it('takes a snapshot, and tells listeners and iterators', async () => {
+  it('takes a snapshot, and delivers snapshot.completed to both a listener and the events() iterator', async () => {
     const heard = new Promise((resolve) => cluster.once('snapshot.completed', resolve));
     const events = cluster.events();
     const { index } = await cluster.snapshot();
@@ -161,7 +161,7 @@ describe("the Go package's usage examples", async () => {
     expect(await a.clusterInfo()).toMatchObject({ totalNodes: 3 });
   });
 
-  it('a restart, without a warning for each connection', async () => {
+  it('restarting a member logs no warnings about connections that the peer closed', async () => {
     logger.warnings.length = 0;
     await c.stop();
     await a.kv.set('user:123', 'Alice');
@@ -169,7 +169,7 @@ describe("the Go package's usage examples", async () => {
     expect(logger.warnings.filter((line) => line.includes('the peer closed'))).toEqual([]);
   });
 
-  it('the same changes with curl', async () => {
+  it('HTTP requests to the admin API transfer leadership, remove a member and add it again', async () => {
     const post = async (path, body) => {
       const headers = { 'content-type': 'application/json' };
       const response = await fetch(`${admin}/${path}`, { method: 'POST', headers, body: JSON.stringify(body) });
@@ -193,7 +193,7 @@ describe("the Go package's usage examples", async () => {
   });
 });
 
-it('needs the roles of the admin API through endpoints', async () => {
+it('a client connected through endpoints can read stats with a write token, but needs an admin token for administrative calls', async () => {
   const [adminPort] = await freePorts(1);
   const tokens = ['write', 'admin'].map((role) => ({ role, token: role.repeat(8) }));
   await using _ = await joinCluster({
@@ -242,7 +242,7 @@ it('with a member of version 0.2.0, getters work, and stats() fails with RAFT_UN
   await once(server.close(), 'close');
 });
 
-it('grants a free lock although the application stalls past timeoutMs', async () => {
+it('lock() acquires a free lock even if the application blocks its event loop for longer than timeoutMs', async () => {
   await using cluster = await joinCluster({ dir: newFolder() });
   const locking = lock(cluster.kv, 'billing', { timeoutMs: 1_000 });
   block(1_200);

@@ -38,7 +38,7 @@ it('forms a cluster on loopback, and has its data after a restart', async () => 
   await a.stop();
 });
 
-it('stops and sets the exit code when it fails itself, and not when another member does', async () => {
+it('a node from startNode stops and sets exit code 1 on its own node.failed event, but not on one about another member', async () => {
   const [port] = await freePorts(1);
   const on = vi.spyOn(RaftNode.prototype, 'on');
   await using started = await startNode({

@@ -72,7 +72,7 @@ describe.each([
 });
 
 describe('advance', () => {
-  it('holds time still for a handler that does real I/O', async () => {
+  it('pauses virtual time until a cron handler that waits in real time has finished', async () => {
     await using cluster = await createTestCluster({ now, handlerWaitMs: 60_000 });
     const runs = [];
     cron(cluster.kv, 'report', '0 * * * *', async () => {
@@ -93,7 +93,7 @@ describe('advance', () => {
     expect(work.state).toBe('resolved');
   });
 
-  it('takes no step for each renewal of a lock that is held', async () => {
+  it('by a whole day keeps a lock held, without writing a log entry for every renewal', async () => {
     await using cluster = await createTestCluster();
     const held = await lock(cluster.kv, 'a');
     const before = await cluster.kv.revision();
@@ -103,7 +103,7 @@ describe('advance', () => {
     expect(await tryLock(cluster.addProcess().kv, 'a')).toBeNull();
   });
 
-  it('lets the holder notice that its lease was revoked, and keeps one that was renewed by hand', async () => {
+  it('aborts the signal of a self-renewing lease that was revoked, and keeps renewing a lease after a manual keepAlive', async () => {
     await using cluster = await createTestCluster();
     const grant = () => cluster.kv.grant({ ttlMs: 1_000, renew: true });
     const [revoked, kept] = [await grant(), await grant()];
@@ -272,7 +272,7 @@ describe('a wrong argument', () => {
   });
 });
 
-it('a backup between writes ends while time stands still', async () => {
+it('a backup of a test cluster completes in virtual time although a key is written after each chunk', async () => {
   const { kv, backup, advance, stop } = await createTestCluster();
   let chunks = 0;
   for await (const _ of backup()) {

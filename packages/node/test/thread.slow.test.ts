@@ -24,7 +24,7 @@ it("the member's thread has the flags of the process, also those that it knows n
   await app.prints(/TLSv1.3 ipv4first --max-http-header-size=20000 --tls-min-v1.3 \S+=ipv4first and no more/);
 });
 
-it('calls, backups and requests of the CLI outlast a member whose thread is busy for seconds', async () => {
+it("calls, backups and admin socket requests still succeed when a member's thread is blocked for several seconds", async () => {
   const options = { dir: newFolder(), stateMachine: probe, config: quiet };
   await using owner = await joinCluster(options);
   await using sharer = await joinCluster(options);
@@ -52,7 +52,7 @@ it('calls, backups and requests of the CLI outlast a member whose thread is busy
   expect(Math.min(...sizes)).toBeGreaterThan(3 * 1024 * 1024);
 }, 60_000);
 
-it('a process knows no leader while its member is silent, and its watch continues afterwards', async () => {
+it('a process reports no leader while the process that owns their shared directory is suspended, and its watch continues afterwards', async () => {
   const options = { dir: newFolder(), config: quiet };
   await using owner = program(options, "await raft.joinCluster(options); console.log('joined');");
   await owner.prints(/joined/);

@@ -38,16 +38,19 @@ describe('a slow report on busy accounts', () => {
     expect(Math.max(...(await Promise.all(waits)))).toBeLessThan(2_000);
   });
 
-  it.each(['sum', 'accounts/sum'])('commits %s among the payments of its own process', async (key) => {
-    await using cluster = await createTestCluster();
-    await add(cluster.kv, 'accounts/ann');
-    void report(cluster.kv, key);
-    for (let i = 0; i < 10; i++) {
-      void add(cluster.kv, 'accounts/ann');
-      await cluster.advance(40);
-    }
-    expect(await cluster.kv.get(key)).not.toBeNull();
-  });
+  it.each(['sum', 'accounts/sum'])(
+    'still commits its result to the key %s while the same process keeps updating an account',
+    async (key) => {
+      await using cluster = await createTestCluster();
+      await add(cluster.kv, 'accounts/ann');
+      void report(cluster.kv, key);
+      for (let i = 0; i < 10; i++) {
+        void add(cluster.kv, 'accounts/ann');
+        await cluster.advance(40);
+      }
+      expect(await cluster.kv.get(key)).not.toBeNull();
+    },
+  );
 });
 
 it('transactions that keep conflicting with another process do not all retry at once', async () => {
@@ -126,7 +129,7 @@ it('transactions on overlapping ranges commit one after another after one confli
 });
 
 describe('a transaction completes without advancing virtual time', () => {
-  it('after a streak of commits that took time', async () => {
+  it('when it is one of many consecutive updates of a key whose first update took 500 ms', async () => {
     await using cluster = await createTestCluster();
     const { kv } = cluster;
     await Promise.all([kv.update('a', () => wait(kv, 500).then(() => 0)), cluster.advance(500)]);
@@ -165,7 +168,7 @@ describe("a job's transaction", () => {
     (kv) => () => wait(kv, 31_000),
     (kv) => (tx) => tx.get('a').then(() => wait(kv, 31_000)),
     (kv) => (tx) => tx.get('a').then(() => Promise.all([kv.set('a', 1), wait(kv, 5_000)])),
-  ])('uses an attempt when it times out (%#)', async (slow) => {
+  ])('that times out counts as a failed attempt of the job (%#)', async (slow) => {
     expect(await outcomeOf((job, { kv }) => job.transact(writeAfter(slow(kv))))).toEqual(failed);
   });
 
@@ -190,7 +193,7 @@ describe("a job's transaction", () => {
   });
 });
 
-it('jobs whose transactions wait in line during an outage keep their only attempt', async () => {
+it('jobs with attempts: 1 all complete exactly once, although a partition outlasts the timeout of their queued transactions', async () => {
   await using cluster = await createTestCluster({ handlerWaitMs: 0 });
   const service = cluster.addProcess();
   const payments = queue(cluster.kv, 'payments', { attempts: 1 });

@@ -118,7 +118,7 @@ describe('a backup', () => {
 
 describe('quorum-loss recovery', () => {
   it.each([{}, compacting])(
-    "keeps the survivor's data, and rejects the others until they are added",
+    "keeps the surviving node's data, and rejects a former member until that member is wiped and added again",
     async (tuning) => {
       await using cluster = await TestCluster.start(three, tuning);
       await written(cluster, 50);

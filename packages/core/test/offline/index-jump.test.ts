@@ -93,7 +93,7 @@ describe('the indexes of a restored cluster', () => {
     expect(epochIndex(nextEpochTerm(7, 0), 5_000_000)).toBe(5_000_000 + 2 ** 32);
   });
 
-  it('are not counted as committed entries', async () => {
+  it('jump ahead without log.committed events reporting the skipped indexes as entries', async () => {
     await using cluster = await restored((await lostCluster()).backup);
     const node = cluster.make('a');
     let committed = 0;
@@ -147,7 +147,7 @@ describe('a watch in a restored cluster', () => {
 
 describe('a recovered node', () => {
   it.each([0, 20, 35, 50, 80])(
-    'keeps its state and makes the index jump only once if it is killed %d ms after its start',
+    'that is killed %d ms after its first start keeps its state, and does not skip its log index ahead a second time',
     async (ms) => {
       await using cluster = await recovered();
       const first = await cluster.start('a');

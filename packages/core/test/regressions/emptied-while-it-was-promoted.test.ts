@@ -6,7 +6,7 @@ import { startingNode } from '../node/support/starting-node.js';
  * being promoted. Members that had not learned of that accepted the new incarnation, and counted towards the majority
  * of the former one.
  */
-it('a wiped node is not admitted as its former incarnation by members that had not learned of that incarnation', async () => {
+it('a node with wiped storage is not admitted if one peer knows its former storage, even if peers with an older configuration accept it', async () => {
   const responses = { b: 'accepted', c: 'accepted', d: 'otherData' } as const;
   const older = { voters: ['b', 'c', 'd', 'e'], oldVoters: null, index: 1, committedIndex: 1 };
   const saidBy = { b: { configuration: older }, c: { configuration: older }, d: { incarnation: 'former' } };

@@ -15,7 +15,7 @@ const ends: Record<string, (calls: Calls, controller: AbortController) => unknow
 };
 
 it.each(Object.entries(ends))(
-  'commands that end by %s share two error objects: one if proposed, and one if not',
+  'commands that fail together by %s share error objects: an indeterminate one for those already proposed, and one for the rest',
   async (_, end) => {
     const calls = new Calls(clock);
     const controller = new AbortController();

@@ -11,7 +11,7 @@ import { contextWith } from '../node/support/context.js';
  * Found by the simulator: a chunk that was sent twice and still waited in the queue when its snapshot was complete began
  * the snapshot anew, and so removed the bytes to which the durable record was about to point.
  */
-it('keeps the bytes of a complete snapshot when chunks of it arrive once more', async () => {
+it('a follower that receives all chunks of a snapshot twice completes the snapshot once, and keeps its stored bytes', async () => {
   const storage = memoryStorage();
   await storage.open();
   const store = new SnapshotStore(storage);

@@ -17,7 +17,7 @@ import { contextWith } from '../node/support/context.js';
  * A node repeats its boot epoch when there is no leader, and when the epoch is raised. If the requests are reordered,
  * as after a reconnect, the lower epoch gets `outdated`, which used to stop the node.
  */
-it('a node keeps running when its former boot epoch arrives after the current one', () => {
+it("a node ignores a peer's late rejection of its previous boot epoch, but fails if its current boot epoch is rejected", () => {
   const answers: ((answer: AdmissionResponse) => void)[] = [];
   const refused: RaftError[] = [];
   const life = { name: 'data.4.run', boot: 4, previous: null, admitted: () => {} };
@@ -57,7 +57,7 @@ it('a node keeps running when its former boot epoch arrives after the current on
 });
 
 /** Found by the simulator (seed 178): a member that had been blocked relayed the request for the former epoch. */
-it('responses about a former boot epoch are not relayed as responses about the current one', async () => {
+it("a member does not pass on a peer's rejection of a node's previous boot epoch when that node asks with a newer one", async () => {
   const storage = memoryStorage();
   await storage.open();
   const configuration = votersOnly(['a', 'b', 'c'].map((id) => ({ ...addressOf(id), incarnation: '' })));

@@ -11,7 +11,7 @@ import { contextWith } from '../node/support/context.js';
  * Found by the simulator (seed 83): the response of the leader was lost, and the same node led again in the next term. The
  * caller waited until its deadline for a leader that knew nothing of the call.
  */
-it('a call is repeated when the leader it was made to has been elected again', async () => {
+it('a follower resends an unanswered request when the same leader is re-elected in a new term', async () => {
   const calls = new Calls(clock);
   const replica = { id: 'b', leader: 'a', term: 1 };
   const terms: number[] = [];

@@ -6,7 +6,7 @@ import { follower, fromB } from '../node/support/admission-server.js';
  * Found by the simulator (seed 500): a member had lost its hard state and was readmitted. A node that had missed this
  * rejected it at its next start, and without the two of them no leader could be elected.
  */
-it("a node that has missed a member's readmission accepts it, and no older copy of it", async () => {
+it('a follower that missed a member being re-added with new storage accepts the new storage, and then rejects the old', async () => {
   const { knownBoots, rule } = await follower();
   expect(await rule(fromB)).toMatchObject({ ruling: 'forgotten' });
   expect(await rule({ ...fromB, memberSince: { index: 5, term: 2 } })).toMatchObject({ ruling: 'accepted' });

@@ -6,7 +6,7 @@ import { planPromote } from '../../src/node/membership/changes.js';
  * Found by the simulator: a message from a storage that was wiped since arrived late, and the promotion pinned that old
  * incarnation. The node's next start was rejected.
  */
-it('a promotion records the incarnation that has caught up', () => {
+it("promoting a learner records the learner's current storage incarnation in the configuration, if it is known", () => {
   const member = { id: 'd', address: 'd', port: 1, incarnation: '' };
   const configuration = {
     members: [member],

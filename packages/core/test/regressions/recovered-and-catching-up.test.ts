@@ -9,7 +9,7 @@ import { addressOf, placeOf, TestCluster, until } from '../node/support/cluster.
  * A node that joins a cluster that an older release has recovered first gets the entries from before the recovery. While it had only those, it
  * and the other members took each other for nodes of different clusters.
  */
-it('a node that has only entries from before a recovery does not reject members with later entries', async () => {
+it("a node that is still catching up after recoverCluster accepts a peer that already has the recovered cluster's new UUID", async () => {
   const term = nextEpochTerm(2, 0);
   const b = { ...fromB, life: 'b1.2.x', formerly: [], origin: 'new' };
   expect(await (await follower({ term, origin: 'old' })).rule({ ...b, term })).toMatchObject({ ruling: 'accepted' });

@@ -7,7 +7,7 @@ import { OutcomeJournal } from '../../src/sessions/outcome-journal.js';
 import { Sessions } from '../../src/sessions/sessions.js';
 
 /** After a recovery the log has other entries at the indexes of those that were lost. */
-it("an entry's response is not used for the entry that has its index after a recovery", async () => {
+it('a stored session response is not reused for an entry that has the same index but a different term', async () => {
   const storage = memoryStorage();
   await storage.open();
   const journal = new OutcomeJournal(storage, true, () => {});

@@ -5,7 +5,7 @@ it.each([
   [2, undefined],
   [4, 'RAFT_IDENTITY_CONFLICT'],
 ])(
-  'a node that was removed at entry 3 is not admitted by a member with the configuration of entry %i (error: %s)',
+  'a node removed at log index 3 is not admitted, and gets an error only from a peer with a newer configuration (index %i, error: %s)',
   async (index, rejection) => {
     const configuration = { voters: ['a'], oldVoters: null, index, committedIndex: index };
     const started = await startingNode({ b: 'otherData' }, { configuration }, {}, { isRemoved: true });

@@ -22,7 +22,7 @@ it('an evicted session is not opened again within its time to live, also after a
   expect(run(new SessionTable(() => {}, table.serialize()), 'order', 999)).toBe('expired');
 });
 
-it('while the tombstones are at their limit, no session opens until the oldest expire', () => {
+it('while the list of ended session ids is full, new sessions are rejected until the oldest ids expire', () => {
   const generations = Array.from({ length: 21 }, (_, i) => [[`id ${i}`, 1]]);
   const keptUntil = generations.map((_, i) => 100 + i);
   const table = new SessionTable(() => {}, JSON.stringify({ ended: generations, keptUntil, sessions: [] }));

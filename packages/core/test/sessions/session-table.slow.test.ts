@@ -81,7 +81,7 @@ describe('a session', () => {
     expect(later('a', 2, 202, { holder: 8 })).toBe('new 3');
   });
 
-  it('that another client resumes reuses no sequence number with an unknown outcome', () => {
+  it("that a second client resumes continues at a much higher sequence number, so the first client's lost commands can be retried", () => {
     const { ask, table } = tableWith();
     const open = (holder: number) => {
       const request = { id: 'a', sequence: 0, holder, acknowledged: 0, ttlMs, command: Buffer.alloc(0) };
@@ -131,7 +131,7 @@ describe('a session', () => {
     expect(ask('patient', 1, 100)).toBe(1);
   });
 
-  it('belongs to whoever opened it last', () => {
+  it('that a second client has opened rejects new commands of the first client, but still answers retries of its applied commands', () => {
     const { ask } = tableWith();
     expect(ask('a', 0, 0, { holder: 7 })).toBe('opened');
     expect(ask('a', 1, 0, { holder: 7 })).toBe('new 2');

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { Ballast } from '../../src/storage/ballast.js';
 import * as disk from '../../src/storage/disk-space.js';
 
-it('the ballast file needs adjusting only after free space has changed, after it was released, or on a nearly full disk', async () => {
+it('the file that reserves disk space needs resizing after free space has changed, after it was released, or on a nearly full disk', async () => {
   const space = { freeBytes: 2 ** 30, totalBytes: 2 ** 31 };
   using _disk = vi.spyOn(disk, 'diskSpaceAt').mockResolvedValue(space);
   const directory = mkdtempSync(join(tmpdir(), 'ballast-'));

@@ -24,7 +24,7 @@ describe('the classification of a disk as quick or slow', () => {
     expect(paceAfter(...quickOnes.flatMap((quick) => [8, quick])).isQuick).toBe(false);
   });
 
-  it('retests a slow disk with rare blocking operations, and returns to quick after one quick result', async () => {
+  it('rarely blocks the event loop to measure a slow disk again, and returns to quick once the disk has recovered', async () => {
     vi.useFakeTimers();
     const pace = new Pace();
     let diskMs = 8;
@@ -51,7 +51,7 @@ describe('the classification of a disk as quick or slow', () => {
   it.each([
     [100, 5_000],
     [3_000, 60_000],
-  ])('after a stall of %i ms is slow for %i ms', (stallMs, slowMs) => {
+  ])('after one operation has stalled for %i ms, stays slow for %i ms and then returns to quick', (stallMs, slowMs) => {
     vi.useFakeTimers();
     const pace = paceAfter(stallMs, 100, ...quickOnes);
     vi.advanceTimersByTime(slowMs - 1_000);

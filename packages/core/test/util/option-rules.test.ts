@@ -10,13 +10,13 @@ function spyOnWarnings() {
   return spy;
 }
 
-it('the table of dangerous names does not grow', () => {
+it('the list of option names that throw instead of causing a warning has a fixed length, so that no name is newly rejected', () => {
   // Lower this number when you remove a name.
   expect(rows.flat(2)).toHaveLength(245);
 });
 
 it.each(rows)(
-  'other names for the option %s throw only in a call that has or rejects that option',
+  'a synonym of the option %s throws in calls that support or explicitly reject that option, and is ignored in other calls',
   (option, others) => {
     spyOnWarnings();
     const has = callRules.none.with({ types: { [option]: 'number' } });
@@ -40,12 +40,15 @@ it.each([
   ['maxRetries', null, 0],
   ['retry', true, false],
   ['MATCH', '*', 'a*'],
-])('%s is ignored with the value %j, and throws with %j', (name, neutral, restricting) => {
-  spyOnWarnings();
-  const rules = callRules.none.with({ rejects: { ttlMs: 'no', expect: 'no', attempts: 'no', filter: 'no' } });
-  expect(rules.check({ [name]: neutral })).toEqual({});
-  expect(() => rules.check({ [name]: restricting })).toThrow(name);
-});
+])(
+  'the unsupported option %s is ignored with the value %j, which requests nothing, but throws with the value %j',
+  (name, neutral, restricting) => {
+    spyOnWarnings();
+    const rules = callRules.none.with({ rejects: { ttlMs: 'no', expect: 'no', attempts: 'no', filter: 'no' } });
+    expect(rules.check({ [name]: neutral })).toEqual({});
+    expect(() => rules.check({ [name]: restricting })).toThrow(name);
+  },
+);
 
 it('any other unknown name is dropped with one warning, which suggests a spelling', () => {
   const warn = spyOnWarnings();

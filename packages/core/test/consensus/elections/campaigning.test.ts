@@ -184,7 +184,7 @@ describe('elections with learners and non-members', () => {
     expect(ask({ lastIndex: 2, preVote: true })).toMatchObject([{ granted: true, preVote: true }]);
   });
 
-  it('a vote request from an id unknown to the receiver is ignored while the receiver has recent contact with a leader', () => {
+  it('a vote request from an id unknown to the receiver is ignored under stickiness', () => {
     const solo = new Solo();
     solo.answer('b', appendRequest({ term: 1 }));
     solo.now = 999;

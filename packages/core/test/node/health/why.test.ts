@@ -67,7 +67,7 @@ describe('why()', () => {
     expect(leader.why()).toMatch(new RegExp(`bring back ${others.join(' .* or ')} .*recoverCluster`));
   });
 
-  it('names the leader on a follower that reaches only the other follower', async () => {
+  it('on a follower that is cut off from the leader only, says that the follower has no leader and which node is unreachable', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     await cluster.node('a').transferLeadership('a');
     await cluster.node('b').apply({ add: 1 });

@@ -3,7 +3,7 @@ import { nextEpochTerm } from '../../../src/consensus/rules/cluster-epoch.js';
 import { startingNode } from '../support/starting-node.js';
 
 describe('a node that starts', () => {
-  it('is admitted once a majority has accepted it and the rest had time to object', async () => {
+  it('is admitted at once if all peers respond and a majority accepts it, but only after a wait if some peers are silent', async () => {
     expect(await startingNode({ b: 'accepted', c: 'accepted', d: 'unsure', e: 'unsure' })).toMatchObject({
       wasAdmittedAtOnce: true,
     });
@@ -18,7 +18,7 @@ describe('a node that starts', () => {
     expect(await startingNode(responses)).toEqual({ wasAdmittedAtOnce: false, isAdmitted: false });
   });
 
-  it('is not admitted by a majority of a configuration that a committed change has replaced', async () => {
+  it('is not admitted if the peers that accept it are a majority only in an outdated configuration', async () => {
     const two = { voters: ['a', 'b'], oldVoters: null, index: 1, committedIndex: 1 };
     const accepting = { b: 'accepted', d: 'unsure' } as const;
     expect(await startingNode(accepting, {}, { d: { configuration: two } })).toMatchObject({ isAdmitted: false });
@@ -27,7 +27,7 @@ describe('a node that starts', () => {
     expect(await startingNode(accepting, uncertain, { d: { configuration: two } })).toMatchObject({ isAdmitted: true });
   });
 
-  it('in a recovered cluster is admitted by that cluster, regardless of the former one', async () => {
+  it('after recoverCluster is admitted by a majority of the new cluster, even if one peer still reports the old configuration', async () => {
     const former = { voters: ['a', 'b'], oldVoters: null, index: 5_000, committedIndex: 5_000 };
     const responses = { b: 'accepted', c: 'accepted', d: 'unsure' } as const;
     const term = nextEpochTerm(2, 0);
@@ -36,7 +36,7 @@ describe('a node that starts', () => {
     });
   });
 
-  it('is rejected if any peer knows a later boot, or half of the others know another incarnation', async () => {
+  it('is rejected if one peer has seen a later start of that node, or half of the peers know it with different storage or another cluster', async () => {
     expect(await startingNode({ b: 'outdated' })).toMatchObject({
       isAdmitted: false,
       rejection: 'RAFT_IDENTITY_CONFLICT',
@@ -55,10 +55,13 @@ describe('a node that starts', () => {
     ['anything in a term that it does not know', { counted: 1, term: 3 }, 'RAFT_IDENTITY_CONFLICT'],
     ['what it has', { counted: 5, term: 2 }, undefined],
     ['more in a term that is over', { counted: 6, term: 1 }, undefined],
-  ])('is rejected only if it has lost acknowledged entries: the leader has counted %s', async (_, said, rejection) => {
-    const everybody = { b: 'accepted', c: 'accepted', d: 'accepted', e: 'accepted' } as const;
-    const found = await startingNode(everybody, said);
-    expect(found.rejection).toBe(rejection);
-    expect(found.isAdmitted).toBe(rejection === undefined);
-  });
+  ])(
+    'is rejected only if its log lacks entries that it once acknowledged (the leader has recorded acknowledgements for %s)',
+    async (_, said, rejection) => {
+      const everybody = { b: 'accepted', c: 'accepted', d: 'accepted', e: 'accepted' } as const;
+      const found = await startingNode(everybody, said);
+      expect(found.rejection).toBe(rejection);
+      expect(found.isAdmitted).toBe(rejection === undefined);
+    },
+  );
 });

@@ -67,7 +67,7 @@ describe('an old copy of the data', () => {
     expect(await rejectionOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
   });
 
-  it('is rejected when the boot epoch was raised without a restart', async () => {
+  it('is rejected even if the original node never restarted, once identityRenewalMs has passed since the copy was made', async () => {
     await using cluster = await TestCluster.start(three, { identityRenewalMs: 20 });
     await write(cluster, 1);
     const { id, copy } = await copied(cluster);

@@ -22,7 +22,7 @@ it('a node keeps the stored boot id of a member, but those of only the 100 most 
   expect(keys).not.toContain('pstranger-149');
 });
 
-it("a peer's boot is accepted once it is stored, and older copies of its data are detected after a restart", async () => {
+it("a node stores a peer's boot id before accepting the peer, and still detects older copies of the peer's data after a restart", async () => {
   const storage = memoryStorage();
   await storage.open();
   const replica = { configuration: votersOnly([]) };

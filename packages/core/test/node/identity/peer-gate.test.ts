@@ -45,7 +45,7 @@ it('a node without a log ignores the candidate of a recovered cluster until the 
 });
 
 /** Found by the simulator: the leader's last entries were dropped, so it could not transfer leadership. */
-it("a leader's messages are still accepted, in its term, once the entry that removes it is appended", () => {
+it('a follower accepts messages from its leader after the leader has left the configuration, but only in the current term', () => {
   const configuration = votersOnly([{ ...addressOf('a'), incarnation: 'a' }]);
   const log = { lastIndex: 0, configurationIndex: 0, termAt: () => 0 };
   const replica = { id: 'a', term: 2, leader: 'z', configuration, log, admitted: true, others: () => [] };

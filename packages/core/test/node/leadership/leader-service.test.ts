@@ -5,7 +5,7 @@ import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { clock } from '../support/clock.js';
 import { contextWith } from '../support/context.js';
 
-it('a barrier does not outlive its leadership, even if the same node is re-elected', async () => {
+it('a pending barrier fails with RAFT_LEADERSHIP_LOST when the leader loses leadership, even if the same node is re-elected', async () => {
   const conditions = new Conditions(new Calls(clock));
   const propose = () => ({ accepted: true, firstIndex: 5, term: 1 });
   const replica = { leadership: {}, commit: 4, propose };

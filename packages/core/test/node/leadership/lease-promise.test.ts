@@ -24,7 +24,7 @@ async function nodeThatPromised(promisedStickinessMs: number) {
   return { storage, options, change };
 }
 
-it('a longer leader stickiness is promised only once it is durable', async () => {
+it('when leaderStickinessMs is raised, a node promises the new value to leaders only after storing it on disk', async () => {
   const { storage, options, change } = await nodeThatPromised(100);
   change(500);
   expect(options.promisedStickinessMs).toBe(100);
@@ -55,13 +55,13 @@ it.each([
   expect([stickyUntil > 1_000, electionDeadline !== 1_000]).toEqual([waits, waits]);
 });
 
-it('an unreadable stored stickiness is replaced by the current one', () => {
+it('a restarted node with no stored leader stickiness refuses votes for its configured leaderStickinessMs', () => {
   const options = { leaderStickinessMs: 500, promisedStickinessMs: 0, random: () => 0 } as unknown as ReplicaOptions;
   const restarted = new Replica(options, new RaftLog(), { term: 2, vote: null }, { now: 1_000, wall: 0 });
   expect(restarted.stickyUntil).toBe(1_500);
 });
 
-it('a longer stickiness stays stored until it has expired', async () => {
+it('when leaderStickinessMs is lowered, the old value stays on disk until that old duration has passed', async () => {
   const { storage, options, change } = await nodeThatPromised(100);
   change(500);
   await after(1);

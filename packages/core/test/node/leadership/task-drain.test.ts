@@ -43,7 +43,7 @@ describe('a leader that resigns', () => {
     ["a follower's transferLeadership", (_, follower) => follower.transferLeadership()],
     ["a follower's removeNode", ({ nodeId }, follower) => follower.removeNode(nodeId)],
   ])(
-    "by %s keeps its lease until its task finishes, and only then does the next leader's task begin",
+    "by %s holds its lease until its leadership task has finished, and the next leader's task starts only afterwards",
     async (_, resign) => {
       await using cluster = await TestCluster.start(ids);
       const leases: boolean[] = [];
@@ -60,20 +60,23 @@ describe('a leader that resigns', () => {
     },
   );
 
-  it.each(resignations)('by %s from within a task waits for the other tasks only', async (_, resign) => {
-    await using cluster = await TestCluster.start(ids);
-    const { steps, leader, follower } = await withTasks(cluster, () => after(300));
-    const start = clock.now();
-    let tookMs = 0;
-    leader.onLeadership(async () => {
-      await after(1);
-      await Promise.all([resign(leader, follower)]);
-      tookMs = clock.now() - start;
-    });
-    await until(() => tookMs > 0 && steps.length === 3);
-    expect(steps).toEqual(['begins', 'ends', 'begins']);
-    expect(tookMs).toBeLessThan(1_000);
-  });
+  it.each(resignations)(
+    'by calling %s inside a leadership task waits for its other tasks to finish, but not for the calling task',
+    async (_, resign) => {
+      await using cluster = await TestCluster.start(ids);
+      const { steps, leader, follower } = await withTasks(cluster, () => after(300));
+      const start = clock.now();
+      let tookMs = 0;
+      leader.onLeadership(async () => {
+        await after(1);
+        await Promise.all([resign(leader, follower)]);
+        tookMs = clock.now() - start;
+      });
+      await until(() => tookMs > 0 && steps.length === 3);
+      expect(steps).toEqual(['begins', 'ends', 'begins']);
+      expect(tookMs).toBeLessThan(1_000);
+    },
+  );
 
   it('stops waiting for a task that itself waits for the stop', async () => {
     await using cluster = await TestCluster.start(ids);
@@ -83,7 +86,7 @@ describe('a leader that resigns', () => {
     expect(clock.now() - start).toBeLessThan(1_000);
   });
 
-  it("is not cancelled by the calling task's own signal", async () => {
+  it("by calling stepDown with a leadership task's own signal still steps down, although stepping down aborts that signal", async () => {
     await using cluster = await TestCluster.start(ids);
     const { leader } = await withTasks(cluster, () => after(300));
     const result = await new Promise((resolve, reject) => {
@@ -93,18 +96,21 @@ describe('a leader that resigns', () => {
     expect(leader.isLeader).toBe(false);
   });
 
-  it.each(['stop', 'stepDown'] as const)('by %s goes ahead when a task outlasts the timeout', async (method) => {
-    await using cluster = await TestCluster.start(ids);
-    const { leader, follower } = await withTasks(cluster, () => new Promise(() => {}));
-    const start = clock.now();
-    await leader[method]({ timeoutMs: 2_000 });
-    expect(clock.now() - start).toBeGreaterThanOrEqual(1_800);
-    expect(clock.now() - start).toBeLessThan(2_200);
-    await after(20);
-    expect([null, leader.nodeId]).not.toContain(follower.leader);
-  });
+  it.each(['stop', 'stepDown'] as const)(
+    'by %s gives up leadership after timeoutMs if a leadership task never finishes',
+    async (method) => {
+      await using cluster = await TestCluster.start(ids);
+      const { leader, follower } = await withTasks(cluster, () => new Promise(() => {}));
+      const start = clock.now();
+      await leader[method]({ timeoutMs: 2_000 });
+      expect(clock.now() - start).toBeGreaterThanOrEqual(1_800);
+      expect(clock.now() - start).toBeLessThan(2_200);
+      await after(20);
+      expect([null, leader.nodeId]).not.toContain(follower.leader);
+    },
+  );
 
-  it('after a task has thrown lets the other tasks finish', async () => {
+  it("because one leadership task has thrown waits for its other tasks to finish before the next leader's task starts", async () => {
     await using cluster = await TestCluster.start(ids);
     const { steps, leader } = await withTasks(cluster, () => after(1_500));
     leader.onLeadership(() => Promise.reject(new Error('broken')));

@@ -24,7 +24,7 @@ function leader() {
 }
 
 it.each([true, false])(
-  'a task that outlives its leadership is restarted afterwards, unless it was removed (%s)',
+  'a leadership task from an earlier term is started again in the new term once it returns, if it is still registered (%s)',
   async (stays) => {
     const { replica, tasks } = leader();
     const terms: number[] = [];

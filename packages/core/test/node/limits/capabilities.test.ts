@@ -109,7 +109,7 @@ describe('message size limits that differ between members', () => {
   }
 
   it.each(['a', 'b'])(
-    'reject a command that some member cannot receive, and cut batches to fit (leader %s)',
+    'make the leader (%s) reject a command that is too large for one member, and still replicate a large batch of smaller commands',
     async (leader) => {
       await using cluster = await mixed(leader);
       const padded = (bytes) => ({ add: 1, pad: 'x'.repeat(bytes) });
@@ -123,7 +123,7 @@ describe('message size limits that differ between members', () => {
     },
   );
 
-  it('cut snapshot chunks to fit beside large metadata', async () => {
+  it('do not keep a new member from receiving a snapshot, even if member metadata takes up much of each message', async () => {
     await using cluster = await mixed('a');
     const a = cluster.node('a');
     cluster.machine('a').snapshot = async function* () {

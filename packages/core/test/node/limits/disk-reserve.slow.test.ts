@@ -46,7 +46,7 @@ describe('below the free-space reserve', () => {
     expect((await node.apply({ add: 1 })).value).toBe(2);
   });
 
-  it('a leader transfers leadership, and writes go on until the quorum needs that member', async () => {
+  it('a leader transfers leadership, and writes succeed until a quorum is impossible without the node whose disk is low', async () => {
     await using cluster = await withDisks(['a', 'b', 'c'], 1024 * MiB);
     cluster.taken.a = 1000 * MiB;
     await after(1_500);

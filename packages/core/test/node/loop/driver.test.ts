@@ -27,13 +27,13 @@ function setUp(leadership: object | null) {
   return { driver, replica, transport, steps, finish };
 }
 
-it('a follower applies only after its messages were sent', () => {
+it('a follower sends its pending messages before it applies committed entries', () => {
   const { driver, finish } = setUp(null);
   driver.wake();
   expect(finish()).toEqual(['sent', 'applied 5']);
 });
 
-it('after starting a write, a follower drains its effects again only if more entries can be applied', () => {
+it('after starting a disk write, a follower checks for further work only if more entries are ready to be applied', () => {
   const { driver, replica, finish } = setUp(null);
   driver.wake();
   finish();
@@ -48,7 +48,7 @@ it('after starting a write, a follower drains its effects again only if more ent
   expect(flushesFor(6)).toBe(2);
 });
 
-it('a leader applies as soon as a response may commit', () => {
+it('a leader applies an entry immediately when it receives the append response that commits the entry', () => {
   const { driver, steps } = setUp({});
   driver.receive({}, { type: 'appendResponse', accepted: true, index: 4 });
   expect(steps).toEqual([]);
@@ -60,12 +60,15 @@ it.each([
   ['a lone entry', { commit: 4, prevIndex: 4, blocks: [{ lastIndex: 5 }] }, true],
   ['several entries', { commit: 4, prevIndex: 4, blocks: [{ lastIndex: 6 }] }, false],
   ['an entry behind uncommitted ones', { commit: 3, prevIndex: 4, blocks: [{ lastIndex: 5 }] }, false],
-])('a follower flushes at once only for a single entry that follows committed ones: %s', (_, request, isAtOnce) => {
-  const { driver, replica } = setUp(null);
-  const drain = vi.spyOn(replica, 'drain');
-  driver.receive({}, { type: 'appendRequest', ...request });
-  expect(drain).toHaveBeenCalledTimes(Number(isAtOnce));
-});
+])(
+  'a follower processes an append immediately only if it has a single entry and all earlier entries are committed: %s',
+  (_, request, isAtOnce) => {
+    const { driver, replica } = setUp(null);
+    const drain = vi.spyOn(replica, 'drain');
+    driver.receive({}, { type: 'appendRequest', ...request });
+    expect(drain).toHaveBeenCalledTimes(Number(isAtOnce));
+  },
+);
 
 it('a message that arrives during a send waits for the next flush', () => {
   const { driver, transport, steps, finish } = setUp({});
@@ -76,7 +79,7 @@ it('a message that arrives during a send waits for the next flush', () => {
   expect(finish().filter((step) => step === 'applied 5')).toHaveLength(2);
 });
 
-it('the commands that callers submit after a commit are flushed together and early, once per event-loop iteration', async () => {
+it('a leader processes commands submitted right after a commit as one immediate batch, at most once per event-loop iteration', async () => {
   const { driver, replica, finish } = setUp({});
   const drain = vi.spyOn(replica, 'drain');
   const flushesForCommit = async (): Promise<number> => {

@@ -156,7 +156,7 @@ describe('a node', () => {
     });
   });
 
-  it('throws errors that match their class, wherever they were created', async () => {
+  it('rejects a command that times out with an error that is an instance of TimeoutError, and not of NoLeaderError', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     cluster.network.isolate(leader.nodeId);

@@ -278,7 +278,7 @@ describe('a transfer of leadership', () => {
     expect(leader.isLeader).toBe(true);
   });
 
-  it('ends when the target is gone, and this node is re-elected', async () => {
+  it('fails with RAFT_TRANSFER_FAILED, without waiting for its timeout, if the old leader is re-elected instead of the target', async () => {
     const calls = new Calls(clock);
     const conditions = new Conditions(calls);
     const replica = {

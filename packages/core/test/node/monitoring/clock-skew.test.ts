@@ -4,7 +4,7 @@ import { ClockSkew } from '../../../src/node/monitoring/clock-skew.js';
 const reading = (now: number, wall: number, startedAt = 1) => ({ now, wall, startedAt });
 
 describe('another node’s clocks', () => {
-  it('count as ahead only by the offset that exceeds the network delay', () => {
+  it('are reported with only the part of their offset that network delay cannot explain', () => {
     const skew = new ClockSkew();
     skew.compare(reading(0, 10_300), reading(0, 10_000), 200);
     expect(skew.wallMs).toBe(300);

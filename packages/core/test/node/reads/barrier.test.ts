@@ -8,7 +8,7 @@ type Node = RaftNode<Add, number, 'total', number>;
 
 describe('barrier', () => {
   it.each([true, false])(
-    'reflects all writes before it, also after the leader that accepted it is gone (%s)',
+    'waits for all earlier writes even when called on a leader that was replaced without knowing it (as part of a read: %s)',
     async (read) => {
       // `a` still believes that it is the leader, and is later sent one entry at a time.
       const options = { checkQuorum: false, maxAppendEntries: 1, enableReadIndex: false };

@@ -45,7 +45,7 @@ describe('a leased read', () => {
     await expect(leader.read('total', { consistency: 'lease' })).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
   });
 
-  it('needs followers that are sticky for longer than the lease', () => {
+  it('cannot be configured with a leaderStickinessMs that is shorter than leaderLeaseTimeoutMs', () => {
     const cluster = new TestCluster(['a'], leased);
     expect(() => cluster.make('a', { leaderStickinessMs: 50, leaderLeaseTimeoutMs: 90 })).toThrow(/leaderStickinessMs/);
   });
@@ -87,7 +87,7 @@ describe('a linearizable read', () => {
 });
 
 describe('a bounded read', () => {
-  it('is answered on any node, and again without the leader while the state is fresh enough', async () => {
+  it("is answered by a follower, even a partitioned one, while the follower's state is within maxStalenessMs", async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     await leader.apply({ add: 1 });

@@ -54,7 +54,7 @@ describe('watch', () => {
     expect((await waiting).value).toEqual({ events: ['x2'], index: last.index });
   });
 
-  it('catches up in steps, without empty batches', async () => {
+  it('from a past index delivers the matching events in several batches, none of them empty', async () => {
     await using cluster = await started();
     const results = await cluster.a.applyMany(['y', 'y', 'x1', 'x2', 'x3']);
     const watch = cluster.a.watch('x', { from: 0 });

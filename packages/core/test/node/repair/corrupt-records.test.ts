@@ -22,7 +22,7 @@ async function logWith(rotten: number): Promise<CorruptRecordStorage> {
   return storage;
 }
 
-it('every record before a corrupt one is read, wherever the pages begin', async () => {
+it('reading a log with a corrupt record yields all earlier records before it fails with RAFT_STORAGE_CORRUPT', async () => {
   const durable = new DurableLog(await logWith(60), true);
   const read: number[] = [];
   const reading = async (): Promise<void> => {
@@ -34,7 +34,7 @@ it('every record before a corrupt one is read, wherever the pages begin', async 
   expect((await durable.read(55, 100, 1e6)).at(-1)?.lastIndex).toBe(59);
 });
 
-it('a corrupt record that is overwritten entirely causes no error', async () => {
+it('a write that truncates the log at a corrupt record and replaces that record succeeds', async () => {
   const storage = await logWith(60);
   const write = { id: 1, hardState: null, install: null, truncateFrom: 60, blocks: [entry(60)], compactTo: null };
   await new DurableLog(storage, true).write({ ...write, end: { index: 60, term: 1 } }, null);

@@ -103,7 +103,7 @@ describe('a corrupt follower is repaired by the others', () => {
 
 /** Two of three members: neither of them can be elected without the other's vote. */
 describe('a corrupt node whose vote is needed', () => {
-  it('fetches its lost entries from the other, and then votes', async () => {
+  it('fetches its lost entries from the only other running node, so that the two can elect a leader', async () => {
     await using cluster = await TestCluster.start(three, promoting);
     for (let i = 0; i < 9; i++) await (await cluster.leader()).apply({ add: 1 });
     const leader = await cluster.leader();
@@ -113,7 +113,7 @@ describe('a corrupt node whose vote is needed', () => {
     expect((await node.apply({ add: 1 })).value).toBe(10);
   });
 
-  it('grants no vote if the other does not have them', async () => {
+  it('prevents an election while the only other running node has compacted the lost entries, until the third node returns', async () => {
     await using cluster = await TestCluster.start(three, compacting);
     for (let i = 0; i < 50; i++) await (await cluster.leader()).apply({ add: 1 });
     const leader = await cluster.leader();

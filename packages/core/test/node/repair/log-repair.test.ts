@@ -47,7 +47,7 @@ async function nodeWith(blocks: readonly EntryBlock[], stored = blocks, others: 
   return { repair, entries, answer, replica };
 }
 
-it('an intact record is left unchanged, even if a part of it was reported missing', async () => {
+it('a request to repair an entry whose log record is intact removes no entries', async () => {
   const whole = [block(1, 1, 1), block(2, 1, 4)];
   const { repair, entries } = await nodeWith(whole);
   await repair.repair(2);
@@ -77,7 +77,7 @@ it('a node does not participate while a record of its log is missing', async () 
   expect(await entries()).toHaveLength(2);
 });
 
-it('entries that were replaced while they were read are not served', async () => {
+it("a peer's request for entries to repair its log gets none if those entries are overwritten while they are read", async () => {
   const { answer, replica } = await nodeWith([block(1, 1, 1), block(2, 1, 1), block(3, 1, 1)]);
   const question = { after: { index: 1, term: 1 }, upTo: { index: 3, term: 1 } };
   expect(await answer(null, question)).toHaveLength(2);
@@ -99,7 +99,7 @@ it('entries that are fetched from peers are discarded if the log has replaced th
   expect(await entries()).not.toContain('2 of term 1');
 });
 
-it('a truncation salvages no entries from a corrupt record if they were replaced meanwhile', async () => {
+it("when the log is truncated inside a corrupt record, the record's entries are not recovered if a later term has overwritten one", async () => {
   const { repair, replica } = await nodeWith([block(1, 1, 1), block(2, 1, 2)], []);
   expect(await repair.salvage({ first: 2, last: 3 })).toMatchObject([{ firstIndex: 2, lastIndex: 3, term: 1 }]);
   replica.log.truncateFrom(3);

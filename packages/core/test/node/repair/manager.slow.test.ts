@@ -116,7 +116,7 @@ describe('a corrupt record whose entries are neither in memory nor applied', () 
     expect(cluster.node('a').state).toBe('stopped');
   });
 
-  it('is replaced after a restart when the others have only a snapshot, and the error says so', async () => {
+  it('stops the node with advice to restart if its peers have compacted those entries, and the restarted node catches up', async () => {
     await using cluster = await TestCluster.start(three, { ...unhurried, logCacheBytes: 0, ...compacting });
     await written(cluster, 10);
     const { nodeId } = await cluster.follower();
@@ -187,7 +187,7 @@ describe('a snapshot that is corrupted while its node runs', () => {
   });
 
   /** Found by the simulator (seed 13578). */
-  it('is replaced although nothing can be committed until a follower has it', async () => {
+  it('is replaced by the leader even if there is no quorum until a lagging follower has received a snapshot', async () => {
     await using cluster = await TestCluster.start(three, { ...forgetful, ...compacting });
     await written(cluster, 3);
     const leader = await cluster.leader();

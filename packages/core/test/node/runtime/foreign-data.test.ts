@@ -47,7 +47,7 @@ it('a node with the log of another cluster of the same name is rejected, and dis
   expect((await leader.apply({ add: 1 })).value).toBe(2);
 });
 
-it('a member that was recovered on its own stops no node of the surviving majority', async () => {
+it('if recoverCluster is run on one isolated member, the other two keep running and accept writes after the partition heals', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c'], { identityRenewalMs: 500 });
   await cluster.node('a').apply({ add: 1 });
   cluster.network.isolate('a');

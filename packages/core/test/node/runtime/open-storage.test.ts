@@ -27,7 +27,7 @@ async function bench() {
   return { storage, restart };
 }
 
-it('a corrupt log stays incomplete over restarts until everything that was lost is back', async () => {
+it('a log that has lost a record stays marked as incomplete across restarts until all lost entries are appended again', async () => {
   const { storage, restart } = await bench();
   const { durable } = await restart();
   for (const index of [1, 2, 3, 4]) await append(durable, index);

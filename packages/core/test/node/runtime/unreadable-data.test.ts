@@ -100,7 +100,7 @@ describe('data that a node cannot read are rejected before anything is written',
   });
 });
 
-it('a node whose first records are all corrupt is not taken for the data of another program', async () => {
+it('a node whose identity, vote and other metadata records are all corrupt still starts and recovers its state', async () => {
   await using cluster = await TestCluster.start(['a', 'b', 'c']);
   await cluster.node('a').apply({ add: 1 });
   await cluster.node('a').snapshot();
@@ -213,7 +213,7 @@ describe('a store that reports lost writes', () => {
 });
 
 describe('a power cut with syncWrites off', () => {
-  it('that brings back a truncated entry does not cause that entry to be applied', async () => {
+  it('that undoes the truncation of an uncommitted entry does not make the restarted node apply that entry', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { syncWrites: false });
     const old = await cluster.leader();
     await old.apply({ add: 1 });

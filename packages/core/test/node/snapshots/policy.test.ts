@@ -34,7 +34,7 @@ describe('after a snapshot, the log', () => {
   });
 });
 
-it('a snapshot is due after enough entries, and after as many bytes as the last snapshot had', () => {
+it("a snapshot is due only once the log has grown by snapshotThreshold entries, snapshotMinBytes and the last snapshot's size", () => {
   const replica = leaderWith();
   expect(wantsSnapshot(replica, 9, tuning)).toBe(false);
   expect(wantsSnapshot(replica, 10, tuning)).toBe(true);
@@ -56,7 +56,7 @@ describe('writes that come one at a time', () => {
     return { log };
   }
 
-  it('trigger a snapshot at the entry threshold, unlike the same entries in large batches', () => {
+  it('trigger a snapshot after 10,000 entries by default, whereas 12,000 entries written in batches of 100 do not', () => {
     expect(wantsSnapshot(logOf(12_000), 9_999, defaults)).toBe(false);
     expect(wantsSnapshot(logOf(12_000), 10_000, defaults)).toBe(true);
     expect(wantsSnapshot(logOf(120, 100), 12_000, defaults)).toBe(false);

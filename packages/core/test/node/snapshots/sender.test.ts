@@ -75,7 +75,7 @@ it('a link on which a chunk takes longer than an election timeout is not flooded
   expect(count).toBeLessThanOrEqual(15);
 });
 
-it('nothing is sent in a term that has ended', async () => {
+it('a leader sends no further snapshot chunks once its term has changed', async () => {
   const { replica, sent, answer } = bench();
   await sent();
   replica.term = 3;

@@ -32,7 +32,7 @@ describe('rates', () => {
 });
 
 describe('the recorded times of a growing index', () => {
-  it('give the time since the index passed a position', () => {
+  it('tell how long ago the index first exceeded a given value, or 0 if it has not yet', () => {
     const times = new IndexTimes();
     times.poll(10, 1_000);
     times.poll(10, 2_000);

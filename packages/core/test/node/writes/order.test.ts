@@ -52,7 +52,7 @@ describe('the commands of a follower keep their order', () => {
     expect(await addMany(session)).toEqual(range(20));
   });
 
-  it('in a session when the leader appends them, and is replaced before anybody else has them', async () => {
+  it('in a session when the leader appends the commands but loses leadership before replicating them', async () => {
     await using test = await start();
     const session = test.follower.session();
     await session.apply({ add: 0 });
@@ -84,7 +84,7 @@ it('a command without a session whose request is lost fails soon, and holds up n
   expect(clock.now() - startedAt).toBeLessThan(100);
 });
 
-it('a retry that must be in order is rejected after a later command, unless it was applied before', async () => {
+it('a session command with inOrder is rejected once a higher sequence number was applied, unless it repeats an applied command', async () => {
   await using test = await start();
   const apply = (sequence, inOrder) => test.follower.apply({ add: 1 }, { session: { id: 's', sequence, inOrder } });
   for (const sequence of [1, 3]) await apply(sequence, false);
@@ -95,7 +95,7 @@ it('a retry that must be in order is rejected after a later command, unless it w
 });
 
 it.each([{}, { id: 'chosen' }])(
-  'retrying one command of the session %j by its sequence number keeps the responses to the others',
+  'in a session with the options %j, timed-out commands can still be retried once a much higher sequence number was applied',
   async (options) => {
     await using test = await start();
     const session = test.follower.session(options);

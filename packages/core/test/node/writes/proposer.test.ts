@@ -102,7 +102,7 @@ class Follower {
 }
 
 describe('commands that are forwarded', () => {
-  it('are sent separately when they are fenced to different terms', () => {
+  it('are sent in separate requests if they require different terms', () => {
     const follower = new Follower();
     for (const fence of [undefined, 4, 4, 5]) void follower.apply('x', fence === undefined ? {} : { fence });
     follower.acceptAll();
@@ -137,7 +137,7 @@ describe('commands that are forwarded', () => {
     expect(follower.sent.flatMap(({ commands }) => commands)).toHaveLength(3);
   });
 
-  it('are not sent if they are fenced to a past term, even a term without a leader', async () => {
+  it('fail with RAFT_TERM_MISMATCH without being sent if they require a past term, including term 0', async () => {
     const follower = new Follower();
     const refused = [0, 3].map((fence) => follower.apply('x', { fence }));
     follower.forward();
@@ -172,7 +172,7 @@ describe('commands that are forwarded', () => {
     expect(follower.sent.at(-1)!.commands.map(({ data }) => Buffer.from(data).toString())).toEqual(['1', '2']);
   });
 
-  it('fail at once as indeterminate if their entries were applied before the response came', async () => {
+  it("fail at once with an indeterminate error if the leader's response names a log index that the follower has already applied", async () => {
     const follower = new Follower();
     const startedAt = clock.now();
     const ended = follower.apply('x');

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { Window } from '../../../src/node/writes/sequence-window.js';
 
-it('acknowledges everything before the oldest pending command', () => {
+it('a session client acknowledges only the sequence numbers below that of its oldest pending command', () => {
   const window = new Window(1);
   const [a, b, c] = [window.take(), window.take(), window.take()];
   expect([a, b, c]).toEqual([1, 2, 3]);
@@ -14,7 +14,7 @@ it('acknowledges everything before the oldest pending command', () => {
   expect(window.acknowledged).toBe(3);
 });
 
-it('keeps an indeterminate command unacknowledged for a thousand sequence numbers', () => {
+it('a session client keeps a command with an unknown outcome retryable for the next 1,000 commands', () => {
   const window = new Window(10);
   window.ended(window.take(), false);
   for (let i = 0; i < 1_000; i++) window.ended(window.take(), true);

@@ -37,7 +37,7 @@ describe('a client session', () => {
     await expect(node.apply({ add: -1 }, { session: { id: 's', sequence: 1 } })).rejects.toMatchObject(refused);
   });
 
-  it('ends when another client resumes its id, which continues the sequence numbers', async () => {
+  it("fails with RAFT_SESSION_CONFLICT once another client has resumed the same session id, and the new client's commands succeed", async () => {
     await using cluster = await TestCluster.start(abc);
     const first = cluster.node('a').session({ id: 'worker' });
     await first.apply({ add: 1 });
@@ -172,7 +172,7 @@ describe('a command with a caller-assigned sequence number', () => {
     expect(again.map((outcome) => outcome.status === 'fulfilled' && outcome.value.value)).toEqual([1, 3, 6]);
   });
 
-  it('keeps all responses of a call that applies many, until the next call', async () => {
+  it('returns its original result when a whole applyMany call of 300 commands is repeated', async () => {
     await using cluster = await TestCluster.start(['a']);
     const node = await cluster.leader();
     const commands = Array.from({ length: 300 }, () => ({ add: 1 }));

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { StagingBuffer } from '../../../src/node/writes/staging-buffer.js';
 
-it('the staging buffer reuses its memory after a rewind', () => {
+it('after rewind(), the staging buffer writes the next copy over the memory of the previous one', () => {
   const staging = new StagingBuffer();
   const first = staging.copy(Uint8Array.of(1));
   staging.rewind();
@@ -9,7 +9,7 @@ it('the staging buffer reuses its memory after a rewind', () => {
   expect([...first]).toEqual([2]);
 });
 
-it('the staging buffer never overwrites a pinned copy', () => {
+it('bytes that were copied into the staging buffer before pin() are not overwritten after rewind()', () => {
   const staging = new StagingBuffer();
   const pinned = staging.copy(Uint8Array.of(1));
   staging.pin();

@@ -156,7 +156,7 @@ describe('commands that are in a log', () => {
     expect(call.data).toHaveLength(0);
   });
 
-  it('stay pending if entries of an older term have their indexes, and fail once a later term is applied', () => {
+  it('stay pending when older-term entries are applied at their indexes, and are reported as lost when a later-term entry is applied', () => {
     const { logged, lost } = three();
     logged.add(5, 2, []);
     logged.applied(5, 0, [0, 0, 0, 0]);
@@ -165,7 +165,7 @@ describe('commands that are in a log', () => {
     expect(lost).toEqual([5, 6, 7].map((at) => [at, false]));
   });
 
-  it('are each reported as lost once, if a snapshot replaces some and another entry replaces the rest', () => {
+  it('fail once each: as indeterminate if a snapshot covers their index, and as not applied if a later term has overwritten them', () => {
     const { logged, lost } = three();
     logged.skipped(5);
     logged.applied(6, 2, [0]);
@@ -182,7 +182,7 @@ describe('commands that are in a log', () => {
     expect(lost).toEqual([5, 6].map((at) => [at, true]));
   });
 
-  it('are counted once in the metrics when they are applied, even if later batches wait', () => {
+  it('are counted as finished in the metrics when their batch is applied, without counting the batches that are still pending', () => {
     const counts: number[] = [];
     const proposalMetrics = { finished: (count: number) => counts.push(count) } as unknown as ProposalMetrics;
     const calls = new Calls(clock);
