@@ -27,7 +27,7 @@ export interface SentAppend {
 export interface AcknowledgedAppend {
   readonly peer: string;
   readonly index: number;
-  /** From sending the newest of these entries to the acknowledgement. */
+  /** The time from sending the newest of these entries until the follower's acknowledgement arrived. */
   readonly roundTripMs: number;
 }
 
@@ -43,7 +43,7 @@ export interface CallBatch {
 
 /** Calls of `apply` on this node whose commands were committed and applied. */
 export interface FinishedCalls extends CallBatch {
-  /** From the call to its result, for the slowest call of the batch. */
+  /** The time from the `apply` call to its result, for the slowest call of the batch. */
   readonly durationMs: number;
 }
 

@@ -19,7 +19,10 @@ export interface MemberReport {
   readonly stats: Stats;
   /** The cluster as this member sees it. */
   readonly cluster: ClusterInfo;
-  /** Checks that involve other members are current. The rest are from the last round. */
+  /**
+   * The member's health. Checks that involve other members are run for this report; the other results are from the last
+   * periodic run.
+   */
   readonly health: HealthStatus;
   readonly why: string;
   readonly links: readonly MemberLink[];
@@ -30,7 +33,7 @@ export interface MemberReport {
   readonly configurations: readonly (Pick<Configuration, 'voters' | 'oldVoters' | 'learners'> & {
     readonly index: number;
   })[];
-  /** Null if the storage cannot tell. */
+  /** The free and total space of the member's disk; null if its storage does not report them. */
   readonly disk: { readonly freeBytes: number; readonly totalBytes: number } | null;
   /** Reads requested on the member since its start. */
   readonly reads: number;

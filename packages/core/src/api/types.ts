@@ -149,7 +149,10 @@ export interface NodeInfo extends Member {
   readonly suffrage: 'voter' | 'learner';
   /** Derived from `lastContactMs`. Always `active` for this node; null if unknown. */
   readonly status: NodeStatus | null;
-  /** Known on the leader; null elsewhere. */
+  /**
+   * The highest log index that the member is known to have stored. The leader knows it for every member; other nodes
+   * know only their own, and give null for the rest.
+   */
   readonly matchIndex: number | null;
   /** Entries behind the leader's log; null if unknown. */
   readonly lag: number | null;
@@ -231,7 +234,7 @@ export interface ClusterInfo {
   readonly inJointConfiguration: boolean;
   /** The highest feature level that every member supports, as far as this node knows. Absent from the first release. */
   readonly featureLevel?: number;
-  /** Absent while there are none. */
+  /** Disagreements between the configured or discovered peers and the stored membership. Absent if there are none. */
   readonly warnings?: readonly ClusterWarning[];
   /** The cluster's application version, as far as this node has applied; see `StateMachine.version`. */
   readonly applicationVersion?: number;

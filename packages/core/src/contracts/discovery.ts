@@ -15,11 +15,11 @@ export interface DiscoveredNode {
 
 /** Describes where a discovery searches. Used in the message of a node that finds too few peers. */
 export interface DiscoveryDescription {
-  /** Completes "found 1 of 3 nodes in …". */
+  /** Where nodes are searched for, as it should appear at the end of the message "found 1 of 3 nodes in …". */
   readonly where: string;
-  /** What to check: `check the service name`. */
+  /** Advice for an operator whose node finds too few peers, such as `check the service name`. */
   readonly advice: string;
-  /** How to remove the entry of a node that is gone: `delete its file`. */
+  /** Tells an operator how to remove the registration of a node that no longer exists, such as `delete its file`. */
   readonly removal?: string;
   /**
    * Why the list omits some nodes of the registry, and what the operator should do. While this is set, no cluster is
@@ -33,9 +33,12 @@ export interface DiscoveryDescription {
  * the nodes that it finds are empty.
  */
 export interface BootstrapRecord {
-  /** Where the record is kept, for messages. */
+  /** Where the record is kept, in words that log and error messages can include. */
   readonly name: string;
-  /** The cluster's UUID; null if none is recorded. Rejects if that is unknown. */
+  /**
+   * Resolves with the recorded cluster UUID, or null if there is none. Rejects if the registry cannot tell whether
+   * there is one.
+   */
   read(): Promise<string | null>;
   write(clusterUuid: string): Promise<void>;
 }

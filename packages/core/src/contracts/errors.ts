@@ -70,7 +70,7 @@ const traits = {
   RAFT_INTERNAL: { fatal: true, httpStatus: 500 },
 } as const satisfies Record<string, CodeTraits>;
 
-/** Stable across major versions; the messages are not. */
+/** The code of a `RaftError`. Codes are stable across major versions, while message texts may change. */
 export type RaftErrorCode = keyof typeof traits;
 
 /** All error codes. */
@@ -80,7 +80,10 @@ export interface RaftErrorOptions {
   readonly cause?: unknown;
   /** Plain data that helps the caller decide: ids, indexes, limits. */
   readonly details?: Readonly<Record<string, unknown>>;
-  /** Overrides the code's default, where one code covers both cases. */
+  /**
+   * This flag and the next two override the defaults of the error code. For example, a timeout is retryable only if the
+   * operation had no effect.
+   */
   readonly retryable?: boolean;
   readonly indeterminate?: boolean;
   readonly fatal?: boolean;
@@ -137,7 +140,10 @@ export class RaftError extends Error {
     if (new.target === RaftError) fix(this);
   }
 
-  /** For a subclass: its code, and a field that its instances have. */
+  /**
+   * Set by a subclass to define its `instanceof` check: the error code that an instance has, and optionally a field
+   * that it must have.
+   */
   protected static readonly only: { readonly code: RaftErrorCode; readonly field?: string } | null = null;
 
   /**
@@ -358,7 +364,10 @@ export class CommandRejected extends Error {
   }
 }
 
-/** The first release has no brand: its class is recognised by name, in subclasses and in minified bundles too. */
+/**
+ * Recognises a `CommandRejected` from the first release, which lacks the `rejectionBrand` symbol. It checks the error's
+ * `name`, which survives minification, and then the class names of its prototypes, which covers subclasses.
+ */
 function isUnbrandedRejection(value: object): boolean {
   if (!('reason' in value && 'stack' in value && 'name' in value)) return false;
   if (value.name === 'CommandRejected') return true;

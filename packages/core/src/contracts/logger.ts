@@ -84,7 +84,10 @@ export function toLogger(given: AnyLogger): Logger {
   );
 }
 
-/** winston's JSON format would print a nested error as `{}`. */
+/**
+ * The arguments for a winston log call. An `err` field becomes a plain object, because winston's JSON format would
+ * print an `Error` as `{}`.
+ */
 function forWinston(...[fields, message]: Parameters<LogMethod>): unknown[] {
   const { err } = fields;
   return [
@@ -95,7 +98,10 @@ function forWinston(...[fields, message]: Parameters<LogMethod>): unknown[] {
   ];
 }
 
-/** Nest would print a second argument as a line of its own. */
+/**
+ * The arguments for a NestJS log call. The fields are appended to the message, because Nest would print a second
+ * argument as a separate line.
+ */
 function forNest(...[fields, message]: Parameters<LogMethod>): unknown[] {
   return [Object.keys(fields).length === 0 ? message : `${message} ${inspect(fields, { breakLength: Infinity })}`];
 }

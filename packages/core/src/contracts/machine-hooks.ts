@@ -53,7 +53,11 @@ export interface CommandNeeds {
   readonly type: string | undefined;
 }
 
-/** @internal One call of the application's code while an entry was applied. */
+/**
+ * Describes one call into the application's own state machine code, made while applying an entry. It is recorded so
+ * that a replay can be checked.
+ * @internal
+ */
 export interface OwnCall {
   readonly part: string;
   readonly kind: 'command' | 'wake-up' | 'migration';

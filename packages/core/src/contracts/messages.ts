@@ -7,7 +7,10 @@ export interface VoteRequest {
   /** The candidate's term; for a pre-vote the term it would campaign in. */
   readonly term: number;
   readonly preVote: boolean;
-  /** The leader asked for this election (TimeoutNow): stickiness does not apply (thesis 4.2.3). */
+  /**
+   * Whether the leader asked for this election (TimeoutNow). Voters then take part although they have just heard from a
+   * leader (thesis 4.2.3).
+   */
   readonly transfer: boolean;
   readonly lastIndex: number;
   readonly lastTerm: number;
@@ -55,10 +58,15 @@ export interface AppendResponse {
 export interface HeartbeatRequest {
   readonly type: 'heartbeatRequest';
   readonly term: number;
-  /** At most the receiver's match index, so that it needs no log check. */
+  /**
+   * The leader's commit index, capped at the highest index that the receiver has acknowledged, since a heartbeat does
+   * not compare the logs.
+   */
   readonly commit: number;
   readonly round: number;
-  /** The leader has no use for a lease, so the follower need not promise any stickiness. */
+  /**
+   * True if the leader needs no lease. The follower then need not promise to withhold its vote after this heartbeat.
+   */
   readonly waivesLease?: boolean;
 }
 

@@ -25,13 +25,14 @@ export interface StateAccess {
    * format.
    */
   principalOf(token: string): (StatePrincipal & { readonly user: string }) | null | undefined;
-  /** A command, query or watch that the state machine checks against the principal's permissions. */
+  /** Wraps a command, query or watch, so that the state machine checks it against the permissions of `principal`. */
   as(principal: StatePrincipal, request: unknown): unknown;
   /** Whether a request reads or changes users and roles, or names a principal. Only an administrator may send it as it is. */
   needsAdmin(request: unknown): boolean;
   /**
-   * Call it before the command is proposed. The function that it returns lists the changes for the audit log, without values: given the
-   * result, those that were made, and otherwise those that were asked for. Neither throws.
+   * Prepares the audit log lines for a command; call it before proposing the command. The returned function lists the
+   * changes without their values: those made if it is given the result, and otherwise those requested. Neither function
+   * throws.
    */
   describe(command: unknown): (result?: unknown) => string[];
 }

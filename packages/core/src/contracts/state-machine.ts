@@ -152,7 +152,10 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
   openWatch?(query: unknown, context: WatchContext): Watcher;
   /** The size of the state, and the size above which it refuses to grow, for status, health and metrics. Must be cheap. */
   quotaUsage?(): { readonly bytes: number; readonly quotaBytes: number };
-  /** For `@raft/kv`, and read once. A state machine that wraps `KvStateMachine` passes it on. */
+  /**
+   * Internal extensions that `@raft/kv` uses. A state machine that wraps `KvStateMachine` should expose the wrapped
+   * machine's `raftHooks` as its own.
+   */
   readonly raftHooks?: MachineHooks<C>;
 }
 

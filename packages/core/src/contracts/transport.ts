@@ -13,7 +13,9 @@ export interface PeerAddress {
 /** The node at the other end of a connection, as its handshake proved or stated it. */
 export interface Sender {
   readonly id: string;
-  /** As stated in its handshake. */
+  /**
+   * The opaque id of the sender's storage and current run, as stated in its handshake. See `LocalIdentity.incarnation`.
+   */
   readonly incarnation: string;
 }
 
@@ -71,7 +73,10 @@ export interface PeerTransportStats {
   readonly reconnects: number;
   /** Bytes queued for sending. */
   readonly queuedBytes: number;
-  /** `open`: the log and snapshot lanes are not dialled for a while, after several consecutive failures. */
+  /**
+   * The state of the circuit breaker. It is `open` after several consecutive failures: the connections for log entries
+   * and snapshots are then not dialled for a while.
+   */
   readonly circuit: 'closed' | 'open' | 'half-open';
 }
 

@@ -46,9 +46,12 @@ export interface RegistryBackend {
 
 /** How `registryDiscovery` names the registry and times its calls. */
 export interface RegistryOptions {
-  /** For messages: `Consul at 127.0.0.1:8500`. */
+  /** How log and error messages name the registry, such as `Consul at 127.0.0.1:8500`. */
   readonly name: string;
-  /** Completes "found 1 of 3 nodes in …". Default: `name`. */
+  /**
+   * Where nodes are searched for, as it should appear at the end of the message "found 1 of 3 nodes in …". Default:
+   * `name`.
+   */
   readonly where?: string;
   /** See `DiscoveryDescription.removal`. */
   readonly removal?: string;
@@ -165,10 +168,12 @@ class RegistryDiscovery implements Discovery {
         for (const { id } of view.nodes) missingSince.delete(id);
         const changes = [...changesTo(known, this.#others(view), isGone)];
         position = view.position;
-        // A successful first poll does not prove that long polls work.
+        // Reset the retry delay only after a long poll has succeeded. The first request does not wait, and may work
+        // even if long polls always fail.
         if (hasWaited) pauseMs = firstPauseMs;
         yield* changes;
-        // The list is complete only once the caller has taken all of its changes.
+        // Clear `incomplete` only now that the caller has consumed all changes. Otherwise it could bootstrap a cluster
+        // from a partial list.
         this.#incomplete = view.incomplete;
         // A long poll that returns at once without changes may keep doing so; avoid a busy loop.
         const isIdle = hasWaited && changes.length === 0 && performance.now() - began < firstPauseMs;
@@ -192,7 +197,10 @@ class RegistryDiscovery implements Discovery {
     return view;
   }
 
-  /** Includes another process registered under this node's id. */
+  /**
+   * The nodes of a view, one per id, without this node's own registration. Another process that is registered under
+   * this node's id is included.
+   */
   #others({ nodes }: RegistryView): DiscoveredNode[] {
     const self = this.#self;
     const byId = [...new Map(nodes.map((node) => [node.id, node])).values()];
@@ -234,7 +242,10 @@ async function within<T>(limitMs: number, signal: AbortSignal, work: (own: Abort
   }
 }
 
-/** `isGone`: whether a missing node counts as removed. */
+/**
+ * Yields the differences between `known` and `nodes`, and updates `known` to match. A missing node is reported as
+ * removed only if `isGone` returns true for it.
+ */
 function* changesTo(
   known: Map<string, DiscoveredNode>,
   nodes: readonly DiscoveredNode[],

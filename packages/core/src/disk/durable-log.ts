@@ -105,7 +105,10 @@ export class DurableLog {
     }
   }
 
-  /** A storage with its own checksums fails a whole page for one corrupt record, so fall back to single records. */
+  /**
+   * Reads up to `limit` log records from `start`. A storage with its own checksums fails the whole read for one corrupt
+   * record; a single record is read then, so that those before the corrupt one stay readable.
+   */
   private async page(
     start: Uint8Array,
     limit: number,

@@ -23,7 +23,10 @@ export interface Identity {
   /** Earlier incarnations of this storage, abandoned because they lost their hard state. */
   readonly formerly: readonly string[];
   readonly life: Boot | null;
-  /** This boot was admitted and may have voted or acknowledged entries, so the next start begins a new boot. */
+  /**
+   * Whether the other members have allowed this run of the process to take part. If so, it may have voted or
+   * acknowledged entries, and the next start must use a new boot id.
+   */
   readonly admitted: boolean;
   readonly previous: Boot | null;
 }

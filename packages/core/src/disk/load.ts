@@ -32,7 +32,10 @@ export interface StoredState {
    * log.
    */
   readonly isCorrupt: boolean;
-  /** The node has lost its hard state, and cannot continue under this incarnation. */
+  /**
+   * Whether the node may have forgotten its term, its vote or which entries it acknowledged. It must then rejoin under
+   * a new incarnation (storage identity).
+   */
   readonly forgot: boolean;
 }
 
@@ -91,7 +94,8 @@ export class StoredStateReader {
     const end = { index: log.lastIndex, term: log.lastTerm };
     // The bootstrap record matters only to a node that has never had a log.
     const lostBootstrapRecord = formation == null && tail?.index === 0;
-    // All of these records are written at the first start.
+    // Identity, term and vote, and the end of the log are written at the first start, so a missing one was lost. In all
+    // of these cases the node cannot tell what it has voted for or acknowledged.
     if (
       identity == null ||
       hardState == null ||

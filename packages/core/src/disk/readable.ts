@@ -20,7 +20,7 @@ export const recordFormat = 1;
 const keyListKey = new Uint8Array(1024).fill(0xff);
 const keyListMagic = Buffer.from('RNTE');
 
-/** Written at the first start. */
+/** The records that every node writes at its first start. */
 const firstKeys = [identityKey, hardStateKey, logTailKey];
 /** If one of these records is intact, the storage belongs to a node, even if all of `firstKeys` are corrupt. */
 const laterKeys = [formationKey, snapshotKey, logStartKey, capabilitiesKey, stickinessKey];

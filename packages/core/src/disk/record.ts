@@ -65,7 +65,7 @@ export async function readRecord<T>(storage: Pick<Storage, 'get'>, key: Uint8Arr
     const record = await storage.get(key);
     return record === undefined ? undefined : decodeRecord<T>(record);
   } catch (error) {
-    // The storage has checksums of its own.
+    // A storage that verifies its own checksums reports corruption by throwing.
     if (isCorruption(error)) return null;
     throw error;
   }

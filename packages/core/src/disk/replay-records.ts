@@ -34,7 +34,8 @@ export async function readReplayRecords(storage: Storage, log: RaftLog): Promise
       for (const { value } of page) {
         const record = decodeRecord<ReplayRecord>(value);
         found ??= [];
-        // With another term, the entry was lost with a corrupt log or replaced in a recovery.
+        // Skip a record whose index and term are not in the log: its entry was lost to corruption, or replaced in a
+        // recovery.
         if (record !== null && record.index > after && log.matches(record.index, record.term)) found.push(record);
       }
       if (page.length < pageRecords) return found;

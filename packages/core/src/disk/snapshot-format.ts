@@ -13,9 +13,14 @@ import { restoredIndexAt } from '../log/origin.js';
  *           the state machine's own bytes
  */
 const version = 1;
-/** The same layout, with a session table that keeps evicted sessions: the first release would misread it. */
+/**
+ * The snapshot format version for a session table that remembers evicted sessions. The layout is that of version 1, but
+ * the first release would misread the table.
+ */
 const keepsEvictedVersion = 2;
-/** Written once the application version is above 1. */
+/**
+ * The snapshot format version whose header includes the application version. It is used once that version is above 1.
+ */
 const withApplicationVersion = 3;
 const headerBytes = 5;
 

@@ -5,7 +5,7 @@ import type { ChorePace } from '../util/chore-pace.js';
 import { chunkKey, chunkOffset, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from './keys.js';
 import { corruptRecord, encodeRecord, frame, unframe } from './record.js';
 
-/** The pointer record of a completely stored snapshot. */
+/** The record that identifies a completely stored snapshot: the key of its chunks, and its metadata. */
 export interface StoredSnapshot {
   readonly key: SnapshotKey;
   readonly metadata: SnapshotMetadata;

@@ -15,7 +15,7 @@ export type Unstarted = 'restored' | 'recovered';
 /** A restored or recovered cluster whose start is held back until the peers have been asked. */
 export interface HeldStart {
   readonly kind: Unstarted;
-  /** See `sourceOf`. */
+  /** A short hash that identifies the backup or the lost cluster that the data came from. */
   readonly source: string;
   /** The last entry inherited from the old cluster. */
   readonly last: LogPosition;

@@ -95,7 +95,10 @@ function shortened(value: unknown): string {
   return text.length > 140 ? `${text.slice(0, 140)}…` : text;
 }
 
-/** A wildcard is for listening: another machine that dials it reaches itself. */
+/**
+ * False for a wildcard address such as `0.0.0.0`. It is only good for listening: another machine that dials it reaches
+ * itself.
+ */
 export function isDialable(address: string): boolean {
   return !/^(0\.0\.0\.0|\[?[0:]+\]?|\*)$/.test(address);
 }

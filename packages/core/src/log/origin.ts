@@ -19,7 +19,10 @@ export function makeOrigin(
   return `${random}${inherited}@${Math.floor(birth)}`;
 }
 
-/** The index of a restored or recovered cluster's first state; 0 for any other cluster. */
+/**
+ * Reads from a cluster UUID the log index at which a restored or recovered cluster began. Returns 0 for any other
+ * cluster.
+ */
 export function restoredIndexOf(origin: string | undefined): number {
   return Number(/\+(\d+)~/.exec(origin ?? '')?.[1] ?? 0);
 }
@@ -30,7 +33,11 @@ export function restoredIndexAt({ index, configuration }: Pick<SnapshotMetadata,
   return restoredIndex <= index ? restoredIndex : 0;
 }
 
-/** @internal The birth time in a cluster UUID; 0 if unknown. */
+/**
+ * Reads from a cluster UUID when the cluster, or the one that it descends from, was first bootstrapped. Returns Unix
+ * milliseconds, or 0 if unknown.
+ * @internal
+ */
 export function birthOf(origin: string | undefined): number {
   return Number(/@(\d+)$/.exec(origin ?? '')?.[1] ?? 0);
 }

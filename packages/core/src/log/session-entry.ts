@@ -13,9 +13,15 @@ export interface SessionRequest {
   /** The client has received all responses up to this sequence number. */
   readonly acknowledged: number;
   readonly command: Uint8Array;
-  /** Version 2, of feature level 2: from this entry on, the table keeps the tombstones of evicted sessions. */
+  /**
+   * If true, the session table remembers evicted sessions for their whole time to live, from this entry on. Encoded as
+   * entry version 2, which needs feature level 2.
+   */
   readonly keepsEvicted?: boolean;
-  /** Version 3, of feature level 4: see `SessionCommand.inOrder`. Such an entry cannot also set `keepsEvicted`. */
+  /**
+   * If true, the command is rejected when a later one of its session was applied first. Encoded as entry version 3,
+   * which needs feature level 4 and cannot also express `keepsEvicted`.
+   */
   readonly inOrder?: boolean;
 }
 

@@ -6,7 +6,10 @@ interface Mark {
   readonly blocks: number;
 }
 
-/** Bytes between two marks: the maximum error of a result. */
+/**
+ * The minimum number of log bytes between two stored running totals (marks). It sets the precision of the size
+ * estimates.
+ */
 const markBytes = 64 * 1024;
 
 /**
@@ -38,7 +41,10 @@ export class SizeIndex {
     }
   }
 
-  /** `bytes` is the known size of the removed entries; too low if some have left the cache. */
+  /**
+   * Removes the entries from `index` on. `bytes` is their size as far as the caller knows it, which is too low if some
+   * have left the log cache.
+   */
   truncateFrom(index: number, bytes: number): void {
     let most = this.total - bytes;
     while (this.marks.length > 0 && this.marks.at(-1)!.lastIndex >= index)

@@ -19,7 +19,7 @@ function compareKeys(a: Uint8Array, b: Uint8Array): number {
 
 class MemoryStorage implements Storage {
   readonly name = errors.subject;
-  /** Ascending by key. Entries are replaced, never changed. */
+  /** The stored pairs, sorted by key. A write replaces a pair object and never modifies it. */
   readonly #pairs: KeyValue[] = [];
   #isOpen = false;
 

@@ -100,7 +100,10 @@ async function* snapshotOf(reader: Reader, { snapshot }: BackupHeader): AsyncGen
   if (!(await isProperEnd(reader))) throw corrupt('more bytes follow its end, as when two are appended to one file');
 }
 
-/** The frames have checksums of their own, so the hash of etcd's trailer is not compared. */
+/**
+ * Whether the backup ends after its last frame, or has only the padding and hash that etcd clients expect. That hash is
+ * not verified, because each frame has its own checksum.
+ */
 async function isProperEnd(reader: Reader): Promise<boolean> {
   if (await reader.isAtEnd()) return true;
   const { sectorBytes, hashBytes } = etcdTrailer;

@@ -28,7 +28,7 @@ import type { LogPosition } from '../log/terms.js';
 
 interface Succession {
   readonly kind: Unstarted;
-  /** See `sourceOf`. */
+  /** A short hash that identifies the backup or the lost cluster that the new cluster is made from. */
   readonly source: string;
   readonly timeJumpMs: number;
 }
@@ -44,8 +44,9 @@ export interface Predecessor {
 }
 
 /**
- * The longest wait for the clock to pass the new term. An epoch that directly follows another is about a second ahead
- * of the clock. A larger lead means that the clock is wrong.
+ * A new cluster's first term is derived from the wall clock, and can be about a second ahead of it if one restore
+ * directly follows another. This is the longest wait for the clock to catch up. A larger gap means that the clock is
+ * wrong, and is not waited for.
  */
 const maxWaitMs = 3_000;
 
@@ -72,9 +73,9 @@ export interface NewCluster {
   readonly last: LogPosition;
   readonly term: number;
   readonly clusterTime: number;
-  /** See `birthOf`. */
+  /** When the cluster, or the one that it descends from, was first bootstrapped, in Unix milliseconds. */
   readonly birth: number;
-  /** For a restore or recovery. */
+  /** What the new cluster is made from in a restore or recovery. Absent for an ordinary bootstrap. */
   readonly succession?: Succession;
   /** Former members, whose elections are ignored. */
   readonly removed: readonly string[];

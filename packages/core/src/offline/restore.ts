@@ -116,7 +116,10 @@ async function restoreInto(
   return result;
 }
 
-/** Backups of one state are equal, whichever member made them. */
+/**
+ * The id of a backup. It depends only on the cluster and the log position, so backups of the same state get the same id
+ * on every member.
+ */
 function backupId({ clusterId, snapshot }: BackupHeader): string {
   return sourceId(clusterId, snapshot.configuration.origin, snapshot.index, snapshot.term);
 }

@@ -42,7 +42,7 @@ export class OutcomeJournal {
       return this.page.get(index);
     } catch (error) {
       if (!isCorruption(error)) throw error;
-      // The storage fails a whole page for one corrupt record.
+      // One corrupt record makes the storage fail the whole range read, so read only the wanted record.
       return (await readRecord<Outcome>(this.storage, outcomeKey(index))) ?? undefined;
     }
   }

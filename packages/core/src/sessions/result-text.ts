@@ -21,7 +21,7 @@ export function resultToText<R>(result: R, codec: ResultCodec<R>): string {
 }
 
 export function resultFromText<R>(text: string, codec: ResultCodec<R>): R {
-  // A first byte of 0 marks the bytes of a command codec.
+  // A leading zero byte means that the result was encoded with the node's command codec, and is not JSON.
   const isPlain = codec.isJson === true && text.charCodeAt(0) !== 0 && isAscii(text);
   return isPlain ? (JSON.parse(text) as R) : codec.decode(Buffer.from(text, 'latin1'));
 }
@@ -29,7 +29,10 @@ export function resultFromText<R>(text: string, codec: ResultCodec<R>): R {
 /** A result below this length is parsed at once, which is cheaper than parsing it lazily. */
 const leastUnparsedLength = 16 * 1024;
 
-/** A large result in JSON is parsed only if it is read, and a server passes it on as text. */
+/**
+ * Builds the result of `apply` from its cached text. A large JSON value is parsed only when it is read, so a server can
+ * send it on without parsing it.
+ */
 export function applyResultOf<R>(text: string, index: number, term: number, codec: ResultCodec<R>): ApplyResult<R> {
   if (text.length < leastUnparsedLength || codec.isJson !== true || text.charCodeAt(0) === 0) {
     return { value: resultFromText(text, codec), index, term };
@@ -39,7 +42,10 @@ export function applyResultOf<R>(text: string, index: number, term: number, code
   return result;
 }
 
-/** A result as its session keeps it. A server passes its `json` on, and so never parses it. */
+/**
+ * The result of a command, built from a session's cached response. For a JSON result, a server can send the text in
+ * `json` without parsing it.
+ */
 export class CachedResult<R> implements ApplyResult<R> {
   readonly index: number;
   readonly term: number;

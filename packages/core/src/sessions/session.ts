@@ -20,7 +20,10 @@ export interface Outcome {
   readonly data: string;
 }
 
-/** A longer result is kept outside the heap, where all cached results together can take 64 MiB. */
+/**
+ * A cached result of more bytes than this is stored in a buffer outside the JavaScript heap, since all cached results
+ * together can take 64 MiB.
+ */
 const maxHeapLength = 16 * 1024;
 
 /** The lengths of the results that are outside the heap. Reading `data` would copy one back. */
@@ -52,7 +55,7 @@ const skippedNumbers = 2 ** 20;
 
 /** The replicated state of one client session: its owner, and the responses that it has not acknowledged. */
 export class Session {
-  /** By sequence number. */
+  /** The cached responses, by the sequence number of their command. */
   readonly outcomes = new Map<number, Outcome>();
   /** The client has received all responses up to this sequence number, so they are not kept. */
   acknowledged = 0;
@@ -108,7 +111,8 @@ export class Session {
     const from = this.acknowledged + 1;
     if (upTo < from) return;
     this.acknowledged = upTo;
-    // Sequence numbers may have gaps of any size.
+    // Loop over the acknowledged range or over the cached responses, whichever is smaller. The range can be huge,
+    // because sequence numbers may have gaps.
     if (upTo - from < this.outcomes.size) for (let sequence = from; sequence <= upTo; sequence++) this.forget(sequence);
     else for (const sequence of this.outcomes.keys()) if (sequence <= upTo) this.forget(sequence);
   }

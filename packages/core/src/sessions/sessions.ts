@@ -58,14 +58,20 @@ export class Sessions<R> {
     return this.table.hasOwner(id);
   }
 
-  /** Call before every entry, not once per batch: members batch the log differently. */
+  /**
+   * Ends the sessions that have expired by this entry's cluster time. Call it before every entry: members batch the log
+   * differently, so calling it per batch would make their tables differ.
+   */
   expire({ index, clusterTime, type, data }: LogEntry): void {
     this.index = index;
     if (type === EntryType.config) this.table.postpone(timeJumpOf(data));
     if (this.table.size > 0 || this.table.keepsEvicted) this.table.expire(clusterTime);
   }
 
-  /** `run` applies a new command to the state machine. */
+  /**
+   * Applies a session entry. A new command is passed to `run`, which applies it to the state machine. A retry gets the
+   * cached response.
+   */
   apply(
     entry: LogEntry,
     run: (command: Uint8Array, entry: LogEntry) => MaybePromise<R | Rejection>,
@@ -154,7 +160,10 @@ export class Sessions<R> {
   }
 }
 
-/** A reason that JSON cannot represent is left out, because the caller must still learn that the command was rejected. */
+/**
+ * Serializes a rejection for the response cache. A `reason` that JSON cannot represent is left out, so that the caller
+ * still learns of the rejection.
+ */
 function rejectionText({ error }: Rejection): string {
   try {
     return JSON.stringify(error);
@@ -169,7 +178,10 @@ function positionOf({ index, term }: LogEntry, { holder, command }: SessionReque
   return { index, term, holder, fingerprint: crc32(command) };
 }
 
-/** Field by field: a spread with further fields is many times slower, and this runs for every command on every node. */
+/**
+ * Builds a cached response. The fields are copied one by one because an object spread is many times slower, and this
+ * runs for every command on every node.
+ */
 function outcomeAt({ index, term, holder, fingerprint }: Position, kind: Outcome['kind'], data: string): Outcome {
   return { index, term, holder, fingerprint, kind, data };
 }

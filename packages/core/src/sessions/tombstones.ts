@@ -1,6 +1,12 @@
-/** Ids per generation. Like `maxGenerations`, it affects how the log is applied and must be the same on every node. */
+/**
+ * The ids of ended sessions are stored and dropped in groups of this size, called generations. Like `maxGenerations`,
+ * the size affects how the log is applied, and must be the same on every node.
+ */
 const generationSize = 50_000;
-/** About 100 MiB of memory with ids like UUIDs. */
+/**
+ * With more generations than this, no new session can be opened. This many take about 100 MiB of memory if the ids are
+ * UUIDs.
+ */
 const maxGenerations = 20;
 
 type Tombstone = readonly [id: string, highest: number];
@@ -18,7 +24,7 @@ interface Generation {
  * The last 50,000 are always kept. A tombstone with a `keepUntil` also stays until that time.
  */
 export class Tombstones {
-  /** The oldest first; at least two. */
+  /** The generations of tombstones, oldest first. There are always at least two. */
   private readonly list: Generation[];
 
   constructor(generations: readonly (readonly Tombstone[])[] = [[], []], keptUntil: readonly number[] = []) {
@@ -39,7 +45,7 @@ export class Tombstones {
     return this.list.length > maxGenerations;
   }
 
-  /** Undefined when no such session has ended. */
+  /** The highest sequence number that the ended session `id` had used; undefined if it has no tombstone. */
   highestOf(id: string): number | undefined {
     for (let i = this.list.length - 1; i >= 0; i--) {
       const highest = this.list[i]!.ids.get(id);

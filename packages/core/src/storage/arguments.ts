@@ -2,7 +2,7 @@ import { isUint8Array } from 'node:util/types';
 import type { BatchOp, RangeOptions } from '../contracts/storage.js';
 import type { StoreErrors } from './errors.js';
 
-/** The limit of the `Storage` contract. */
+/** The maximum length of a key in bytes, as the `Storage` interface specifies it. */
 const maxKeyBytes = 1024;
 
 /** Limit for key plus value: the most that every library can store, and that PostgreSQL can also output as text. */

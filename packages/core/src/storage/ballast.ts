@@ -6,7 +6,10 @@ import { diskSpaceAt } from './disk-space.js';
 
 const KiB = 1024;
 const MiB = 1024 * KiB;
-/** Enough to open an empty store. Also the step by which the file grows. */
+/**
+ * The base size of the ballast file, which is enough space to open an empty store. It is also the smallest step by
+ * which the file grows.
+ */
 const minBytes = 512 * KiB;
 const usualMaxBytes = 32 * MiB;
 /** The most bytes that the file frees while the store is open. */
@@ -17,7 +20,7 @@ const criticalBytes = 64 * KiB;
 export interface BallastOptions {
   /** Whether the path of the store is a file or a directory. */
   readonly kind: 'file' | 'directory';
-  /** The most that the library writes when it opens a store after a crash. */
+  /** The most bytes that the storage library writes when it opens a store after a crash. */
   readonly recoveryBytes: number;
 }
 
@@ -37,9 +40,12 @@ export class Ballast {
   readonly #file: string;
   readonly #isDirectory: boolean;
   readonly #recoveryBytes: number;
-  /** Changes of the file, one at a time. Never rejects. */
+  /** A promise chain that runs the changes of the ballast file one at a time. It never rejects. */
   #changes: Promise<void> = Promise.resolve();
-  /** An open store frees a part of the file once, to keep running. The rest is reserved for the next start. */
+  /**
+   * Whether the file was already shrunk because the disk is full. That happens only once until space is free again, so
+   * that the rest stays reserved for the next start.
+   */
   #hasRelieved = false;
   #borrowers = 0;
   /** The free bytes when the file was last resized. */

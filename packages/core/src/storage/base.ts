@@ -79,7 +79,8 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   }
 
   override async close(): Promise<void> {
-    // The store may have grown since the last poll, and the next start needs room for all of it.
+    // Resize the ballast file once more: the store may have grown since free space was last measured, and the next
+    // start may need room in proportion.
     const isDue = this.#isPolled && this.session !== undefined;
     await Promise.all([isDue ? this.#ballast?.adjust() : this.#ballast?.idle, super.close()]);
   }

@@ -2,7 +2,10 @@ import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../contrac
 import type { LoggerLike } from '../contracts/logger.js';
 import { reduceError } from '../util/reduce-error.js';
 
-/** Wiping the storage is not enough: the cluster rejects a member with empty storage until it is replaced. */
+/**
+ * The advice in errors about corrupt data. It includes `replaceNode()`, because the cluster rejects a member that
+ * simply restarts with empty storage.
+ */
 const corruptionAdvice =
   'If other members are intact, stop the node, move its data aside, run replaceNode() for it on a running member, and start it; otherwise restore a backup';
 
@@ -52,7 +55,7 @@ export class StoreErrors {
     return this.make('RAFT_STORAGE_UNAVAILABLE', message, { retryable: false });
   }
 
-  /** Nothing was written, and the store is as it was. */
+  /** The retryable error for an operation that failed without changing the store. */
   unavailable(message: string, cause: unknown): RaftError {
     return this.make('RAFT_STORAGE_UNAVAILABLE', message, { cause });
   }
@@ -71,7 +74,7 @@ export class StoreErrors {
     return this.make('RAFT_STORAGE_CORRUPT', message, { cause, ...(record !== undefined && { details: { record } }) });
   }
 
-  /** The location holds other data, which are left unchanged. */
+  /** The error for a location that holds another application's data. Those data are left unchanged. */
   foreign(what: string): RaftError {
     return this.make('RAFT_INVALID_CONFIG', `${what}. Choose another place`);
   }
@@ -114,7 +117,7 @@ export class StoreErrors {
     return this.make('RAFT_STORAGE_FAILED', message, { cause });
   }
 
-  /** Logs a warning in the same format. */
+  /** Logs a warning that names the store and its location. */
   warn(logger: LoggerLike, message: string, error?: unknown): void {
     const { store, place } = this.#options;
     logger.warn({ store: place, ...(error !== undefined && { err: reduceError(error) }) }, `${store}: ${message}`);

@@ -40,7 +40,7 @@ export class StoreLocation {
     this.#files = this.#find();
   }
 
-  /** Throws `RAFT_STORAGE_FAILED` with `details.removed`. */
+  /** Throws `RAFT_STORAGE_FAILED`, with `details.removed` set, if a file of the store is no longer at its path. */
   check(): void {
     if (this.#files.every(isInPlace)) return;
     const message =

@@ -3,7 +3,10 @@ import { types } from 'node:util';
 /** The result of a synchronous or an asynchronous library. */
 export type MaybePromise<T> = T | Promise<T>;
 
-/** Jest has promises of another realm, and Bluebird or Zone.js may have replaced the global `Promise`. */
+/**
+ * Whether the result is a promise. `instanceof` alone is not enough: Jest runs code in another realm, and Bluebird or
+ * Zone.js may have replaced the global `Promise`.
+ */
 export function isPromise<T>(result: MaybePromise<T>): result is Promise<T> {
   return result instanceof Promise || types.isPromise(result);
 }

@@ -12,7 +12,7 @@ import { SerialQueue } from './serial-queue.js';
 /** Records read at once by `check`; they may be large. */
 const recordsPerPiece = 32;
 
-/** Longer than any key. */
+/** A range end that sorts after every valid key, since keys have at most 1,024 bytes. */
 const aboveAllKeys = new Uint8Array(1025).fill(0xff);
 
 const isIntact = ({ key, value, sum }: StoredRecord): boolean => sum === checksum(key, value);
@@ -92,7 +92,9 @@ export class OpenEngine<Engine extends StorageEngine> {
     });
   }
 
-  /** One sentence per problem. */
+  /**
+   * Runs the library's integrity check, and verifies every record's checksum. Returns one sentence per problem found.
+   */
   async check(): Promise<string[]> {
     const problems = [...(await this.#findings(async (engine) => (await engine.check?.()) ?? []))];
     let start: Uint8Array | undefined = new Uint8Array(0);

@@ -12,7 +12,10 @@ interface FileLocks {
 
 /** @internal */
 export interface Ownership extends Claim {
-  /** Instead of `release`, when the store could not be opened: leaves the files as they were found. */
+  /**
+   * Call this instead of `release` if the store could not be opened. It unlocks the owner file, and deletes it only if
+   * this attempt created it.
+   */
   readonly abandon: () => void;
 }
 
@@ -48,7 +51,10 @@ export async function own(
   }
 }
 
-/** Undefined where the addon is missing, as with musl or in a bundle. It calls libuv, which Bun and Deno do not provide. */
+/**
+ * Loads the native addon for file locks. Returns undefined if it is missing, as with musl or in a bundle, and on Bun
+ * and Deno, which lack the libuv functions that it calls.
+ */
 async function loadLocks(importModule: (name: string) => Promise<unknown>): Promise<FileLocks | undefined> {
   if ('bun' in process.versions || 'deno' in process.versions) return undefined;
   return (await importModule('fs-native-extensions').catch(() => undefined)) as FileLocks | undefined;
@@ -68,8 +74,9 @@ function lock(file: string, locks: FileLocks | undefined, errors: StoreErrors): 
 }
 
 /**
- * Without the lock, the open descriptor itself excludes the other threads, and the library excludes other processes. Each
- * thread opens the file before it checks, so two that start together may both be rejected, but never both admitted.
+ * Tries to lock the owner file, and returns whether this store has it to itself. Without native locks, it checks that
+ * no other descriptor in this process has the file open, and leaves other processes to the library's own lock. Two
+ * threads that start together may then both be rejected, but never both admitted.
  */
 function isAlone(file: string, descriptor: number, locks: FileLocks | undefined): boolean {
   try {
@@ -86,7 +93,8 @@ function hasName(descriptor: number, file: string): boolean {
 
 function remove(file: string, descriptor: number): void {
   try {
-    // In a directory that was replaced, the file belongs to another store.
+    // Delete the owner file only if it is still the one that was locked. If the directory was replaced, the path
+    // belongs to another store.
     if (hasName(descriptor, file)) unlinkSync(file);
   } catch {
     // A leftover owner file is harmless: a crash leaves one too.

@@ -3,13 +3,17 @@ import type { StorageEngine } from './engine.js';
 import type { SideFiles } from './side-files.js';
 
 /**
- * A store that detects lost writes with `SideFiles`, and can be opened without them.
+ * A store that detects when synced writes were lost (see `SideFiles`), and can still be opened with the data that
+ * remain.
  * @internal
  */
 export abstract class RecoverableStorage<
   Engine extends StorageEngine & { readonly sideFiles: SideFiles | undefined },
 > extends BaseStorage<Engine> {
-  /** `allowsLoss` is for `SideFiles.checkLoss`. Default `false`. */
+  /**
+   * Opens the storage library. A store that has lost synced writes is rejected unless `allowsLoss` is true. Default
+   * `false`.
+   */
   protected abstract override openEngine(allowsLoss?: boolean): Promise<Engine>;
 
   openDamaged(): Promise<void> {
@@ -17,7 +21,8 @@ export abstract class RecoverableStorage<
   }
 
   async acceptLoss(): Promise<void> {
-    // The caller's record of the loss must be durable before the loss is accepted.
+    // Sync first. Whatever the caller has written in response to the lost writes must be durable before the store stops
+    // reporting them.
     await this.batch([], { sync: true });
     await this.whileOpen((session) => session.write((engine) => engine.sideFiles?.acceptLoss()));
   }

@@ -28,7 +28,7 @@ const fieldCount = 15;
 const sumAt = 124;
 
 export interface SideFilesOptions {
-  /** The file of the sync mark. */
+  /** The path of the sync mark, a small file that records how far the store's data were synced. */
   readonly mark: string;
   /** The file whose existence says that writes were lost. */
   readonly lost: string;
@@ -57,12 +57,15 @@ export class SideFiles {
     magic.copy(this.#bytes);
   }
 
-  /** A loss was found, and has not been accepted yet. */
+  /** Whether lost writes were detected, and `acceptLoss` has not been called since. */
   get hasPendingLoss(): boolean {
     return existsSync(this.#options.lost);
   }
 
-  /** The numbers of the mark; `undefined` when it is missing, corrupt or of another format. */
+  /**
+   * Reads the numbers in the sync mark, whose meaning each store defines. Returns `undefined` if the file is missing,
+   * corrupt or of another format.
+   */
   readMark(): number[] | undefined {
     let bytes: Buffer;
     try {
@@ -107,8 +110,9 @@ export class SideFiles {
   }
 
   /**
-   * Call before the library recovers the files. `loss` is what was found missing now, if anything. Rejects a store that has
-   * lost writes; with `allowsLoss`, makes the finding durable instead, since recovery destroys the evidence.
+   * Throws if the store has lost synced writes. `loss` describes what was just found missing, if anything. With
+   * `allowsLoss`, the loss is recorded in a file instead. Call it before the library's crash recovery, which destroys
+   * the evidence.
    */
   checkLoss(loss: string | undefined, allowsLoss: boolean): void {
     const { lost, errors } = this.#options;
@@ -134,7 +138,10 @@ export class SideFiles {
     syncFile(copy);
   }
 
-  /** Durable when it returns. The mark must describe the open store. */
+  /**
+   * Durably removes the record of lost writes, so that the store opens normally again. `writeMark` must already have
+   * been called for the store's current contents.
+   */
   acceptLoss(): void {
     if (!this.hasPendingLoss) return;
     // Write the sync mark first: the old mark would report the same loss again.

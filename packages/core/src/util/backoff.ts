@@ -30,7 +30,7 @@ export class Backoff {
     return delayMs;
   }
 
-  /** Call it after a success. */
+  /** Starts the delays again from `firstMs`. Call it after an attempt has succeeded. */
   reset(): void {
     this.#delayMs = 0;
   }

@@ -4,9 +4,12 @@ import { heapBytes } from './heap-limit.js';
 
 /** @internal */
 export interface ByteLimits {
-  /** For all connections together. Default: an eighth of the heap, from 32 to 512 MiB. */
+  /**
+   * The most bytes of requests and responses that the server buffers for all connections together. Default: an eighth
+   * of the heap, from 32 to 512 MiB.
+   */
   readonly maxBufferedBytes?: number | undefined;
-  /** Default: half of `maxBufferedBytes`. */
+  /** The most bytes that the server buffers for one connection. Default: half of `maxBufferedBytes`. */
   readonly maxConnectionBufferedBytes?: number | undefined;
 }
 
@@ -96,7 +99,7 @@ export class ByteBudget {
   readonly #accounts = new Set<Account>();
   /** The accounts that have waiting callbacks, in the order in which they will be served. */
   readonly #waiting = new Set<Account>();
-  /** Null if nothing was admitted in this event-loop iteration. */
+  /** When the time for producing responses runs out in this event-loop iteration; null until that work begins. */
   #sliceEndsAt: number | null = null;
   #isScheduled = false;
   #starvation: NodeJS.Timeout | undefined;
@@ -229,7 +232,8 @@ export class ByteBudget {
 
   #serve(): void {
     let isStarved = false;
-    // An account that is added again is visited again, after the others.
+    // Iterating a `Set` also visits items that are added meanwhile. An account with more work is re-added at the end,
+    // which gives round-robin order.
     for (const account of this.#waiting) {
       const { senders, askers } = account;
       const maySend = senders.size > 0 && this.#maySend(account);

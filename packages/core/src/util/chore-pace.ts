@@ -35,7 +35,10 @@ export class ChorePace {
     this.#clock = clock;
   }
 
-  /** Call when entries were applied. */
+  /**
+   * Marks the node as busy for `idleAfterMs`, during which background work pauses between its slices. Call it when
+   * entries were applied.
+   */
   markBusy(): void {
     this.#busyUntil = this.#clock.now() + idleAfterMs;
   }

@@ -28,7 +28,10 @@ export function heapBytes(): number {
   return Math.floor(Math.max(16 * MiB, Math.min(oldSpaceBytes(assumedMemoryBytes()), affordable)));
 }
 
-/** V8 reports only the sum of the old and the young generation. The young one has three semi-spaces, each a power of two. */
+/**
+ * Estimates the size limit of V8's old space. V8 reports only the whole heap limit, so this subtracts the young
+ * generation: three semi-spaces, each a power of two in size.
+ */
 function oldSpaceBytes(memory: number): number {
   const total = getHeapStatistics().heap_size_limit;
   const given = flagBytes('max-old-space-size');
@@ -48,7 +51,10 @@ function defaultSemiSpaceBytes(memory: number): number {
   return factor * Math.min(16 * MiB, (heap ?? memory / 2) / 128);
 }
 
-/** The last value of a flag counts, and 0 means the default. */
+/**
+ * The value of a V8 size flag, converted from MiB to bytes. If the flag is repeated, the last value counts. Undefined
+ * if it is absent or 0, which means V8's default.
+ */
 function flagBytes(name: string): number | undefined {
   const matches = processFlags.replaceAll('_', '-').matchAll(new RegExp(`-${name}[= ]"?([\\d.]+)`, 'g'));
   return Number([...matches].at(-1)?.[1]) * MiB || undefined;

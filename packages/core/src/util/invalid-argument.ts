@@ -1,14 +1,18 @@
 import { RaftError, type RaftErrorCode } from '../contracts/errors.js';
 
 interface Particulars {
-  /** Only for released calls that throw another code. New calls use the default, `RAFT_VALIDATION`. */
+  /**
+   * Overrides the error code, for methods that have thrown another code in earlier releases. New methods use the
+   * default, `RAFT_VALIDATION`.
+   */
   readonly code?: RaftErrorCode;
   readonly cause?: unknown;
   readonly details?: Readonly<Record<string, unknown>>;
 }
 
 /**
- * The error for a wrong argument. The same codes are fatal at a node's start, but here nothing has to stop.
+ * The error for an invalid argument. It is marked as not fatal, since its code is fatal by default but a bad call does
+ * not stop the node.
  * @internal
  */
 export function invalidArgument(message: string, { code = 'RAFT_VALIDATION', ...rest }: Particulars = {}): RaftError {

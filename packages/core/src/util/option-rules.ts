@@ -6,7 +6,10 @@ import { isMisspelling } from './spelling.js';
 
 type Options = Readonly<Record<string, unknown>>;
 
-/** The integers that an option accepts. Messages name the `unit`, for options that are often given in another. */
+/**
+ * The range of integers that an option accepts. `unit` appears in error messages, which helps a user who has given
+ * seconds for milliseconds.
+ */
 interface IntegerRange {
   readonly min: number;
   readonly max?: number;
@@ -35,7 +38,10 @@ export interface OptionSpec {
   readonly types?: Readonly<Record<string, OptionType>>;
   /** The rows of `dangerousNames` that throw although the call has no such option, each with the advice to give. */
   readonly rejects?: Readonly<Partial<Record<DangerousOption, string>>>;
-  /** Names that only warn despite `dangerousNames`: the options of related calls, or the columns of a row. */
+  /**
+   * Matches unknown option names that only cause a warning although `dangerousNames` lists them. They come from objects
+   * that programs reuse, such as a related call's options or a database row.
+   */
   readonly tolerates?: RegExp;
   /** Rejects every unknown name, also with the value `null`, for arguments in which none is harmless. */
   readonly isStrict?: boolean;
@@ -113,7 +119,8 @@ export class OptionRules {
    */
   check<T extends object>(options: T | undefined, surplus?: unknown, honoured?: object): T | undefined {
     if (surplus) {
-      // `map` and `forEach` pass an index and the collection.
+      // The method was used as a callback, as in `keys.map(method)`. The index and the collection that it then gets are
+      // not options, so ignore them.
       if (typeof options !== 'object' && options !== undefined && /^(Array|Map|Set)$/.test(tagOf(surplus)))
         return undefined;
       this.#checkStray(surplus, `has an argument too many: ${kindOf(surplus)}`);
@@ -177,7 +184,10 @@ export class OptionRules {
     return copy ?? options;
   }
 
-  /** Replaces null by undefined, so that the call's default applies. */
+  /**
+   * Throws if an integer option is out of range, or is required and missing. A null value becomes undefined, so that
+   * the call's default applies.
+   */
   #checkRanges<T extends object>(options: T): T {
     let checked = options;
     for (const [name, { min, max, unit, isRequired }] of this.#ranges) {
@@ -256,7 +266,10 @@ function tagOf(value: unknown): string {
   return Object.prototype.toString.call(value).slice('[object '.length, -1);
 }
 
-/** Strings are not shown, because one in the wrong place may be a secret. */
+/**
+ * Describes a value for an error message, such as `42` or `a string`. The text of a string is never shown, because it
+ * may be a secret.
+ */
 function kindOf(value: unknown): string {
   if (typeof value === 'number' || typeof value === 'boolean' || value === null || value === undefined)
     return String(value);

@@ -3,7 +3,7 @@ import { RaftError } from '../contracts/errors.js';
 /** Where libraries put an error's code. */
 const codeFields = ['code', 'errno', 'errcode', 'statusCode'] as const;
 
-/** Causes can form a cycle. */
+/** How many levels of `cause` are copied. There must be a limit, because causes can form a cycle. */
 const maxCauses = 8;
 
 /** Removes the user and the password from every URL in the text. */

@@ -4,7 +4,7 @@ import timers from 'node:timers';
 import type { Clock, Random, Timer } from '../contracts/clock.js';
 import { fakeTimeOf } from './fake-timers.js';
 
-/** Node treats a longer delay as 1 ms. */
+/** The longest delay that `setTimeout` supports. Node treats a longer one as 1 ms. */
 const longestDelayMs = 2 ** 31 - 1;
 const { setImmediate: realSetImmediate } = timers;
 
@@ -18,7 +18,10 @@ interface TimeSource {
 
 let source: TimeSource = { set: undefined, clear: clearTimeout, isFake: false, now: () => performance.now() };
 
-/** Test runners replace the global functions at any time. Time then continues from where it was, so it never goes back. */
+/**
+ * The timer functions in use and their clock. A test runner may install or remove fake timers at any moment. The new
+ * clock then continues from the old one's time, so that time never goes back.
+ */
 function currentSource(): TimeSource {
   if (source.set === setTimeout) return source;
   const [set, clear, before] = [setTimeout, clearTimeout, source];
@@ -31,7 +34,8 @@ function currentSource(): TimeSource {
 
 /** A time that begins at `start`, and advances whenever `read` does. */
 function following(read: () => number, start: number): () => number {
-  // Sums of whole numbers are exact, so a fake timer is due at precisely its time.
+  // Start at a whole millisecond. Floating-point rounding could otherwise make a fake timer seem not yet due when it
+  // fires.
   let latest = Math.ceil(start);
   let offset = latest - read();
   return () => {

@@ -19,7 +19,10 @@ export class ClusterClock {
     return this.term >= term ? this.known : 0;
   }
 
-  /** The leader of `term` had this cluster time a moment ago. */
+  /**
+   * Updates the estimate from a cluster time that the leader of `term` has just reported. `now` is this node's
+   * monotonic time.
+   */
   observe(term: number, clusterTime: number, now: number): void {
     if (term < this.term) return;
     this.offset = term === this.term ? Math.max(this.offset, clusterTime - now) : clusterTime - now;

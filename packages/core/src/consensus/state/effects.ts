@@ -105,7 +105,10 @@ export interface Effects {
   readonly applyTo: number;
   readonly reads: readonly ReadResult[];
   readonly logReads: readonly LogReadRequest[];
-  /** Followers that need the latest snapshot, each reported once per need. */
+  /**
+   * The followers to which sending the latest snapshot should now begin. A follower is not listed again while that send
+   * lasts.
+   */
   readonly snapshotsWanted: readonly string[];
   readonly chunks: readonly IncomingChunk[];
   readonly snapshotResponses: readonly ReceivedSnapshotResponse[];

@@ -34,7 +34,10 @@ export class Leadership {
    */
   quorumDeadline: number;
   transfer: Transfer | null = null;
-  /** TimeoutNow was sent in this term, so the lease is void. */
+  /**
+   * Whether this leader has told a follower to campaign at once (TimeoutNow) in this term. That follower can be elected
+   * at any moment, so the leader has no lease from then on.
+   */
   timeoutNowSent = false;
   /** The latest time at which a removed leader steps down; otherwise Infinity. */
   leavesAt = Number.POSITIVE_INFINITY;
@@ -43,7 +46,10 @@ export class Leadership {
   /** The commit index advanced in this drain. Followers learn it with the next entries, or in the next drain. */
   commitHasMoved = false;
   readonly commitNotice = new CommitNotice();
-  /** Set while entries wait for followers: the value of `progressMark`, and since when it has not changed. */
+  /**
+   * Set while a commit waits for followers. `mark` is a number that changes whenever they make progress, and `since` is
+   * when it last changed. See `rules/check-commit.ts`.
+   */
   stall: { readonly mark: number; readonly since: number } | null = null;
   /** When `stall` is next updated: about once per heartbeat. */
   commitCheckAt = 0;
@@ -121,11 +127,15 @@ export class Leadership {
     return incarnation !== '' && counted !== undefined && counted !== incarnation;
   }
 
-  /** A follower in a new boot may have lost acknowledged entries, so its progress is reset and its log probed again. */
+  /**
+   * Notes which run of a follower's process has sent a message. A follower that has restarted may have lost
+   * acknowledged entries, so its progress is reset and its log is probed again.
+   */
   heard({ id, life, incarnation }: PeerIdentity, next: number, now: number): void {
     const progress = this.progress.get(id);
     if (progress === undefined || progress.life === life) return;
-    // A new incarnation of a removed member is not notified of the removal.
+    // The removed member now runs on other storage, so it is a different node. Stop sending it the entry that removes
+    // it.
     if (progress.life !== '' && this.incarnationOf(id) !== incarnation && this.departures.delete(id)) {
       this.progress.delete(id);
       return;

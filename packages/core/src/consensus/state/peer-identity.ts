@@ -5,7 +5,9 @@ export interface PeerIdentity {
   readonly id: string;
   /** The random id of the node's storage. */
   readonly incarnation: string;
-  /** The boot epoch at the start of this boot. */
+  /**
+   * The node's boot epoch when this run began. That counter rises at each start, and periodically while the node runs.
+   */
   readonly boot: number;
   /** The boot id: incarnation, boot epoch and a random part in one string. */
   readonly life: string;

@@ -39,7 +39,10 @@ export class RaftState {
   leaderHeardAt: number;
   /** Vote requests are ignored until then, after contact with a leader (thesis 4.2.3). Only `peerDown` lowers it. */
   stickyUntil = Number.NEGATIVE_INFINITY;
-  /** Until then a lease may rely on this node's stickiness. Invariant: `promisedUntil ≤ stickyUntil`. Never decreases. */
+  /**
+   * Until this time, a leader's lease may rely on this node not voting for another candidate. It never decreases.
+   * Invariant: `promisedUntil ≤ stickyUntil`.
+   */
   promisedUntil: number;
   /** The peers that the transport has reported as down since the last message from a leader. */
   downPeers: string[] = [];
@@ -48,7 +51,10 @@ export class RaftState {
    * another peer is down.
    */
   fastFailover: FastFailover | null = null;
-  /** Whether this node, as leader, asks its followers for the promises that make a lease. */
+  /**
+   * Whether this node, as leader, asks its followers to promise not to vote for a while after each heartbeat. Such
+   * promises from a majority form its lease.
+   */
   wantsLease = true;
   /**
    * Whether this node may take part in consensus. After each start, a majority must first confirm that the node's data
@@ -92,7 +98,8 @@ export class RaftState {
     this.time = time;
     this.leaderHeardAt = time.now;
     this.electionDeadline = time.now + this.drawElectionTimeout();
-    // Stickiness promised before the restart still holds. The stored value may be corrupt, so take the larger one.
+    // Before the restart, this node may have promised a leader not to vote for some time, and must keep that promise.
+    // The stored duration may have been lost to corruption, so wait at least the configured one.
     const promisedMs = Math.max(options.promisedStickinessMs, options.leaderStickinessMs);
     if (this.hasAlwaysBeenAlone) this.electionDeadline = time.now;
     else if (hardState.term > 1) this.stickyUntil = time.now + promisedMs;
@@ -220,7 +227,10 @@ interface FastFailover {
 /** An election in progress. */
 export interface Campaign {
   readonly preVote: boolean;
-  /** Part of a leadership transfer, so stickiness does not apply. */
+  /**
+   * Whether the leader asked for this election in a transfer. Voters then take part although they have just heard from
+   * a leader.
+   */
   readonly transfer: boolean;
   readonly startedAt: number;
   readonly votes: Map<string, boolean>;

@@ -1,4 +1,7 @@
-/** Far more rounds than are ever in flight: a round for reads starts only when the previous one is confirmed. */
+/**
+ * How many rounds keep their start time. Far fewer are ever in flight, because a round for reads starts only when the
+ * previous one is confirmed.
+ */
 const remembered = 1_024;
 
 /** Start times of the latest heartbeat rounds. A response to an older round extends no lease. */
@@ -6,7 +9,7 @@ export class RoundStarts {
   private readonly starts = new Float64Array(remembered);
   private newest = 0;
 
-  /** Rounds are numbered consecutively. */
+  /** Records the start time of a round. Round numbers must be consecutive, since they index a ring buffer. */
   begin(round: number, now: number): void {
     this.newest = round;
     this.starts[round % remembered] = now;
