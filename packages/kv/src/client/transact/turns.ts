@@ -29,7 +29,8 @@ export class Turns {
   /** When the last wait in line ended; undefined while it lasts. */
   #readyAt: number | undefined = 0;
   #lostCommits = 0;
-  #hasUsedTurn = false;
+  /** The time spent waiting in the lines that the call has left. */
+  #earlierWaitMs = 0;
 
   constructor(node: KvNode, deadline: Deadline) {
     this.#root = node.inNamespace?.of ?? node;
@@ -40,10 +41,10 @@ export class Turns {
     contentions.set(this.#root, this.#contention);
   }
 
-  /** How long the call has waited in line since it last tried to commit. */
+  /** How long the call has waited in line, in total. */
   get waitedMs(): number {
-    if (this.#hasUsedTurn || this.#turn?.isFirst !== false) return 0;
-    return (this.#readyAt ?? this.#clock.now()) - this.#joinedAt;
+    if (this.#turn?.isFirst !== false) return this.#earlierWaitMs;
+    return this.#earlierWaitMs + (this.#readyAt ?? this.#clock.now()) - this.#joinedAt;
   }
 
   /**
@@ -62,7 +63,6 @@ export class Turns {
     const sentAt = this.#clock.now();
     const revision = await send();
     const now = this.#clock.now();
-    this.#hasUsedTurn = true;
     if (revision === null) await this.#afterConflict(lines, now - sentAt);
     else for (const key of lines.updated) this.#contention.committed(key, revision, startedAt, now);
     return revision !== null;
@@ -112,9 +112,9 @@ export class Turns {
 
   async #take(keys: readonly string[]): Promise<void> {
     this.end();
+    this.#earlierWaitMs = this.waitedMs;
     const turn = this.#contention.join(keys);
     this.#turn = turn;
-    this.#hasUsedTurn = false;
     this.#joinedAt = this.#clock.now();
     this.#readyAt = undefined;
     await this.#deadline.race(() => turn.ready);
