@@ -24,7 +24,7 @@ describe('a schedule', () => {
       expect(schedule.latest(first, first + minutes * 60_000)).toBe(first);
   });
 
-  it('finds the latest tick after a long time', () => {
+  it('finds the latest due tick when the previous one was decades ago', () => {
     const schedule = new Schedule('*/5 * * * * *', 'UTC', 'job', 0);
     expect(schedule.latest(5_000, 1e12 + 7_000)).toBe(1e12 + 5_000);
   });

@@ -29,13 +29,16 @@ describe('a retention', () => {
   it.each([
     [5, 40],
     [4, 20],
-  ])('at application version %i keeps %i large records in a map that has room', async (version, completed) => {
-    const jobs = queue((await mapWith(8 * MiB, version)).kv, 'q');
-    await jobs.setRetention(week);
-    await complete(jobs, 40, 100_000);
-    const status = await jobs.status();
-    expect([status.completed, status.evicted]).toEqual([completed, undefined]);
-  });
+  ])(
+    'of a week, at application version %i, keeps %i of 40 large job results in a map that has room',
+    async (version, completed) => {
+      const jobs = queue((await mapWith(8 * MiB, version)).kv, 'q');
+      await jobs.setRetention(week);
+      await complete(jobs, 40, 100_000);
+      const status = await jobs.status();
+      expect([status.completed, status.evicted]).toEqual([completed, undefined]);
+    },
+  );
 
   it('evicts results before custom ids, and counts the evictions', async () => {
     const map = await mapWith(MiB);

@@ -135,14 +135,14 @@ it('after a restore, jobs keep their states and ages', async () => {
   expect((await Promise.all([drain(jobs, 3), after(100).then(() => jobs.resume())]))[0]).toEqual([1, 2, 3]);
 });
 
-it('finished sees the acknowledgement of a worker of the earlier release', async () => {
+it('finished() resolves when a worker of the earlier release acknowledges the job', async () => {
   await using one = await alone();
   const finished = one.jobs.finished(await one.jobs.push(1, { id: 'own' }));
   await (await takeAsRelease(one.kv)).ack();
   await expect(finished).resolves.toBeUndefined();
 });
 
-it('at version 3, finished sees an acknowledgement that leaves no record', async () => {
+it('at version 3, finished() resolves after an acknowledgement that leaves no record', async () => {
   await using cluster = new KvCluster(['a']);
   await cluster.start('a', Object.assign(new KvStateMachine(), { version: 3 }));
   await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion === 3);

@@ -60,7 +60,7 @@ it.each([
   expect(await ttlsOf(cluster.kv())).toEqual([ttlMs]);
 });
 
-it('the timeoutMs of a rate limit is for all its writes together', async () => {
+it('when rateLimit needs a second transaction, that one gets only the rest of timeoutMs', async () => {
   await using cluster = await alone();
   const [kv, slow, timeouts] = [cluster.kv(), cluster.followingKv(), []];
   await rateLimit(kv, 'it', { limit: 5, windowMs: 9_000 });

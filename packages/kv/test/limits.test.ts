@@ -173,7 +173,7 @@ describe('the quota', () => {
     await expect(kv.set('_coordination/lock/x/1', 'x'.repeat(MiB))).rejects.toMatchObject(overQuota);
   });
 
-  it('counts bytes as their length, and text as the memory that it can take', async () => {
+  it('counts a binary value at its size, and text with a non-Latin character at two bytes per character', async () => {
     const { kv } = new LoneMap();
     const sizeWith = async (value) => kv.set('k', value).then(async () => (await kv.usage()).bytes);
     const empty = await sizeWith(Buffer.of());

@@ -122,7 +122,7 @@ describe.each(['machines', 'stateMachine'])('a replay with %s', (form) => {
   );
 
   it(
-    'fails if a command that a state machine class had rejected now changes the state, and otherwise keeps the command rejected',
+    'fails if new code changes the state for a command that the old code rejected, and succeeds if it changes nothing',
     on(async ({ cluster, send, restart }) => {
       const asClass = (handler) => till(handler, () => ({ raftHooks: undefined }));
       await cluster.join(

@@ -5,7 +5,7 @@ import { leaveWithinMs } from './consumer.js';
 
 const stepsPerCommand = 200;
 
-/** The command that is being collected, for each node or connection and each of its namespaces. */
+/** The steps that `sendTogether` will send in its next command, by node or connection, and then by namespace. */
 const collecting = new WeakMap<
   Holdings,
   Map<string, { readonly then: QueueTxnStep[]; readonly sent: Promise<unknown> }>

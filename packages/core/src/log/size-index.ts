@@ -1,8 +1,8 @@
 interface Mark {
   readonly lastIndex: number;
-  /** Bytes of all entries up to this mark, counted since the `SizeIndex` was created. */
+  /** Bytes of all entries up to this position in the log, counted since the `SizeIndex` was created. */
   readonly total: number;
-  /** The number of blocks up to this mark, counted since the `SizeIndex` was created. */
+  /** The number of blocks up to this position in the log, counted since the `SizeIndex` was created. */
   readonly blocks: number;
 }
 

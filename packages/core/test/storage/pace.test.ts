@@ -19,7 +19,7 @@ describe('the classification of a disk as quick or slow', () => {
     expect(paceAfter(...slowOnes, ...quickOnes).isQuick).toBe(true);
   });
 
-  it('stays quick through the bursts of a busy disk, but not when every second operation is slow', () => {
+  it('still rates a disk as quick after five slow operations in a row, but not when every second operation is slow', () => {
     expect(paceAfter(...quickOnes, 8, 8, 8, 8, 8).isQuick).toBe(true);
     expect(paceAfter(...quickOnes.flatMap((quick) => [8, quick])).isQuick).toBe(false);
   });

@@ -26,7 +26,8 @@ export class EtcdWatches implements EtcdWatchSource {
 
   get agingRevision(): number {
     const { history, compactedNumber } = this.#watches.map.store;
-    // Report 0 (none) if a client has compacted past this revision. A watch could not resume from there in etcd either.
+    // `agingNumber` is the revision that the history will soon drop, so that idle watchers need a newer one to resume
+    // from. Report 0 (none) if a client has compacted past it: a watch could not resume from there in etcd either.
     return history.agingNumber < compactedNumber ? 0 : history.agingNumber;
   }
 

@@ -24,8 +24,8 @@ export class CommitNotice {
 
   appended(now: number): void {
     if (this.committedAt === null) return;
-    // Count only if time has passed. A virtual clock may stand still, and a delayed commit index would then never be
-    // sent.
+    // A long streak of appends that closely follow a commit makes `defers` hold back the commit index. The streak grows
+    // only if time has passed: under a virtual clock that stands still, the index would never be sent.
     if (now > this.committedAt) this.streak = now < this.committedAt + maxCommitDelayMs ? this.streak + 1 : 0;
     this.committedAt = null;
   }

@@ -6,7 +6,8 @@ export interface PeerIdentity {
   /** The random id of the node's storage. */
   readonly incarnation: string;
   /**
-   * The node's boot epoch when this run began. That counter rises at each start, and periodically while the node runs.
+   * The node's boot epoch when this run began. That counter rises at each start, and periodically while the node runs,
+   * so that peers can recognize a node that was started from an outdated copy of its storage.
    */
   readonly boot: number;
   /** The boot id: incarnation, boot epoch and a random part in one string. */

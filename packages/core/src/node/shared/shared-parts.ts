@@ -32,5 +32,5 @@ export interface SharedParts {
   readonly proposalMetrics: ProposalMetrics;
 }
 
-/** The context, and the shared components that a feature names. */
+/** What a component gets from its node: the context, plus the listed shared components, as in `ContextWith<'store'>`. */
 export type ContextWith<Names extends keyof SharedParts> = NodeContext & Pick<SharedParts, Names>;

@@ -128,8 +128,8 @@ export class VersionGate<R> {
   }
 
   /**
-   * The time at which this node had applied what was committed in this term. Infinity until then, because its version
-   * may be out of date.
+   * The time at which this node caught up with the commit index that it first noted in this term. Infinity until then,
+   * because an entry that is not applied yet may have raised the application version.
    */
   private caughtUpAt(): number {
     const { replica, applied, clock } = this.parts;

@@ -143,7 +143,7 @@ describe('with a persistent state machine', () => {
     expect(kept).toMatchObject({ total: 3, applies: 2 });
   });
 
-  it('a result that cannot be persisted is not reported as a command that was not applied', async () => {
+  it('if a command is applied but its result cannot be stored, the error says that it may have been applied', async () => {
     const kept = emptyStore();
     await using cluster = new TestCluster(['a']);
     const node = await cluster.start('a', { stateMachine: new StoredCounter(kept) });

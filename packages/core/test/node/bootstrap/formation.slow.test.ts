@@ -93,7 +93,7 @@ describe('a member without contact with a leader', () => {
     expect(['b', 'b', 'c', 'f', 'd'].map((id) => isOut(id, without))).toEqual([false, false, false, false, true]);
   });
 
-  it('does not consider itself removed if a voter lists it again, or a leader made contact meanwhile', () => {
+  it('forgets a report of its removal when that voter later reports it as a member, or when a leader makes contact', () => {
     const { formation, isOut } = member();
     const said = [isOut('b', without), isOut('c', without), isOut('c', ['a', ...without]), isOut('d', without)];
     formation.onLeaderContact();

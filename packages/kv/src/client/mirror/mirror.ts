@@ -48,8 +48,8 @@ export class Mirror<V> extends EventEmitter implements KvMirror<V> {
       await mirror.#feed.load();
       void mirror.#feed.run().then(mirror.close);
       mirror.#confirmed(startedAt);
-      // If loading the keys was slow, as during an election, catch up first, so that the new mirror is not nearly
-      // stale.
+      // If loading the keys was slow, as during an election, catch up first. Otherwise the new mirror could
+      // exceed `staleAfterMs` just after it is returned.
       if (clock.now() - startedAt > mirror.#intervalMs) await mirror.sync();
       mirror.#scheduleCheck();
       return mirror;

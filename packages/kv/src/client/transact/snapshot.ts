@@ -41,7 +41,7 @@ export class Snapshot {
   readonly ranges: { readonly asked: KeyRange; readonly covered: KeyRange }[] = [];
   /** The duration of the slowest read that has ended. */
   slowestMs = 0;
-  /** The keys that were read, so that `get` need not request them again. The function gets only copies of their values. */
+  /** The keys that were read, so that `get` need not request them again. Each `get` returns a new copy of the value. */
   readonly #entries = new Map<string, Promise<Copier>>();
   #repeatedReads = 0;
   readonly #pending = new Set<{ readonly sentAt: number }>();

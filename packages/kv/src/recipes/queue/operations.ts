@@ -48,7 +48,7 @@ export function retryAll(editor: QueueEditor, { after = '' }: Action<'retryAll'>
     last = job.id;
   }
   if (editor.store.level < 4) return { count, left: dead.size };
-  // A client of version 3 ignores `next`, and repeats the step until nothing is left.
+  // A client of version 3 ignores the cursor in the field `next`, and repeats this request until `left` is 0.
   return next() === undefined ? { count, left: 0 } : { count, left: count === 0 ? 0 : dead.size, next: last };
 }
 
