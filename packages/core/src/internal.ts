@@ -1,9 +1,7 @@
 /**
  * The exports that other `@raft/*` packages need beyond core's public API. Only those of `frozen.ts` are stable across
  * releases. A package that imports any other must depend on core with the range `workspace:~`.
- *
  * @internal
- *
  * @module
  */
 
