@@ -2,6 +2,7 @@ import { consul } from './servers/consul.mjs';
 import { dns } from './servers/dns.mjs';
 import { etcd } from './servers/etcd.mjs';
 import { kubeApiserver } from './servers/kube-apiserver.mjs';
+import { nginx } from './servers/nginx.mjs';
 import { pgbouncer } from './servers/pgbouncer.mjs';
 import { postgres } from './servers/postgres.mjs';
 import { prometheus } from './servers/prometheus.mjs';
@@ -71,6 +72,7 @@ export const catalog = Object.freeze({
   dns: { packages: ['bind9'], suite: 'bookworm', executable: 'usr/sbin/named', server: dns },
   prometheus: { packages: ['prometheus'], suite: 'bookworm', executable: 'usr/bin/prometheus', server: prometheus },
   promtool: { packages: ['prometheus'], suite: 'bookworm', executable: 'usr/bin/promtool' },
+  nginx: { packages: ['nginx'], suite: 'bookworm', executable: 'usr/sbin/nginx', server: nginx },
   // For the benchmark of jobs.
   redis: {
     packages: ['redis-server', 'redis-tools'],

@@ -1,4 +1,4 @@
-import { connect } from 'node:net';
+import { acceptsConnections } from './tcp.mjs';
 
 /**
  * A connection pooler. The caller names its databases in the file `databases.ini`, a line for each:
@@ -26,9 +26,5 @@ export const pgbouncer = {
     ].join('\n'),
   }),
   args: () => ['pgbouncer.ini'],
-  isReady: ({ ports: [port = 0] }) =>
-    new Promise((resolve) => {
-      const socket = connect(port, '127.0.0.1').once('error', () => resolve(false));
-      socket.once('connect', () => socket.end(() => resolve(true)));
-    }),
+  isReady: acceptsConnections,
 };
