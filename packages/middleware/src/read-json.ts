@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { alreadyRead } from './already-read.js';
 import { findLoss } from './json-losses.js';
 
 export interface ReadJsonOptions {
@@ -8,16 +9,21 @@ export interface ReadJsonOptions {
   readonly schedule?: (parse: () => unknown) => unknown;
 }
 
-type Body = Pick<Request, 'body' | 'headers'>;
+type Body = Pick<Request, 'body' | 'headers'> & { readonly bodyUsed?: boolean };
 
 function bodyError(reason: string, message: string): RaftError {
   return new RaftError('RAFT_VALIDATION', `the body ${message}`, { fatal: false, details: { reason } });
 }
 
-async function bytesOf({ body, headers }: Body, maxBytes: number): Promise<Buffer> {
+async function bytesOf({ body, bodyUsed, headers }: Body, maxBytes: number): Promise<Buffer> {
+  const declared = Number(headers.get('content-length') ?? Number.NaN);
+  if (bodyUsed === true) {
+    if (declared === 0) return Buffer.alloc(0);
+    throw alreadyRead();
+  }
   const chunks: Uint8Array[] = [];
   let length = 0;
-  const isDeclaredTooLarge = Number(headers.get('content-length')) > maxBytes;
+  const isDeclaredTooLarge = declared > maxBytes;
   if (isDeclaredTooLarge) await body?.cancel();
   else {
     for await (const chunk of body ?? []) {
@@ -25,6 +31,8 @@ async function bytesOf({ body, headers }: Body, maxBytes: number): Promise<Buffe
       if (length > maxBytes) break;
       chunks.push(chunk);
     }
+    // Another adapter has made this request from a stream that had ended.
+    if (length === 0 && declared > 0) throw alreadyRead();
     if (length <= maxBytes) return Buffer.concat(chunks);
   }
   const message = `the body has more than ${maxBytes} bytes; send a smaller body`;
@@ -45,7 +53,8 @@ function textOf(bytes: Buffer): string {
  * from how it was sent. Resolves to `undefined` for an empty body.
  *
  * @throws {RaftError} `RAFT_COMMAND_TOO_LARGE` above `maxBytes`; `RAFT_VALIDATION` with `details.reason` set to `encoding`,
- * `syntax`, `number` (it would be rounded), `duplicate-key` or `depth` (more than 1,000 levels)
+ * `syntax`, `number` (it would be rounded), `duplicate-key` or `depth` (more than 1,000 levels);
+ * `RAFT_INVALID_CONFIG` with the reason `already-read` if a parser has taken the body
  */
 export async function readJson(request: Body, options: ReadJsonOptions = {}): Promise<unknown> {
   const { maxBytes = 2 * 1024 * 1024, schedule = (parse) => parse() } = options;

@@ -1,12 +1,13 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { alreadyRead } from '../already-read.js';
 import type { MiddlewareContext } from '../middleware.js';
 
 /** Express keeps the full path here when a router has removed a prefix. */
 type Incoming = IncomingMessage & { readonly originalUrl?: string };
 
-/** Converts Node's request to a web `Request`. The body stays in `message` until it is read. */
+/** Converts Node's request to a web `Request`. The body stays in `message` until it is read, which fails if a parser has taken it. */
 export function requestOf(message: Incoming, response: ServerResponse): Request {
   const { method = 'GET', headers: given, socket } = message;
   const scheme = 'encrypted' in socket && socket.encrypted ? 'https' : 'http';
@@ -39,6 +40,8 @@ function lazily(message: IncomingMessage): ReadableStream<Uint8Array> {
   return new ReadableStream<Uint8Array>(
     {
       async pull(controller) {
+        // A middleware may have read the body and put it back.
+        if (chunks === undefined && message.readableDidRead && message.readableLength === 0) throw alreadyRead();
         chunks ??= message.iterator({ destroyOnReturn: false });
         const { value, done } = await chunks.next();
         if (done === true) controller.close();

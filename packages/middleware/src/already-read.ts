@@ -1,0 +1,14 @@
+import { RaftError } from '@raft/core';
+
+/** The error for a request whose body a parser has taken. */
+export function alreadyRead(): RaftError {
+  const next = 'mount this handler before the body parser, or in Fastify as an onRequest hook';
+  return new RaftError(
+    'RAFT_INVALID_CONFIG',
+    `the body was read already, so the request was not carried out: ${next}`,
+    {
+      fatal: false,
+      details: { reason: 'already-read' },
+    },
+  );
+}
