@@ -62,14 +62,17 @@ function expecting(servername: string | undefined): object {
   return { checkServerIdentity: (_host: string, cert: PeerCertificate) => checkServerIdentity(servername, cert) };
 }
 
-/** The error for an HTTP response in place of the upgrade. */
+/** The error for an HTTP response in place of the upgrade. It has `details.httpStatus` if no member has sent it. */
 async function rejectionOf(response: IncomingMessage): Promise<RaftError> {
   const problem = await problemIn(response).catch(() => null);
   const { statusCode = 0 } = response;
   if (problem === null) {
     const message = `HTTP ${statusCode}, but not from an admin API; check the URL, and that a proxy passes WebSockets on`;
-    return new RaftError(statusCode >= 500 ? 'RAFT_CONNECTION_FAILED' : 'RAFT_INVALID_CONFIG', message, {
+    const mayPass = statusCode >= 500 || statusCode === 408 || statusCode === 429;
+    const details = { httpStatus: statusCode };
+    return new RaftError(mayPass ? 'RAFT_CONNECTION_FAILED' : 'RAFT_INVALID_CONFIG', message, {
       fatal: false,
+      details,
     });
   }
   if (problem.code !== 'RAFT_NODE_NOT_FOUND') return RaftError.fromJSON({ ...problem, message: problem.detail });

@@ -25,7 +25,7 @@ export type Response = Exclude<NodeMessage, { readonly 0: 'status' | 'closing' }
 export interface LinkListener {
   status(link: Link, status: NodeStatus): void;
   response(link: Link, response: Response): void;
-  /** A ping is overdue. */
+  /** The response to a ping, or to the handshake, is overdue. */
   silent(link: Link): void;
   /** Not called after `close`. */
   failed(link: Link, error: RaftError): void;
@@ -163,7 +163,7 @@ export class Link {
       return;
     }
     if (this.status === null) this.#waited ??= 0;
-    else if (this.#waited === 2 && mayBeLost) this.#listener.silent(this);
+    if (this.#waited === 2 && mayBeLost) this.#listener.silent(this);
     if (++this.#ticks % pingTicks !== 0 || this.status === null) return;
     this.#waited ??= 0;
     this.write('["ping"]');

@@ -4,6 +4,7 @@ import type { NodeStatus } from '@raft/wire/client';
 import { ClusterIdentity } from './cluster-identity.js';
 import { type Dial, Link, type LinkListener, type Response } from './link.js';
 import { normalUrl, type Settings } from './options.js';
+import { Probe } from './probe.js';
 
 export interface RouterListener {
   /** While true, a connection that answers is not given up for a better node. */
@@ -43,12 +44,14 @@ function rankOf({ status, isLeader }: Link): number {
 export class Router implements LinkListener {
   link: Link | null = null;
   /** By URL: connections that are being opened, to compare their node with the current one. */
-  readonly #probes = new Map<string, Link>();
+  readonly #probes = new Map<string, Probe>();
   /** The latest connection error of each URL. */
   readonly problems = new Map<string, RaftError>();
   /** The URLs that have led to this cluster. */
   readonly #proven = new Set<string>();
   #advertised: readonly string[] = [];
+  /** Whether each member advertises a URL of its own, so that none of those is a load balancer's. */
+  #hasOwnUrls = false;
   readonly #cluster: ClusterIdentity;
   /** The rank of `link` at its previous status. */
   #rank = 0;
@@ -112,7 +115,8 @@ export class Router implements LinkListener {
     this.#isClosed = true;
     this.#isSuspended = false;
     clearTimeout(this.#timer);
-    for (const link of [this.link, ...this.#probes.values()]) link?.close();
+    this.link?.close();
+    for (const probe of this.#probes.values()) probe.close();
     this.#probes.clear();
     this.link = null;
   }
@@ -151,7 +155,7 @@ export class Router implements LinkListener {
     this.#proven.add(link.url);
     const isProbe = link !== this.link;
     if (isProbe) {
-      this.#probes.delete(link.url);
+      this.#endProbe(link);
       if (cluster === 'restored' || this.#isBetter(link)) this.#use(link);
       else link.close();
     }
@@ -163,11 +167,17 @@ export class Router implements LinkListener {
     this.#listener.response(response);
   }
 
-  silent(): void {
-    this.#searchAgain();
+  silent(link: Link): void {
+    if (link === this.link) this.#searchAgain();
+    else this.#probe(link.url);
   }
 
-  failed(link: Link, error: RaftError): void {
+  failed(link: Link, cause: RaftError): void {
+    // This URL has led to the cluster, so it is not wrong, whatever a proxy says while it is being reconfigured.
+    const isPassing = cause.details.httpStatus !== undefined && this.#proven.has(link.url);
+    const error = isPassing
+      ? new RaftError('RAFT_CONNECTION_FAILED', cause.message, { details: cause.details })
+      : cause;
     // The rate limit is a consequence of the rejected token, which is the better explanation.
     const isEcho = error.code === 'RAFT_RATE_LIMITED' && this.problems.get(link.url)?.code === 'RAFT_UNAUTHENTICATED';
     if (!isEcho) this.problems.set(link.url, error);
@@ -176,8 +186,8 @@ export class Router implements LinkListener {
       // A node that accepts connections and drops them must not be dialled in a tight loop.
       if (link.isEstablished) this.#searchAgain();
       else this.#searchLater();
-    } else {
-      this.#probes.delete(link.url);
+    } else if (permanent.includes(error.code) || this.#probes.get(link.url)?.outlives(link) !== true) {
+      this.#endProbe(link);
       this.#probeEnded();
     }
   }
@@ -205,7 +215,19 @@ export class Router implements LinkListener {
   }
 
   #probe(url: string): void {
-    if (!this.#probes.has(url)) this.#probes.set(url, new Link(url, this.#settings, this.#dial, this));
+    const probe = this.#probes.get(url);
+    if (probe === undefined) this.#probes.set(url, new Probe(() => new Link(url, this.#settings, this.#dial, this)));
+    else if (this.link?.isSilent !== false && this.#mayBeBalancer(url)) probe.widen();
+  }
+
+  #mayBeBalancer(url: string): boolean {
+    return !this.#settings.isLocal && !(this.#hasOwnUrls && this.#advertised.includes(url));
+  }
+
+  /** Closes the other attempts at the URL of `link`. */
+  #endProbe(link: Link): void {
+    this.#probes.get(link.url)?.close(link);
+    this.#probes.delete(link.url);
   }
 
   #searchAgain(): void {
@@ -234,6 +256,7 @@ export class Router implements LinkListener {
     const urls = status.urls.flatMap((url) => normalUrl(url) ?? []).filter((url) => url.startsWith(scheme));
     // A node knows the URLs only of members that it has reached, so older ones are kept for a while.
     this.#advertised = [...new Set([...urls, ...this.#advertised])].slice(0, Math.max(urls.length, status.members));
+    this.#hasOwnUrls = new Set(urls).size >= status.members;
     const hasChanged = rankOf(link) !== this.#rank;
     this.#rank = rankOf(link);
     if (!link.isLeader && (hasChanged || this.#timer === undefined)) this.#searchAgain();
