@@ -1,3 +1,6 @@
+import { hasType, problemIn, resultIn } from '../../../packages/admin-http/src/responses/forms.js';
+import { wholeBackup } from '../../../packages/admin-http/src/responses/whole-backup.js';
+
 const tokenKey = 'raft-token';
 const readTimeoutMs = 4_000;
 
@@ -8,6 +11,13 @@ export class Rejection extends Error {
     detail: string,
   ) {
     super(detail);
+  }
+}
+
+/** Something else has responded, such as a proxy or a login page. */
+class ForeignResponse extends Error {
+  constructor({ status }: Response) {
+    super(`the node did not answer: HTTP ${status} came from a proxy or a login page`);
   }
 }
 
@@ -28,26 +38,41 @@ export function setToken(token: string | null): void {
 export const hasToken = (): boolean => sessionStorage.getItem(tokenKey) !== null;
 
 /** Sends a request to the node that served this page. The routes are relative to the page. */
-export async function request(path: string, init: RequestInit = {}): Promise<Response> {
+async function request(path: string, init: RequestInit = {}): Promise<Response> {
   const token = sessionStorage.getItem(tokenKey);
   const headers = { 'Content-Type': 'application/json', ...(token !== null && { Authorization: `Bearer ${token}` }) };
   const response = await fetch(path, { ...init, headers });
-  if (response.ok) return response;
-  if (!response.headers.get('content-type')?.includes('problem+json')) throw new Error(`HTTP ${response.status}`);
-  const { detail, indeterminate } = await response.json();
+  if (!hasType(response, 'application/problem+json')) return response;
+  const problem = await problemIn(response);
+  if (problem === undefined) throw new ForeignResponse(response);
+  const { detail, indeterminate } = problem;
   throw new Rejection(response.status, indeterminate ? `${detail}. It may have taken effect` : detail);
 }
 
-export async function get<T>(path: string): Promise<T> {
-  return (await request(path, { signal: AbortSignal.timeout(readTimeoutMs) })).json();
+async function resultOf<T>(path: string, init: RequestInit): Promise<T> {
+  const response = await request(path, init);
+  const result = await resultIn(response, `/${path}`);
+  if (result === undefined) throw new ForeignResponse(response);
+  return result as T;
+}
+
+export function get<T>(path: string): Promise<T> {
+  return resultOf(path, { signal: AbortSignal.timeout(readTimeoutMs) });
 }
 
 /** A string is sent as it is. */
-export async function post<T>(path: string, body: object | string, signal?: AbortSignal): Promise<T> {
+export function post<T>(path: string, body: object | string, signal?: AbortSignal): Promise<T> {
   const text = typeof body === 'string' ? body : JSON.stringify(body);
-  return (await request(path, { method: 'POST', body: text, signal: signal ?? null })).json();
+  return resultOf(path, { method: 'POST', body: text, signal: signal ?? null });
+}
+
+export async function getBackup(): Promise<Blob> {
+  const response = await request('backup');
+  const { ok, body } = response;
+  if (!ok || body === null || !hasType(response, 'application/octet-stream')) throw new ForeignResponse(response);
+  return new Response(body.pipeThrough(wholeBackup())).blob();
 }
 
 export function messageOf(error: unknown): string {
-  return error instanceof Rejection ? error.message : 'the node did not answer';
+  return error instanceof Rejection || error instanceof ForeignResponse ? error.message : 'the node did not answer';
 }

@@ -6,6 +6,7 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { whyNoService } from '../../../tooling/services/index.mjs';
+import { foreignAnswers, startGateway } from '../../../tooling/vitest/gateway.ts';
 import { TestBrowser, violationsOn } from './support/browser.js';
 import { html } from './support/cluster.js';
 
@@ -142,5 +143,22 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('failures in Chr
     await go('queues/old/dead/');
     await page.getByText('Oldest first: upgrade this member').waitFor();
     expect(await firstRow('jobs').textContent()).toContain('earlier');
+  });
+
+  it("a gateway's response is neither a success, a rejection nor a backup", async () => {
+    const gateway = await startGateway(server.url);
+    const behind = await browser.open(`${gateway.url}/dashboard`);
+    const attempt = async (action: string, kind: string) => {
+      gateway.answerFor = ({ url }) => (/\/(snapshot|backup)$/.test(url) ? foreignAnswers[kind] : undefined);
+      for (const name of [action, 'Confirm']) await behind.getByRole('button', { name, exact: true }).click();
+      const failure = await behind.getByText(/^Failed: /).textContent();
+      await behind.getByRole('button', { name: 'Cancel' }).click();
+      return failure;
+    };
+    for (const kind of ['200 with JSON', '204', '403 with a problem', 'a redirect to a login page'])
+      expect(await attempt('Take snapshot', kind)).toMatch(/a proxy or a login page. It may have taken effect/);
+    for (const kind of ['200 with HTML', '200 with other bytes'])
+      expect(await attempt('Download backup', kind)).toContain('the node did not answer');
+    await behind.close();
   });
 });

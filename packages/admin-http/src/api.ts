@@ -18,6 +18,7 @@ import { validated } from './http/validate.js';
 import type { AnyNode } from './node.js';
 import { openApi } from './openapi.js';
 import type { AdminApiOptions } from './options.js';
+import { memberHeader } from './responses/forms.js';
 import type { Call, Route, Services } from './route.js';
 import { routes } from './routes/index.js';
 
@@ -180,7 +181,12 @@ async function bodyOf({ body, shorthand }: Route, request: Request, { options, b
       exchange?.parsed(parsed);
       return parsed;
     });
-  const json = await readJson(request, { maxBytes, schedule });
+  const json = await readJson(request, { maxBytes, schedule }).catch((error: unknown) => {
+    // `{}` is the only object of two bytes, so nothing is lost if the application's parser has taken it.
+    const isKnown = shorthand === undefined && request.headers.get('content-length') === '2';
+    if (isKnown && RaftError.from(error).details.reason === 'already-read') return {};
+    throw error;
+  });
   if (json === undefined) return validated(body, {}, 'the body');
   if (shorthand === undefined) return validated(body, json, 'the body');
   // A bare null is more likely a client's mistake than a command, so it has to be sent in the field.
@@ -195,7 +201,7 @@ async function bodyOf({ body, shorthand }: Route, request: Request, { options, b
 
 async function toResponse(route: Route, request: Request, result: unknown, pacer: Pacer): Promise<Response> {
   if (isResponse(result)) return result;
-  const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' };
+  const headers = { 'Content-Type': 'application/json', 'Cache-Control': 'no-store', [memberHeader]: '1' };
   const exchange = exchanges.get(request);
   const atOnce = async (): Promise<Buffer | string> => exchange?.atOnce(textOf(result)) ?? textOf(result);
   // Probes and changes do not wait for room in the budget. The results of many commands can be large and arrive together.

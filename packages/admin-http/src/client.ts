@@ -1,29 +1,22 @@
-import {
-  type ApplyResult,
-  type BackupOptions,
-  type ClusterInfo,
-  type Configuration,
-  type Consistency,
-  type HealthStatus,
-  type MembershipResult,
-  type NodeInfo,
-  RaftError,
-  type RaftEvent,
-  type ReadResult,
-  type SnapshotMetadata,
-  type SnapshotResult,
-  type Stats,
-  type TransferResult,
+import type {
+  ApplyResult,
+  BackupOptions,
+  ClusterInfo,
+  Configuration,
+  Consistency,
+  HealthStatus,
+  MembershipResult,
+  NodeInfo,
+  RaftEvent,
+  ReadResult,
+  SnapshotMetadata,
+  SnapshotResult,
+  Stats,
+  TransferResult,
 } from '@raft/core';
-import { viaProxy } from '@raft/core/extensions';
-import { reduceError, withoutCredentials } from '@raft/core/internal';
-import type { ProblemDocument } from '@raft/middleware';
 import { adminOperations, type MethodName } from '@raft/wire/client';
 import type { ClusterView } from './cluster/types.js';
-import { readEvents } from './http/read-events.js';
-
-/** The client waits this much longer than the node, so that it gets the node's own timeout error. */
-const graceMs = 1_000;
+import { Requests } from './requests.js';
 
 export interface AdminClientOptions {
   /** With the prefix: `http://127.0.0.1:8080/consensus`. */
@@ -69,12 +62,19 @@ type Waiting = Guard & {
   readonly wait?: boolean;
 };
 
-/** A client for the admin API of a node. It throws the same `RaftError`s as the node. */
+/**
+ * A client for the admin API of a node. It throws the same `RaftError`s as the node. A response of anything else, such as
+ * a proxy, is `RAFT_CONNECTION_FAILED` with `details.httpStatus`, and `indeterminate` for a change.
+ */
 export class AdminClient {
-  constructor(private readonly options: AdminClientOptions) {}
+  private readonly requests: Requests;
+
+  constructor(private readonly options: AdminClientOptions) {
+    this.requests = new Requests(options);
+  }
 
   get url(): string {
-    return this.options.url.replace(/\/$/, '');
+    return this.requests.url;
   }
 
   status(): Promise<NodeStatus> {
@@ -106,8 +106,8 @@ export class AdminClient {
   config(): Promise<unknown> {
     return this.get('/config');
   }
-  async metrics(): Promise<string> {
-    return (await this.send('GET', '/metrics')).text();
+  metrics(): Promise<string> {
+    return this.requests.metrics();
   }
 
   addNode(member: Member & { learner?: boolean }, guard?: Waiting): Promise<MembershipResult> {
@@ -167,12 +167,12 @@ export class AdminClient {
 
   /** Events from now on, until `signal` aborts or the node stops. */
   async *events(signal?: AbortSignal): AsyncGenerator<RaftEvent> {
-    yield* this.eventsFrom('/events', signal);
+    yield* this.requests.events('/events', signal);
   }
 
   /** Recent events, oldest first, without the per-write events. */
   async *recentEvents(): AsyncGenerator<RaftEvent> {
-    yield* this.eventsFrom('/events?recent=100&follow=false');
+    yield* this.requests.events('/events?recent=100&follow=false');
   }
 
   /** A backup, as `RaftNode.restore` takes it. With `consistency: 'local'` it needs no quorum, and may be stale. */
@@ -183,39 +183,20 @@ export class AdminClient {
     const query = new URLSearchParams(consistency === 'local' ? { consistency } : {});
     // It limits the wait for a quorum, not the transfer.
     if (this.options.timeoutMs !== undefined) query.set('timeout', `${Math.ceil(this.options.timeoutMs)}ms`);
-    yield* await this.stream(query.size === 0 ? '/backup' : `/backup?${query}`, signal);
+    yield* this.requests.backup(query.size === 0 ? '/backup' : `/backup?${query}`, signal);
   }
 
-  /** Sends a request to any route. */
-  async send(method: 'GET' | 'POST', path: string, body?: unknown): Promise<Response> {
-    const timeout = new AbortController();
-    const timeoutMs = this.options.timeoutMs ?? 30_000;
-    const late = (): void => timeout.abort(new Error(`no response within ${timeoutMs} ms`));
-    const timer = setTimeout(late, timeoutMs + graceMs);
-    try {
-      const limited = `${path}${path.includes('?') ? '&' : '?'}timeout=${Math.ceil(timeoutMs)}ms`;
-      const response = await this.request(method, limited, body, timeout.signal);
-      return new Response(await response.arrayBuffer(), response);
-    } finally {
-      clearTimeout(timer);
-    }
+  /** Sends a request to any route, and rejects for a problem document. It does not check who has sent any other response. */
+  send(method: 'GET' | 'POST', path: string, body?: unknown): Promise<Response> {
+    return this.requests.send({ method, path, body });
   }
 
-  private async *eventsFrom(path: string, signal?: AbortSignal): AsyncGenerator<RaftEvent> {
-    for await (const { event } of readEvents(await this.stream(path, signal))) yield event;
+  private get<T>(path: string): Promise<T> {
+    return this.requests.json({ method: 'GET', path });
   }
 
-  private async stream(path: string, signal?: AbortSignal): Promise<ReadableStream<Uint8Array>> {
-    const { body } = await this.contentOf(await this.request('GET', path, undefined, signal), 'GET');
-    return body ?? new Response('').body!;
-  }
-
-  private async get<T>(path: string): Promise<T> {
-    return (await this.contentOf(await this.send('GET', path), 'GET')).json() as Promise<T>;
-  }
-
-  private async post<T>(path: string, body: unknown): Promise<T> {
-    return (await this.contentOf(await this.send('POST', path, body), 'POST')).json() as Promise<T>;
+  private post<T>(path: string, body: unknown): Promise<T> {
+    return this.requests.json({ method: 'POST', path, body });
   }
 
   /** Posts an operation's arguments under the names that `adminOperations` gives them, beside `fields`. */
@@ -224,42 +205,10 @@ export class AdminClient {
     const named = Object.fromEntries(args.map((field, i) => [field, values[i]]));
     return this.post(route.replace('POST ', ''), { ...named, ...fields });
   }
-
-  private async request(method: string, path: string, body: unknown, signal?: AbortSignal): Promise<Response> {
-    const { token, fetch = globalThis.fetch } = this.options;
-    const headers: Record<string, string> = { Accept: 'application/json, text/plain, */*' };
-    if (token !== undefined) headers.Authorization = bearer(token);
-    if (body !== undefined) headers['Content-Type'] = 'application/json';
-    const init = {
-      method,
-      headers,
-      ...(body !== undefined && { body: JSON.stringify(body) }),
-      ...(signal && { signal }),
-    };
-    let response: Response;
-    try {
-      response = await fetch(this.url + path, init);
-    } catch (cause) {
-      throw unreachable(this.url, method, reduceError(cause));
-    }
-    if (!typeOf(response).startsWith('application/problem+json')) return response;
-    throw errorOf((await response.json()) as ProblemDocument);
-  }
-
-  /** Rejects an error page that comes from a proxy instead of the node. */
-  private async contentOf(response: Response, method: string): Promise<Response> {
-    if (response.ok || typeOf(response).startsWith('application/json')) return response;
-    await response.body?.cancel();
-    throw unreachable(this.url, method, new Error(`HTTP ${response.status}, but not a response of the admin API`));
-  }
 }
 
 export function adminClient(options: AdminClientOptions): AdminClient {
   return new AdminClient(options);
-}
-
-function typeOf({ headers }: Response): string {
-  return headers.get('content-type') ?? '';
 }
 
 function valueField(name: string, value: unknown): object {
@@ -276,13 +225,6 @@ function commandFields(command: unknown): object {
     : valueField('command', command);
 }
 
-/** `fetch` would quote an invalid token in its error. */
-function bearer(token: string): string {
-  if (/^[\x20-\x7e\xa0-\xff]*$/.test(token.trim())) return `Bearer ${token.trim()}`;
-  const message = 'the token has a line break or another character that an HTTP header cannot carry; copy it again';
-  throw new RaftError('RAFT_VALIDATION', message, { fatal: false });
-}
-
 /** Only fields that are set are sent: older nodes reject those that they do not know. */
 function guarded({ expectedIndex, dryRun, wait }: Waiting = {}): object {
   return {
@@ -290,20 +232,4 @@ function guarded({ expectedIndex, dryRun, wait }: Waiting = {}): object {
     ...(dryRun === true && { dry_run: true }),
     ...(wait === true && { wait }),
   };
-}
-
-function errorOf({ code, detail, details, retryable, indeterminate, leader, leaderUrl }: ProblemDocument): RaftError {
-  const more = { ...details, leader, leaderUrl };
-  return RaftError.fromJSON({ code, message: detail, retryable, indeterminate, details: more });
-}
-
-function unreachable(url: string, method: string, cause: unknown): RaftError {
-  const why = cause instanceof Error ? ((cause.cause as Error | undefined)?.message ?? cause.message) : String(cause);
-  const outcome = method === 'GET' ? { retryable: true } : { indeterminate: true };
-  // The CLI gives this name to the socket of a directory.
-  const via = url.startsWith('http://dir.localhost/') ? '' : viaProxy(url);
-  return new RaftError('RAFT_CONNECTION_FAILED', `no response from ${withoutCredentials(url)}${via}: ${why}`, {
-    cause,
-    ...outcome,
-  });
 }

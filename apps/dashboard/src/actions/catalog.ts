@@ -1,5 +1,5 @@
 import type { ClusterView, MemberView } from '@raft/admin-http';
-import { post, request } from '../api.js';
+import { getBackup, post } from '../api.js';
 import { type Console, whyNot } from '../context.js';
 import { bytes, number } from '../format.js';
 import type { Action, Field, Plan } from './action.js';
@@ -36,7 +36,7 @@ function transfer({ leader }: ClusterView, target: string | undefined): Plan {
 }
 
 async function downloadBackup({ clusterId }: ClusterView): Promise<string> {
-  const backup = await (await request('backup')).blob();
+  const backup = await getBackup();
   const link = document.createElement('a');
   link.href = URL.createObjectURL(backup);
   link.download = `${clusterId}-${new Date().toISOString().slice(0, 19).replaceAll(':', '')}.backup`;

@@ -1,3 +1,5 @@
+import { streamResponse } from './stream-response.js';
+
 /** A response that streams `chunks`. Waits for the first chunk, so that an early error still gets its HTTP status. */
 export async function byteStream(chunks: AsyncGenerator<Uint8Array>): Promise<Response> {
   let next = await chunks.next();
@@ -11,5 +13,5 @@ export async function byteStream(chunks: AsyncGenerator<Uint8Array>): Promise<Re
       await chunks.return(undefined);
     },
   });
-  return new Response(body, { headers: { 'Content-Type': 'application/octet-stream' } });
+  return streamResponse(body, 'application/octet-stream');
 }

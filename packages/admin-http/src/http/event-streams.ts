@@ -1,5 +1,7 @@
 import { RaftError, type RaftEvent } from '@raft/core';
 import { type Chunk, EventLog, isNotable } from './event-log.js';
+import { greeting } from './read-events.js';
+import { streamResponse } from './stream-response.js';
 
 /** The budget of all streams together, which leaves most of the event loop to consensus however many clients there are. */
 const tick = { intervalMs: 10, chunks: 8, bytes: 128 * 1024 };
@@ -74,7 +76,7 @@ export class EventStreams {
       },
       { highWaterMark: 0 },
     );
-    return new Response(body, { headers: { 'Content-Type': 'text/event-stream', 'Cache-Control': 'no-store' } });
+    return streamResponse(body, 'text/event-stream');
   }
 
   async close(): Promise<void> {
@@ -85,7 +87,7 @@ export class EventStreams {
     this.#clients.add(client);
     this.#keepAliveTimer ??= setInterval(() => this.#keepAlive(), keepAliveMs).unref();
     // Makes the server send the headers.
-    client.controller.enqueue(Buffer.from(': events of this node\n\n'));
+    client.controller.enqueue(Buffer.from(`${greeting}\n\n`));
     if (signal.aborted) this.#end(client);
     else signal.addEventListener('abort', () => this.#end(client), { once: true });
   }

@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { summaryOfEntry } from '../cluster/collector.js';
 import { rewordedAdvice } from '../cluster/words.js';
 import type { AdminApiOptions } from '../options.js';
+import { memberHeader } from '../responses/forms.js';
 import { operationRoute, type Route, route } from '../route.js';
 
 function describeEntry(entry: LogEntry): unknown {
@@ -69,7 +70,10 @@ export const inspectionRoutes: readonly Route[] = [
       if (page === undefined) {
         throw missing('metrics for Prometheus', 'instrument it with @raft/observability, or ask for ?format=json');
       }
-      return new Response(page.body, { headers: { 'Content-Type': page.contentType } });
+      // The text has no mark at its end, so only the length shows that it was cut off.
+      const length = String(Buffer.byteLength(page.body));
+      const headers = { 'Content-Type': page.contentType, 'Content-Length': length, [memberHeader]: '1' };
+      return new Response(page.body, { headers });
     },
   }),
   route('GET /log', {

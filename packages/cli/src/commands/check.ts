@@ -1,6 +1,8 @@
 import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
+import type { AdminClient } from '@raft/admin-http';
+import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { checkAcceptsWrites } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
@@ -21,6 +23,14 @@ async function timed(times: number, work: () => Promise<unknown>): Promise<numbe
     durations.push(performance.now() - startedAt);
   }
   return durations;
+}
+
+/** The node's response to `/livez`, whether it is alive or not. Rejects for that of a proxy. */
+async function liveness(client: AdminClient): Promise<Response> {
+  const response = await client.send('GET', '/livez');
+  if (/^(ok\n$|\[-\] )/.test(await response.text())) return response;
+  const what = `HTTP ${response.status}, but not a response of the admin API; check any proxy in front of it`;
+  throw new RaftError('RAFT_CONNECTION_FAILED', `no response from ${client.url}: ${what}`);
 }
 
 /** A slower disk limits a cluster to fewer than a hundred sequential writes per second. */
@@ -81,7 +91,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
             return { pass: false, text: `${id} does not respond at ${adminUrl}` };
           }
           const client = await invocation.client(adminUrl);
-          const times = await timed(10, () => client.send('GET', '/livez')).catch(() => null);
+          const times = await timed(10, () => liveness(client)).catch(() => null);
           if (times === null) return { pass: false, text: `${id} does not respond at ${adminUrl}` };
           const ms = median(times);
           return {
@@ -100,7 +110,7 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
         const invocation = Invocation.of(command, io);
         const { client } = await invocation.anyNode();
         const before = Date.now();
-        const answer = await client.send('GET', '/livez');
+        const answer = await liveness(client);
         const there = Date.parse(answer.headers.get('date') ?? '');
         // The Date header has a resolution of one second.
         const skewMs = Math.max(0, before - (there + 999), there - Date.now());

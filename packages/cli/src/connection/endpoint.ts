@@ -47,7 +47,9 @@ export async function reach(url: string, clientAt: (url: string) => AdminClient)
     if (isStatus(status)) return { client, status };
   } catch (error) {
     rootError = error instanceof RaftError ? error : undefined;
-    if (rootError !== undefined && finalCodes.includes(rootError.code)) throw error;
+    // A gateway may reject the root, and pass the prefix on.
+    const isForeign = rootError?.details.httpStatus !== undefined;
+    if (rootError !== undefined && finalCodes.includes(rootError.code) && !isForeign) throw error;
   }
   // The node's 404 response names its prefix.
   const [, prefix = defaultPrefix] = /; GET (\/\S*)\/openapi\.json /.exec(rootError?.message ?? '') ?? [];
