@@ -4,10 +4,11 @@ import { pathToFileURL } from 'node:url';
 import { outputOf, runCaptured } from '../processes/command.mjs';
 import { withLock } from '../scripts/lib/lock.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
+import { commitOf, pinnedReleases } from './releases.mjs';
 
 /**
  * The folder of a built checkout. A commit is taken from the git history and built once, under `.cache/releases`.
- * @param {string} release a commit, a tag, or the path of a built checkout
+ * @param {string} release a pinned version, a commit, a tag, or the path of a built checkout
  * @param {(line: string) => void} log
  */
 export async function builtCheckout(release, log) {
@@ -15,13 +16,7 @@ export async function builtCheckout(release, log) {
     if (existsSync(join(release, 'packages/core/dist/index.js'))) return resolve(release);
     throw new Error(`${release} is not built. Run "npm run build" there.`);
   }
-  const found = await runCaptured({ file: 'git', args: ['rev-parse', '--verify', '--quiet', `${release}^{commit}`] });
-  if (found.code !== 0) {
-    throw new Error(
-      `${release} is neither a checkout nor a commit of this clone. Fetch the history ("git fetch --unshallow"), or give the path of a built checkout.`,
-    );
-  }
-  const commit = found.output.trim();
+  const commit = await findCommit(release);
   const folder = join(root, '.cache', 'releases', commit);
   const stamp = join(folder, `.built-for-abi-${process.versions.modules}`);
   await withLock(dirname(folder), async () => {
@@ -38,6 +33,20 @@ export async function builtCheckout(release, log) {
     writeFileSync(stamp, '');
   });
   return folder;
+}
+
+/**
+ * The full hash of a release's commit.
+ * @param {string} release a pinned version, a commit, a tag, or the path of a clone
+ */
+export async function findCommit(release) {
+  if (existsSync(join(release, '.git'))) return (await outputOf('git', ['rev-parse', 'HEAD'], { cwd: release })).trim();
+  const name = pinnedReleases().includes(release) ? commitOf(release) : release;
+  const found = await runCaptured({ file: 'git', args: ['rev-parse', '--verify', '--quiet', `${name}^{commit}`] });
+  if (found.code === 0) return found.output.trim();
+  throw new Error(
+    `${name} is neither a clone nor a commit of this one. Give a pinned version (${pinnedReleases().join(', ')}), a commit, or the path of a built clone. If the history is incomplete, run "git fetch --unshallow".`,
+  );
 }
 
 /** @param {string} checkout @param {string} folder @returns {string} */

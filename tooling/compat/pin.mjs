@@ -1,9 +1,10 @@
 /**
  * Pins a release: its own code writes the golden files that the tests of every later version must read.
  *
- *   npm run pin -- COMMIT              builds the commit, and writes tooling/compat/releases/COMMIT
- *   npm run pin -- DIR --name NAME     takes a built checkout
+ *   npm run pin -- COMMIT    builds the commit, and writes tooling/compat/releases/VERSION
+ *   npm run pin -- DIR       takes a built clone
  *
+ * The version is that of `@raft/core`, unless `--name` gives another.
  * `--without-stores` is for a release that changed no store's format.
  */
 import { spawnSync } from 'node:child_process';
@@ -26,7 +27,15 @@ import { parseArgs } from 'node:util';
 import ts from 'typescript';
 import { runPostgresTool, startService } from '../services/index.mjs';
 import { readDeclarations } from './api/declarations.mjs';
-import { builtCheckout, hasJoinCluster, hasMachines, hasPackage, loaderOf } from './checkout.mjs';
+import {
+  builtCheckout,
+  findCommit,
+  hasJoinCluster,
+  hasMachines,
+  hasPackage,
+  loaderOf,
+  versionIn,
+} from './checkout.mjs';
 import { writeClientFrames } from './client-frames.mjs';
 import { writeFrames } from './frames.mjs';
 import { socketOf, writeLocalFrames } from './local-frames.mjs';
@@ -53,15 +62,17 @@ async function pin() {
     options: { name: { type: 'string' }, 'without-stores': { type: 'boolean' } },
   });
   const [release] = positionals;
-  const name = values.name ?? release ?? '';
-  if (release === undefined || !/^\w[\w.-]*$/.test(name)) {
-    throw new Error('usage: npm run pin -- COMMIT, or npm run pin -- DIR --name COMMIT');
-  }
+  if (release === undefined) throw new Error('usage: npm run pin -- COMMIT|DIR [--name VERSION] [--without-stores]');
+  const commit = await findCommit(release);
+  const built = await builtCheckout(release, log);
+  const name = values.name ?? versionIn(built, 'core');
+  if (!/^\d+\.\d+\.\d+$/.test(name)) throw new Error(`"${name}" is no version. Give one, as in --name 1.1.0.`);
   const target = join(releasesFolder, name);
   if (existsSync(target)) throw new Error(`${name} is pinned already. To write it again, move ${target} aside.`);
-  const checkout = unbundled(await builtCheckout(release, log), join(scratch, 'checkout'));
+  const checkout = unbundled(built, join(scratch, 'checkout'));
   const load = loaderOf(checkout);
   const draft = join(scratch, 'release');
+  write(join(draft, 'commit'), `${commit}\n`);
   write(join(draft, 'names.json'), json(await publicNames(checkout, load)));
   write(join(draft, 'frames.json'), json(await writeFrames(load)));
   for (const [path, text] of readDeclarations(checkout)) write(join(scratch, 'declarations', 'packages', path), text);

@@ -3,23 +3,20 @@ import { join } from 'node:path';
 import { outputOf } from '../processes/command.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 
-/** One folder for each pinned release, named after its commit or tag. */
+/** One folder for each pinned release, named after its version. */
 export const releasesFolder = join(root, 'tooling', 'compat', 'releases');
 
-/** The names of the pinned releases. */
+/** The versions of the pinned releases, oldest first. */
 export const pinnedReleases = () =>
   readdirSync(releasesFolder, { withFileTypes: true })
     .filter((entry) => entry.isDirectory())
-    .map(({ name }) => name);
+    .map(({ name }) => name)
+    .sort((one, other) => one.localeCompare(other, 'en', { numeric: true }));
 
-/** The pinned release with the latest commit. It needs the git history. */
-export async function lastRelease() {
-  const names = pinnedReleases();
-  const times = [];
-  for (const name of names)
-    times.push(Number(await outputOf('git', ['log', '-1', '--format=%ct', name], { cwd: root })));
-  return names[times.indexOf(Math.max(...times))] ?? '';
-}
+export const lastRelease = () => pinnedReleases().at(-1) ?? '';
+
+/** The commit that a pinned release was built from. @param {string} release */
+export const commitOf = (release) => readFileSync(join(releasesFolder, release, 'commit'), 'utf8').trim();
 
 /** The pinned releases that have a file: each keeps only those that show something that no other's do. @param {string} file */
 export const releasesWith = (file) => pinnedReleases().filter((name) => existsSync(join(releasesFolder, name, file)));

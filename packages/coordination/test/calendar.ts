@@ -55,7 +55,7 @@ export class Machine {
     await after(1_100);
   }
 
-  /** Claims the latest tick that is due as an instance of the release 7892fd8 does, which knows no other keys. */
+  /** Claims the latest tick that is due as an instance of release 0.1.0 does, which knows no other keys. */
   async actAsRelease(expression) {
     const { kv } = this;
     const now = kv.clock.wallNow();

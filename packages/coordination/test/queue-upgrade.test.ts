@@ -7,7 +7,7 @@ import { alone, drain, outcomeOf, quiet, times } from './queues.ts';
 
 const prefix = '_coordination/queue/q/';
 
-/** The reads and transactions of a worker of the release 7892fd8. Gives null if it finds no job. */
+/** The reads and transactions of a worker of release 0.1.0. Gives null if it finds no job. */
 async function takeAsRelease(kv, ttlMs = 30_000) {
   for (const { key, value } of (await kv.range({ prefix: `${prefix}jobs/` })).entries) {
     const [claim, attempts] = ['claims', 'attempts'].map((folder) => key.replace('jobs', folder));

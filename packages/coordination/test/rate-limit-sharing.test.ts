@@ -10,7 +10,7 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
     const results = await Promise.all(Array.from({ length: count }, () => rateLimit(kv, 'ann', options)));
     return results.filter(({ allowed }) => allowed).length;
   };
-  /** What `rateLimit` of the release 7892fd8 does. */
+  /** What `rateLimit` of release 0.1.0 does. */
   const callAsRelease = async (kv, { limit, windowMs }) => {
     const prefix = '_coordination/rate/ann/';
     const then = [{ type: 'append', prefix, value: 1, ttlMs: windowMs }];

@@ -10,7 +10,7 @@ describe('the permits of a semaphore', () => {
       ({ code }) => ({ RAFT_VALIDATION: 'rejected', RAFT_TIMEOUT: 'waits' })[code],
     );
   const askAll = (kv, numbers) => Promise.all(numbers.map((permits) => ask(kv, permits)));
-  /** What a contender of the release 7892fd8 writes, before it checks its number. */
+  /** What a contender of release 0.1.0 writes, before it checks its number. */
   const joinAsRelease = (kv, permits) =>
     kv.txn({ then: [{ type: 'append', prefix: '_coordination/semaphore/pool/', value: { permits, value: 'old' } }] });
 

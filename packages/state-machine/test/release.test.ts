@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noAssignInExpressions: the handlers are single assignments.
-/** What the release 7892fd8 stored and computed. Its members and its logs must lead to the same state as this code. */
+/** What release 0.1.0 stored and computed. Its members and its logs must lead to the same state as this code. */
 import { describe, expect, it } from 'vitest';
 import { defineStateMachine } from '../src/index.ts';
 import { entry, machineOf } from './support/machine.ts';

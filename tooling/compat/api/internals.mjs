@@ -2,7 +2,7 @@ import ts from 'typescript';
 import { loadVersions } from './declarations.mjs';
 
 /** The releases up to 0.3.0, which promised their internal exports too. */
-export const releasesWithFrozenInternals = ['0a2d90c', '7892fd8', 'a00d62a', 'b2135ef'];
+export const releasesWithFrozenInternals = ['0.0.0', '0.1.0', '0.2.0', '0.3.0'];
 
 /** Whether an export, a member or a whole entry point is marked `@internal`. @param {ts.Symbol} symbol */
 export function isInternal(symbol) {

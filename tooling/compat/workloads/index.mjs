@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { bank } from './bank.mjs';
+import { freeStops } from './free-stops.mjs';
 import { jobs } from './jobs.mjs';
 import { machines } from './machines.mjs';
 import { map } from './map.mjs';
@@ -25,7 +26,7 @@ import { suspects } from './suspects.mjs';
  */
 
 /** @type {Record<string, Workload>} */
-export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects, stops };
+export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects, stops, freeStops };
 
 /** The workloads that a release can run. @param {number} version the application version of its map */
 export const workloadsAt = (version) =>

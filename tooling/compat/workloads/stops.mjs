@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { completeJobs, fill, makeRoom, stepsOf } from './queue-steps.mjs';
 import { longMs } from './recipes.mjs';
 
 /** @typedef {import('@raft/kv').KvClient} KvClient */
@@ -36,22 +37,6 @@ export const stops = {
   ],
 };
 
-/** Sends the steps of one queue as workers do, but without their timing. @param {KvClient} kv @param {string} queue */
-function stepsOf(kv, queue) {
-  /** @param {object} step */
-  const send = (step) => kv.commands.queueTxn({ then: [/** @type {never} */ ({ type: 'queue', queue, ...step })] });
-  /** Claims jobs, and ends each delivery with the step `end`. @param {number} count @param {object} end */
-  async function deliver(count, end, ttlMs = longMs) {
-    const { results, index: token } = await send({ action: 'claim', count, ttlMs, worker: 'w', waiter: 'w' });
-    const ids = (results[0]?.jobs ?? []).map(({ id }) => id);
-    for (const id of ids) await send({ id, token, ...end });
-    // A claim that gets too few jobs leaves an idle worker behind, whose lease would end after the recording.
-    if (ids.length < count) await send({ action: 'wait', waiter: 'w', count: 0 });
-    return ids;
-  }
-  return { send, deliver, push: (options = {}) => send({ type: 'push', value: 1, ...options }) };
-}
-
 /**
  * Interrupts jobs until they are suspects or dead: by graceful stops, by stops after an uncaught exception, and by both.
  * @param {KvClient} kv
@@ -85,18 +70,13 @@ async function stopWorkers(kv, round) {
  */
 async function evictResults(kv, round) {
   await kv.setLimits({ quotaBytes: (await kv.usage()).bytes + 300_000 });
-  for (const { name, count, length, isRetained } of [
+  for (const { name, ...jobs } of [
     { name: 'ids', count: 120, length: 1, isRetained: true },
     { name: 'large', count: 20, length: 3_000, isRetained: true },
     { name: 'small', count: 3, length: 100, isRetained: true },
     { name: 'unretained', count: 20, length: 1_000, isRetained: false },
   ]) {
-    const { send, deliver, push } = stepsOf(kv, `${round}-${name}`);
-    if (isRetained) await send({ action: 'retain', completed: { maxCount: 1_000 } });
-    for (let i = 0; i < count; i++) {
-      await push(i % 4 === 3 ? {} : { id: `order-${i}` });
-      await deliver(1, { action: 'ack', keepMs: longMs, value: 'r'.repeat(length) });
-    }
+    await completeJobs(kv, `${round}-${name}`, jobs);
   }
   await fill(kv);
   await makeRoom(kv);
@@ -130,19 +110,4 @@ async function retryInSlices(kv, queue) {
   await send({ action: 'retryAll' });
   for (const state of ['dead', 'dead', 'waiting']) await send({ action: 'removeAll', state });
   await kv.setLimits({ maxKeysVisited: null });
-}
-
-/** @param {KvClient} kv */
-async function fill(kv) {
-  try {
-    for (let i = 0; ; i++) await kv.set(`filler/${i}`, 'x'.repeat(2_000));
-  } catch (error) {
-    if (Object(error).code !== 'RAFT_QUOTA_EXCEEDED') throw error;
-  }
-}
-
-/** @param {KvClient} kv */
-async function makeRoom(kv) {
-  await kv.deleteRange({ prefix: 'filler/' });
-  await kv.setLimits({ quotaBytes: null });
 }

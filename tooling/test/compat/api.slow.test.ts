@@ -44,7 +44,7 @@ describe.each(releasesWith('names.json'))('a script written against release %s o
 });
 
 test('changes to the real declarations are noticed, in every package and subpath that they reach', async () => {
-  const released = await declarationsOf('0a2d90c');
+  const released = await declarationsOf('0.0.0');
   const changed = new Map(released);
   const edit = (path: string, from: string, to: string): void => {
     expect(changed.get(path)).toContain(from);

@@ -10,7 +10,7 @@ import { packages } from '../../scripts/lib/packages.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
 const scratch = mkdtempSync(join(tmpdir(), 'raft-internals-'));
-await unpackPinned('b2135ef', 'declarations.tar.gz', scratch);
+await unpackPinned('0.3.0', 'declarations.tar.gz', scratch);
 const { frozen, unstable } = internalExports(readDeclarations(scratch), readDeclarations(root));
 rmSync(scratch, { recursive: true });
 

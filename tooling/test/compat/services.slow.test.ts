@@ -36,7 +36,7 @@ describe.each(releasesWith('services.tar.gz'))('a service with machines of relea
   });
 
   // Replay records came with the release after this one.
-  if (release !== 'b2135ef') {
+  if (release !== '0.3.0') {
     test('has replay records that keep changed code from rewriting its state', async () => {
       const options = await optionsFor('killed');
       class Shouting extends options.machines.guests {

@@ -61,7 +61,7 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
     }
   });
 
-  test.each(names.filter((name) => ['map', 'jobs', 'schedules', 'suspects', 'stops'].includes(name)))(
+  test.each(names.filter((name) => ['map', 'jobs', 'schedules', 'suspects', 'stops', 'freeStops'].includes(name)))(
     '%s replays from the first entry with the same results and digests',
     (name) => {
       const { expected } = copy(name);

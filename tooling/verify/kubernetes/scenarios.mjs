@@ -4,13 +4,14 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { createAuthority, issueCertificate } from '@raft/security';
+import { commitOf } from '../../compat/releases.mjs';
 import { ask } from './http.mjs';
 import { core } from './pod.mjs';
 import { Release } from './release.mjs';
 import { enterMaintenance, follow } from './runbook.mjs';
 
 /** The commit whose chart ran the example application by default. */
-const firstChart = '7892fd8';
+const firstChart = commitOf('0.1.0');
 
 /** @param {Release} release @param {number} size */
 async function scale(release, size) {

@@ -28,7 +28,7 @@ const quickStart = ['node', 'coordination'];
 
 /** @param {{ args: string[], log: (line: string) => void }} context */
 export async function run({ args, log }) {
-  const released = await builtCheckout(args[0] ?? (await lastRelease()), log);
+  const released = await builtCheckout(args[0] ?? lastRelease(), log);
   await checkLowestVersions(released);
   const [port] = await freePorts(1);
   const site = { ...(await openSite([verdaccio, 'tsx@4'])), registry: `http://127.0.0.1:${port}/` };

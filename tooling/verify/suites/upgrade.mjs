@@ -23,7 +23,7 @@ import { upgradeCluster, variants } from '../upgrade/rolling.mjs';
 import { shareQueue } from '../upgrade/shared-queue.mjs';
 
 const allParts = ['cluster', 'operator', 'jobs', 'manual', 'tests'];
-const usage = `usage: npm run verify -- upgrade [--release COMMIT_OR_DIR] [--parts ${allParts}] [--store NAME] [--files PATTERN]`;
+const usage = `usage: npm run verify -- upgrade [--release VERSION|COMMIT|DIR] [--parts ${allParts}] [--store NAME] [--files PATTERN]`;
 
 /** @param {{ args: string[], log: (line: string) => void }} ctx */
 export async function run({ args, log }) {
@@ -58,7 +58,7 @@ export async function run({ args, log }) {
   };
 
   if (parts.includes('operator')) {
-    const release = values.release ?? (await lastRelease());
+    const release = values.release ?? lastRelease();
     const old = await builtCheckout(release, log);
     // The rehearsal needs `raft --dir` and the manual's layout, which came with 0.3.0.
     if (existsSync(join(old, 'docs/guides/deploying.md'))) {
