@@ -11,6 +11,7 @@ import { withPeerIds } from './sources/addresses.js';
 import { environmentLayer, reportNearMisses } from './sources/environment.js';
 import type { Environment } from './sources/expand.js';
 import { fileSource, objectSource } from './sources/file.js';
+import { withIpv6Default } from './sources/ipv6-default.js';
 import type { Finding, Report } from './sources/layer.js';
 import { merged } from './sources/merge.js';
 import { Normalizer } from './sources/normalize.js';
@@ -106,7 +107,7 @@ async function readSources(
   );
   const sectionValues = readSections(sources, sections, context);
   reportNearMisses(env, context.usedVariables, report);
-  const given = await withSecretFiles(withMetricsPrefix(withPeerIds(merged(layers), report)), report);
+  const given = await withSecretFiles(withIpv6Default(withMetricsPrefix(withPeerIds(merged(layers), report))), report);
   return {
     given,
     files: found.flatMap(({ file }) => file ?? []),

@@ -15,7 +15,11 @@ const peer = z.strictObject({
 export const nodeKeys = {
   node_id: requiredKey('The name of this node: unique in the cluster, and the same at every start.', id),
   cluster_id: key('The name of the cluster. Nodes of other clusters are rejected.', text(), 'default'),
-  bind_addr: key('The address to listen on for other nodes; `0.0.0.0` is every IPv4 address.', address(), '0.0.0.0'),
+  bind_addr: key(
+    'The address to listen on for other nodes; `0.0.0.0` is every IPv4 address, and `::` adds IPv6. If `peers` and `advertise_addr` have only IPv6 addresses, the default is `::`.',
+    address(),
+    '0.0.0.0',
+  ),
   bind_port: optionalKey('The port to listen on for other nodes; 0 is any free one.', listeningPort(), {
     otherwise: "this node's entry in `peers`, else 7000",
   }),
