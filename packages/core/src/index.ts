@@ -144,6 +144,7 @@ export type {
 export type { BatchOp, DiskSpace, KeyValue, RangeOptions, Storage, WriteOptions } from './contracts/storage.js';
 export type { TlsCredentials, TlsOptions, TlsSource } from './contracts/tls.js';
 export type {
+  AddressProblem,
   LocalIdentity,
   PeerAddress,
   PeerLimits,

@@ -26,6 +26,8 @@ export interface DiscoveryDescription {
    * bootstrapped.
    */
   readonly incomplete?: string;
+  /** The error of the watch's latest request, while the watch retries by itself. `why()` reports it. */
+  readonly failure?: string;
 }
 
 /**

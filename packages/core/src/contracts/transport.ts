@@ -64,6 +64,12 @@ export interface Traffic {
   readonly bytes: number;
 }
 
+/** Why a peer cannot be reached at its address although it may be running, such as a name that does not resolve. */
+export interface AddressProblem {
+  readonly message: string;
+  readonly nextStep: string;
+}
+
 /** The state of the connections to one peer. */
 export interface PeerTransportStats {
   readonly id: string;
@@ -78,6 +84,8 @@ export interface PeerTransportStats {
    * and snapshots are then not dialled for a while.
    */
   readonly circuit: 'closed' | 'open' | 'half-open';
+  /** Present while a connection is missing for such a reason. `why()` and the health checks report it. */
+  readonly addressProblem?: AddressProblem;
 }
 
 /** Transport metrics since the start. Message types that were never carried are absent. */

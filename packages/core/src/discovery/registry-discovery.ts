@@ -83,6 +83,7 @@ class RegistryDiscovery implements Discovery {
   #self: DiscoveredNode | undefined;
   #advice: string | undefined;
   #incomplete: string | undefined;
+  #failure: string | undefined;
 
   constructor(backend: RegistryBackend, options: RegistryOptions) {
     this.#backend = backend;
@@ -104,6 +105,7 @@ class RegistryDiscovery implements Discovery {
       advice,
       ...(removal !== undefined && { removal }),
       ...(this.#incomplete !== undefined && { incomplete: this.#incomplete }),
+      ...(this.#failure !== undefined && { failure: this.#failure }),
     };
   }
 
@@ -183,6 +185,7 @@ class RegistryDiscovery implements Discovery {
         // Start over with a full view; the diff shows what changed meanwhile.
         position = undefined;
         wasAway = true;
+        this.#failure = this.#failed(error).message;
         logger?.warn({ err: error, pauseMs }, `${name} request failed; retrying`);
         await pause(pauseMs * (0.5 + Math.random() / 2), ended);
         pauseMs = Math.min(2 * pauseMs, lastPauseMs);
@@ -192,6 +195,7 @@ class RegistryDiscovery implements Discovery {
 
   async #view(signal: AbortSignal, after?: string): Promise<RegistryView> {
     const view = await this.#backend.view(signal, after);
+    this.#failure = undefined;
     this.#advice = view.advice;
     this.#incomplete = view.incomplete ?? this.#incomplete;
     return view;
@@ -216,9 +220,12 @@ class RegistryDiscovery implements Discovery {
     try {
       return await within(this.#options.timeoutMs, this.#ending.signal, work);
     } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
-      throw this.#error(`request failed: ${reason}`, cause);
+      throw this.#failed(cause);
     }
+  }
+
+  #failed(cause: unknown): RaftError {
+    return this.#error(`request failed: ${cause instanceof Error ? cause.message : String(cause)}`, cause);
   }
 
   #error(what: string, cause?: unknown): RaftError {

@@ -42,7 +42,7 @@ export class DiscoveredPeers {
    * registers later will see this one.
    */
   hasResponded = false;
-  /** Why the registry was last unavailable. */
+  /** The error of the latest call to the registry; null once the registry is watched again. */
   failure: string | null = null;
   /** The registrations, by the id in the registry. */
   private readonly listed = new Map<string, DiscoveredNode>();
@@ -80,6 +80,12 @@ export class DiscoveredPeers {
     return this.parts.discovery.describe?.().incomplete;
   }
 
+  /** Why the registry does not respond now; null if it does. */
+  get outage(): string | null {
+    const { failure, hasResponded, parts } = this;
+    return failure ?? (hasResponded ? (parts.discovery.describe?.().failure ?? null) : 'the first request is pending');
+  }
+
   /**
    * Handles a failed connection to `place`. If the registry only guessed the node id at that address, the real id is
    * taken from the error text in `reason`.
@@ -92,7 +98,10 @@ export class DiscoveredPeers {
   start(): void {
     this.following = this.follow().then(
       () => this.tryAgain('the watch has ended'),
-      (error: unknown) => this.tryAgain(error),
+      (error: unknown) => {
+        this.failure = RaftError.from(error).message;
+        this.tryAgain(error);
+      },
     );
   }
 
@@ -118,6 +127,7 @@ export class DiscoveredPeers {
     this.isRegistered = true;
     if (!this.hasResponded) for (const node of await discovery.getNodes()) this.apply({ type: 'added', node });
     this.hasResponded = true;
+    this.failure = null;
     for await (const change of discovery.watch({ signal: this.ending.signal })) {
       this.retryMs = firstRetryMs;
       this.apply(change);
@@ -127,8 +137,7 @@ export class DiscoveredPeers {
   private tryAgain(error: unknown): void {
     if (this.ending.signal.aborted) return;
     const { logger, clock } = this.parts;
-    this.failure = RaftError.from(error).message;
-    logger.warn({ err: error, retryMs: this.retryMs }, 'the registry is unavailable; members are not affected');
+    logger.warn({ err: error, retryMs: this.retryMs }, 'the registry is unavailable; new addresses cannot be found');
     this.timer = clock.setTimer(() => this.start(), this.retryMs);
     this.retryMs = Math.min(2 * this.retryMs, longestRetryMs);
   }

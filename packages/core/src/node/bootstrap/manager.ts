@@ -103,6 +103,11 @@ export class Bootstrapper {
     return this.discoveredPeers?.hasResponded === false && this.parts.options.peers.length === 0;
   }
 
+  /** Why the registry does not respond now; null if it does, or if there is none. */
+  get registryFailure(): string | null {
+    return this.discoveredPeers?.outage ?? null;
+  }
+
   start(): void {
     this.reportWildcards();
     this.discoveredPeers?.start();

@@ -17,7 +17,7 @@ import { transportCheck } from './checks/transport.js';
 export interface BuiltInChecksParts extends ContextWith<'applied'>, QuorumCheckParts {
   readonly nodeMonitor: NodeMonitor;
   readonly differingMembers: Pick<DifferingMembers, 'finding'>;
-  readonly bootstrapper: Pick<Bootstrapper, 'agreement'>;
+  readonly bootstrapper: Pick<Bootstrapper, 'agreement' | 'registryFailure'>;
 }
 
 /** The checks that every node has, by their names. */

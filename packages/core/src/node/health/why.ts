@@ -5,10 +5,11 @@ import type { RaftError } from '../../contracts/errors.js';
 import { recoverAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
 import { removalAdvice } from '../bootstrap/search.js';
-import { cannotCommit, quorumLack, silenceOf, stallAdvice, statusOf } from '../loop/failure-detector.js';
+import { cannotCommit, quorumLack, silenceOf, statusOf } from '../loop/failure-detector.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ReadIndexes } from '../reads/read-index.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { addressAdvice, stallAdviceFor } from './address-problems.js';
 
 /** How far the replay before a start has come, in entries. */
 export type ReplayProgress = () => { readonly applied: number; readonly total: number };
@@ -76,6 +77,8 @@ function missingQuorum(running: RunningParts): string | null {
   const lack = quorumLack(replica.configuration, isThere);
   if (lack === null) return null;
   const reached = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
+  const advice = addressAdvice(running, lack.missing);
+  if (advice !== null) return `${reached}, without ${located(running, lack.missing, ' and ')}: ${advice}`;
   const moved = `if their addresses changed, correct ${usesRegistry(running) ? 'the registry' : 'peers and restart'}`;
   return `${reached}: bring back ${located(running, lack.missing, ' or ')}, or the network to them; ${moved}; ${recoverAdvice}`;
 }
@@ -106,6 +109,10 @@ const notFormed: Explanation = (running) => {
     const wiped = `if it is a member that has lost its data, run replaceNode('${replica.id}') instead; without a quorum there, see why() on ${existing}`;
     return `belongs to no cluster yet, but found an existing cluster on ${existing}: ${add} on one of its members; ${wiped}`;
   }
+  const awaited = missing.length > 0 ? missing : uncleared;
+  const advice = addressAdvice(running, awaited);
+  if (advice !== null)
+    return `cannot bootstrap a cluster until it reaches ${located(running, awaited, ', ')}: ${advice}`;
   const remedy = usesRegistry(running)
     ? `if they are gone for good, ${removalAdvice(running.options.discovery, 'them')}`
     : 'correct peers';
@@ -149,12 +156,16 @@ const notAdmitted: Explanation = (running) => {
   if (replica.admitted) return null;
   const missing = replica.hasCluster ? missingQuorum(running) : null;
   if (missing !== null) return `cannot start, because a majority must confirm its data and it ${missing}`;
-  return `is waiting for a majority of the members to confirm its data; if this persists, check their logs and their data; ${recoverAdvice}`;
+  const advice =
+    addressAdvice(running, replica.others()) ?? `if this persists, check their logs and their data; ${recoverAdvice}`;
+  return `is waiting for a majority of the members to confirm its data; ${advice}`;
 };
 
-const incomplete: Explanation = ({ replica }) => {
+const incomplete: Explanation = (running) => {
+  const { replica } = running;
   if (replica.leader !== null || (replica.log.isWhole && !precedesOwnData(replica))) return null;
-  return `has lost data and cannot vote until a leader has repaired it: start the other members; ${recoverAdvice}`;
+  const advice = addressAdvice(running, replica.others()) ?? `start the other members; ${recoverAdvice}`;
+  return `has lost data and cannot vote until a leader has repaired it: ${advice}`;
 };
 
 /** No leader is known: either too few voters are reachable, or none has made contact yet. */
@@ -166,28 +177,34 @@ const leaderless: Explanation = (running, now) => {
   const missing = missingQuorum(running);
   if (missing !== null) return `has no leader and ${missing}`;
   if (isSilent) {
-    return `has had no contact with its leader ${leader} for ${Math.round(silenceOf(replica, leader, now)!)} ms: check that member, and the network to it`;
+    const advice = addressAdvice(running, [leader]) ?? 'check that member, and the network to it';
+    return `has had no contact with its leader ${leader} for ${Math.round(silenceOf(replica, leader, now)!)} ms: ${advice}`;
   }
   const lost = replica.others().filter((peer) => running.nodeMonitor.peers.lossOf(peer) !== null);
   if (lost.length > 0) {
-    return `has no leader and cannot reach ${located(running, lost, ' or ')}: if this persists, check that they run, and the network to them`;
+    const advice = addressAdvice(running, lost) ?? 'if this persists, check that they run, and the network to them';
+    return `has no leader and cannot reach ${located(running, lost, ' or ')}: ${advice}`;
   }
   return 'has no leader: it is waiting to hear from one, or for an election; if this persists, check its network and the logs of the other voters';
 };
 
-const cutOff: Explanation = ({ replica }, now) => {
+const cutOff: Explanation = (running, now) => {
+  const { replica } = running;
   if (replica.leadership === null) return null;
   const lack = quorumLack(replica.configuration, (id) => statusOf(replica, id, now) === 'active');
   if (lack === null) return null;
   const heard = `reaches only ${lack.available} of the ${lack.required} voters that a quorum needs`;
-  return `is the leader, but ${heard}, so it cannot commit: bring back ${lack.missing.join(' or ')}; ${recoverAdvice}`;
+  const advice = addressAdvice(running, lack.missing) ?? `bring back ${lack.missing.join(' or ')}; ${recoverAdvice}`;
+  return `is the leader, but ${heard}, so it cannot commit: ${advice}`;
 };
 
-const stalled: Explanation = ({ replica }, now) => {
+const stalled: Explanation = (running, now) => {
+  const { replica } = running;
   if (replica.leadership === null || !cannotCommit(replica, now)) return null;
-  const peers = laggingVoters(replica, replica.leadership).join(', ');
+  const peers = laggingVoters(replica, replica.leadership);
+  const advice = stallAdviceFor(running.transport, peers);
   const waited = Math.round(stalledForMs(replica.leadership, now));
-  return `is the leader but cannot commit: entry ${replica.commit + 1} has not reached ${peers} for ${waited} ms; ${stallAdvice}`;
+  return `is the leader but cannot commit: entry ${replica.commit + 1} has not reached ${peers.join(', ')} for ${waited} ms; ${advice}`;
 };
 
 const leading: Explanation = ({ replica }) => {

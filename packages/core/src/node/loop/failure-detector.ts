@@ -31,8 +31,6 @@ export function statusOf(replica: Replica, id: string, now: number): NodeStatus 
   return silence === null ? null : statusAfter(silence, replica.options.electionTimeoutMinMs);
 }
 
-export const stallAdvice = "check those members' disks, their message size limits and the network to them";
-
 /** Whether this node is a leader whose entries have not committed for an election timeout. */
 export function cannotCommit({ leadership, options }: Replica, now: number): boolean {
   return leadership !== null && stalledForMs(leadership, now) >= options.electionTimeoutMaxMs;

@@ -2,9 +2,9 @@ import type { ReplicaEvent } from '../../consensus/state/effects.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
+import { stallAdviceFor } from '../health/address-problems.js';
 import type { Admission } from '../identity/admission-client.js';
 import type { LeaderService } from '../leadership/leader-service.js';
-import { stallAdvice } from '../loop/failure-detector.js';
 import type { Stalls } from '../monitoring/stalls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Snapshots } from '../snapshots/manager.js';
@@ -60,7 +60,7 @@ export class ReplicaEvents {
       commitStalled: ({ type: _, ...stall }) =>
         logger.error(
           stall,
-          `stepping down: entries do not commit although a quorum responds to heartbeats; ${stallAdvice}`,
+          `stepping down: entries do not commit although a quorum responds to heartbeats; ${stallAdviceFor(parts.transport, stall.peers)}`,
         ),
       truncated: ({ from, to }) => {
         logger.info({ from, to }, 'uncommitted entries were replaced by the leader');

@@ -1,11 +1,13 @@
 import type { HealthProbe } from '../../../api/health.js';
 import type { NodeContext } from '../../context/context.js';
 import type { Peers } from '../../monitoring/peer-monitor.js';
+import { type AddressProblemParts, addressProblemOf } from '../address-problems.js';
 
 const nextStep = 'check that they are running, and that their addresses and ports are reachable from this node';
 
 /** Reports `degraded` if some other members are unreachable, and `unhealthy` if all are. */
-export function transportCheck({ clock, replica }: NodeContext, peers: Peers): HealthProbe {
+export function transportCheck(parts: NodeContext & AddressProblemParts, peers: Peers): HealthProbe {
+  const { clock, replica } = parts;
   return () => {
     const ids = replica.others();
     if (ids.length === 0) return { level: 'healthy', message: 'there are no other members' };
@@ -15,7 +17,11 @@ export function transportCheck({ clock, replica }: NodeContext, peers: Peers): H
       const { reason, since } = peers.lossOf(id)!;
       return `${id} (${reason}, for ${Math.round((clock.now() - since) / 1_000)} s)`;
     });
+    const level = lost.length === ids.length ? 'unhealthy' : 'degraded';
     const message = `unreachable: ${described.join(', ')}`;
-    return { level: lost.length === ids.length ? 'unhealthy' : 'degraded', message, nextStep };
+    const problem = addressProblemOf(parts, lost);
+    if (problem === null) return { level, message, nextStep };
+    const cause = message.includes(problem.message) ? '' : `; ${problem.message}`;
+    return { level, message: message + cause, nextStep: problem.nextStep };
   };
 }
