@@ -6,6 +6,7 @@ const isWindows = process.platform === 'win32';
 
 const isMissing = {
   '/proc': process.platform !== 'linux',
+  'the address 127.0.0.2': process.platform === 'darwin',
   'a POSIX shell': isWindows,
   'Unix sockets': isWindows,
   'symbolic links without a privilege': isWindows,

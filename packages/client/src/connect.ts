@@ -1,3 +1,4 @@
+import { clientNames } from '@raft/wire/client';
 import { dial } from './dial.js';
 import { Dispatcher } from './dispatcher.js';
 import { type ConnectOptions, settingsOf } from './options.js';
@@ -22,7 +23,9 @@ export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown
   rules.connect.check(options, arguments[1]);
   const settings = settingsOf(options);
   options.signal?.throwIfAborted();
-  const dispatcher = new Dispatcher(settings, dial);
+  const names = clientNames();
+  const dispatcher = new Dispatcher(settings, (url, _, events) => dial(url, settings, events, names));
+  dispatcher.onClosed = () => names.close();
   try {
     await firstNode(dispatcher, options.signal);
   } catch (error) {

@@ -1,22 +1,24 @@
 import type { IncomingMessage } from 'node:http';
-import { isIP, type Socket } from 'node:net';
+import { isIP, type LookupFunction, type Socket } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { RaftError, type RaftErrorJson } from '@raft/core';
 import { agentFor, proxyFor } from '@raft/core/extensions';
-import { clientProtocol } from '@raft/wire/client';
+import { clientProtocol, type Names } from '@raft/wire/client';
 import { WebSocket } from 'ws';
 import type { Wire, WireEvents } from './link.js';
 import { authorizationOf, type Settings } from './options.js';
 
 /** Connects to the admin API at `url`. */
-export function dial(url: string, settings: Settings, events: WireEvents): Wire {
+export function dial(url: string, settings: Settings, events: WireEvents, names: Names): Wire {
   let ws: WebSocket | undefined;
   let socket: Socket | undefined;
   let wasOpen = false;
   const fail = (cause: unknown): void => events.failed(failureOf(cause, url, wasOpen));
+  const name = names.dial({ onMoved: () => fail(new Error('its name has a new address')) });
   try {
-    ws = handshake(url, settings)
+    ws = handshake(url, settings, name.lookup)
       .on('upgrade', (response) => {
+        name.end();
         socket = response.socket;
       })
       .on('unexpected-response', (_, response) => void rejectionOf(response).then(fail))
@@ -38,17 +40,21 @@ export function dial(url: string, settings: Settings, events: WireEvents): Wire 
     },
     send: (frame) => ws?.send(frame),
     sendBytes: (frame) => ws?.send(frame),
-    terminate: () => ws?.terminate(),
+    explain: (reason) => (socket === undefined ? name.explain(reason) : reason),
+    terminate: () => {
+      name.end();
+      ws?.terminate();
+    },
   };
 }
 
-function handshake(url: string, { tls = {}, token, codec }: Settings): WebSocket {
+function handshake(url: string, { tls = {}, token, codec }: Settings, lookup: LookupFunction): WebSocket {
   const { ca, cert, key, ...others } = 'current' in tls ? tls.current : tls;
   const servername = 'servername' in others ? expecting(others.servername) : {};
   return new WebSocket(`${url}/client${codec?.encodesAnyValue === true ? '?results=codec' : ''}`, clientProtocol, {
     ...(url.startsWith('https:') && { ca, cert, key, ...servername }),
     headers: { ...authorizationOf(typeof token === 'function' ? token() : token) },
-    ...(proxyFor(url) && { agent: agentFor(url) }),
+    ...(proxyFor(url) ? { agent: agentFor(url) } : { lookup }),
     perMessageDeflate: false,
     // No size limit, because the state machine decides how large a result is.
     maxPayload: 0,

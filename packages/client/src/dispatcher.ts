@@ -31,6 +31,7 @@ export class Dispatcher implements RequestChannel, RouterListener {
   onStatus: (() => void) | undefined;
   /** Called when no node accepts this client any longer. */
   onRejected: ((error: RaftError) => void) | undefined;
+  onClosed: (() => void) | undefined;
   #lastId = 0;
   #isAwake = false;
 
@@ -73,6 +74,7 @@ export class Dispatcher implements RequestChannel, RouterListener {
     this.pending.rejectAll(reason);
     this.service.rewind();
     this.keepAlive.close();
+    this.onClosed?.();
   }
 
   moved(): void {

@@ -9,6 +9,8 @@ export interface Wire {
   send(frame: string): void;
   /** Absent if the carrier moves only text. */
   sendBytes?(frame: Uint8Array): void;
+  /** Adds what the carrier knows to the reason for a failure, such as a name that does not resolve. */
+  explain?(reason: string): string;
   terminate(): void;
 }
 
@@ -89,6 +91,11 @@ export class Link {
     return this.#wire.bytesRead > this.#bytesRead ? 0 : (this.#waited ?? 0) * tickMs;
   }
 
+  /** Why the node has not responded to the dial, as far as the carrier knows. */
+  get whyPending(): string {
+    return this.#wire.explain?.('no response') ?? 'no response';
+  }
+
   /** Whether a message of this size fits into the frame that is being filled. */
   fits(bytes: number): boolean {
     return this.#bytes + bytes + frameOverhead <= Math.min(frameBytes, this.status?.maxFrameBytes ?? frameBytes);
@@ -129,7 +136,9 @@ export class Link {
   #fail(error: RaftError): void {
     if (this.#isClosed) return;
     this.close();
-    this.#listener.failed(this, error);
+    const { code, message, cause } = error;
+    const reason = code === 'RAFT_CONNECTION_FAILED' ? (this.#wire.explain?.(message) ?? message) : message;
+    this.#listener.failed(this, reason === message ? error : new RaftError(code, reason, { cause }));
   }
 
   #receive(text: string): void {

@@ -124,7 +124,8 @@ export class Router implements LinkListener {
   /** Lists the problem of each URL. */
   unreachable(): RaftError {
     const reasons = this.#urls.map(
-      (url) => `${this.#nameOf(url)}: ${this.problems.get(url)?.message ?? 'no response'}`,
+      (url) =>
+        `${this.#nameOf(url)}: ${this.problems.get(url)?.message ?? this.#probes.get(url)?.whyPending ?? 'no response'}`,
     );
     return new RaftError('RAFT_CONNECTION_FAILED', `no node of the cluster can be reached (${reasons.join('; ')})`);
   }

@@ -1,5 +1,5 @@
 import { type ClientHttp2Stream, connect as connectHttp2, type IncomingHttpHeaders } from 'node:http2';
-import { connect, type Socket } from 'node:net';
+import { connect, type LookupFunction, type Socket } from 'node:net';
 import { unescape as unescapeMessage } from 'node:querystring';
 import { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
@@ -24,11 +24,16 @@ const serverName = 'raft';
  * Calls `Connect` on a connection of its own, so that heartbeats never wait behind snapshots. After a loss, `@raft/wire` decides
  * when to dial again.
  */
-export function dialStream(peer: PeerAddress, settings: TransportSettings, events: DialEvents): DialledStream {
+export function dialStream(
+  peer: PeerAddress,
+  settings: TransportSettings,
+  events: DialEvents,
+  lookup?: LookupFunction,
+): DialledStream {
   const { tls, maxMessageBytes } = settings;
   const remote = hostAndPort(peer.address, peer.port);
   const origin = new URL(tls === undefined ? `http://${remote.replace(/%.*]/, ']')}` : `https://${serverName}`);
-  const socket = openSocket(peer, tls);
+  const socket = openSocket(peer, tls, lookup);
   let cause: Error | undefined;
   const onError = (error: Error): void => {
     cause ??= error;
@@ -87,11 +92,15 @@ export function failedStream(peer: PeerAddress, cause: Error, events: DialEvents
   return { connection, ended: Promise.resolve() };
 }
 
-function openSocket({ id, address: host, port }: PeerAddress, tls: TlsOptions | undefined): Socket {
+function openSocket(
+  { id, address: host, port }: PeerAddress,
+  tls: TlsOptions | undefined,
+  lookup?: LookupFunction,
+): Socket {
   // Node would throw as well, and leave a handle open.
   if (port < 1 || port > 65_535) throw new RangeError(`there is no port ${port}`);
-  if (tls === undefined) return connect({ host, port });
-  return connectTls({ host, port, servername: serverName, ALPNProtocols: ['h2'], ...clientOptions(tls, id) });
+  if (tls === undefined) return connect({ host, port, lookup });
+  return connectTls({ host, port, lookup, servername: serverName, ALPNProtocols: ['h2'], ...clientOptions(tls, id) });
 }
 
 /** Calls `onEnd` when the call is over, after `onError` unless the peer has ended it with the status OK. */

@@ -1,5 +1,5 @@
 import type { ServerHttp2Stream } from 'node:http2';
-import type { Socket } from 'node:net';
+import type { LookupFunction, Socket } from 'node:net';
 import { Server, ServerCredentials, type ServerDuplexStream, type ServerOptions } from '@grpc/grpc-js';
 import type { PeerAddress, TransportContext } from '@raft/core';
 import {
@@ -52,17 +52,17 @@ export class GrpcCarrier implements Carrier {
     this.server = new Server(serverOptions(settings));
   }
 
-  dial(peer: PeerAddress, events: DialEvents): Connection {
-    const { connection, ended } = this.open(peer, events);
+  dial(peer: PeerAddress, events: DialEvents, lookup?: LookupFunction): Connection {
+    const { connection, ended } = this.open(peer, events, lookup);
     this.dialled.add(ended);
     void ended.then(() => this.dialled.delete(ended));
     return connection;
   }
 
   /** An invalid address, or a certificate that OpenSSL rejects, is reported like an unreachable peer. */
-  private open(peer: PeerAddress, events: DialEvents): DialledStream {
+  private open(peer: PeerAddress, events: DialEvents, lookup: LookupFunction | undefined): DialledStream {
     try {
-      return dialStream(peer, this.settings, events);
+      return dialStream(peer, this.settings, events, lookup);
     } catch (error) {
       return failedStream(peer, error as Error, events);
     }

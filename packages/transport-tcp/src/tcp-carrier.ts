@@ -1,4 +1,4 @@
-import { connect, Socket } from 'node:net';
+import { connect, type LookupFunction, Socket } from 'node:net';
 import { connect as connectTls } from 'node:tls';
 import type { PeerAddress, TransportContext } from '@raft/core';
 import {
@@ -26,8 +26,8 @@ export class TcpCarrier implements Carrier {
     private readonly context: TransportContext,
   ) {}
 
-  dial(peer: PeerAddress, events: DialEvents): Connection {
-    const socket = this.open(peer, () => events.onOpen());
+  dial(peer: PeerAddress, events: DialEvents, lookup?: LookupFunction): Connection {
+    const socket = this.open(peer, lookup, () => events.onOpen());
     this.dialled.add(socket);
     const connection = new SocketConnection(socket, this.settings.tls);
     connection.report(events);
@@ -53,9 +53,9 @@ export class TcpCarrier implements Carrier {
   }
 
   /** Every failure is reported as a socket event. */
-  private open({ id, address, port }: PeerAddress, onReady: () => void): Socket {
+  private open({ id, address, port }: PeerAddress, lookup: LookupFunction | undefined, onReady: () => void): Socket {
     const { tls } = this.settings;
-    const where = { host: address, port, noDelay: true };
+    const where = { host: address, port, lookup, noDelay: true };
     try {
       // Node would throw as well, and leave a handle open.
       if (port < 1 || port > 65_535) throw new RangeError(`there is no port ${port}`);

@@ -1,9 +1,11 @@
 /**
- * The messages that the client and its servers share.
+ * The messages that the client and its servers share, and the client's name resolution.
  * @internal
  * @module
  */
 
+export { clientNames } from '../names/client-names.js';
+export type { Names } from '../names/names.js';
 export {
   type AdminOperation,
   accessTo,

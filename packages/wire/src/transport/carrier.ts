@@ -1,3 +1,4 @@
+import type { LookupFunction } from 'node:net';
 import type { PeerAddress } from '@raft/core';
 
 /** Frame types. Messages flow from the dialler to the acceptor; only control frames flow back. */
@@ -78,8 +79,11 @@ export interface Carrier {
   readonly headerBytes: number;
   /** Turns a buffer into a frame. The payload starts at `headerBytes`. */
   seal(frame: Buffer, kind: FrameKind, deflated?: boolean): void;
-  /** Opens a connection. Failures are reported to `events`. */
-  dial(peer: PeerAddress, events: DialEvents): Connection;
+  /**
+   * Opens a connection. Failures are reported to `events`. Pass `lookup` to `net.connect`, so that the connection does
+   * not depend on DNS once the peer's address is known.
+   */
+  dial(peer: PeerAddress, events: DialEvents, lookup?: LookupFunction): Connection;
   /**
    * Listens and returns the port. Calls `accept` for every connection. On failure, rejects with
    * `RAFT_TRANSPORT_UNAVAILABLE` and leaves nothing open.

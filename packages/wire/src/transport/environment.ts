@@ -1,5 +1,6 @@
 import type { Message, PeerAddress, TransportContext } from '@raft/core';
 import type { Circuits } from '@raft/resilience';
+import type { Names } from '../names/names.js';
 import type { Carrier } from './carrier.js';
 import type { Compressor } from './compressor.js';
 import type { LogThrottle } from './log-throttle.js';
@@ -12,6 +13,7 @@ export interface Environment {
   readonly context: TransportContext;
   readonly settings: TransportSettings;
   readonly carrier: Carrier;
+  readonly names: Names;
   readonly compressor: Compressor;
   readonly circuits: Circuits;
   readonly traffic: TrafficCounter;

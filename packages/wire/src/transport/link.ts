@@ -1,5 +1,6 @@
 import type { Message, PeerAddress, RaftError, Timer } from '@raft/core';
 import { Backoff, type CircuitBreaker } from '@raft/resilience';
+import { familyProblem } from './address-problem.js';
 import type { Connection } from './carrier.js';
 import { type Dialled, dialThrough } from './dial.js';
 import type { Environment } from './environment.js';
@@ -12,7 +13,10 @@ export interface LinkEvents {
   onUp(): void;
   /** Follows `onUp` if the previous connection was lost or failed. The new one was dialled at `dialledAt`. */
   onRecovered(dialledAt: number): void;
-  /** A connection or a dial was closed or refused by the other side. A timeout or a rejected handshake does not count. */
+  /**
+   * A connection or a dial was closed or refused by the other side, or the peer's name failed to resolve. A timeout or a
+   * rejected handshake does not count.
+   */
   onClosed(wasUp: boolean): void;
   /** Messages were or may have been dropped. */
   onLoss(reason: string): void;
@@ -87,6 +91,11 @@ export class Link {
     return this.state.name === 'up';
   }
 
+  /** Whether a connection is needed and missing: a dial is pending, or the last one has failed. */
+  get isDown(): boolean {
+    return this.state.name === 'dialling' || this.failures > 0;
+  }
+
   get queuedBytes(): number {
     return this.outbox.bytes;
   }
@@ -125,9 +134,14 @@ export class Link {
    * A second dial runs beside it; the first one keeps its time, because the peer may only be slow.
    */
   private hedge(): void {
+    const afterMs = Math.max(leastHedgeMs, 2 * this.environment.context.maxReconnectDelayMs);
+    if (this.now() - this.dialledAt >= afterMs) this.dialBeside();
+  }
+
+  /** Starts a second dial beside a pending one. The first that succeeds gets the waiting messages. */
+  private dialBeside(): void {
     const { state, peer, purpose, environment } = this;
-    const afterMs = Math.max(leastHedgeMs, 2 * environment.context.maxReconnectDelayMs);
-    if (state.name !== 'dialling' || this.now() - this.dialledAt < afterMs) return;
+    if (state.name !== 'dialling') return;
     state.replacement?.close();
     this.dialledAt = this.now();
     state.replacement = this.connect((events) => new Outbound(peer, purpose, environment, events, this.failures));
@@ -248,6 +262,11 @@ export class Link {
         this.state = { name: 'idle' };
       },
       onRenew: () => this.renew(),
+      // A deleted pod's name fails at once, but its address only goes silent. The fast failover must not wait for that.
+      onNameFailed: () => {
+        if (this.state.name === 'dialling') this.events.onClosed(false);
+      },
+      onMoved: () => this.dialBeside(),
     });
     return dialled;
   }
@@ -368,7 +387,9 @@ export class Link {
     }
     const isNews = reason.message !== this.lastFailure && reason.details.retryAfterMs === undefined;
     if (isNews) this.lastFailure = reason.message;
-    this.log(isNews ? 'warn' : 'debug', reason.message);
+    const problem = this.connections === 0 ? familyProblem(this.peer.address, this.environment) : undefined;
+    const advice = problem === undefined ? '' : `; ${problem.message}: ${problem.nextStep}`;
+    this.log(isNews ? 'warn' : 'debug', reason.message + advice);
   }
 
   private log(level: 'debug' | 'info' | 'warn' | 'error', message: string): void {

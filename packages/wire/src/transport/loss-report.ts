@@ -29,6 +29,11 @@ export class LossReport {
     });
   }
 
+  /** Gives the losses that are not reported yet another reason. */
+  replaceReason(reason: string): void {
+    if (this.reason !== undefined) this.reason = reason;
+  }
+
   /** Called for a new connection: the next loss is reported without delay. */
   reset(): void {
     this.timer?.cancel();

@@ -9,6 +9,7 @@ import {
 } from '@raft/core';
 import { type CircuitLimits, type CircuitStatus, Circuits } from '@raft/resilience';
 import { messageEncoder } from '../encoder.js';
+import { Names } from '../names/names.js';
 import { Acceptor } from './acceptor.js';
 import { isWildcard, loopbackFor } from './address.js';
 import { type Carrier, FrameKind } from './carrier.js';
@@ -187,6 +188,7 @@ export class MessageTransport implements AdjustableTransport {
       return;
     }
     for (const id of [...this.peers.keys()]) this.drop(id);
+    running.environment.names.close();
     running.rotation.stop();
     running.acceptor.close();
     await running.environment.carrier.close();
@@ -202,6 +204,7 @@ export class MessageTransport implements AdjustableTransport {
       context,
       settings,
       carrier,
+      names: new Names({ clock: context.clock, retryMs: context.maxReconnectDelayMs / 2 }),
       circuits,
       traffic,
       peerLimits: this.limits,

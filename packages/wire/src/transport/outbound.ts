@@ -4,6 +4,7 @@ import type { Handshake, HandshakeReply } from '../handshake/handshake.js';
 import { isProof, proofOf, spellingsOf } from '../handshake/proof.js';
 import { checkReply, refusalError } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
+import type { NamedDial } from '../names/names.js';
 import { hostAndPort } from './address.js';
 import { Backlog } from './backlog.js';
 import { type Connection, type DialEvents, type Frame, FrameKind, frameOf } from './carrier.js';
@@ -21,6 +22,10 @@ export interface OutboundEvents {
   onIdle(): void;
   /** The peer asks for this connection to be replaced. */
   onRenew(): void;
+  /** The look-up of the peer's name has failed. The dial goes on, at the last known address. */
+  onNameFailed(): void;
+  /** The dial uses the last known address, and the peer's name now has another one. */
+  onMoved(): void;
 }
 
 /** Votes and heartbeats wait for a dead connection at most this many reconnect delays: two elections. */
@@ -32,9 +37,15 @@ const leastHandshakeMs = 1_000;
 /** Minimum pong timeout for entries and snapshots: dropping their connection loses more than dropping a heartbeat's. */
 const leastBulkAnswerMs = 1_000;
 
+/** If a name has several addresses and all fail, Node's error has no message of its own. */
+function messageOf(error: Error): string {
+  return error instanceof AggregateError ? error.errors.map(({ message }) => message).join(', ') : error.message;
+}
+
 /** One connection that this node has dialled. */
 export class Outbound implements DialEvents {
   private readonly connection: Connection;
+  private readonly name: NamedDial;
   private readonly hello: Handshake;
   private readonly helloBytes: Uint8Array;
   private readonly handshakeTimer: Timer;
@@ -58,7 +69,7 @@ export class Outbound implements DialEvents {
     /** Consecutive failed dials before this one. */
     failures = 0,
   ) {
-    const { context, settings, carrier } = environment;
+    const { context, settings, carrier, names } = environment;
     this.respondedAt = context.clock.now();
     this.backlog = new Backlog(this.respondedAt, 0);
     this.hello = helloTo(peer.id, purpose, environment);
@@ -69,7 +80,8 @@ export class Outbound implements DialEvents {
     const patienceMs = purpose.lane === 'control' ? urgentMs : Number.POSITIVE_INFINITY;
     const handshakeMs = Math.min(settings.connectionTimeoutMs, patienceMs);
     this.handshakeTimer = context.clock.setTimer(() => this.onHandshakeTimeout(handshakeMs), handshakeMs);
-    this.connection = carrier.dial(peer, this);
+    this.name = names.dial({ onFailed: events.onNameFailed, onMoved: events.onMoved });
+    this.connection = carrier.dial(peer, this, this.name.lookup);
     this.connection.maxPayloadBytes = wireLimits.handshakeBytes;
   }
 
@@ -126,7 +138,7 @@ export class Outbound implements DialEvents {
 
   onClosed(cause: Error | undefined): void {
     if (cause === undefined) this.onHangUp();
-    else this.fail('RAFT_CONNECTION_FAILED', cause.message, { cause });
+    else this.fail('RAFT_CONNECTION_FAILED', this.withNameProblem(messageOf(cause)), { cause });
   }
 
   private read({ kind, payload }: Frame): void {
@@ -183,6 +195,7 @@ export class Outbound implements DialEvents {
   private up(reply: HandshakeReply): void {
     const { context, settings } = this.environment;
     this.handshakeTimer.cancel();
+    this.name.end();
     this.respondedAt = context.clock.now();
     this.agreement = agreementFrom(reply, this.environment);
     this.environment.peerLimits.record(this.peer.id, reply.limits);
@@ -231,7 +244,11 @@ export class Outbound implements DialEvents {
   }
 
   private onHandshakeTimeout(limitMs: number): void {
-    this.fail('RAFT_CONNECTION_TIMEOUT', `no handshake within ${limitMs} ms`);
+    this.fail('RAFT_CONNECTION_TIMEOUT', this.withNameProblem(`no handshake within ${limitMs} ms`));
+  }
+
+  private withNameProblem(reason: string): string {
+    return this.agreement === undefined ? this.name.explain(reason) : reason;
   }
 
   private onIdle(): void {
@@ -266,6 +283,7 @@ export class Outbound implements DialEvents {
     if (this.closed) return false;
     this.closed = true;
     this.handshakeTimer.cancel();
+    this.name.end();
     this.idle?.stop();
     this.keepAlive?.stop();
     return true;

@@ -1,5 +1,13 @@
-import { type Lane, laneOf, type Message, type PeerAddress, type PeerTransportStats } from '@raft/core';
+import {
+  type AddressProblem,
+  type Lane,
+  laneOf,
+  type Message,
+  type PeerAddress,
+  type PeerTransportStats,
+} from '@raft/core';
 import type { CircuitBreaker } from '@raft/resilience';
+import { familyProblem, nameProblem } from './address-problem.js';
 import type { Environment } from './environment.js';
 import type { Purpose } from './handshakes.js';
 import { Link } from './link.js';
@@ -15,6 +23,7 @@ export class Peer {
   private reachable = false;
   /** A control link whose connection has closed, until the peer is connected again or reported as down. */
   private closedLink: Link | undefined;
+  private wasEverUp = false;
 
   constructor(
     private address: PeerAddress,
@@ -37,12 +46,14 @@ export class Peer {
 
   get stats(): PeerTransportStats {
     const links = [...this.links.values()].map(({ link }) => link);
+    const addressProblem = links.some(({ isDown }) => isDown) ? this.addressProblem : undefined;
     return {
       id: this.address.id,
       reachable: links.some(({ isUp }) => isUp),
       reconnects: links.reduce((sum, { reconnects }) => sum + reconnects, 0),
       queuedBytes: this.queuedBytes,
       circuit: this.circuit.status.state,
+      ...(addressProblem !== undefined && { addressProblem }),
     };
   }
 
@@ -72,6 +83,9 @@ export class Peer {
   redirect(address: PeerAddress): void {
     if (address.address === this.address.address && address.port === this.address.port) return;
     this.address = address;
+    // The node applies a reason to the peer's current address. A late "c is at this address" would teach discovery
+    // that c is at the new one, and this peer might never be dialled there again.
+    this.losses.replaceReason('its address has changed');
     this.circuit.reset();
     for (const { link } of this.links.values()) link.redirect(address);
   }
@@ -121,6 +135,13 @@ export class Peer {
     return link;
   }
 
+  private get addressProblem(): AddressProblem | undefined {
+    const { address, environment, wasEverUp } = this;
+    return (
+      nameProblem(address.address, environment) ?? (wasEverUp ? undefined : familyProblem(address.address, environment))
+    );
+  }
+
   private get isHeard(): boolean {
     return [...this.links.values()].some(({ lane, link }) => lane === 'control' && link.isUp);
   }
@@ -142,6 +163,7 @@ export class Peer {
 
   private onUp(lane: Lane): void {
     this.closedLink = undefined;
+    this.wasEverUp = true;
     // The control lane works again, so the other lanes should too.
     if (lane === 'control') this.circuit.reset();
     // Earlier losses are no longer relevant.
