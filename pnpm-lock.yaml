@@ -433,6 +433,9 @@ importers:
       '@raft/transport-tcp':
         specifier: workspace:~
         version: link:../transport-tcp
+      '@raft/wire':
+        specifier: workspace:~
+        version: link:../wire
       commander:
         specifier: ^14.0.3
         version: 14.0.3

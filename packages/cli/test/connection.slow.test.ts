@@ -1,4 +1,6 @@
+import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
 import { type AdminServerOptions, adminServer } from '@raft/admin-http';
@@ -133,4 +135,18 @@ it('a client certificate from certs issue works as flags, variables and a contex
   expect(await notesOf('-e', `http://${host}`, '--cacert', cacert)).toContain('need TLS');
   expect(await notesOf('-e', host, '--key', key)).toContain('pass --cert');
   expect(await notesOf('-e', await serve(), '--cacert', cacert)).toContain('does not use TLS');
+});
+
+it('an endpoint that never responds is passed over and left, and the change is sent once', async () => {
+  const sockets = [];
+  const silent = createServer((socket) => sockets.push(socket.resume()));
+  await once(silent.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void silent.close());
+  // The TLS handshake never ends, so the dial is still pending when the command is done.
+  const endpoints = [`https://127.0.0.1:${silent.address().port}`, await serve(), await serve()];
+  const before = applied.length;
+  const { code, notes } = await raft(['apply', 'once', '--timeout', '10m'], { RAFT_ENDPOINT: endpoints.join() });
+  expect({ code, notes }).toEqual({ code: 0, notes: expect.stringContaining(`${endpoints[0]}: no response yet`) });
+  expect(applied.slice(before)).toEqual([{ type: 'once' }]);
+  await expect.poll(() => sockets.map(({ destroyed }) => destroyed), { timeout: 5_000 }).toEqual([true]);
 });

@@ -6,8 +6,10 @@ import { invalidArgument } from '@raft/core/internal';
 import type { Terminal } from '../output/terminal.js';
 import { directoryUrl, fetchIn } from './directory.js';
 import { hintFor, type Reached, reach } from './endpoint.js';
+import { fetchFor } from './fetch.js';
+import { askUntilQuorum, isReached } from './first-with-quorum.js';
 import { type Target, type TargetFlags, targetOf } from './target.js';
-import { fetchWith, readTlsFiles } from './tls.js';
+import { readTlsFiles } from './tls.js';
 
 /** For how long a command waits for a node that may be starting. */
 const startWaitMs = 3_000;
@@ -33,16 +35,19 @@ export class Connection {
       return new Connection(io, { dir, endpoint: [directoryUrl], isDefault: false }, timeout, fetch);
     }
     const target = targetOf(flags, io.env);
-    return new Connection(io, target, flags.timeout, await fetchWith(target, io.env));
+    return new Connection(io, target, flags.timeout, await fetchFor(target, io.env));
   }
 
   /** If all endpoints use TLS, the token is never sent over plain HTTP. */
-  client(url: string): AdminClient {
+  client(url: string, cancel?: AbortSignal): AdminClient {
     const { token: given, endpoint } = this.#target;
     const isSecret = endpoint.every((one) => one.startsWith('https:'));
     const token = isSecret && !url.startsWith('https:') ? undefined : given;
     const fetch: typeof globalThis.fetch = (input, { signal, ...init } = {}) =>
-      this.#fetch(input, { ...init, signal: AbortSignal.any([this.#io.signal, signal ?? this.#io.signal]) });
+      this.#fetch(input, {
+        ...init,
+        signal: AbortSignal.any([this.#io.signal, signal, cancel].filter((one) => one != null)),
+      });
     return adminClient({ url, timeoutMs: this.#timeoutMs, fetch, ...(token !== undefined && { token }) });
   }
 
@@ -91,39 +96,33 @@ export class Connection {
   }
 
   /**
-   * The first endpoint whose node is part of a quorum. If there is none, the node with the most up-to-date log: one with empty
+   * The first node to respond that is part of a quorum. If there is none, the node with the most up-to-date log: one with empty
    * storage responds too, but knows nothing about the cluster.
    */
   async #bestNode(notes: string[]): Promise<Reached> {
     const { endpoint: urls } = this.#target;
-    const withoutQuorum: Reached[] = [];
-    for (const [i, url] of urls.entries()) {
-      try {
-        const reached = await reach(url, (at) => this.client(at));
-        if (reached.status.cluster.hasQuorum) return this.#instead(reached, withoutQuorum, notes);
-        withoutQuorum.push(reached);
-      } catch (cause) {
-        const error = RaftError.from(cause);
-        if (i === urls.length - 1 && withoutQuorum.length === 0) throw this.#withHint(error);
-        notes.push(`${url}: ${error.message}`);
-      }
+    const outcomes = await askUntilQuorum(urls, (url, signal) => reach(url, (at) => this.client(at, signal)));
+    const reached = outcomes.filter(isReached);
+    const best = reached.find(({ status }) => status.cluster.hasQuorum) ?? reached.toSorted(byLog)[0];
+    const failures = outcomes.flatMap((outcome, i) =>
+      isReached(outcome) ? [] : `${urls[i]}: ${outcome?.message ?? 'no response yet'}`,
+    );
+    if (best === undefined) {
+      const last = outcomes.at(-1);
+      notes.push(...failures.slice(0, -1));
+      throw last instanceof RaftError ? this.#withHint(last) : invalidArgument('no endpoint was given: see --endpoint');
     }
-    const [best] = withoutQuorum.toSorted(byLog);
-    if (best === undefined) throw invalidArgument('no endpoint was given: see --endpoint');
-    const { node, stats } = best.status;
-    if (stats.lastLogIndex === 0)
+    const { node, stats, cluster } = best.status;
+    // With a quorum, only the endpoints before the chosen one matter.
+    const passedOver = outcomes.indexOf(best) - reached.indexOf(best);
+    notes.push(...(cluster.hasQuorum ? failures.slice(0, passedOver) : failures));
+    if (!cluster.hasQuorum && stats.lastLogIndex === 0)
       notes.push(
         `${node.nodeId} has no data, and does not know the state of the cluster: if a member runs, add it to --endpoint`,
       );
-    return this.#instead(best, withoutQuorum.slice(0, withoutQuorum.indexOf(best)), notes);
-  }
-
-  /** Says why the endpoints before the chosen one were passed over. */
-  #instead(chosen: Reached, earlier: readonly Reached[], notes: string[]): Reached {
-    for (const { client, status } of earlier) {
-      notes.push(`${client.url}: ${status.node.nodeId} is not part of a quorum; using ${chosen.status.node.nodeId}`);
-    }
-    return chosen;
+    for (const { client, status } of reached.slice(0, reached.indexOf(best)))
+      notes.push(`${client.url}: ${status.node.nodeId} is not part of a quorum; using ${node.nodeId}`);
+    return best;
   }
 
   #withHint(error: RaftError): RaftError {

@@ -1,5 +1,4 @@
 import { RaftError } from '@raft/core';
-import { proxyFor } from '@raft/core/extensions';
 import { invalidArgument } from '@raft/core/internal';
 import { readCertificateFile, type TlsFilesOptions, tlsFiles } from '@raft/security';
 import type { Io } from '../io.js';
@@ -34,22 +33,4 @@ export async function readTlsFiles(
     ...(cacert !== undefined && { ca: await readCertificateFile(cacert) }),
     ...(cert !== undefined && readKeyPair({ certFile: cert, keyFile: key ?? cert }, env)),
   };
-}
-
-/** A `fetch` that uses these files. Node's own takes no certificates. */
-export async function fetchWith(paths: TlsPaths, env: Io['env']): Promise<typeof globalThis.fetch> {
-  if (!usesTls(paths)) return globalThis.fetch;
-  const connect = await readTlsFiles(paths, env);
-  const { Agent, fetch, ProxyAgent } = await import('undici');
-  const dispatchers = new Map<string | undefined, InstanceType<typeof Agent | typeof ProxyAgent>>();
-  const send = (url: string, init: object): unknown => {
-    const uri = proxyFor(url)?.href;
-    const dispatcher =
-      dispatchers.get(uri) ??
-      (uri === undefined ? new Agent({ connect }) : new ProxyAgent({ uri, requestTls: connect }));
-    dispatchers.set(uri, dispatcher);
-    return fetch(url, { ...init, dispatcher });
-  };
-  // Node's fetch is undici's, but their typings come from different versions.
-  return send as typeof globalThis.fetch;
 }
