@@ -17,6 +17,11 @@ export class Probe {
     this.#attempts = [open()];
   }
 
+  /** Why no attempt has a response so far. */
+  get whyPending(): string | undefined {
+    return this.#attempts[0]?.whyPending;
+  }
+
   /** Adds an attempt if all open ones are silent. */
   widen(): void {
     if (!this.#attempts.every((link) => link.isSilent)) return;

@@ -126,7 +126,8 @@ describe('the check of the transport', () => {
   const level = (others: readonly string[], lost: readonly string[]) => {
     const lossOf = (id: string) => (lost.includes(id) ? { reason: 'refused', since: 0 } : null);
     const context = contextWith({ replica: { others: () => others } });
-    return levelOf(transportCheck(context, { lossOf } as unknown as Peers));
+    const parts = { ...context, transport: {}, bootstrapper: { registryFailure: null } };
+    return levelOf(transportCheck(parts, { lossOf } as unknown as Peers));
   };
 
   it('counts the unreachable members', async () => {
