@@ -136,9 +136,9 @@ export class Link {
   #fail(error: RaftError): void {
     if (this.#isClosed) return;
     this.close();
-    const { code, message, cause } = error;
+    const { code, message, cause, details } = error;
     const reason = code === 'RAFT_CONNECTION_FAILED' ? (this.#wire.explain?.(message) ?? message) : message;
-    this.#listener.failed(this, reason === message ? error : new RaftError(code, reason, { cause }));
+    this.#listener.failed(this, reason === message ? error : new RaftError(code, reason, { cause, details }));
   }
 
   #receive(text: string): void {
