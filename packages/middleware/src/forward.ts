@@ -72,6 +72,9 @@ export async function forward(
       for (const name of ['content-encoding', 'content-length']) passedOn.delete(name);
     return new Response(result.body, { status: result.status, headers: passedOn });
   } catch (cause) {
+    // The request's own body has failed, before anything was sent.
+    const { cause: reason } = cause as Error;
+    if (reason instanceof RaftError && reason.details.reason === 'already-read') throw reason;
     throw lost(request.method, origin, cause);
   } finally {
     clearTimeout(timer);

@@ -1,7 +1,7 @@
 import { createServer, request } from 'node:http';
 import { text } from 'node:stream/consumers';
-import { expect, it } from 'vitest';
-import { nodeRequest } from '../src/index.js';
+import { expect, it, onTestFinished } from 'vitest';
+import { forward, nodeRequest } from '../src/index.js';
 import { portOf } from './support/cluster.js';
 
 it.each([
@@ -22,4 +22,22 @@ it.each([
   } finally {
     server.close();
   }
+});
+
+it('forward says that a parser has taken the body, and sends nothing', async () => {
+  const paths = [];
+  const server = createServer(async (message, response) => {
+    paths.push(message.url);
+    await text(message);
+    const outcome = await forward(nodeRequest(message, response), origin, { nodeId: 'a', timeoutMs: 60_000 }).catch(
+      (error) => error,
+    );
+    response.end(JSON.stringify(outcome));
+  });
+  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
+  onTestFinished(() => server.close().closeAllConnections());
+  const origin = `http://127.0.0.1:${portOf(server.address())}`;
+  const error = await (await fetch(`${origin}/add`, { method: 'POST', body: '[1]' })).json();
+  expect(error).toMatchObject({ indeterminate: false, details: { reason: 'already-read' } });
+  expect(paths).toEqual(['/add']);
 });

@@ -72,6 +72,10 @@ describe.skipIf((await whyNoService('nginx')) !== undefined)("through the manual
     expect(String(Buffer.from((await reader.read()).value))).toContain('events of this node');
     await reader.cancel();
 
+    // What the console sends over plain HTTP, where browsers leave out Sec-Fetch-Site.
+    const headers = { Authorization: `Bearer ${token}`, Origin: new URL(url).origin };
+    expect((await fetch(`${url}/barrier`, { method: 'POST', headers })).status).toBe(200);
+
     // Chance decides which attempts reach the failed member, so there are many holders.
     const holders = await Promise.all(Array.from({ length: 20 }, () => mapAt(url)));
     const locks = await Promise.all(holders.map((kv, i) => lock(kv, `lock-${i}`)));
