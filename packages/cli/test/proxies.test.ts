@@ -37,3 +37,10 @@ it("the clock of a gateway's error page is not the node's", async () => {
   gateway.answerFor = ({ url }) => (url.includes('/livez') ? foreignAnswers['403 with HTML'] : undefined);
   expect(await through(gateway.url, 'check clock')).toMatchObject({ code: 4, out: '' });
 });
+
+it('a command gets past a member that hangs behind the only endpoint', async () => {
+  const gateway = await startGateway(cluster.leader.server.url);
+  const answers = [() => {}, foreignAnswers['502 with HTML']];
+  gateway.answerFor = () => answers.shift();
+  expect(await through(gateway.url, 'leader')).toMatchObject({ code: 0 });
+});

@@ -8,6 +8,7 @@ import { directoryUrl, fetchIn } from './directory.js';
 import { hintFor, type Reached, reach } from './endpoint.js';
 import { fetchFor } from './fetch.js';
 import { askUntilQuorum, isReached } from './first-with-quorum.js';
+import { repeatingReads } from './repeat-reads.js';
 import { type Target, type TargetFlags, targetOf } from './target.js';
 import { readTlsFiles } from './tls.js';
 
@@ -35,7 +36,7 @@ export class Connection {
       return new Connection(io, { dir, endpoint: [directoryUrl], isDefault: false }, timeout, fetch);
     }
     const target = targetOf(flags, io.env);
-    return new Connection(io, target, flags.timeout, await fetchFor(target, io.env));
+    return new Connection(io, target, flags.timeout, repeatingReads(await fetchFor(target, io.env)));
   }
 
   /** If all endpoints use TLS, the token is never sent over plain HTTP. */
