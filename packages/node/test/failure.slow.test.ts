@@ -30,3 +30,42 @@ it.each([
     expect(service.stdout).toContain('the write has failed');
   },
 );
+
+/** A service whose member fails after `setUp` has run. A timer keeps it alive, as a server would. */
+function failing(start, port, setUp) {
+  return program(
+    { id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), config: quiet },
+    `const member = await raft.${start}(options);
+    ${setUp};
+    setInterval(() => {}, 1_000);
+    (await import('node:fs')).renameSync(options.dir, options.dir + '-moved');
+    await member.kv.set('key', 1).catch(() => {});`,
+  );
+}
+
+it.each(['joinCluster', 'startNode'])(
+  'an error tracker gets the time to send the failure of a member of %s, which has closed by then',
+  async (start) => {
+    const [port] = await freePorts(1);
+    // The delay stands for the handshake with a distant server. Timers run in order, however busy the machine is.
+    const tracker = `const { createServer } = await import('node:net');
+    process.on('unhandledRejection', (error) => {
+      createServer().listen(${port}, '127.0.0.1', () => console.log('the port is free'));
+      setTimeout(() => console.log('sent', error.code), 1_500);
+    })`;
+    await using service = failing(start, port, tracker);
+    expect(await service.exited).toMatchObject({ code: 1 });
+    expect(service.stdout).toMatch(/^the port is free\nsent RAFT_\w+\n$/);
+  },
+);
+
+it('without a handler the process does not wait: the failure is an uncaught exception', async () => {
+  const [port] = await freePorts(1);
+  const watching = `process.on('uncaughtExceptionMonitor', () => {
+    console.log('uncaught');
+    setImmediate(() => console.log('still running'));
+  })`;
+  await using service = failing('joinCluster', port, watching);
+  expect(await service.exited).toMatchObject({ code: 1 });
+  expect(service.stdout).toBe('uncaught\n');
+});

@@ -1,7 +1,11 @@
 import { setImmediate, setTimeout } from 'node:timers';
 
-/** The time that the application's own handlers get to log the error. */
-const exitAfterMs = 250;
+/**
+ * The time that the application's own handlers get to report the error. An error tracker first has to open a TLS
+ * connection, and Sentry allows itself this long after an uncaught exception. The member has closed by then, so the
+ * wait does not delay a failover.
+ */
+const exitAfterMs = 2_000;
 
 /**
  * Ends the process if a promise rejects with `failure` and nothing handles it. Node does that by default, but pm2,
