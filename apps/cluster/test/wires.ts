@@ -4,7 +4,7 @@ import { createAuthority, issueCertificate, writeCertificateFiles } from '@raft/
 
 /**
  * How the members of a test talk: `grpc` or `tcp`, each with `+tls` (a certificate for every member) and `+deflate`
- * (compression) if it is so wanted. The certificates are valid for `days`.
+ * (compression) if it is so wanted. The certificates are valid for a year, of which `days` are left.
  */
 export async function wire(name: string, folder: string, members: readonly { readonly id: string }[], days = 365) {
   const [type, ...features] = name.split('+');
@@ -34,7 +34,8 @@ async function writeCertificates(
   await writeCertificateFiles({ certFile, keyFile }, authority);
   for (const { id: nodeId } of members) {
     const files = filesOf(folder, nodeId);
-    const credentials = await issueCertificate({ authority, nodeId, hosts: ['127.0.0.1'], days });
+    const notBefore = new Date(Date.now() - (365 - days) * 86_400_000);
+    const credentials = await issueCertificate({ authority, nodeId, hosts: ['127.0.0.1'], days: 365, notBefore });
     await writeCertificateFiles({ certFile: files.cert_file, keyFile: files.key_file }, credentials);
   }
 }

@@ -68,6 +68,7 @@ class Server implements AdminServer {
   readonly #logger: Logger;
   #stopping: Promise<void> | undefined;
   readonly #endTls: () => void;
+  #unwatchCertificate: (() => void) | undefined;
   /** The latest response on each connection. */
   readonly #responses = new WeakMap<object, ServerResponse>();
   readonly #node: AnyNode;
@@ -127,7 +128,7 @@ class Server implements AdminServer {
   }
 
   start(): Promise<void> {
-    const { host = '127.0.0.1', port = 8_080 } = this.#options;
+    const { host = '127.0.0.1', port = 8_080, tls } = this.#options;
     return new Promise((resolve, reject) => {
       this.#server.once('error', (cause: NodeJS.ErrnoException) => {
         const why = cause.code === 'EADDRINUSE' ? 'the port is in use; choose another one' : cause.message;
@@ -140,6 +141,9 @@ class Server implements AdminServer {
       this.#server.listen(port, host, () => {
         const value = (this.#server.address() as AddressInfo).port;
         Reflect.defineProperty(this.#node, portProperty, { value, configurable: true });
+        // The application may have made the node with an older copy of the core, which lacks the method.
+        this.#unwatchCertificate =
+          tls && this.#node.watchCertificate?.({ name: 'the admin API', credentials: tls.credentials });
         resolve();
       });
     });
@@ -156,6 +160,7 @@ class Server implements AdminServer {
 
   async #close(timeoutMs: number): Promise<void> {
     this.#endTls();
+    this.#unwatchCertificate?.();
     this.#clients.close();
     await this.#api.close();
     if (!this.#server.listening) return;

@@ -69,7 +69,7 @@ class Server implements EtcdServer {
   }
 
   async #listen(): Promise<void> {
-    const { host, port } = this.#settings;
+    const { host, port, tls } = this.#settings;
     try {
       await this.#listener.listen();
     } catch (cause) {
@@ -79,6 +79,9 @@ class Server implements EtcdServer {
     const { signal } = this.#stopped;
     const timer = setInterval(() => this.#router.check(), 1_000).unref();
     signal.addEventListener('abort', () => clearInterval(timer));
+    // Older versions of the core lack the method.
+    const unwatch = tls && this.#backend.node.watchCertificate?.({ name: 'the etcd API', credentials: tls });
+    signal.addEventListener('abort', () => unwatch?.());
     const { advertiseUrl = ['0.0.0.0', '::'].includes(host) ? undefined : this.url } = this.#settings;
     void advertise(this.#backend, advertiseUrl, signal);
   }

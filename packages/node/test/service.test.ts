@@ -15,7 +15,8 @@ const leftOut = {
   'the raft command does this for operators': 'compact memberReport',
   'the version of a state machine guards its commands': 'requireFeatureLevel',
   'not public': `constructor holdings applyFrame interceptsApply readFrom compactStorage deadlineOf change callLeader
-    indexCall machineCode confirmState hurry jobFigures access checkHealthSoon changeOptions tellOfConfig listen listenerCount`,
+    indexCall machineCode confirmState hurry jobFigures access checkHealthSoon watchCertificate changeOptions tellOfConfig
+    listen listenerCount`,
 };
 
 function membersOf(prototype: object): string[] {

@@ -13,6 +13,7 @@ const runbookOfCheck: Readonly<Record<string, string>> = {
   'event-loop': 'frequent-elections',
   'replication-lag': memberDown,
   transport: 'addresses',
+  certificates: 'a-certificate-expires',
 };
 
 /** The headline, and the problems behind it. `why` is that of the node that makes the view. */

@@ -192,6 +192,7 @@ export class Lifecycle<C, R, Q, A> {
   private checks(runtime: Runtime<C, R, Q, A>): Readonly<Record<string, HealthProbe>> {
     return builtInChecks({
       ...runtime,
+      tlsListeners: this.health.tlsListeners,
       clusterInfo: () => clusterInfo(this.options.clusterId, this.live),
       why: () => this.why(),
     });

@@ -10,6 +10,7 @@ import type { RaftError } from '../contracts/errors.js';
 import type { JobFigures } from '../contracts/job-figures.js';
 import type { StateAccess } from '../contracts/state-access.js';
 import type { TransportStats } from '../contracts/transport.js';
+import type { TlsListener } from './health/checks/certificates.js';
 import { healthStatus } from './health/status.js';
 import type { EventListener } from './loop/emitter.js';
 import { within } from './loop/with-deadline.js';
@@ -159,6 +160,19 @@ export abstract class ReportingNode {
   /** @internal Runs a health check ahead of its interval. */
   checkHealthSoon(name: string): void {
     this.parts.monitor.checkSoon(name);
+  }
+
+  /**
+   * Adds a server's certificate to the check `certificates`. Returns a function that removes it. `@raft/etcd-api` calls
+   * it by this name, with any version of the core.
+   *
+   * @internal
+   */
+  watchCertificate(listener: TlsListener): () => void {
+    const { monitor } = this.parts;
+    monitor.tlsListeners.add(listener);
+    monitor.checkSoon('certificates');
+    return () => void monitor.tlsListeners.delete(listener);
   }
 
   /** Adds a custom health check. Returns a function that removes it. */

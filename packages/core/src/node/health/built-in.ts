@@ -3,7 +3,7 @@ import type { DifferingMembers } from '../apply/differing-members.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { certificatesCheck } from './checks/certificates.js';
+import { certificatesCheck, type TlsListener } from './checks/certificates.js';
 import { clockCheck } from './checks/clock.js';
 import { diskSpaceCheck } from './checks/disk-space.js';
 import { eventLoopCheck } from './checks/event-loop.js';
@@ -18,6 +18,7 @@ export interface BuiltInChecksParts extends ContextWith<'applied'>, QuorumCheckP
   readonly nodeMonitor: NodeMonitor;
   readonly differingMembers: Pick<DifferingMembers, 'finding'>;
   readonly bootstrapper: Pick<Bootstrapper, 'agreement' | 'registryFailure'>;
+  readonly tlsListeners?: Iterable<TlsListener>;
 }
 
 /** The checks that every node has, by their names. */
@@ -39,7 +40,7 @@ export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string
     clock: clockCheck(parts, nodeMonitor.peers),
     memory: memoryCheck(parts, nodeMonitor.memory),
     quota: () => nodeMonitor.quota.finding(),
-    certificates: certificatesCheck(parts),
+    certificates: certificatesCheck(parts, parts.tlsListeners),
   };
 }
 

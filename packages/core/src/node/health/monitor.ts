@@ -3,6 +3,7 @@ import type { HealthCheck, HealthProbe, HealthStatus } from '../../api/health.js
 import type { Timer } from '../../contracts/clock.js';
 import type { NodeOptions } from '../context/context.js';
 import type { Emitter } from '../loop/emitter.js';
+import type { TlsListener } from './checks/certificates.js';
 import { runProbe } from './run-probe.js';
 import { HealthTracker, worstOf } from './thresholds.js';
 
@@ -12,6 +13,8 @@ const clusterChecks = ['raft-node', 'quorum', 'membership', 'state-hashes', 'tra
 
 /** Runs the checks in rounds while the node runs, and derives its health status. */
 export class HealthMonitor {
+  /** The servers whose certificates the check `certificates` reads, besides the transport's. */
+  readonly tlsListeners = new Set<TlsListener>();
   private readonly custom = new Map<string, HealthProbe>();
   private builtIn: Readonly<Record<string, HealthProbe>> = {};
   private readonly tracker = new HealthTracker();

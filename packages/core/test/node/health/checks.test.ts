@@ -1,4 +1,6 @@
+import { X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
+import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
 import type { ClusterInfo, HealthLevel, HealthProbe, Transport } from '../../../src/index.js';
 import { certificatesCheck } from '../../../src/node/health/checks/certificates.js';
 import { clockCheck } from '../../../src/node/health/checks/clock.js';
@@ -41,6 +43,18 @@ EzAKBggqhkjOPQQDAgNIADBFAiB7c8+p3MDw2xYp/9gCJMTwJN+hR0/yj+bMafhP
 MokiJwIhAP88O+58Gr/ud2Lur+3Sk7S340c0h6aRzvpR1U7zu4vj
 -----END CERTIFICATE-----`;
 
+/** Self-signed, valid for 24 hours. */
+const forOneDay = `-----BEGIN CERTIFICATE-----
+MIIBbjCCAROgAwIBAgIUOYfJ6f5OaR2TUg8wiXYbccwvqCUwCgYIKoZIzj0EAwIw
+DDEKMAgGA1UEAwwBYTAeFw0yNjEyMzEwMzE2NTVaFw0yNzAxMDEwMzE2NTVaMAwx
+CjAIBgNVBAMMAWEwWTATBgcqhkjOPQIBBggqhkjOPQMBBwNCAASUxQKxi/mxXggM
+Gv2Ktx9BlnE4ifkRcBslDYVFwjoTQxLPUBlsvd50McUOxS59oS9eRs2OQxByLeZl
+cZdcHvNho1MwUTAdBgNVHQ4EFgQUHqF0WWZjU3Iduxj5VynrXj30YacwHwYDVR0j
+BBgwFoAUHqF0WWZjU3Iduxj5VynrXj30YacwDwYDVR0TAQH/BAUwAwEB/zAKBggq
+hkjOPQQDAgNJADBGAiEAzPa9Hecyl72wge5FDnIwMHJxhutaTx2D7mYd7kX42ZEC
+IQC13vNYipXbZ8sh7nse1X+f8KXcQFE3PoE5en3AXETcnw==
+-----END CERTIFICATE-----`;
+
 async function levelOf(probe: HealthProbe): Promise<HealthLevel | undefined> {
   const finding = await probe({ signal: new AbortController().signal });
   if (finding !== null && finding.level !== 'healthy') expect(finding.nextStep?.length).toBeGreaterThan(10);
@@ -73,6 +87,50 @@ describe('the check of certificates', () => {
 
   it('ignores an expired authority that has not issued the certificate', async () => {
     expect(await levelOf(at('2030-01-01', `${certificate}\n${authority}`))).toBe('healthy');
+  });
+
+  const hourOfLife = (hour) => Date.parse(new X509Certificate(forOneDay).validFrom) + hour * 3_600_000;
+
+  it.each([
+    [0.25, 'healthy', '23 more hours'],
+    [19.5, 'healthy', '4 more hours'],
+    [20.5, 'degraded', '3 more hours'],
+    [23.5, 'degraded', '30 more minutes'],
+    [24.5, 'unhealthy', 'expired on'],
+  ])('%d hours into a lifetime of 24 reports %s: %s', async (hour, level, text) => {
+    const check = at(new Date(hourOfLife(hour)).toISOString(), forOneDay);
+    expect(await check({})).toMatchObject({ level, message: expect.stringContaining(text) });
+  });
+
+  it("names each certificate that needs attention, and finds a listener's degraded at worst", async () => {
+    const context = contextWith({
+      transport: { certificate: () => certificate },
+      clock: { wallNow: () => Date.parse('2028-01-01') },
+    });
+    const check = certificatesCheck(context, [
+      { name: 'one', credentials: { cert: Buffer.from(forOneDay) } },
+      { name: 'another', credentials: { current: { cert: issued, ca: authority } } },
+      { name: 'a third', credentials: { cert: `${issued}\n${authority}` } },
+    ]);
+    expect(await check({})).toMatchObject({
+      level: 'degraded',
+      message: expect.stringMatching(
+        /^the certificate of one expired [^;]*; the certificate of the authority CN=ca expired [^;]*$/,
+      ),
+    });
+  });
+
+  it('logs once that a certificate is ending, and once that it has expired', async () => {
+    const lines = [];
+    let hour = 0;
+    const clock = { wallNow: () => hourOfLife(hour) };
+    const context = contextWith({ transport: {}, clock, logger: recordingLogger(lines) });
+    const check = certificatesCheck(context, [{ name: 'the admin API', credentials: { cert: forOneDay } }]);
+    for (hour of [1, 21, 22, 23, 25, 26]) await check({});
+    expect(lines).toMatchObject([
+      { level: 'warn', message: expect.stringMatching(/of the admin API is valid for 3 more hours.*: renew/) },
+      { level: 'warn', message: expect.stringMatching(/of the admin API expired on.*: renew/) },
+    ]);
   });
 
   it('reports nothing without TLS', async () => {

@@ -1,38 +1,85 @@
 import { X509Certificate } from 'node:crypto';
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
+import type { TlsCredentials, TlsSource } from '../../../contracts/tls.js';
 import type { NodeContext } from '../../context/context.js';
+import { worstOf } from '../thresholds.js';
 
-const dayMs = 86_400_000;
+/** A server of this node that has TLS, apart from the transport. */
+export interface TlsListener {
+  /** For messages, such as `the admin API`. */
+  readonly name: string;
+  readonly credentials: TlsCredentials | TlsSource;
+}
+
+interface Finding extends HealthFinding {
+  /** The same for as long as a certificate is in one state, while the message counts down. */
+  readonly key: string;
+}
+
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
+const dayMs = 24 * hourMs;
 const renewOwn = 'renew the certificate; a running node reloads it';
 const renewIssuer = 'have every node trust a new authority, then issue new certificates from it';
 
 /**
- * A certificate that expires within two weeks is `degraded`; one that has expired or is not yet valid is `unhealthy`.
- * Checks the node's own certificate and each of its issuers.
+ * Checks the certificates that the transport and the listeners serve now, with their issuers, and logs each problem
+ * once. A listener's is `degraded` at worst: the node still replicates, and clients that do not verify still connect.
  */
-export function certificatesCheck({ transport, clock }: NodeContext): HealthProbe {
+export function certificatesCheck(
+  { transport, clock, logger }: NodeContext,
+  listeners: Iterable<TlsListener> = [],
+): HealthProbe {
+  let logged: readonly string[] = [];
   return () => {
-    const [own, ...intermediates] = parse(transport.certificate?.());
-    if (own === undefined) return null;
     const now = clock.wallNow();
-    const findings = [validity(own, "this node's certificate", renewOwn, now)];
-    let others = [...intermediates, ...parse(transport.authorities?.())];
-    for (let issued = own; !issued.checkIssued(issued); ) {
-      // During a rotation there are several issuers: one valid issuer is enough.
-      const issuers = others.filter((other) => issued.checkIssued(other));
-      const [best] = issuers
-        .map((issuer) => ({
-          issuer,
-          finding: validity(issuer, `the certificate of ${nameOf(issuer)}`, renewIssuer, now),
-        }))
-        .sort((a, b) => severity(a.finding) - severity(b.finding));
-      if (best === undefined) break;
-      findings.push(best.finding);
-      others = others.filter((other) => !issuers.includes(other));
-      issued = best.issuer;
+    const served = [...listeners].flatMap(({ name, credentials }): Finding[] => {
+      const { cert, ca } = 'current' in credentials ? credentials.current : credentials;
+      const found = worstInChain(`the certificate of ${name}`, cert, ca, now);
+      return found.map((one) => (one.level === 'unhealthy' ? { ...one, level: 'degraded' } : one));
+    });
+    const own = worstInChain("this node's certificate", transport.certificate?.(), transport.authorities?.(), now);
+    // Certificates often share an authority, which is named once.
+    const findings = [...own, ...served].filter((one, i, all) => all.findIndex(({ key }) => key === one.key) === i);
+    const problems = findings.filter(({ level }) => level !== 'healthy');
+    for (const { key, message, nextStep } of problems) {
+      if (!logged.includes(key)) logger.warn({}, `${message}: ${nextStep}`);
     }
-    return findings.reduce((worst, finding) => (severity(finding) > severity(worst) ? finding : worst));
+    logged = problems.map(({ key }) => key);
+    return findings.length === 0 ? null : combined(problems.length > 0 ? problems : findings);
   };
+}
+
+function combined(findings: readonly Finding[]): HealthFinding {
+  const level = worstOf(findings.map((one) => one.level));
+  const message = findings.map((one) => one.message).join('; ');
+  const nextStep = [...new Set(findings.map((one) => one.nextStep))].join('; ');
+  return level === 'healthy' ? { level, message } : { level, message, nextStep };
+}
+
+type Pem = string | null | undefined;
+
+/** The worst finding about the first certificate of `chain` and its issuers; none without a certificate. */
+function worstInChain(name: string, chain: Pem, authorities: Pem, now: number): Finding[] {
+  const [own, ...intermediates] = parse(chain);
+  if (own === undefined) return [];
+  const findings = [validity(own, name, renewOwn, now)];
+  let others = [...intermediates, ...parse(authorities)];
+  for (let issued = own; !issued.checkIssued(issued); ) {
+    // During a rotation there are several issuers: one valid issuer is enough.
+    const issuers = others.filter((other) => issued.checkIssued(other));
+    const [best] = issuers
+      .map((issuer) => ({
+        issuer,
+        finding: validity(issuer, `the certificate of ${nameOf(issuer)}`, renewIssuer, now),
+      }))
+      .sort((a, b) => severity(a.finding) - severity(b.finding));
+    if (best === undefined) break;
+    findings.push(best.finding);
+    others = others.filter((other) => !issuers.includes(other));
+    issued = best.issuer;
+  }
+  return [findings.reduce((worst, finding) => (severity(finding) > severity(worst) ? finding : worst))];
 }
 
 const severity = ({ level }: HealthFinding): number => ['healthy', 'degraded', 'unhealthy'].indexOf(level);
@@ -40,21 +87,34 @@ const severity = ({ level }: HealthFinding): number => ['healthy', 'degraded', '
 const nameOf = ({ subject = 'without a name' }: X509Certificate): string =>
   `the authority ${subject.replaceAll('\n', ', ')}`;
 
-function parse(pem: string | null | undefined): X509Certificate[] {
-  const blocks = pem?.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+function parse(pem: Pem): X509Certificate[] {
+  // Node's servers also take a Buffer, so programs in JavaScript pass one.
+  const blocks = String(pem).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   return blocks.map((block) => new X509Certificate(block));
 }
 
-function validity({ validFrom, validTo }: X509Certificate, name: string, nextStep: string, now: number): HealthFinding {
-  if (Date.parse(validFrom) > now) {
-    return {
-      level: 'unhealthy',
-      message: `${name} is not valid before ${validFrom}`,
-      nextStep: "correct this machine's clock, or use a certificate that is valid now",
-    };
+/**
+ * A certificate is `degraded` in its last 14 days or the last sixth of its lifetime, whichever is shorter. So one for
+ * 24 hours, which its issuer renews after 12 or 16, warns only if that renewal has failed.
+ */
+function validity({ validFrom, validTo }: X509Certificate, name: string, nextStep: string, now: number): Finding {
+  const [start, end] = [Date.parse(validFrom), Date.parse(validTo)];
+  if (start > now) {
+    const message = `${name} is not valid before ${validFrom}`;
+    const advice = "correct this machine's clock, or use a certificate that is valid now";
+    return { level: 'unhealthy', message, nextStep: advice, key: message };
   }
-  const days = Math.floor((Date.parse(validTo) - now) / dayMs);
-  if (days < 0) return { level: 'unhealthy', message: `${name} expired on ${validTo}`, nextStep };
-  const message = `${name} is valid for ${days} more days, until ${validTo}`;
-  return days < 14 ? { level: 'degraded', message, nextStep } : { level: 'healthy', message };
+  if (end < now) {
+    const message = `${name} expired on ${validTo}`;
+    return { level: 'unhealthy', message, nextStep, key: message };
+  }
+  const found = { message: `${name} is valid for ${timeLeft(end - now)}, until ${validTo}`, key: `${name} ${validTo}` };
+  const isEnding = end - now < Math.min(14 * dayMs, (end - start) / 6);
+  return isEnding ? { level: 'degraded', nextStep, ...found } : { level: 'healthy', ...found };
+}
+
+function timeLeft(ms: number): string {
+  if (ms >= 2 * dayMs) return `${Math.floor(ms / dayMs)} more days`;
+  if (ms >= 2 * hourMs) return `${Math.floor(ms / hourMs)} more hours`;
+  return ms >= 2 * minuteMs ? `${Math.floor(ms / minuteMs)} more minutes` : `${Math.floor(ms / 1_000)} more seconds`;
 }
