@@ -23,6 +23,7 @@ tests:
       - { series: 'raft_quota_bytes{cluster="c",node="a"}', values: "100x60" }
     alert_rule_test:
       - { eval_time: 14m, alertname: RaftNoLeader, exp_alerts: [] }
+      - { eval_time: 14m, alertname: RaftClusterUnreachable, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftFrequentElections, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftQuorumAtRisk, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftReplicationLag, exp_alerts: [] }
@@ -49,6 +50,20 @@ tests:
               runbook_url: "docs/guides/operations.md#no-leader"
               summary: "Cluster c has no leader: nothing can be written"
               next: "Run raft why on any node. Check that a majority of the voters are up and can reach each other"
+  - name: RaftClusterUnreachable fires
+    interval: 15s
+    input_series:
+      - { series: 'raft_is_leader{cluster="c",node="a"}', values: "1x20 stale" }
+      - { series: 'raft_is_leader{cluster="c",node="b"}', values: "0x20 stale" }
+    alert_rule_test:
+      - eval_time: 14m
+        alertname: RaftClusterUnreachable
+        exp_alerts:
+          - exp_labels: { cluster: c, severity: critical }
+            exp_annotations:
+              runbook_url: "docs/guides/operations.md#no-member-reports"
+              summary: "No member of cluster c reports metrics"
+              next: "Check that the members run. If they do, the page Targets of Prometheus says why its scrapes fail"
   - name: RaftFrequentElections fires
     interval: 15s
     input_series:
@@ -195,9 +210,9 @@ tests:
         exp_alerts:
           - exp_labels: { cluster: c, node: a, check: certificates, severity: warning }
             exp_annotations:
-              runbook_url: "docs/guides/operations.md#tls-and-encryption"
-              summary: "The certificate of a expires soon"
-              next: "raft certs renew; the node loads the new one without a restart"
+              runbook_url: "docs/guides/operations.md#a-certificate-expires"
+              summary: "A certificate of a expires soon"
+              next: "raft health names it. Renew it; the node loads the new one without a restart"
   - name: RaftSyncWritesOff fires
     interval: 15s
     input_series:

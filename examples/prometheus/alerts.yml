@@ -1,28 +1,70 @@
 # Alerts for the metrics of @raft/observability, with the prefix raft_.
+#
+# Two clusters can have the same name, so `cluster` alone does not identify one. Most rules keep every label apart from
+# instance, pod and node. They use max, because several processes can report the same member.
 groups:
   - name: raft
     rules:
+      # Members with the same labels count as a cluster if they are a majority of its voters. Otherwise, as with a job per
+      # member, one that is cut off would fire the alert, so all of that name and namespace must be without a leader.
       - alert: RaftNoLeader
-        expr: max by (cluster) (raft_is_leader) == 0
+        expr: |-
+          (
+            max without (instance, pod, node) (raft_has_quorum or raft_is_leader) == 0
+            and count without (node) (group without (instance, pod) (last_over_time(raft_is_leader[1d])))
+              > max without (instance, pod, node) (max_over_time(raft_cluster_size[1d])) / 2
+          )
+          or on (cluster, namespace) max by (cluster, namespace) (raft_has_quorum or raft_is_leader) == 0
         for: 30s
         labels: { severity: critical }
         annotations:
           runbook_url: "docs/guides/operations.md#no-leader"
           summary: "Cluster {{ $labels.cluster }} has no leader: nothing can be written"
           next: "Run raft why on any node. Check that a majority of the voters are up and can reach each other"
+      # Members that are down have no series, so this compares with the last day. A job counts as a cluster if it had a
+      # majority of the voters. Other labels are left out, because a deploy can change them.
+      - alert: RaftClusterUnreachable
+        expr: |-
+          (
+            count by (cluster, namespace, job) (group by (cluster, namespace, job, node) (last_over_time(raft_is_leader[1d])))
+              > max by (cluster, namespace, job) (max_over_time(raft_cluster_size[1d])) / 2
+            unless on (cluster, namespace, job) raft_is_leader
+          )
+          or on (cluster, namespace) (
+            group by (cluster, namespace) (last_over_time(raft_is_leader[1d])) unless on (cluster, namespace) raft_is_leader
+          )
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          runbook_url: "docs/guides/operations.md#no-member-reports"
+          summary: "No member of cluster {{ $labels.cluster }} reports metrics"
+          next: "Check that the members run. If they do, the page Targets of Prometheus says why its scrapes fail"
+      # A deploy can move the leader once for each member, and its rollback again. So the first part counts only the changes
+      # that one process has seen. The second counts across restarts, for leaders that crash in turn.
       - alert: RaftFrequentElections
-        expr: max by (cluster) (increase(raft_leader_changes_total[10m])) > 5
+        expr: |-
+          max without (instance, pod, node) (
+            (
+              raft_leader_changes_total - min_over_time(raft_leader_changes_total[10m]) > 5
+              unless raft_leader_changes_total - min_over_time(raft_leader_changes_total[10m]) <= raft_cluster_size
+            )
+            or increase(max without (instance, pod) (raft_leader_changes_total)[10m:15s])
+              > 5 + 2 * max without (instance, pod) (raft_cluster_size)
+          )
         labels: { severity: warning }
         annotations:
           runbook_url: "docs/guides/operations.md#frequent-elections"
           summary: "Cluster {{ $labels.cluster }} changes its leader frequently"
           next: "Look at event_loop_delay_seconds, storage_sync_seconds and the network between the nodes"
+      # During a deploy, some member is missing nearly all the time. The label peer, which needs detailed metrics, starts the
+      # wait again for each.
       - alert: RaftQuorumAtRisk
-        expr: >-
-          max by (cluster) (raft_cluster_healthy_nodes)
-          <= floor(max by (cluster) (raft_cluster_size) / 2) + 1
-          and max by (cluster) (raft_cluster_size) > 2
-        for: 1m
+        expr: |-
+          max without (instance, pod, node) (
+            (raft_last_contact_seconds > 2 or ignoring (peer) raft_cluster_healthy_nodes)
+            and ignoring (peer) (raft_cluster_healthy_nodes <= floor(raft_cluster_size / 2) + 1 and raft_cluster_size > 2)
+          )
+        for: 90s
         labels: { severity: critical }
         annotations:
           runbook_url: "docs/guides/operations.md#a-member-is-down-or-lags"
@@ -37,7 +79,7 @@ groups:
           summary: "{{ $labels.peer }} is {{ $value }} entries behind its leader"
           next: "Is its disk or its network slower than the others'?"
       - alert: RaftSlowSync
-        expr: histogram_quantile(0.99, sum by (le, cluster, node) (rate(raft_storage_sync_seconds_bucket[5m]))) > 0.1
+        expr: histogram_quantile(0.99, max without (instance, pod) (rate(raft_storage_sync_seconds_bucket[5m]))) > 0.1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -51,10 +93,14 @@ groups:
           runbook_url: "docs/guides/operations.md#snapshots-fail"
           summary: "{{ $labels.node }} cannot take snapshots: its log grows"
           next: "The node's log says why"
+      # Each member counts its own rejections, but applies all writes. The second part adds up members whose labels differ.
       - alert: RaftHighErrorRate
-        expr: >-
-          sum by (cluster) (rate(raft_proposals_rejected_total[5m]))
-          > 0.05 * (sum by (cluster) (rate(raft_proposals_rejected_total[5m])) + max by (cluster) (rate(raft_operations_total[5m])))
+        expr: |-
+          19 * sum without (node, reason) (max without (instance, pod) (rate(raft_proposals_rejected_total[5m])))
+            > max without (instance, pod, node) (rate(raft_operations_total[5m]))
+          or on (cluster, namespace)
+          19 * sum by (cluster, namespace) (max by (cluster, namespace, node, reason) (rate(raft_proposals_rejected_total[5m])))
+            > max by (cluster, namespace) (rate(raft_operations_total[5m]))
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -62,7 +108,7 @@ groups:
           summary: "More than one write in twenty fails in cluster {{ $labels.cluster }}"
           next: "The label reason of raft_proposals_rejected_total says why"
       - alert: RaftMembersDiffer
-        expr: max by (cluster) (raft_health_status{check="state-hashes"}) > 0
+        expr: max without (instance, pod, node, check) (raft_health_status{check="state-hashes"}) > 0
         labels: { severity: critical }
         annotations:
           runbook_url: "docs/guides/operations.md#members-differ"
@@ -77,7 +123,7 @@ groups:
           summary: "The disk of {{ $labels.node }} is nearly full"
           next: "Free some space: a full disk stops the node"
       - alert: RaftQuotaNearlyFull
-        expr: max by (cluster) (raft_state_bytes / raft_quota_bytes) >= 0.8
+        expr: max without (instance, pod, node) (raft_state_bytes / raft_quota_bytes) >= 0.8
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -86,7 +132,7 @@ groups:
           next: "Delete keys, or give the members more heap. raft kv limits shows the size and the quota"
       # Writes are rejected before they exceed the quota, so a full map stays just below it.
       - alert: RaftQuotaFull
-        expr: max by (cluster) (raft_state_bytes / raft_quota_bytes) >= 0.98
+        expr: max without (instance, pod, node) (raft_state_bytes / raft_quota_bytes) >= 0.98
         for: 1m
         labels: { severity: critical }
         annotations:
@@ -97,9 +143,9 @@ groups:
         expr: raft_health_status{check="certificates"} > 0
         labels: { severity: warning }
         annotations:
-          runbook_url: "docs/guides/operations.md#tls-and-encryption"
-          summary: "The certificate of {{ $labels.node }} expires soon"
-          next: "raft certs renew; the node loads the new one without a restart"
+          runbook_url: "docs/guides/operations.md#a-certificate-expires"
+          summary: "A certificate of {{ $labels.node }} expires soon"
+          next: "raft health names it. Renew it; the node loads the new one without a restart"
       - alert: RaftSyncWritesOff
         expr: raft_sync_writes == 0
         labels: { severity: critical }
@@ -108,10 +154,12 @@ groups:
           summary: "{{ $labels.node }} acknowledges writes that a power cut can lose"
           next: "Set storage.sync_writes to true"
   # Every member reports these. A member that is cut off has old figures, so gauges are taken from the leader.
+  # The counters are stored in the map. A member that restarts counts up again from its snapshot, as in 7, 4, 7, which
+  # increase() would take for 7 new failures. So the rules follow the highest value of the last 10 minutes.
   - name: raft-jobs
     rules:
       - alert: RaftQueueBacklog
-        expr: max by (cluster, queue) (raft_queue_jobs{state="waiting"} and on (cluster, node) raft_is_leader == 1) > 10000
+        expr: max without (instance, pod, node, state) (raft_queue_jobs{state="waiting"} and ignoring (queue, state) raft_is_leader == 1) > 10000
         for: 10m
         labels: { severity: warning }
         annotations:
@@ -119,7 +167,7 @@ groups:
           summary: "Queue {{ $labels.queue }} has more than 10,000 waiting jobs"
           next: "Add workers, or raise the limits that raft queue show prints"
       - alert: RaftQueueStalled
-        expr: max by (cluster, queue) (raft_queue_oldest_job_age_seconds and on (cluster, node) raft_is_leader == 1) > 600
+        expr: max without (instance, pod, node) (raft_queue_oldest_job_age_seconds and ignoring (queue) raft_is_leader == 1) > 600
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -127,7 +175,7 @@ groups:
           summary: "A job of queue {{ $labels.queue }} has waited for more than 10 minutes"
           next: "Check that its workers run, with raft queue show"
       - alert: RaftQueueFailing
-        expr: max by (cluster, queue) (rate(raft_queue_failures_total[5m])) > 0.1
+        expr: rate(max without (instance, pod, node) (max_over_time(raft_queue_failures_total[10m]))[5m:30s]) > 0.1
         for: 5m
         labels: { severity: warning }
         annotations:
@@ -135,21 +183,21 @@ groups:
           summary: "Jobs of queue {{ $labels.queue }} keep failing"
           next: "raft queue list NAME --state delayed shows the errors of those that will be retried"
       - alert: RaftQueueDeadLetters
-        expr: max by (cluster, queue) (raft_queue_jobs{state="dead"} and on (cluster, node) raft_is_leader == 1) > 0
+        expr: max without (instance, pod, node, state) (raft_queue_jobs{state="dead"} and ignoring (queue, state) raft_is_leader == 1) > 0
         labels: { severity: warning }
         annotations:
           runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
           summary: "Queue {{ $labels.queue }} has jobs that have used up their attempts"
           next: "See raft queue list NAME --state dead, then retry or remove them"
       - alert: RaftQueueRetentionShort
-        expr: max by (cluster, queue, part) (increase(raft_queue_evictions_total[1h])) > 0
+        expr: increase(max without (instance, pod, node) (max_over_time(raft_queue_evictions_total[10m]))[1h:30s]) > 0
         labels: { severity: warning }
         annotations:
           runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
           summary: "The map is full, so queue {{ $labels.queue }} loses {{ $labels.part }} before the end of their retention"
           next: "Raise the quota, or shorten the retention"
       - alert: RaftCronOverdue
-        expr: max by (cluster, schedule) (raft_cron_overdue_seconds and on (cluster, node) raft_is_leader == 1) > 300
+        expr: max without (instance, pod, node) (raft_cron_overdue_seconds and ignoring (schedule) raft_is_leader == 1) > 300
         for: 1m
         labels: { severity: warning }
         annotations:
@@ -157,14 +205,14 @@ groups:
           summary: "A tick of schedule {{ $labels.schedule }} is more than 5 minutes overdue"
           next: "Check that an instance runs it, and that no run hangs. If it is no longer used, run raft cron remove"
       - alert: RaftCronMissedTicks
-        expr: max by (cluster, schedule) (increase(raft_cron_missed_ticks_total[1h])) > 0
+        expr: increase(max without (instance, pod, node) (max_over_time(raft_cron_missed_ticks_total[10m]))[1h:30s]) > 0
         labels: { severity: warning }
         annotations:
           runbook_url: "docs/guides/jobs.md#metrics-and-alerts"
           summary: "Schedule {{ $labels.schedule }} has left out ticks"
           next: "No instance was running, or a run took longer than the interval. raft cron run makes up for one"
       - alert: RaftCronFailing
-        expr: max by (cluster, schedule) (increase(raft_cron_failures_total[1h])) > 0
+        expr: increase(max without (instance, pod, node) (max_over_time(raft_cron_failures_total[10m]))[1h:30s]) > 0
         labels: { severity: warning }
         annotations:
           runbook_url: "docs/guides/jobs.md#metrics-and-alerts"

@@ -201,7 +201,7 @@ function dashboardQueries(): string[] {
   const { panels } = JSON.parse(readExample('grafana/consensus-dashboard.json')) as {
     readonly panels: readonly { readonly targets?: readonly { readonly expr: string }[] }[];
   };
-  const variables = { $cluster: '.*', $node: '.*', $__rate_interval: '5s' };
+  const variables = { $cluster: '.*', $namespace: '.*', $job: '.*', $node: '.*', $__rate_interval: '5s' };
   return panels.flatMap(({ targets = [] }) => {
     return targets.map(({ expr }) => {
       const named = expr.replaceAll(`\${prefix}`, 'raft_');
