@@ -16,17 +16,9 @@ import type {
 } from '@raft/core';
 import { adminOperations, type MethodName } from '@raft/wire/client';
 import type { ClusterView } from './cluster/types.js';
-import { Requests } from './requests.js';
+import { type AdminClientOptions, Requests } from './requests.js';
 
-export interface AdminClientOptions {
-  /** With the prefix: `http://127.0.0.1:8080/consensus`. */
-  readonly url: string;
-  readonly token?: string;
-  /** The timeout of a request in milliseconds. Default 30,000. */
-  readonly timeoutMs?: number;
-  /** Default: the global `fetch`. Pass another one to use your own CA or a client certificate. */
-  readonly fetch?: typeof globalThis.fetch;
-}
+export type { AdminClientOptions };
 
 export interface NodeStatus {
   readonly node: Pick<Stats, 'nodeId' | 'clusterId' | 'role' | 'state' | 'term'> & {

@@ -2,7 +2,6 @@ import { RaftError, type RaftEvent } from '@raft/core';
 import { viaProxy } from '@raft/core/extensions';
 import { reduceError, withoutCredentials } from '@raft/core/internal';
 import type { ProblemDocument } from '@raft/middleware';
-import type { AdminClientOptions } from './client.js';
 import { readEvents } from './http/read-events.js';
 import {
   describeForeign,
@@ -17,6 +16,16 @@ import { wholeBackup } from './responses/whole-backup.js';
 
 /** The client waits this much longer than the node, so that it gets the node's own timeout error. */
 const graceMs = 1_000;
+
+export interface AdminClientOptions {
+  /** With the prefix: `http://127.0.0.1:8080/consensus`. */
+  readonly url: string;
+  readonly token?: string;
+  /** The timeout of a request in milliseconds. Default 30,000. */
+  readonly timeoutMs?: number;
+  /** Default: the global `fetch`. Pass another one to use your own CA or a client certificate. */
+  readonly fetch?: typeof globalThis.fetch;
+}
 
 interface Call {
   readonly method: 'GET' | 'POST';
