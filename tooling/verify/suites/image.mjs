@@ -8,9 +8,9 @@ import { execFileSync } from 'node:child_process';
 import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runIsolated } from '../../processes/isolated.mjs';
 import { createEnvironment } from '../../services/conda.mjs';
 import { copyWorkingTree } from '../install/site.mjs';
-import { runIsolated } from '../kubernetes/network.mjs';
 
 /** @param {{ root: string }} context */
 export async function run({ root }) {

@@ -6,8 +6,8 @@
  *                                 scaling from-example dual-stack]
  */
 import { join } from 'node:path';
+import { runIsolated } from '../../processes/isolated.mjs';
 import { install } from '../../services/install.mjs';
-import { runIsolated } from '../kubernetes/network.mjs';
 import { scenarios } from '../kubernetes/scenarios.mjs';
 
 /** @param {{ root: string, args: string[] }} context */
