@@ -158,7 +158,7 @@ export class Site {
     const since = performance.now();
     await Promise.race([
       work,
-      new Promise((_, reject) => setTimeout(reject, withinMs, new Error(`${what}: not within ${withinMs / 1_000} s`))),
+      new Promise((_, reject) => setTimeout(reject, withinMs, new Error(`${what}: not within ${seconds(withinMs)}`))),
     ]);
     const ms = performance.now() - since;
     this.report(what, ms);
