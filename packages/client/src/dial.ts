@@ -40,7 +40,7 @@ export function dial(url: string, settings: Settings, events: WireEvents, names:
     },
     send: (frame) => ws?.send(frame),
     sendBytes: (frame) => ws?.send(frame),
-    explain: (reason) => (socket === undefined ? name.explain(reason) : reason),
+    explain: name.explain,
     terminate: () => {
       name.end();
       ws?.terminate();

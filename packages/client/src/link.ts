@@ -9,7 +9,7 @@ export interface Wire {
   send(frame: string): void;
   /** Absent if the carrier moves only text. */
   sendBytes?(frame: Uint8Array): void;
-  /** Adds what the carrier knows to the reason for a failure, such as a name that does not resolve. */
+  /** Adds to the reason for a failed dial that the name's look-up has failed or is slow, if that is so. */
   explain?(reason: string): string;
   terminate(): void;
 }
@@ -91,9 +91,9 @@ export class Link {
     return this.#wire.bytesRead > this.#bytesRead ? 0 : (this.#waited ?? 0) * tickMs;
   }
 
-  /** Why the node has not responded to the dial, as far as the carrier knows. */
-  get whyPending(): string {
-    return this.#wire.explain?.('no response') ?? 'no response';
+  /** See `Wire.explain`. */
+  explain(reason: string): string {
+    return this.#wire.explain?.(reason) ?? reason;
   }
 
   /** Whether a message of this size fits into the frame that is being filled. */
@@ -136,9 +136,7 @@ export class Link {
   #fail(error: RaftError): void {
     if (this.#isClosed) return;
     this.close();
-    const { code, message, cause, details } = error;
-    const reason = code === 'RAFT_CONNECTION_FAILED' ? (this.#wire.explain?.(message) ?? message) : message;
-    this.#listener.failed(this, reason === message ? error : new RaftError(code, reason, { cause, details }));
+    this.#listener.failed(this, error);
   }
 
   #receive(text: string): void {

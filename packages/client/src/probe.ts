@@ -19,7 +19,7 @@ export class Probe {
 
   /** Why no attempt has a response so far. */
   get whyPending(): string | undefined {
-    return this.#attempts[0]?.whyPending;
+    return this.#attempts[0]?.explain('no response');
   }
 
   /** Adds an attempt if all open ones are silent. */

@@ -174,11 +174,7 @@ export class Router implements LinkListener {
   }
 
   failed(link: Link, cause: RaftError): void {
-    // This URL has led to the cluster, so it is not wrong, whatever a proxy says while it is being reconfigured.
-    const isPassing = cause.details.httpStatus !== undefined && this.#proven.has(link.url);
-    const error = isPassing
-      ? new RaftError('RAFT_CONNECTION_FAILED', cause.message, { details: cause.details })
-      : cause;
+    const error = this.#judge(link, cause);
     // The rate limit is a consequence of the rejected token, which is the better explanation.
     const isEcho = error.code === 'RAFT_RATE_LIMITED' && this.problems.get(link.url)?.code === 'RAFT_UNAUTHENTICATED';
     if (!isEcho) this.problems.set(link.url, error);
@@ -191,6 +187,17 @@ export class Router implements LinkListener {
       this.#endProbe(link);
       this.#probeEnded();
     }
+  }
+
+  /** A rejection that need not come from the cluster is only a failed connection, so the client keeps dialling. */
+  #judge(link: Link, error: RaftError): RaftError {
+    const { details, cause } = error;
+    // Without a look-up, the last known address was dialled, which may have passed to another cluster.
+    const message = link === this.link ? error.message : link.explain(error.message);
+    // A URL that has led to the cluster is not wrong, whatever a proxy says while it is being reconfigured.
+    const isFromProxy = details.httpStatus !== undefined && this.#proven.has(link.url);
+    if (message === error.message && !isFromProxy) return error;
+    return new RaftError('RAFT_CONNECTION_FAILED', message, { details, cause });
   }
 
   get #urls(): readonly string[] {

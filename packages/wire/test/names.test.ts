@@ -7,10 +7,10 @@ const notFound = new Error('ENOTFOUND');
 /** Names with a resolver whose look-ups the test ends. */
 function setUp() {
   const lookUps = [];
-  const resolve = (host, _, signal) =>
+  const resolve = (lookUp) =>
     new Promise((found, fail) => {
       const find = (...addresses) => found(addresses.map((address) => ({ address, family: 4 })));
-      lookUps.push({ host, signal, find, fail });
+      lookUps.push({ ...lookUp, find, fail });
     });
   const names = new Names({ clock, retryMs: 100, resolve });
   onTestFinished(() => names.close());
@@ -69,6 +69,23 @@ it('after a slow look-up, a dial does not wait for the next one', async () => {
   expect(dialled.result).toBe('10.0.0.2');
   await after(1_000);
   expect(names.problemOf('b')).toBeUndefined();
+  await after(10_000);
+  expect(names.problemOf('b')).toBe('the name b is still being resolved');
+});
+
+it.each([
+  ['prompt', 1, (lookUp) => lookUp.find('10.0.0.2'), true],
+  ['unanswered', 10_000, (lookUp) => lookUp.fail(Object.assign(new Error(), { code: 'EAI_AGAIN' })), true],
+  ['slow', 5_000, (lookUp) => lookUp.find('10.0.0.2'), false],
+  ['slow and negative', 5_000, (lookUp) => lookUp.fail(notFound), false],
+])('whether the name servers are checked after a first look-up that was %s', async (_, tookMs, end, isGuarded) => {
+  const { lookUps, dial } = setUp();
+  dial();
+  await after(tookMs);
+  end(lookUps[0]);
+  await after(1);
+  dial();
+  expect(lookUps).toMatchObject([{ isGuarded: false }, { isGuarded }]);
 });
 
 it('a first look-up outlasts its dial, and serves a later one', async () => {

@@ -1,5 +1,6 @@
+import dns from 'node:dns';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { resolveName } from '../src/names/resolve.js';
+import { isLookupOfNode, resolveName } from '../src/names/resolve.js';
 import { queriesFor } from '../src/names/system-files.js';
 
 const files = {
@@ -38,67 +39,74 @@ describe('the queries that the system would send', () => {
   });
 });
 
-/** A name server that gives each query of `zone` addresses, an error code, or no response. Others do not exist. */
-function resolving(host, zone, tookMs = 0) {
+/** A name server that gives each name of `zone` an address, an error code, or no response. Others do not exist. */
+function resolving(host, zone, { tookMs = 0, isGuarded = true } = {}) {
   let time = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => time);
   onTestFinished(() => now.mockRestore());
   const pending = [];
-  const query = (type) => (name) =>
+  const resolve4 = (name) =>
     new Promise((resolve, reject) => {
-      const response = zone[`${type} ${name}`] ?? 'ENOTFOUND';
+      const response = zone[name] ?? 'ENOTFOUND';
       time = tookMs;
       if (response === 'silent') pending.push(reject);
-      else if (Array.isArray(response)) resolve(response);
-      else reject({ code: response });
+      else if (response.startsWith('E')) reject({ code: response });
+      else resolve([response]);
     });
   const cancel = () => pending.splice(0).map((reject) => reject({ code: 'ECANCELLED' }));
-  const lookUp = vi.fn(async () => [{ address: 'from the system', family: 4 }]);
-  const newResolver = () => ({ resolve4: query('A'), resolve6: query('AAAA'), cancel });
+  const lookUp = vi.fn(async () => 'from the system');
+  const system = { readFiles: async () => files, newResolver: () => ({ resolve4, cancel }), lookUp };
   const stop = new AbortController();
-  const result = resolveName(host, {}, stop.signal, { readFiles: async () => files, newResolver, lookUp }).then(
-    (found) => found.map(({ address }) => address).join(),
-    (error) => error.message,
+  const result = resolveName({ host, options: {}, isGuarded, signal: stop.signal }, system).catch(
+    ({ message }) => message,
   );
   return { result, lookUp, pending, stop };
 }
 
-describe('a name', () => {
+describe('a guarded look-up', () => {
   it.each([
-    ['has addresses', { 'A b.lan.test': ['10.0.0.2'] }],
-    ['does not exist', {}],
-    ['fails', { 'A b.lan.test': 'ESERVFAIL' }],
-    ['gets no response for IPv6', { 'A b.lan.test': ['10.0.0.2'], 'AAAA b.lan.test': 'silent' }],
-  ])('that %s is left to the system, if the name server is prompt', async (_, zone) => {
-    expect(await resolving('b', zone).result).toBe('from the system');
+    [{ 'b.lan.test': '10.0.0.2', b: 'silent' }, 5_000],
+    [{ 'b.lan.test': 'ENODATA', b: 'silent' }, 0],
+    [{ 'b.lan.test': 'ESERVFAIL', b: '10.0.0.2' }, 5_000],
+    [{ 'b.lan.test': 'ESERVFAIL' }, 0],
+    [{ 'b.lan.test': 'ECONNREFUSED' }, 0],
+    [{}, 5_000],
+  ])('is left to the system if the name server responds with %j after %d ms', async (zone, tookMs) => {
+    expect(await resolving('b', zone, { tookMs }).result).toBe('from the system');
   });
 
-  it('in the hosts file is resolved although the name server is silent', async () => {
-    expect(await resolving('listed', { 'A listed.lan.test': 'silent' }).result).toBe('from the system');
+  it('of a name in the hosts file does not wait for the name server', async () => {
+    expect(await resolving('listed', { 'listed.lan.test': 'silent' }).result).toBe('from the system');
   });
 
   it.each([
-    [{ 'A b.lan.test': ['10.0.0.2'], 'AAAA b.lan.test': ['fd00::2'] }, '10.0.0.2,fd00::2'],
-    [{ 'A b.lan.test': 'ENODATA', 'AAAA b.lan.test': ['fd00::2'] }, 'fd00::2'],
-    [{ 'A b.lan.test': 'ETIMEOUT', 'A b': ['10.0.0.2'] }, '10.0.0.2'],
-    [{ 'A b.lan.test': 'ETIMEOUT' }, 'no name server responds'],
-    [{ 'A b': 'ESERVFAIL' }, 'the name server fails (SERVFAIL)'],
-  ])('takes no thread of the system if the name server is slow: %j', async (zone, expected) => {
-    const { result, lookUp } = resolving('b', zone, 5_000);
+    [{ 'b.lan.test': 'ETIMEOUT', b: 'silent' }, 'no name server responds'],
+    [{ b: 'ETIMEOUT' }, 'no name server responds'],
+    [{ b: 'ESERVFAIL' }, 'the name server fails (SERVFAIL)'],
+  ])('takes no thread of the system after a late %j', async (zone, expected) => {
+    const { result, lookUp } = resolving('b', zone, { tookMs: 5_000 });
     expect(await result).toBe(expected);
     expect(lookUp).not.toHaveBeenCalled();
   });
 
-  it('that a slow name server does not know is left to the system', async () => {
-    expect(await resolving('b', {}, 5_000).result).toBe('from the system');
-  });
-
   it('that gets no response leaves nothing pending after a stop', async () => {
-    const { result, lookUp, pending, stop } = resolving('b', { 'A b.lan.test': 'silent', 'A b': 'silent' });
+    const { result, lookUp, pending, stop } = resolving('b', { 'b.lan.test': 'silent', b: 'silent' });
     await expect.poll(() => pending.length).toBe(1);
     stop.abort(new Error('stopped'));
     expect(await result).toBe('stopped');
     expect(pending).toEqual([]);
     expect(lookUp).not.toHaveBeenCalled();
   });
+});
+
+it('a look-up that is not guarded does not wait for the name server', async () => {
+  expect(await resolving('b', { 'b.lan.test': 'silent' }, { isGuarded: false }).result).toBe('from the system');
+});
+
+it('notices that an application has replaced dns.lookup', () => {
+  expect(isLookupOfNode()).toBe(true);
+  const { lookup } = dns;
+  onTestFinished(() => void Object.assign(dns, { lookup }));
+  dns.lookup = (...args) => lookup(...args);
+  expect(isLookupOfNode()).toBe(false);
 });

@@ -27,7 +27,8 @@ export class Name {
   #last: readonly LookupAddress[] | undefined;
   /** Why the latest look-up failed. */
   #failure: Error | undefined;
-  #wasSlow = false;
+  /** How long the latest look-up took. Undefined before the first has ended. */
+  #tookMs: number | undefined;
   #pending: { readonly since: number; readonly cancel: AbortController } | undefined;
   /** Dials without a result so far. */
   readonly #waiting = new Set<Asker>();
@@ -48,8 +49,8 @@ export class Name {
   /** Says that the latest look-up has failed, or that the current one is slow. */
   get problem(): string | undefined {
     if (this.#failure !== undefined) return `the look-up of ${this.#host} has failed: ${this.#failure.message}`;
-    // A resolver that was slow before, and did respond, hides no member.
-    const isOverdue = !this.#wasSlow && this.#pendingMs >= patienceMs;
+    // A resolver that is only as slow as usual hides no member.
+    const isOverdue = this.#pendingMs >= patienceMs + 2 * (this.#tookMs ?? 0);
     return isOverdue ? `the name ${this.#host} is still being resolved` : undefined;
   }
 
@@ -85,19 +86,33 @@ export class Name {
     return this.#pending === undefined ? 0 : this.#parts.clock.now() - this.#pending.since;
   }
 
+  get #wasSlow(): boolean {
+    return (this.#tookMs ?? 0) >= patienceMs;
+  }
+
+  /**
+   * The check of the name servers doubles the time of a look-up. So it is left out for the first one, which a dial has
+   * to wait for, and after a slow one that was answered.
+   */
+  get #isGuarded(): boolean {
+    const wasAnswered = (this.#failure as NodeJS.ErrnoException | undefined)?.code !== 'EAI_AGAIN';
+    return this.#tookMs !== undefined && !(this.#wasSlow && wasAnswered);
+  }
+
   #lookUp(): void {
     const cancel = new AbortController();
     this.#timer?.cancel();
     this.#pending = { since: this.#parts.clock.now(), cancel };
     const end = (result: readonly LookupAddress[] | Error): void => {
       if (cancel.signal.aborted) return;
-      this.#wasSlow = this.#pendingMs >= patienceMs;
+      this.#tookMs = this.#pendingMs;
       this.#pending = undefined;
       this.#timer?.cancel();
       if (Array.isArray(result)) this.#found(result);
       else this.#failed(result as Error);
     };
-    this.#parts.resolve(this.#host, this.#options, cancel.signal).then(end, end);
+    const lookUp = { host: this.#host, options: this.#options, isGuarded: this.#isGuarded, signal: cancel.signal };
+    this.#parts.resolve(lookUp).then(end, end);
   }
 
   #found(addresses: readonly LookupAddress[]): void {

@@ -9,14 +9,18 @@ export interface SystemFiles {
   readonly hostname: string;
 }
 
-/** Null on another system, and where a cache daemon or a variable has a say, or a file cannot be read. */
+/** A hosts file that blocks advertising has megabytes, and searching it for every dial would stall the event loop. */
+const maxHostsBytes = 128 * 1024;
+
+/** Null on another system, where a cache daemon or a variable has a say, and if a file is too large or cannot be read. */
 export async function readSystemFiles(): Promise<SystemFiles | null> {
   const { LOCALDOMAIN, RES_OPTIONS, HOSTALIASES } = process.env;
   if (process.platform !== 'linux' || LOCALDOMAIN || RES_OPTIONS || HOSTALIASES) return null;
   try {
+    if ((await stat('/etc/hosts')).size > maxHostsBytes) return null;
     const [nsswitch, hosts, resolvConf, nscd] = await Promise.all([
       readFile('/etc/nsswitch.conf', 'utf8').catch(emptyIfMissing),
-      readFile('/etc/hosts', 'utf8').catch(emptyIfMissing),
+      readFile('/etc/hosts', 'utf8'),
       readFile('/etc/resolv.conf', 'utf8').catch(emptyIfMissing),
       stat('/var/run/nscd/socket').catch(emptyIfMissing),
     ]);
@@ -50,8 +54,7 @@ export function queriesFor(host: string, files: SystemFiles): readonly string[] 
 }
 
 function isListed(name: string, hosts: string): boolean {
-  // A hosts file that blocks advertising has megabytes, so only the lines that contain the name are split.
-  const lines = hosts.includes(name) ? hosts.split('\n').filter((line) => line.includes(name)) : [];
+  const lines = hosts.split('\n').filter((line) => line.includes(name));
   return lines.some((line) => wordsOf(line).some((word) => word === name || word === `${name}.`));
 }
 

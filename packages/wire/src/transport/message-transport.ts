@@ -204,7 +204,7 @@ export class MessageTransport implements AdjustableTransport {
       context,
       settings,
       carrier,
-      names: new Names({ clock: context.clock, retryMs: context.maxReconnectDelayMs / 2 }),
+      names: new Names({ clock: context.clock, retryMs: 0.75 * context.maxReconnectDelayMs }),
       circuits,
       traffic,
       peerLimits: this.limits,
