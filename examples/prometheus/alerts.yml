@@ -7,12 +7,14 @@ groups:
     rules:
       # Members with the same labels count as a cluster if they are a majority of its voters. Otherwise, as with a job per
       # member, one that is cut off would fire the alert, so all of that name and namespace must be without a leader.
+      # The labels must have been in use a minute ago: a rollback revives the old ones, at first with a single member.
       - alert: RaftNoLeader
         expr: |-
           (
             max without (instance, pod, node) (raft_has_quorum or raft_is_leader) == 0
             and count without (node) (group without (instance, pod) (last_over_time(raft_is_leader[1d])))
               > max without (instance, pod, node) (max_over_time(raft_cluster_size[1d])) / 2
+            and group without (instance, pod, node) (raft_is_leader offset 1m)
           )
           or on (cluster, namespace) max by (cluster, namespace) (raft_has_quorum or raft_is_leader) == 0
         for: 30s

@@ -114,6 +114,21 @@ describe.skipIf(missing !== undefined)('the alerts', () => {
     );
   });
 
+  it("none fires if a rollback revives a revision's label on a member that needs 45 s to catch up", () => {
+    const isNew = (node, at) => at >= 10 && (node !== 'c' || at < 50);
+    const all = seriesOf('abc', (node, at) =>
+      standing(node, { reached: node === 'c' && at >= 50 && at < 53 ? 'ab' : 'abc' }).map(([name, value, labels]) => [
+        name,
+        value,
+        { ...labels, revision: isNew(node, at) ? '2' : '1' },
+      ]),
+    );
+    return expectFired(
+      scraped(all, () => ({ job: 'raft' })),
+      [],
+    );
+  });
+
   describe.each(['job', 'namespace', 'env'])('beside a healthy cluster of the same name, in another %s', (label) => {
     const healthy = withMetric(() => [['queue_jobs', 0, { queue: 'mails', state: 'dead' }]]);
     const expectInShop = (all, alerts) => {
