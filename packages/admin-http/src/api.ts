@@ -182,8 +182,9 @@ async function bodyOf({ body, shorthand }: Route, request: Request, { options, b
       return parsed;
     });
   const json = await readJson(request, { maxBytes, schedule }).catch((error: unknown) => {
-    // `{}` is the only object of two bytes, so nothing is lost if the application's parser has taken it.
-    const isKnown = shorthand === undefined && request.headers.get('content-length') === '2';
+    // Nothing is lost to the application's parser if the route has no fields, or the body has the two bytes of `{}`.
+    const hasNoFields = Object.keys(body.shape).length === 0;
+    const isKnown = hasNoFields || (shorthand === undefined && request.headers.get('content-length') === '2');
     if (isKnown && RaftError.from(error).details.reason === 'already-read') return {};
     throw error;
   });

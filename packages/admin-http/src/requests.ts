@@ -1,4 +1,4 @@
-import { RaftError, type RaftEvent } from '@raft/core';
+import { type ClusterInfo, RaftError, type RaftEvent } from '@raft/core';
 import { viaProxy } from '@raft/core/extensions';
 import { reduceError, withoutCredentials } from '@raft/core/internal';
 import type { ProblemDocument } from '@raft/middleware';
@@ -56,7 +56,7 @@ export class Requests {
 
   async json<T>(call: Call): Promise<T> {
     const [response, result] = await this.#inTime(call, async (one) => [one, await resultIn(one, call.path)] as const);
-    if (result !== undefined && (isConclusive(result, call.path) || (await this.#isMarked(response))))
+    if (result !== undefined && (isConclusive(result, call.path, response) || (await this.#isMarked(response))))
       return result as T;
     throw this.#foreign(call, response);
   }
@@ -100,14 +100,18 @@ export class Requests {
 
   /**
    * Whether a response has the headers of a member. An earlier release sends no `memberHeader`, and a proxy may remove it:
-   * then the headers must be those that `/status` has at this URL.
+   * then the headers must be those that `/status` has at this URL. During an upgrade, a balancer may give that request
+   * to a member of another release, so only `Cache-Control` is compared.
    */
   async #isMarked({ headers }: Response): Promise<boolean> {
     if (headers.has(memberHeader)) return true;
     const path = '/status';
-    const isAlike = async (status: Response): Promise<boolean> =>
-      (await resultIn(status, path)) !== undefined &&
-      [memberHeader, 'Cache-Control'].every((name) => status.headers.get(name) === headers.get(name));
+    const isAlike = async (response: Response): Promise<boolean> => {
+      const status = (await resultIn(response, path)) as { readonly cluster: ClusterInfo } | undefined;
+      const isMixed = new Set(status?.cluster.nodes.flatMap(({ version }) => version ?? [])).size > 1;
+      const names = isMixed ? ['Cache-Control'] : ['Cache-Control', memberHeader];
+      return status !== undefined && names.every((name) => response.headers.get(name) === headers.get(name));
+    };
     return this.#inTime({ method: 'GET', path }, isAlike).catch(() => false);
   }
 

@@ -79,6 +79,32 @@ it.each([[[]], [['x-raft-admin-api']], [['x-raft-admin-api', 'cache-control']]])
   },
 );
 
+it("during an upgrade, an old member's results count although a new one gives the status", async () => {
+  const { gateway, client } = await behindGateway();
+  const status = await client.status();
+  const json = (body, mark) => (response) =>
+    response
+      .writeHead(200, { 'Content-Type': 'application/json', 'Cache-Control': 'no-store', ...mark })
+      .end(JSON.stringify(body));
+  const respondWith = (result, versions) => {
+    const cluster = { ...status.cluster, nodes: versions.map((version) => ({ version })) };
+    gateway.answerFor = ({ url }) =>
+      url.includes('/status') ? json({ ...status, cluster }, { 'X-Raft-Admin-Api': '1' }) : json(result, {});
+  };
+  respondWith(['any'], ['0.6.0', '0.7.0']);
+  expect(await client.reload()).toEqual(['any']);
+  respondWith(['any'], ['0.7.0', null]);
+  await expect(client.reload()).rejects.toMatchObject(inDoubt);
+  for (const [name, result] of [
+    ['reload', { applied: [], restart: [] }],
+    ['config', { node_id: 'a' }],
+    ['snapshots', []],
+  ]) {
+    respondWith(result, ['0.7.0', null]);
+    expect(await client[name]()).toEqual(result);
+  }
+});
+
 it("a gateway's JSON is no reload where members send no mark", async () => {
   const { gateway, client } = await behindGateway();
   gateway.hides = ['x-raft-admin-api'];

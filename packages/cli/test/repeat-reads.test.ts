@@ -32,6 +32,20 @@ it("a gateway's fifth error is the response", async () => {
   expect(signals).toHaveLength(5);
 });
 
+it.each([429, 503, 403, 'a refused connection'])(
+  'a slow response is awaited although its repeats get %s',
+  async (kind) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const fetch = vi
+      .fn(async () => (typeof kind === 'number' ? failure(kind) : Promise.reject(new Error(kind))))
+      .mockImplementationOnce(() => new Promise((resolve) => setTimeout(resolve, 4_000, new Response('slow'))));
+    const response = repeatingReads(fetch)('http://balancer.test/consensus/status', { method: 'GET' });
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(await (await response).text()).toBe('slow');
+  },
+);
+
 it.each([
   ['POST', '/nodes/remove', null],
   ['POST', '/nodes/remove', failure(502)],

@@ -96,6 +96,14 @@ describe.each(['Express', 'Fastify'])('the admin API under %s', (name) => {
     await expect(client.transferLeadership(cluster.follower.node.nodeId)).rejects.toMatchObject(error);
     await expect(client.send('POST', '/read', [])).rejects.toMatchObject(error);
     expect((await client.send('POST', '/barrier')).status).toBe(200);
+    for (const path of ['/barrier', '/snapshot']) {
+      const init = {
+        method: 'POST',
+        body: '{ }\n',
+        headers: { 'Content-Type': 'application/json', Authorization: `Bearer ${token}` },
+      };
+      expect((await fetch(client.url + path, init)).status).toBe(200);
+    }
     await expect(client.barrier()).resolves.toHaveProperty('index');
   });
 });

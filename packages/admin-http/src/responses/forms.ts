@@ -72,9 +72,13 @@ export async function resultIn(response: Response, path: string): Promise<unknow
   return (response.ok || isUnhealthy) && formOf(path)?.(body) !== false ? body : undefined;
 }
 
-/** Whether the fields of a result show that a member sent it. Those of `/config` cannot, nor can an empty list. */
-export function isConclusive(result: unknown, path: string): boolean {
-  return formOf(path) !== undefined && Object(result).length !== 0;
+/** What `@raft/config` gives for the routes of `/config`. An application's own admin API may give anything else. */
+const usualConfigForms = [fields({ node_id: 'string' }), fields({ applied: 'array', restart: 'array' })];
+
+/** Whether the fields of a result show that a member sent it. An empty list has none, so its header decides. */
+export function isConclusive(result: unknown, path: string, { headers }: Response): boolean {
+  if (formOf(path) === undefined) return usualConfigForms.some((form) => form(result));
+  return Object(result).length !== 0 || headers.get('Cache-Control') === 'no-store';
 }
 
 const isProblem = fields({ code: 'string', detail: 'string', retryable: 'boolean', indeterminate: 'boolean' });

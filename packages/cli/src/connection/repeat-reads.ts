@@ -3,15 +3,25 @@ const firstPauseMs = 1_000;
 /** How often a request is repeated because the gateway has found no member. */
 const maxGatewayErrors = 4;
 
-/** A member's own 503 is a problem document, or the result of a health route. */
-function isGatewayError({ status, headers }: Response, path: string): boolean {
-  if (status === 503 && path.endsWith('/health/detailed')) return false;
-  return [502, 503, 504].includes(status) && !headers.get('content-type')?.startsWith('application/problem+json');
+/** A member's own error is a problem document, or the result of a health route. */
+function isOfMember({ status, headers }: Response, path: string): boolean {
+  if (status === 503 && path.endsWith('/health/detailed')) return true;
+  return headers.get('content-type')?.startsWith('application/problem+json') === true;
+}
+
+function isGatewayError(response: Response, path: string): boolean {
+  return [502, 503, 504].includes(response.status) && !isOfMember(response, path);
+}
+
+/** A proxy may reject a repeat only because the first request is still open, as with a limit on connections. */
+function isDoubtful(response: Response, path: string): boolean {
+  return response.status === 429 || (!response.ok && !isOfMember(response, path));
 }
 
 /**
  * A `fetch` that repeats a GET which is unanswered or meets a gateway's error, and takes the first response: a load balancer
- * gives the next request to another member. A backup is sent once, because it costs the member a snapshot.
+ * gives the next request to another member. A backup is sent once, because it costs the member a snapshot. A
+ * failure counts only once no other attempt is open.
  */
 export function repeatingReads(fetch: typeof globalThis.fetch): typeof globalThis.fetch {
   return (url, init = {}) => {
@@ -27,12 +37,13 @@ export function repeatingReads(fetch: typeof globalThis.fetch): typeof globalThi
         const signal = AbortSignal.any([own.signal, init.signal ?? own.signal]);
         const response = await fetch(url, { ...init, signal }).finally(() => open.delete(own));
         if (own.signal.aborted) return;
-        if (!isGatewayError(response, path) || ++gatewayErrors > maxGatewayErrors) return resolve(response);
+        const isRepeated = isGatewayError(response, path) && ++gatewayErrors <= maxGatewayErrors;
+        if (!isRepeated && (open.size === 0 || !isDoubtful(response, path))) return resolve(response);
         own.abort();
-        return attempt();
+        if (isRepeated) return attempt();
       };
       const repeat = (pauseMs: number): void => {
-        attempt().catch(reject);
+        attempt().catch((error: unknown) => open.size === 0 && reject(error));
         timer = setTimeout(repeat, pauseMs, 2 * pauseMs);
       };
       repeat(firstPauseMs);

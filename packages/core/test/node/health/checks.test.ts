@@ -110,6 +110,10 @@ describe('the check of certificates', () => {
     const check = certificatesCheck(context, [
       { name: 'one', credentials: { cert: Buffer.from(forOneDay) } },
       { name: 'another', credentials: { current: { cert: issued, ca: authority } } },
+      {
+        name: 'damaged',
+        credentials: { cert: issued, ca: `${authority}\n-----BEGIN CERTIFICATE-----\nAA\n-----END CERTIFICATE-----` },
+      },
       { name: 'a third', credentials: { cert: `${issued}\n${authority}` } },
     ]);
     expect(await check({})).toMatchObject({

@@ -90,7 +90,14 @@ const nameOf = ({ subject = 'without a name' }: X509Certificate): string =>
 function parse(pem: Pem): X509Certificate[] {
   // Node's servers also take a Buffer, so programs in JavaScript pass one.
   const blocks = String(pem).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
-  return blocks.map((block) => new X509Certificate(block));
+  return blocks.flatMap((block) => {
+    try {
+      return new X509Certificate(block);
+    } catch {
+      // TLS works with a damaged block after the intact authorities, so the node is not unhealthy.
+      return [];
+    }
+  });
 }
 
 /**
