@@ -1,6 +1,9 @@
 import { RaftError } from '@raft/core';
 import { viaProxy } from '@raft/core/extensions';
+import { failedToConnect, recordConnectErrors } from './connect-errors.js';
 import { isSafeMethod } from './methods.js';
+import { sameAt } from './original-url.js';
+import { uploadOf } from './upload.js';
 
 /** Names the node that forwarded a request. */
 const viaHeader = 'x-raft-forwarded-by';
@@ -22,17 +25,6 @@ export interface ForwardOptions {
   readonly timeoutMs: number;
 }
 
-/**
- * The request's path and query at another origin. The client chooses the path, so it must not be able to name a host.
- */
-export function sameAt(origin: string, request: Request): URL {
-  const { pathname, search } = new URL(request.url);
-  const url = new URL(origin);
-  url.pathname = pathname;
-  url.search = search;
-  return url;
-}
-
 /** Whether another node has already forwarded the request. A request is forwarded at most once. */
 export function wasForwarded(request: Request): boolean {
   return request.headers.has(viaHeader);
@@ -41,37 +33,64 @@ export function wasForwarded(request: Request): boolean {
 /** The encodings that `fetch` decompresses in every supported version of Node. */
 const unpacked = /^(x-gzip|gzip|deflate|br)$/i;
 
-/** Proxies the request to the node at `origin`. Both bodies are streamed. */
+/** The request's headers as the leader gets them. Its `Host` is the leader's own, because a proxy on the way may route by it. */
+function headersFor({ headers: given, url }: Request, nodeId: string): Headers {
+  const { host, origin, protocol } = new URL(url);
+  const headers = withoutHopHeaders(given);
+  headers.delete('host');
+  headers.delete('expect');
+  headers.set(viaHeader, nodeId);
+  if (!headers.has('x-forwarded-host')) headers.set('x-forwarded-host', given.get('host') ?? host);
+  if (!headers.has('x-forwarded-proto')) headers.set('x-forwarded-proto', protocol.slice(0, -1));
+  // Only this node can compare Origin with the real Host. A page can set X-Forwarded-Host, but no header that starts with Sec-.
+  if (!given.has('sec-fetch-site') && given.get('origin') === origin) headers.set('sec-fetch-site', 'same-origin');
+  // Avoids compressing on the leader only to decompress here.
+  headers.set('accept-encoding', 'identity');
+  return headers;
+}
+
+/** The leader's response as the client gets it. `onEnd` is called once the leader has sent all of it. */
+function responseFrom({ body, headers: given, status }: Response, onEnd?: () => void): Response {
+  const headers = withoutHopHeaders(given);
+  // The leader compressed anyway, and `fetch` has decompressed the body.
+  if (unpacked.test(headers.get('content-encoding') ?? ''))
+    for (const name of ['content-encoding', 'content-length']) headers.delete(name);
+  if (body === null) onEnd?.();
+  const passed = body && onEnd ? body.pipeThrough(new TransformStream({ flush: onEnd })) : body;
+  return new Response(passed, { status, headers });
+}
+
+/**
+ * Proxies the request to the node at `origin`. Both bodies are streamed.
+ *
+ * @throws {RaftError} `RAFT_CONNECTION_FAILED`, which is `indeterminate` for a write unless no connection could be opened;
+ * `RAFT_INVALID_CONFIG` with the reason `already-read` if a parser has taken the body
+ */
 export async function forward(
   request: Request,
   origin: string,
   { nodeId, timeoutMs }: ForwardOptions,
 ): Promise<Response> {
-  const headers = withoutHopHeaders(request.headers);
-  headers.delete('host');
-  headers.delete('expect');
-  headers.set(viaHeader, nodeId);
-  // Avoids compressing on the leader only to decompress here.
-  headers.set('accept-encoding', 'identity');
+  const headers = headersFor(request, nodeId);
+  const upload = uploadOf(request);
+  recordConnectErrors();
   const timeout = new AbortController();
   const timer = setTimeout(() => timeout.abort(), timeoutMs);
   try {
-    const { method, body } = request;
-    const signal = AbortSignal.any([timeout.signal, request.signal]);
     const init = {
-      method,
+      method: request.method,
       headers,
-      signal,
+      signal: AbortSignal.any([timeout.signal, request.signal]),
       redirect: 'manual',
-      ...(body !== null && { body, duplex: 'half' as const }),
+      // Otherwise Node 24.14 and 24.15 fail at a 401. The request's own Cookie and Authorization still pass.
+      credentials: 'omit',
+      // In its default mode, `fetch` adds `Cache-Control: no-cache` to these, and Express then never responds with 304.
+      ...((headers.has('if-none-match') || headers.has('if-modified-since')) && { cache: 'no-cache' as const }),
+      ...(upload !== null && { body: upload.body, duplex: 'half' as const }),
     } as const;
-    const result = await fetch(sameAt(origin, request), init);
-    const passedOn = withoutHopHeaders(result.headers);
-    // The leader compressed anyway, and `fetch` has decompressed the body.
-    if (unpacked.test(passedOn.get('content-encoding') ?? ''))
-      for (const name of ['content-encoding', 'content-length']) passedOn.delete(name);
-    return new Response(result.body, { status: result.status, headers: passedOn });
+    return responseFrom(await fetch(sameAt(origin, request), init), upload?.discard);
   } catch (cause) {
+    upload?.discard();
     // The request's own body has failed, before anything was sent.
     const { cause: reason } = cause as Error;
     if (reason instanceof RaftError && reason.details.reason === 'already-read') throw reason;
@@ -82,17 +101,16 @@ export async function forward(
 }
 
 function lost(method: string, origin: string, cause: unknown): RaftError {
-  const isSafe = isSafeMethod(method);
-  const next = isSafe
-    ? 'nothing was changed, try again'
-    : 'the request may have been carried out; check before you repeat it';
-  const outcome = isSafe ? { retryable: true } : { indeterminate: true };
-  return new RaftError(
-    'RAFT_CONNECTION_FAILED',
-    `the leader at ${origin}${viaProxy(origin)} did not respond: ${next}`,
-    {
+  const failure = (what: string, outcome: { retryable: true } | { indeterminate: true }): RaftError =>
+    new RaftError('RAFT_CONNECTION_FAILED', `the leader at ${origin}${viaProxy(origin)} ${what}`, {
       cause,
       ...outcome,
-    },
-  );
+    });
+  if (failedToConnect(cause)) {
+    const { code = 'no connection' } = Object(cause).cause;
+    return failure(`cannot be reached (${code}): the request was not sent, try again`, { retryable: true });
+  }
+  if (isSafeMethod(method)) return failure('did not respond: nothing was changed, try again', { retryable: true });
+  const next = 'the request may have been carried out; check before you repeat it';
+  return failure(`did not respond: ${next}`, { indeterminate: true });
 }

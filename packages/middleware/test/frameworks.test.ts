@@ -13,10 +13,17 @@ describe.each(Object.entries(frameworks))('%s', (_, start) => {
     await using cluster = await Cluster.start((member, urlOf) => {
       const { node } = member;
       const routing = readOnlyRouting(node, { mode: 'forward', urlOf });
-      return start(member, compose(consensusHeaders(node), readYourWrites(node), routing));
+      const sum = async ({ method, body }) => ({
+        text: String(method === 'GET' ? member.machine.query() : (await node.apply(body.add)).value),
+      });
+      return start(compose(consensusHeaders(node), readYourWrites(node), routing), sum, '');
     });
     const { follower, leader } = cluster;
-    const written = await fetch(`${follower.url}/sum?a=b`, { method: 'POST', body: '5' });
+    const written = await fetch(`${follower.url}/sum?a=b`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: '{"add":5}',
+    });
     expect(await written.text()).toBe('5');
     expect(written.status).toBeLessThan(300);
     expect(written.headers.get('x-consensus-leader-id')).toBe(leader.node.nodeId);

@@ -14,5 +14,8 @@ export function toExpress(middleware: Middleware): ConnectHandler {
   };
 }
 
-/** For Nest, on Express or Fastify: `consumer.apply(toNest(…)).forRoutes(…)`, or `app.use(toNest(…))`. */
+/**
+ * For Nest, on Express or Fastify: `app.use(toNest(…))`. A rule that does not forward can also be given to
+ * `consumer.apply`, which on Express runs after the body parser.
+ */
 export const toNest = toExpress;

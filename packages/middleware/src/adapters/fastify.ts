@@ -4,6 +4,7 @@ import { contextOf, requestOf, send } from './node-http.js';
 
 interface Reply {
   readonly raw: ServerResponse;
+  getHeaders?(): Record<string, number | string | string[] | undefined>;
   hijack(): unknown;
 }
 
@@ -14,6 +15,9 @@ export function toFastify(
   return async ({ raw }, reply) => {
     const result = await middleware(requestOf(raw, reply.raw), contextOf(reply.raw));
     if (result === undefined) return;
+    // Fastify keeps the headers of earlier hooks, such as those for CORS, apart from Node's response.
+    for (const [name, value] of Object.entries(reply.getHeaders?.() ?? {}))
+      if (value !== undefined) reply.raw.setHeader(name, value);
     reply.hijack();
     await send(result, reply.raw);
   };

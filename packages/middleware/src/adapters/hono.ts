@@ -16,9 +16,17 @@ export function toHono(
     const response = result ?? context.res;
     // The headers of a fetched response are immutable.
     const changed = new Response(response.body, response);
+    if (result !== undefined) addEarlierHeaders(changed.headers, context.res.headers);
     for (const change of changes) change(changed.headers);
-    if (result !== undefined) return changed;
+    // Unless it is cleared first, Hono lets the previous response's headers replace these, including the leader's cookies.
+    Reflect.set(context, 'res', undefined);
     context.res = changed;
-    return undefined;
+    return result === undefined ? undefined : changed;
   };
+}
+
+/** Adds the headers that earlier middleware has set, unless the response has its own. */
+function addEarlierHeaders(headers: Headers, earlier: Headers): void {
+  const missing = [...earlier].filter(([name]) => name !== 'content-type' && !headers.has(name));
+  for (const [name, value] of missing) headers.append(name, value);
 }

@@ -1,18 +1,23 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../middleware.js';
-import { contextOf, requestOf, send } from './node-http.js';
+import { setOriginalUrl } from '../original-url.js';
+import { contextOf, requestOf, send, urlOf } from './node-http.js';
 
 interface KoaContext {
   readonly req: IncomingMessage;
   readonly res: ServerResponse;
+  /** The path and query before `koa-mount` has removed a prefix. */
+  readonly originalUrl?: string;
   respond?: boolean;
 }
 
 /** For Koa: `app.use(toKoa(…))`. */
 export function toKoa(middleware: Middleware): (context: KoaContext, next: () => Promise<unknown>) => Promise<void> {
   return async (context, next) => {
-    const { req, res } = context;
-    const result = await middleware(requestOf(req, res), contextOf(res));
+    const { req, res, originalUrl } = context;
+    const request = requestOf(req, res);
+    if (originalUrl !== undefined) setOriginalUrl(request, urlOf(new URL(request.url).origin, originalUrl));
+    const result = await middleware(request, contextOf(res));
     if (result === undefined) {
       await next();
       return;

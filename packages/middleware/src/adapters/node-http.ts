@@ -22,11 +22,16 @@ export function requestOf(message: Incoming, response: ServerResponse): Request 
     if (!response.writableFinished) aborted.abort();
   });
   const { signal } = aborted;
-  const path = message.originalUrl ?? message.url ?? '/';
   const host = given.host ?? given[':authority'];
-  const url = new URL(originOf(scheme, String(host ?? '')) + (path.startsWith('/') ? path : '/'));
+  const url = urlOf(originOf(scheme, String(host ?? '')), message.originalUrl ?? message.url ?? '/');
   if (method === 'GET' || method === 'HEAD') return new Request(url, { method, headers, signal });
   return new Request(url, { method, headers, signal, body: lazily(message), duplex: 'half' });
+}
+
+/** The URL for the target of a request line, which is a path or a whole URL (RFC 9112, 3.2). */
+export function urlOf(origin: string, target: string): URL {
+  const path = target.replace(/^https?:\/\/[^/?]*\/?/i, '/');
+  return new URL(origin + (path.startsWith('/') ? path : '/'));
 }
 
 /** A missing or invalid Host header must neither become part of the path nor fail the request. */
@@ -101,6 +106,20 @@ export async function send(result: Response, response: ServerResponse): Promise<
     response.end();
     return;
   }
+  const source = Readable.fromWeb(result.body as Parameters<typeof Readable.fromWeb>[0]);
   // If the client or the leader disconnects midway, the connection is closed: the status has already been sent.
-  await pipeline(Readable.fromWeb(result.body as Parameters<typeof Readable.fromWeb>[0]), response).catch(() => {});
+  const sent = pipeline(source, response).catch(() => {});
+  if (!result.headers.has('content-length')) flushAsItArrives(source, response);
+  await sent;
+}
+
+/** A body of unknown length may be a stream of events, so neither the headers nor a chunk may wait for the next chunk. */
+function flushAsItArrives(source: Readable, response: ServerResponse & { flush?(): void }): void {
+  // A body that is ready shares a packet with the headers.
+  const waiting = setImmediate(() => {
+    if (!response.headersSent) response.flushHeaders();
+  });
+  source.once('close', () => clearImmediate(waiting));
+  // The package `compression` adds `flush`.
+  source.on('data', () => response.flush?.());
 }

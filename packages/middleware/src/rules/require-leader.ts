@@ -1,8 +1,9 @@
 import { NotLeaderError, RaftError } from '@raft/core';
-import { forward, sameAt, wasForwarded } from '../forward.js';
+import { forward, wasForwarded } from '../forward.js';
 import { leaderUrlOf, type UrlOf } from '../leader-url.js';
 import { isSafeMethod } from '../methods.js';
 import { clusterOf, type Middleware, type RoutedNode } from '../middleware.js';
+import { sameAt } from '../original-url.js';
 import { problemResponse } from '../problem.js';
 
 export interface RequireLeaderOptions {
@@ -22,7 +23,7 @@ export interface RequireLeaderOptions {
 
 function withoutUrl(node: RoutedNode, error: RaftError, { mode, urlOf }: RequireLeaderOptions): RaftError {
   const leader = clusterOf(node).nodes.find(({ id }) => id === node.leader);
-  const unset = 'it has no application URL. Set the option appUrl on every node';
+  const unset = 'it has no application URL. Set the option appUrl on every node (for joinCluster, config.app_url)';
   const byDefault = leader?.version == null ? 'its appUrl is not known yet. Try again' : unset;
   const cause = urlOf === undefined ? byDefault : 'urlOf returned null for it';
   const message = `${node.nodeId} cannot ${mode} the request to the leader, ${node.leader}: ${cause}`;

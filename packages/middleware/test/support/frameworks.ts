@@ -1,115 +1,194 @@
 import 'reflect-metadata';
-import { createServer, type Server } from 'node:http';
-import { serve } from '@hono/node-server';
-import { Controller, Get, type MiddlewareConsumer, Module, Post, Req, Res } from '@nestjs/common';
+import { createServer } from 'node:http';
+import fastifyCompress from '@fastify/compress';
+import fastifyCookie from '@fastify/cookie';
+import fastifyCors from '@fastify/cors';
+import fastifySession from '@fastify/session';
+import { createAdaptorServer } from '@hono/node-server';
+import { bodyParser } from '@koa/bodyparser';
+import koaCors from '@koa/cors';
+import { All, Controller, Module, Req, Res } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
+import { FastifyAdapter } from '@nestjs/platform-fastify';
+import compression from 'compression';
+import cors from 'cors';
 import express from 'express';
+import expressSession from 'express-session';
 import fastify from 'fastify';
 import { Hono } from 'hono';
+import { compress } from 'hono/compress';
+import { getSignedCookie, setSignedCookie } from 'hono/cookie';
+import { cors as honoCors } from 'hono/cors';
 import Koa from 'koa';
+import koaCompress from 'koa-compress';
+import mount from 'koa-mount';
+import { createSession } from 'koa-session';
 import { type Middleware, toExpress, toFastify, toHono, toKoa, toNest } from '../../src/index.js';
-import { type Member, portOf } from './cluster.js';
+import { type Listening, listen } from './http.js';
 
-interface Listening {
-  readonly port: number;
-  close(): Promise<unknown>;
+/** A request as the framework shows it to a handler. */
+export interface Seen {
+  readonly method: string;
+  readonly url: string;
+  /** The public origin, for an application that trusts proxies on loopback. */
+  readonly origin: string;
+  readonly headers: Record<string, unknown>;
+  readonly body: unknown;
+  readonly session: { user?: string };
 }
 
-/** An application that shows the sum it holds, and adds the number that is posted. */
-type Start = (member: Member, middleware: Middleware) => Promise<Listening>;
-
-function listen(server: Server): Promise<Listening> {
-  return new Promise((resolve) => {
-    server.listen(0, '127.0.0.1', () => {
-      const close = (): Promise<void> =>
-        new Promise((closed) => {
-          server.close(() => closed());
-          server.closeAllConnections();
-        });
-      resolve({ port: portOf(server.address()), close });
-    });
-  });
+export interface Answer {
+  readonly status?: number;
+  readonly headers?: Record<string, string>;
+  readonly text?: string;
+  /** A body that is sent piece by piece. */
+  readonly stream?: AsyncIterable<string>;
 }
 
-const add = ({ node }: Member, text: string): Promise<{ value: number }> => node.apply(Number(text));
+type Handler = (seen: Seen) => Answer | Promise<Answer>;
 
-async function bodyOf(message: AsyncIterable<Buffer>): Promise<string> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of message) chunks.push(chunk);
-  return Buffer.concat(chunks).toString();
+/** Starts an application with its framework's usual CORS, compression, body parsers and sessions. `prefix` can be empty. */
+type Start = (rule: Middleware, handle: Handler, prefix: string) => Promise<Listening>;
+
+/** The origin that CORS allows. */
+export const friend = 'http://ui.test';
+const corsOptions = { origin: [friend], credentials: true };
+const secret = 'a secret of more than thirty-two characters';
+
+/** Sends the headers and each piece at once, as the README of `compression` asks. */
+async function stream(response, { headers, stream }: Answer): Promise<void> {
+  response.writeHead(200, headers).flushHeaders();
+  for await (const piece of stream) {
+    response.write(piece);
+    response.flush?.();
+  }
+  response.end();
 }
 
-const onExpress: Start = (member, middleware) => {
-  const app = express();
-  app.use(toExpress(middleware));
-  app.use(express.text());
-  app.get('/sum', (_, response) => void response.send(String(member.machine.query())));
-  app.post('/sum', async (request, response) => {
-    response.send(String((await add(member, String(request.body))).value));
+const expressSessions = () => expressSession({ secret, resave: false, saveUninitialized: false });
+
+const expressHandler = (handle: Handler) => async (request, response) => {
+  const { method, originalUrl: url, protocol, host, headers, body, session } = request;
+  const answer = await handle({ method, url, origin: `${protocol}://${host}`, headers, body, session });
+  if (answer.stream) return stream(response, answer);
+  response
+    .status(answer.status ?? 200)
+    .set(answer.headers ?? {})
+    .send(answer.text);
+};
+
+const onExpress: Start = (rule, handle, prefix) => {
+  const routes = express.Router().use(toExpress(rule), express.json(), express.urlencoded(), express.text());
+  routes.use(expressSessions(), expressHandler(handle));
+  const app = express().set('trust proxy', 'loopback').use(cors(corsOptions), compression());
+  return listen(createServer(app.use(prefix || '/', routes)));
+};
+
+const fastifyHandler = (handle: Handler) => async (request, reply) => {
+  const { method, url, protocol, host, headers, body, session } = request;
+  const answer = await handle({ method, url, origin: `${protocol}://${host}`, headers, body, session });
+  if (answer.stream) return stream(reply.hijack().raw, answer);
+  return reply
+    .code(answer.status ?? 200)
+    .headers(answer.headers ?? {})
+    .send(answer.text);
+};
+
+const fastifySessions = (app) =>
+  app
+    .register(fastifyCookie)
+    .register(fastifySession, { secret, saveUninitialized: false, cookie: { secure: 'auto' } });
+
+const onFastify: Start = async (rule, handle, prefix) => {
+  const app = fastify({ trustProxy: 'loopback' });
+  await app.register(fastifyCors, corsOptions);
+  await app.register(fastifyCompress);
+  const routes = (scope, _, done) => {
+    scope.addHook('onRequest', toFastify(rule));
+    fastifySessions(scope).all('/:name', fastifyHandler(handle));
+    done();
+  };
+  await app.register(routes, { prefix }).ready();
+  return listen(app.server);
+};
+
+const onHono: Start = (rule, handle, prefix) => {
+  const routes = new Hono().use(toHono(rule)).all('*', async (context) => {
+    const { req } = context;
+    const { pathname, search, host, protocol } = new URL(req.url);
+    const headers = req.header();
+    // Hono has no setting for proxies, and its sessions are signed cookies.
+    const origin = `${headers['x-forwarded-proto'] ?? protocol.slice(0, -1)}://${headers['x-forwarded-host'] ?? host}`;
+    const user = await getSignedCookie(context, secret, 'user');
+    const session = { user };
+    const isJson = headers['content-type'] === 'application/json' && !headers['content-encoding'];
+    const body = await (isJson ? req.json() : req.text());
+    const answer = await handle({ method: req.method, url: pathname + search, origin, headers, body, session });
+    if (session.user !== user) await setSignedCookie(context, 'user', session.user, secret);
+    const pieces = answer.stream && ReadableStream.from(answer.stream).pipeThrough(new TextEncoderStream());
+    return context.body(pieces ?? answer.text ?? null, answer.status ?? 200, answer.headers);
   });
-  return listen(createServer(app));
+  const app = new Hono().use(honoCors(corsOptions), compress()).route(prefix || '/', routes);
+  return listen(createAdaptorServer({ fetch: app.fetch }));
 };
 
-const onFastify: Start = async (member, middleware) => {
-  const app = fastify();
-  app.addHook('onRequest', toFastify(middleware));
-  app.get('/sum', () => String(member.machine.query()));
-  app.post('/sum', async ({ body }) => String((await add(member, String(body))).value));
-  await app.listen({ port: 0, host: '127.0.0.1' });
-  return { port: portOf(app.server.address()), close: () => app.close() };
-};
-
-const onHono: Start = (member, middleware) => {
-  const app = new Hono();
-  app.use(toHono(middleware));
-  app.get('/sum', (context) => context.text(String(member.machine.query())));
-  app.post('/sum', async (context) => context.text(String((await add(member, await context.req.text())).value)));
-  return new Promise((resolve) => {
-    const server = serve({ fetch: app.fetch, port: 0, hostname: '127.0.0.1' }, ({ port }) => {
-      const close = (): Promise<void> =>
-        new Promise((closed) => {
-          server.close(() => closed());
-          (server as Server).closeAllConnections();
-        });
-      resolve({ port, close });
-    });
-  });
-};
-
-const onKoa: Start = (member, middleware) => {
-  const app = new Koa();
-  app.use(toKoa(middleware));
-  app.use(async (context) => {
-    if (context.method === 'GET') context.body = String(member.machine.query());
-    else context.body = String((await add(member, await bodyOf(context.req))).value);
-  });
-  return listen(createServer(app.callback()));
-};
-
-const onNest: Start = async (member, middleware) => {
-  // Written out, because the tests' compiler knows no decorators.
-  class Sums {
-    show(): string {
-      return String(member.machine.query());
+const onKoa: Start = (rule, handle, prefix) => {
+  const app = new Koa({ proxy: true, keys: [secret] });
+  const routes = new Koa().use(toKoa(rule)).use(bodyParser({ enableTypes: ['json', 'form', 'text'] }));
+  routes.use(createSession(app)).use(async (context) => {
+    const { method, originalUrl: url, protocol, host, headers, request, session } = context;
+    const answer = await handle({ method, url, origin: `${protocol}://${host}`, headers, body: request.body, session });
+    context.status = answer.status ?? 200;
+    context.set(answer.headers ?? {});
+    if (!answer.stream) {
+      context.body = answer.text;
+      return;
     }
-    async add(request: AsyncIterable<Buffer>, response: { end(text: string): void }): Promise<void> {
-      response.end(String((await add(member, await bodyOf(request))).value));
+    context.respond = false;
+    await stream(context.res, answer);
+  });
+  app.use(koaCors({ origin: friend, credentials: true })).use(koaCompress());
+  return listen(createServer(app.use(mount(prefix || '/', routes)).callback()));
+};
+
+/** A module whose controller passes every request to `handler`. Written out, because the tests' compiler knows no decorators. */
+export function nestModule(handler, configure?: (consumer) => void) {
+  class Everything {
+    handle(request, response) {
+      return handler(request, response);
     }
   }
-  Get('sum')(Sums.prototype, 'show', Object.getOwnPropertyDescriptor(Sums.prototype, 'show')!);
-  Post('sum')(Sums.prototype, 'add', Object.getOwnPropertyDescriptor(Sums.prototype, 'add')!);
-  Req()(Sums.prototype, 'add', 0);
-  Res()(Sums.prototype, 'add', 1);
-  Controller()(Sums);
+  All(':name')(Everything.prototype, 'handle', Object.getOwnPropertyDescriptor(Everything.prototype, 'handle'));
+  Req()(Everything.prototype, 'handle', 0);
+  Res()(Everything.prototype, 'handle', 1);
+  Controller()(Everything);
   class App {
-    configure(consumer: MiddlewareConsumer): void {
-      consumer.apply(toNest(middleware)).forRoutes('*path');
+    configure(consumer): void {
+      configure?.(consumer);
     }
   }
-  Module({ controllers: [Sums] })(App);
-  const app = await NestFactory.create(App, { logger: false, bodyParser: false });
-  await app.listen(0, '127.0.0.1');
-  return { port: portOf(app.getHttpServer().address()), close: () => app.close() };
+  Module({ controllers: [Everything] })(App);
+  return App;
+}
+
+const onNest: Start = async (rule, handle, prefix) => {
+  const app = await NestFactory.create(nestModule(expressHandler(handle)), { logger: false });
+  app.set('trust proxy', 'loopback');
+  app.setGlobalPrefix(prefix).enableCors(corsOptions);
+  await app.use(compression(), toNest(rule), expressSessions()).init();
+  return listen(app.getHttpServer());
+};
+
+const onNestWithFastify: Start = async (rule, handle, prefix) => {
+  const adapter = new FastifyAdapter({ trustProxy: 'loopback' });
+  const app = await NestFactory.create(nestModule(fastifyHandler(handle)), adapter, { logger: false });
+  app.setGlobalPrefix(prefix).enableCors(corsOptions);
+  await app.register(fastifyCompress);
+  app.use(toNest(rule));
+  await fastifySessions(adapter.getInstance());
+  await app.init();
+  await adapter.getInstance().ready();
+  return listen(app.getHttpServer());
 };
 
 export const frameworks: Readonly<Record<string, Start>> = {
@@ -118,4 +197,5 @@ export const frameworks: Readonly<Record<string, Start>> = {
   Hono: onHono,
   Koa: onKoa,
   Nest: onNest,
+  'Nest on Fastify': onNestWithFastify,
 };
