@@ -7,6 +7,7 @@ const isWindows = process.platform === 'win32';
 const isMissing = {
   '/proc': process.platform !== 'linux',
   'the address 127.0.0.2': process.platform === 'darwin',
+  'the rights of root': process.geteuid?.() !== 0,
   'a POSIX shell': isWindows,
   'Unix sockets': isWindows,
   'symbolic links without a privilege': isWindows,

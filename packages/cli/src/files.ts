@@ -3,11 +3,16 @@ import { access, stat } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import type { ConfiguredStorage } from '@raft/config';
 import { invalidArgument } from '@raft/core/internal';
+import { otherOwnerAdvice } from '@raft/core/storage';
 
 /** Rejects unless an embedded store can be created, or written, where its configuration puts it. */
 export async function checkStoragePlace({ path }: ConfiguredStorage): Promise<void> {
   if (path === undefined) return;
-  await (existsSync(path) ? access(path, constants.W_OK) : checkWritable(dirname(path), { mayCreate: true }));
+  const check = existsSync(path) ? access(path, constants.W_OK) : checkWritable(dirname(path), { mayCreate: true });
+  await check.catch((error: Error) => {
+    const advice = otherOwnerAdvice(path);
+    throw advice === undefined ? error : new Error(`${error.message}. ${advice}`, { cause: error });
+  });
 }
 
 /** Rejects unless files can be written in `folder`. With `mayCreate`, it is enough that the folder can be created. */

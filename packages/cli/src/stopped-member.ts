@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { type ConfiguredStorage, createStorage } from '@raft/config';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type Storage } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
-import { storeTypesIn } from '@raft/core/storage';
+import { otherOwnerAdvice, storeTypesIn } from '@raft/core/storage';
 import { KvStateMachine } from '@raft/kv';
 import type { Io } from './io.js';
 import type { Terminal } from './output/terminal.js';
@@ -43,7 +43,7 @@ async function configure(
 
 export async function storageIn(dir: string, env: Io['env']): Promise<ConfiguredStorage> {
   if (storeTypesIn(dir).length === 0)
-    throw invalidArgument(`${dir} has no store that this user can read: check the path`);
+    throw invalidArgument(`${dir} has no store that this user can read: ${otherOwnerAdvice(dir) ?? 'check the path'}`);
   const { id: nodeId = null, clusterId = null } = (await recordIn(dir)) ?? {};
   const { storage } = await configure(dir, { nodeId, clusterId }, env, true);
   return configure(dir, await RaftNode.inspect(storage), env, true);

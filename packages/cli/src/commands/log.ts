@@ -4,8 +4,9 @@ import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
-import type { Io } from '../io.js';
+import { noteLeftFiles } from '../left-files.js';
 import { storageOf } from '../node-config.js';
+import type { Terminal } from '../output/terminal.js';
 import type { Shell } from '../shell.js';
 
 interface WithConfig {
@@ -21,8 +22,9 @@ interface DumpOptions extends WithConfig {
 const typeNames = new Map(Object.entries(EntryType).map(([name, value]) => [value, name]));
 
 /** The existing storage of a stopped node. */
-async function stored(path: string, { env }: Io): Promise<Storage> {
-  return (await storageOf(path, { env, existing: true })).storage;
+async function stored(path: string, io: Terminal): Promise<{ readonly storage: Storage } & Disposable> {
+  const configured = await storageOf(path, { env: io.env, existing: true });
+  return { storage: configured.storage, ...noteLeftFiles(configured, io) };
 }
 
 /** The problems of a storage, one sentence each. */
@@ -76,7 +78,8 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
     .description('show the node identity, log range, snapshot and members')
     .action(
       act(async ({ config }: WithConfig, command: Command) => {
-        const found = await RaftNode.inspect(await stored(config, io));
+        using store = await stored(config, io);
+        const found = await RaftNode.inspect(store.storage);
         const { configuration, snapshot, damaged, ...others } = found;
         const { voters, learners } = configuration;
         Invocation.of(command, io).print.one('log', {
@@ -94,7 +97,8 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
     .description('verify every record of the log and the snapshot')
     .action(
       act(async ({ config }: WithConfig, command: Command) => {
-        const found = await RaftNode.inspect(await stored(config, io));
+        using store = await stored(config, io);
+        const found = await RaftNode.inspect(store.storage);
         const problems = problemsOf(found);
         const { firstIndex, lastIndex, snapshot } = found;
         const intact = [
@@ -115,7 +119,8 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
       act(async ({ config, from, limit, commands = false }: DumpOptions, command: Command) => {
         const { print } = Invocation.of(command, io);
         const range = { ...(from !== undefined && { from }), ...(limit !== undefined && { limit }) };
-        for await (const entry of RaftNode.readStoredLog(await stored(config, io), range)) {
+        using store = await stored(config, io);
+        for await (const entry of RaftNode.readStoredLog(store.storage, range)) {
           if (io.signal.aborted) break;
           print.item(shown(entry, commands));
         }

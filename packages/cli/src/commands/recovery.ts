@@ -9,6 +9,7 @@ import { ExitCode } from '../exit-codes.js';
 import { checkStoragePlace } from '../files.js';
 import { nameOfInput } from '../input.js';
 import { Invocation } from '../invocation.js';
+import { noteLeftFiles } from '../left-files.js';
 import { storageOf } from '../node-config.js';
 import { regularFile } from '../pipes.js';
 import type { Shell } from '../shell.js';
@@ -49,6 +50,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
           path === undefined
             ? await storageFor(dirOf(invocation), await RaftNode.verifyBackup(readBackup(file, given, io)), id, io.env)
             : await storageOf(path, { env: io.env });
+        using _note = noteLeftFiles(configured, io);
         const { storage, config, reachedAt } = configured;
         const { node_id: nodeId, cluster_id: clusterId } = config;
         const own = config.backup.encryption_key?.reveal();
@@ -85,10 +87,12 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
     .action(
       act(async ({ config: path }: WithConfig, command: Command) => {
         const invocation = Invocation.of(command, io);
-        const { storage, config, reachedAt } =
+        const configured =
           path === undefined
             ? await storageIn(dirOf(invocation), io.env)
             : await storageOf(path, { env: io.env, existing: true });
+        using _note = noteLeftFiles(configured, io);
+        const { storage, config, reachedAt } = configured;
         const which = { storage, nodeId: config.node_id, clusterId: config.cluster_id, ...reachedAt };
         const found = await RaftNode.recoverCluster({ ...which, dryRun: true });
         io.noteLine(

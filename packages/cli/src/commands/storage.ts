@@ -4,6 +4,7 @@ import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
+import { noteLeftFiles } from '../left-files.js';
 import { storageOf } from '../node-config.js';
 import type { Shell } from '../shell.js';
 import { problemsOf } from './log.js';
@@ -26,7 +27,9 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
     path: string,
     work: (store: Storage & Maintenance) => Promise<ExitCode>,
   ): Promise<ExitCode> => {
-    const { storage: store } = await storageOf(path, { env: io.env, existing: true });
+    const stored = await storageOf(path, { env: io.env, existing: true });
+    using _note = noteLeftFiles(stored, io);
+    const { storage: store } = stored;
     await store.open();
     try {
       return await work(store);

@@ -1,5 +1,6 @@
-import { existsSync } from 'node:fs';
+import { access } from 'node:fs/promises';
 import { type LoggerLike, RaftError, type Storage, silentLogger } from '@raft/core';
+import { otherOwnerAdvice } from '@raft/core/storage';
 import { listeningPort, withDerived } from '../derived.js';
 import { type ConfigSource, type LoadOptions, readConfig } from '../load.js';
 import type { ResolvedConfig } from '../schema/config.js';
@@ -30,21 +31,24 @@ export async function createStorage(
   { logger = silentLogger, existing = false, ...reading }: CreateStorageOptions = {},
 ): Promise<ConfiguredStorage> {
   const config = withDerived((await readConfig(source, reading)).config);
-  if (existing) requireData(config);
+  if (existing) await requireData(config);
   const storage = await encrypted(await storageOf(config, logger), config, logger);
   const kind = storageKind(config.storage);
   const place = kind === 'postgres' || kind === 'memory' ? {} : { path: storageOptions(config)[kind].path };
   return { storage, config, ...place, reachedAt: reachedAt(config) };
 }
 
-function requireData(config: ResolvedConfig): void {
+async function requireData(config: ResolvedConfig): Promise<void> {
   rejectChangedType(config);
   const kind = storageKind(config.storage);
   if (kind === 'postgres') return;
   if (kind === 'memory')
     throw new RaftError('RAFT_INVALID_CONFIG', 'storage.type is memory: it stores nothing on disk');
   const { path } = storageOptions(config)[kind];
-  if (existsSync(path)) return;
+  const failure = await access(path).catch(({ code }: NodeJS.ErrnoException) => code);
+  if (failure === undefined) return;
+  const advice = failure === 'EACCES' ? otherOwnerAdvice(path) : undefined;
+  if (advice !== undefined) throw new RaftError('RAFT_INVALID_CONFIG', `cannot read ${path}: ${advice}`);
   throw new RaftError('RAFT_INVALID_CONFIG', `there is no ${path}: correct storage.path, or start the node once`);
 }
 

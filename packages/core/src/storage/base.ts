@@ -1,3 +1,4 @@
+import { RaftError } from '../contracts/errors.js';
 import { type Logger, type LoggerLike, toLogger } from '../contracts/logger.js';
 import type { DiskSpace, Storage } from '../contracts/storage.js';
 import { Ballast, type BallastOptions } from './ballast.js';
@@ -6,6 +7,7 @@ import type { StorageEngine } from './engine.js';
 import type { StoreErrors } from './errors.js';
 import { StoreLocation } from './location.js';
 import { OpenEngine } from './open-engine.js';
+import { otherOwnerAdvice } from './other-owner.js';
 import { SessionStorage } from './session-storage.js';
 
 /** A `Storage` with maintenance operations. */
@@ -86,7 +88,19 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   }
 
   protected override openSessionWith(make: () => Promise<OpenEngine<Engine>>): Promise<void> {
-    return super.openSessionWith(() => this.#withRoom(make));
+    return super.openSessionWith(() =>
+      this.#withRoom(make).catch((error: unknown) => {
+        throw this.#namingOwner(this.errors.openFailed(error));
+      }),
+    );
+  }
+
+  /** Libraries report a file of another user in many ways, and most do not name it. */
+  #namingOwner(error: RaftError): RaftError {
+    const { code, message, cause, details, retryable, fatal } = error;
+    const advice = this.#path === undefined || details.inUse === true ? undefined : otherOwnerAdvice(this.#path);
+    if (advice === undefined) return error;
+    return new RaftError(code, `${message}. ${advice}`, { cause, details, retryable, fatal });
   }
 
   protected async openSession(): Promise<OpenEngine<Engine>> {

@@ -9,6 +9,7 @@ export { currentFormat, formatKey, inspectFormat, isOneBitApart, shortRange } fr
 export { confirmed, readAt } from './inspection.js';
 export { andThen, chainResult, explained, type MaybePromise, translateErrors } from './maybe-promise.js';
 export { between, checkOptions, isBoolean, isLogger, isPath, type OptionRule, withDefaults } from './options.js';
+export { chown, otherOwnerAdvice } from './other-owner.js';
 export { type Ownership, own } from './owner.js';
 export { Pace } from './pace.js';
 export { type PointOp, rangesOf, toPointOps } from './point-ops.js';

@@ -15,6 +15,7 @@ import { crc32 } from 'node:zlib';
 import type { LoggerLike } from '../contracts/logger.js';
 import { syncDirectory, syncFile } from './claim.js';
 import type { StoreErrors } from './errors.js';
+import { otherOwnerAdvice } from './other-owner.js';
 
 /*
  * The sync mark, little-endian. It lies within one sector, so a power cut leaves the old one or the new one.
@@ -89,8 +90,11 @@ export class SideFiles {
       this.#store(options?.sync === true);
     } catch (error) {
       const { errors, logger, mark } = this.#options;
-      if (!this.#hasWarned) errors.warn(logger, `cannot update ${mark}; lost writes may go unnoticed`, error);
+      if (this.#hasWarned) return;
       this.#hasWarned = true;
+      const problem = `cannot update ${mark}; lost writes may go unnoticed`;
+      const advice = otherOwnerAdvice(mark);
+      errors.warn(logger, advice === undefined ? problem : `${problem}. ${advice}`, error);
     }
   }
 

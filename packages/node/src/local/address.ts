@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { chmodSync, mkdirSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { connect, type Server, Socket } from 'node:net';
 import { join } from 'node:path';
+import { otherOwnerAdvice } from '@raft/core/storage';
 import { connectToPipe, listenOnPipe } from './pipe.js';
 import { shortName } from './short-name.js';
 import type { Dialed } from './socket.js';
@@ -30,6 +31,11 @@ export function connectTo(dir: string, keyTimeoutMs?: number): Dialed {
   } catch (error) {
     return { socket: new Socket().destroy(error as Error), established: Promise.resolve(false) };
   }
+}
+
+/** Names the file of another user that keeps this process from the directory's socket, with the repair. */
+export function otherOwnerOfSocket(dir: string): string | undefined {
+  return otherOwnerAdvice(join(folderOf(dir), socketName), dir);
 }
 
 /** Whether the directory is missing or empty. */

@@ -1,7 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Dial } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
-import { connectTo, isRemoved } from './address.js';
+import { connectTo, isRemoved, otherOwnerOfSocket } from './address.js';
 import { portWire } from './port.js';
 import { FramedSocket, type Hello, socketWire } from './socket.js';
 
@@ -30,8 +30,8 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
 
   const failureOf = (cause: NodeJS.ErrnoException | null): RaftError => {
     if (cause?.code === 'EACCES') {
-      const message = 'it belongs to another user. Run all processes of one dir as the same user';
-      return new RaftError('RAFT_FORBIDDEN', message, { cause });
+      const advice = otherOwnerOfSocket(dir) ?? 'Run all processes of one dir as the same user';
+      return new RaftError('RAFT_FORBIDDEN', `it belongs to another user. ${advice}`, { cause });
     }
     if (cause === null) return new RaftError('RAFT_CONNECTION_FAILED', 'the connection was closed');
     // Do not take over a removed directory. That would create an empty cluster where an operator may restore the data.
