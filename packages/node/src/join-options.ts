@@ -11,6 +11,7 @@ import {
   type Storage,
   type Transport,
 } from '@raft/core';
+import { realPathOf } from './directory/real-path.js';
 import {
   type LoadedMachine,
   type MachineSource,
@@ -176,7 +177,7 @@ export function memberPlanOf(
     machines: Object.keys(loaded.machines ?? {}).sort(),
     hasOwn: { storage: options.storage !== undefined, discovery: isOwnDiscovery(discovery) },
     ...{ id, peers, bootstrapExpect, secret, adminPort, stateMachine },
-    dir: resolve(options.dir),
+    dir: realPathOf(options.dir),
     config: typeof file === 'string' ? resolve(file) : file,
     hasLogger: logger !== undefined,
     hello: { id: id ?? null, hasStateMachine: stateMachine !== undefined, resultsInCodec },

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { type ConfiguredNode, createStorage, loadConfig } from '@raft/config';
@@ -79,9 +80,16 @@ export class Member implements OwnMember {
     if (this.#node !== undefined || this.#stopping.signal.aborted || performance.now() < this.#contendFrom) return;
     this.#contending ??= this.#run()
       .catch((error: unknown) => {
-        // The host stops this thread now. Another attempt would only replay the log and report the failure again.
+        // Another attempt would only replay the log and report the failure again.
         this.#contendFrom = Number.POSITIVE_INFINITY;
-        if (!this.#stopping.signal.aborted) this.#tell({ type: 'failed', error: sendable(error) });
+        if (this.#stopping.signal.aborted) return;
+        // A deploy has pruned this process's release. It can still use the member once a later release runs it.
+        const { config } = this.#plan;
+        const isPruned =
+          this.#isTakeover && this.#node === undefined && typeof config === 'string' && !existsSync(config);
+        if (isPruned)
+          this.#warn(`cannot take over the member, because ${config} was deleted: waiting for another process`);
+        else this.#tell({ type: 'failed', error: sendable(error) });
       })
       .finally(() => {
         this.#contending = undefined;
