@@ -30,6 +30,8 @@ await runNodeProcess(createProgram, logger);
 async function createProgram(): Promise<NodeProgram> {
   const [, , path] = process.argv;
   if (path === undefined) throw new Error('usage: node dist/node.js CONFIG.yaml');
+  // A supervisor may ask for a reload during the start. By default that signal ends a process.
+  process.on('SIGHUP', () => {});
   const sendLastSpans = await exportTraces(process.env);
   const service = await makeService(path, logger);
   const { node, kv } = service;

@@ -2,20 +2,23 @@
 import { fstatSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { addAbortSignal } from 'node:stream';
-import { run } from './program.js';
+import { standardOutput } from './output/standard-output.js';
+
+// A supervisor may ask for a reload while the program still loads, or while it stops. By default that signal ends a process.
+if (process.argv[2] === 'start') process.on('SIGHUP', () => {});
+const { run } = await import('./program.js');
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop.abort());
-// A reader that closes the pipe early, such as `head`, is not an error.
-process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 1));
+const { out, outBytes, sync } = standardOutput();
 // A log that cannot be written must not stop a node.
 process.stderr.on('error', () => {});
 
 process.exitCode = await run(process.argv.slice(2), {
-  out: (text) => void process.stdout.write(text),
-  outBytes: (bytes) => new Promise((resolve) => process.stdout.write(bytes, () => resolve())),
+  out,
+  outBytes,
   input: () => addAbortSignal(stop.signal, process.stdin),
-  isInputRedirected: () => !fstatSync(0).isCharacterDevice(),
+  isInputRedirected: () => !fstatSync(0, { bigint: true }).isCharacterDevice(),
   note: (text) => void process.stderr.write(text),
   progress: (line) => {
     if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${line}`);
@@ -33,3 +36,4 @@ process.exitCode = await run(process.argv.slice(2), {
     }
   },
 });
+sync();

@@ -2,7 +2,7 @@
 export interface Io {
   /** Standard output: data. */
   readonly out: (text: string) => void;
-  /** Standard output, for exact bytes. Resolves when more may be written. Default: `out`, which can take only UTF-8. */
+  /** Standard output, for exact bytes. Resolves when more may be written, and rejects if the write has failed. Default: `out`, which can take only UTF-8. */
   readonly outBytes?: (bytes: Uint8Array) => Promise<void>;
   /** Opens standard input, for the commands that are told to read it. Default: there is none. */
   readonly input?: () => AsyncIterable<Uint8Array>;

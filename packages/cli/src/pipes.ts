@@ -3,6 +3,7 @@ import { mkdtemp, open, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chunksOf, isStandardInput } from './input.js';
+import { OutputError } from './output/standard-output.js';
 import type { Terminal } from './output/terminal.js';
 
 export const isStandardOutput = (file: string): boolean => ['-', '/dev/stdout', '/dev/fd/1'].includes(file);
@@ -29,11 +30,19 @@ export async function regularFile(file: string, io: Terminal): Promise<{ readonl
   return { path, [Symbol.asyncDispose]: remove };
 }
 
-/** Writes each chunk to a stream, and passes it on. */
+/** Writes each chunk to a stream, and passes it on. A reader that stops early is an error, because the copy is incomplete. */
 export async function* tee(chunks: AsyncIterable<Uint8Array>, file: string, io: Terminal): AsyncGenerator<Uint8Array> {
   await using handle = isStandardOutput(file) ? undefined : await open(file, 'w');
   for await (const chunk of chunks) {
-    await (handle === undefined ? io.outBytes(chunk) : handle.writeFile(chunk));
+    await (handle === undefined ? io.outBytes(chunk) : handle.writeFile(chunk)).catch((error: Error) => {
+      throw incomplete(handle === undefined ? 'standard output' : file, error);
+    });
     yield chunk;
   }
+}
+
+function incomplete(target: string, error: Error): Error {
+  const cause = (error instanceof OutputError ? error.cause : error) as NodeJS.ErrnoException;
+  const why = cause.code === 'EPIPE' ? 'its reader has stopped reading (EPIPE)' : cause.message;
+  return new Error(`the copy is incomplete: cannot write to ${target}: ${why}`, { cause });
 }

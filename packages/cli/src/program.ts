@@ -30,6 +30,7 @@ import { defaultEndpoint } from './connection/endpoint.js';
 import { ExitCode, exitCodeOf, withoutQuorum } from './exit-codes.js';
 import type { Io } from './io.js';
 import { formats } from './output/printer.js';
+import { OutputError } from './output/standard-output.js';
 import { terminalOf } from './output/terminal.js';
 import type { Shell } from './shell.js';
 import { cliVersion } from './version.js';
@@ -119,6 +120,7 @@ export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
     return code;
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? ExitCode.healthy : ExitCode.error;
+    if (error instanceof OutputError && error.isClosedPipe) return ExitCode.healthy;
     const message = forOperators(RaftError.from(error).message);
     // Only the report on a configuration has several lines.
     if (RaftError.from(error).code === 'RAFT_INVALID_CONFIG') terminal.note(`${message}\n`);

@@ -1,3 +1,4 @@
+import { randomBytes } from 'node:crypto';
 import { createReadStream, createWriteStream, existsSync } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -13,6 +14,7 @@ import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
 import { nameOfInput } from '../input.js';
 import { Invocation } from '../invocation.js';
+import { noteLeftFiles } from '../left-files.js';
 import { withProgress } from '../output/progress.js';
 import { isStandardOutput, isStream, tee } from '../pipes.js';
 import type { Shell } from '../shell.js';
@@ -46,7 +48,7 @@ export function addBackupCommands(program: Command, { io, act }: Shell): void {
 async function backUp(file: string, stale: boolean, command: Command, io: Shell['io']): Promise<ExitCode> {
   const invocation = Invocation.of(command, io);
   const keys = await backupKeysOf(command, io.env);
-  const source = await sourceOf(invocation, stale);
+  using source = await sourceOf(invocation, stale);
   const isPiped = await isStream(file);
   const name = isStandardOutput(file) ? 'the backup on standard output' : file;
   if (isStandardOutput(file) && io.isTerminal)
@@ -78,11 +80,11 @@ async function checkTarget(file: string, stale: boolean): Promise<void> {
 
 type Verify = (written: AsyncIterable<Uint8Array>) => Promise<BackupInfo>;
 
-/** An earlier backup of that name stays until the new one is verified. */
+/** An earlier backup of that name stays until the new one is verified. Each run has its own temporary file. */
 async function replaceFile(file: string, stream: AsyncIterable<Uint8Array>, verify: Verify): Promise<BackupInfo> {
-  const partial = `${file}.part`;
+  const partial = `${file}.${randomBytes(4).toString('hex')}.part`;
   try {
-    await pipeline(stream, createWriteStream(partial, { mode: 0o600, flush: true }));
+    await pipeline(stream, createWriteStream(partial, { flags: 'wx', mode: 0o600, flush: true }));
     const info = await verify(createReadStream(partial));
     await rename(partial, file);
     return info;
@@ -91,7 +93,7 @@ async function replaceFile(file: string, stream: AsyncIterable<Uint8Array>, veri
   }
 }
 
-interface Source {
+interface Source extends Disposable {
   readonly chunks: AsyncGenerator<Uint8Array>;
   /** Absent for a stopped member. */
   readonly status?: NodeStatus;
@@ -106,6 +108,7 @@ async function sourceOf(invocation: Invocation, stale: boolean): Promise<Source>
     const stored = await storageIn(options.dir, io.env);
     const chunks = backupOfStopped(options.dir, stored, io);
     return {
+      ...noteLeftFiles(stored, io),
       chunks,
       check: () => RaftNode.verifyBackup(chunks),
       isEncrypted: async () => stored.config.security.enable_encryption,
@@ -113,7 +116,13 @@ async function sourceOf(invocation: Invocation, stale: boolean): Promise<Source>
   }
   const { client, status } = await invocation.anyNode();
   const chunks = download(client, status, stale, io.signal);
-  return { chunks, status, check: () => checkRole(client, 'admin'), isEncrypted: () => encryptsStorage(client) };
+  return {
+    chunks,
+    status,
+    check: () => checkRole(client, 'admin'),
+    isEncrypted: () => encryptsStorage(client),
+    [Symbol.dispose]() {},
+  };
 }
 
 async function* download(

@@ -17,6 +17,12 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
     .action(
       act(async ({ config }: { config: string }, command: Command) => {
         const invocation = Invocation.of(command, io);
+        // The file may have changed after it was read, so a signal during the start is not dropped.
+        let isReloadDue = false;
+        let reload = (): void => {
+          isReloadDue = true;
+        };
+        using _signal = onHangUp(() => reload());
         const sources = await sourcesOf(config, io.env);
         const { dryRun } = invocation.options;
         // Loaded on demand, so that other commands start sooner.
@@ -33,20 +39,25 @@ export function addStartCommand(program: Command, { io, act }: Shell): void {
           invocation.isDry(`start ${node.nodeId}`);
           return ExitCode.healthy;
         }
-        const reload = (): void => void node.reload().catch(() => {});
-        process.on('SIGHUP', reload);
         node.watchConfig();
         try {
+          reload = (): void => void node.reload().catch(() => {});
           await start();
+          if (isReloadDue) reload();
           invocation.print.data('started', { nodeId: node.nodeId, clusterId: node.config.cluster_id });
           const interrupted = io.signal.aborted ? undefined : once(io.signal, 'abort');
           // A failed node ends the process, so that its supervisor restarts it.
           await Promise.race([node.closed, interrupted]);
           return ExitCode.healthy;
         } finally {
-          process.off('SIGHUP', reload);
+          reload = (): void => {};
           await node.stop();
         }
       }),
     );
+}
+
+function onHangUp(listener: () => void): Disposable {
+  process.on('SIGHUP', listener);
+  return { [Symbol.dispose]: () => void process.off('SIGHUP', listener) };
 }
