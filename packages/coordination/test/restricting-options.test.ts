@@ -117,6 +117,16 @@ it('a queue, its jobs, its worker and a lock share one object of settings', asyn
   expect(await jobs.finished(id, settings)).toBe('g');
 });
 
+it('a queue and its worker accept settings whose rateLimit is for setLimits', async () => {
+  await using cluster = await KvCluster.start(['a']);
+  collectWarnings();
+  const settings = { attempts: 3, rateLimit: { limit: 5, windowMs: 1_000 } };
+  const jobs = queue(cluster.kv(), 'q', settings);
+  await jobs.setLimits({ rate: settings.rateLimit });
+  await using _worker = jobs.work(() => 'done', settings);
+  expect(await jobs.finished(await jobs.push(1, settings))).toBe('done');
+});
+
 it('a rate limit and a counter accept a shared options object with an extra key property', async () => {
   await using cluster = await KvCluster.start(['a']);
   collectWarnings();
