@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { until } from '@raft/cli/launcher';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Program } from '../../../tooling/processes/program.mjs';
+import { Program as ChildProgram } from '../../../tooling/processes/program.mjs';
 import { requestJson } from '../dist/launcher/http-client.js';
 import { freeBase } from '../dist/launcher/ports.js';
 import { inFolder, nodesOn, noProcessOn, run, runInShell } from './programs.ts';
@@ -112,6 +113,28 @@ describe('npm start', () => {
       process.kill(three, 'SIGKILL');
       expect((await program.exited).code).toBe(1);
       expect(program.stderr).toMatch(/no node is left/);
+    });
+  });
+
+  test('prints the command that starts a killed node again, and then counts that node', async () => {
+    await inFolder(async (folder) => {
+      const program = startNew(folder);
+      await program.prints(serving);
+      const kill = (id) =>
+        process.kill(Number(new RegExp(`${id} +\\w+ +\\S+ +\\S+ +(\\d+)`).exec(program.stdout)[1]), 'SIGKILL');
+      kill('node-1');
+      const command = () => /in another terminal:\n +node (.*)/.exec(program.stderr)?.[1];
+      await expect.poll(command).toBeDefined();
+      const restarted = new ChildProgram(process.execPath, command().split(' '));
+      try {
+        await until('a read through it', () => requestJson(`${url(1)}/kv/start-check`).catch(() => undefined));
+        kill('node-2');
+        await expect.poll(() => program.stderr).toMatch(/node-2 has ended.*\n.*\n +2 of 3 nodes are left/);
+      } finally {
+        await restarted.kill();
+        program.signal('SIGINT');
+        await program.exited;
+      }
     });
   });
 

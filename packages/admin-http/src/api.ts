@@ -21,6 +21,7 @@ import type { AdminApiOptions } from './options.js';
 import { memberHeader } from './responses/forms.js';
 import type { Call, Route, Services } from './route.js';
 import { routes } from './routes/index.js';
+import { signpost } from './signpost.js';
 
 export const defaultBodyBytes = 2 * 1024 * 1024;
 /** Streams are served from the history, so it is never shorter than this. */
@@ -52,11 +53,13 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
   });
   const base = basePathOf(options);
   app.get(`${base}/openapi.json`, () => Response.json(openApi(routes, base)));
+  const roots = new Set(['/', base || '/', `${base}/`]);
   if (dashboard) {
     app.get(`${base}/dashboard`, dashboardPage);
-    for (const path of new Set(['/', base || '/', `${base}/`, `${base}/dashboard/`]))
+    for (const path of [...roots, `${base}/dashboard/`])
       app.get(path, async ({ req }, next) => toDashboard(req.raw, base) ?? (await next()));
   }
+  for (const path of roots) app.get(path, () => signpost(base, dashboard));
   app.get(`${base}/client`, () => {
     const causes = 'a proxy must pass the Upgrade header on, and the admin API must have its own port';
     throw new RaftError(

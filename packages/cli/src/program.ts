@@ -29,6 +29,7 @@ import { addUserCommands } from './commands/user.js';
 import { defaultEndpoint } from './connection/endpoint.js';
 import { ExitCode, exitCodeOf, withoutQuorum } from './exit-codes.js';
 import type { Io } from './io.js';
+import { withoutOptionValue } from './output/parser-errors.js';
 import { formats } from './output/printer.js';
 import { OutputError } from './output/standard-output.js';
 import { terminalOf } from './output/terminal.js';
@@ -75,7 +76,11 @@ export function makeProgram(shell: Shell): Command {
     .hook('preSubcommand', checkNamespace)
     .hook('preAction', passDir)
     .exitOverride()
-    .configureOutput({ writeOut: io.out, writeErr: io.note });
+    .configureOutput({
+      writeOut: io.out,
+      writeErr: io.note,
+      outputError: (text, write) => write(withoutOptionValue(text)),
+    });
   addClusterCommands(program, shell);
   addConsoleCommand(program, shell);
   addMemberCommands(program, shell);

@@ -136,3 +136,14 @@ it('the exit code reflects the state of the cluster, also without a leader', asy
   expect((await raft(['status'], here)).notes).toContain('may be stale');
   expect((await raft(['status'], { RAFT_ENDPOINT: 'http://127.0.0.1:1/consensus' })).code).toBe(4);
 });
+
+it.each([
+  ["--token=se'cr\net", "error: unknown option '--token': set RAFT_TOKEN instead"],
+  ['--password=secret', "error: unknown option '--password'\n"],
+  ['-psecret', "error: unknown option '-p'\n"],
+  ['--wach', "error: unknown option '--wach'\n(Did you mean --watch?)\n"],
+])('the unknown option %j is named without its value', async (option, expected) => {
+  const { code, notes } = await raft(['status', option], env);
+  expect({ code, notes }).toEqual({ code: 1, notes: expect.stringContaining(expected) });
+  expect(notes).not.toMatch(/se.?cr/);
+});

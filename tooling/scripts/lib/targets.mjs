@@ -3,6 +3,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { buildCommand } from './build.mjs';
 import { compiler, localTool } from './local-tools.mjs';
+import { withProjects } from './test-arguments.mjs';
 import { root } from './workspace.mjs';
 
 /** @typedef {import('../../processes/command.mjs').Command} Command */
@@ -74,7 +75,7 @@ function script(path) {
 
 /** @param {'quick' | 'all'} set @param {string[]} args */
 export function vitest(set, args) {
-  return { ...localTool('vitest/vitest.mjs', ['run', ...args]), env: { RAFT_TESTS: set } };
+  return { ...localTool('vitest/vitest.mjs', ['run', ...withProjects(args)]), env: { RAFT_TESTS: set } };
 }
 
 /** @param {string[]} args */

@@ -131,8 +131,8 @@ async function serve<Cluster extends ProcessCluster>(
     folder: path,
     clusterId,
     members,
-    onUnexpectedExit: (member, reason) => {
-      note(lossReport(cluster, member, reason));
+    onUnexpectedExit: async (member, reason) => {
+      note(await lossReport(cluster, member, reason));
       if (cluster.running.length === 0) wake();
     },
   });
@@ -172,12 +172,18 @@ function nodeCount(count: number): string {
   return count === 1 ? '1 node' : `${count} nodes`;
 }
 
-function lossReport({ running, quorum, members }: ProcessCluster, lost: MemberProcess, reason: string): string {
-  const left = running.length;
+async function lossReport(cluster: ProcessCluster, lost: MemberProcess, reason: string): Promise<string> {
+  const { running, quorum, members } = cluster;
+  // A node that was started again by hand is no child of this process, but holds its ports.
+  const others = members.filter((member) => member !== lost && !running.includes(member));
+  const busy = await Promise.all(others.map(({ member }) => busyPorts([member]).catch(() => [])));
+  const left = running.length + busy.filter((ports) => ports.length > 0).length;
   const outlook =
     left >= quorum
       ? `${left} of ${members.length} nodes are left, which is a quorum: they go on serving`
       : `${left} of ${members.length} nodes are left, and ${quorum} are needed: nothing is written, and only ` +
-        'local reads are answered, until the cluster is started again';
-  return `${lost.id} has ended: ${reason}\n  its log: ${lost.files.log}\n  ${outlook}\n`;
+        'local reads are answered, until more of them run';
+  const restart =
+    running.length === 0 ? '' : `  to start it again, run this in another terminal:\n    ${lost.command}\n`;
+  return `${lost.id} has ended: ${reason}\n  its log: ${lost.files.log}\n  ${outlook}\n${restart}`;
 }

@@ -1,5 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, openSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { exitReasonIn } from './log-tail.js';
 import type { MemberConfig } from './members.js';
 import type { NodeReport } from './report.js';
@@ -53,6 +54,12 @@ export class MemberProcess {
 
   get isRunning(): boolean {
     return this.#child !== undefined;
+  }
+
+  /** @internal The command line that runs this member without the launcher. */
+  get command(): string {
+    const quoted = (path: string): string => (/^[\w@:./\\-]+$/.test(path) ? path : `"${path}"`);
+    return `node ${quoted(this.#program)} ${quoted(resolve(this.files.config))}`;
   }
 
   /** Resolves when the member serves requests. If it fails to start, rejects with the reason after it has exited. */

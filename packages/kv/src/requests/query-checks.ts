@@ -12,7 +12,7 @@ import { etcdReadProblem } from '../etcd/checks.js';
 import { queueQueryProblem } from '../recipes/queue/checks.js';
 
 export function queryProblem(query: unknown): Problem {
-  if (!isObject(query)) return 'a query must be an object';
+  if (!isObject(query)) return 'a query must be an object, such as {"type": "get", "key": "user:123"}';
   const revision = optionalIntegerProblem('revision', query.revision, 0);
   if (![undefined, 'text', 'none'].includes(query.values as string)) return 'values must be text or none';
   switch (query.type) {
