@@ -41,6 +41,7 @@ export function dial(url: string, settings: Settings, events: WireEvents, names:
     send: (frame) => ws?.send(frame),
     sendBytes: (frame) => ws?.send(frame),
     explain: name.explain,
+    isInDoubt: name.isInDoubt,
     terminate: () => {
       name.end();
       ws?.terminate();

@@ -11,6 +11,8 @@ export interface Wire {
   sendBytes?(frame: Uint8Array): void;
   /** Adds to the reason for a failed dial that the name's look-up has failed or is slow, if that is so. */
   explain?(reason: string): string;
+  /** Whether it went to a name's last known address, which no look-up has confirmed. */
+  isInDoubt?(): boolean;
   terminate(): void;
 }
 
@@ -89,6 +91,11 @@ export class Link {
   /** For how long nothing has arrived since a ping. */
   get silentMs(): number {
     return this.#wire.bytesRead > this.#bytesRead ? 0 : (this.#waited ?? 0) * tickMs;
+  }
+
+  /** See `Wire.isInDoubt`. */
+  get isInDoubt(): boolean {
+    return this.#wire.isInDoubt?.() === true;
   }
 
   /** See `Wire.explain`. */

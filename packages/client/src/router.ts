@@ -192,11 +192,13 @@ export class Router implements LinkListener {
   /** A rejection that need not come from the cluster is only a failed connection, so the client keeps dialling. */
   #judge(link: Link, error: RaftError): RaftError {
     const { details, cause } = error;
-    // Without a look-up, the last known address was dialled, which may have passed to another cluster.
-    const message = link === this.link ? error.message : link.explain(error.message);
+    const isProbe = link !== this.link;
+    const message = isProbe ? link.explain(error.message) : error.message;
+    // The last known address may have passed to another cluster.
+    const isInDoubt = isProbe && link.isInDoubt;
     // A URL that has led to the cluster is not wrong, whatever a proxy says while it is being reconfigured.
     const isFromProxy = details.httpStatus !== undefined && this.#proven.has(link.url);
-    if (message === error.message && !isFromProxy) return error;
+    if (message === error.message && !isInDoubt && !isFromProxy) return error;
     return new RaftError('RAFT_CONNECTION_FAILED', message, { details, cause });
   }
 

@@ -77,7 +77,9 @@ it.each([
   ['prompt', 1, (lookUp) => lookUp.find('10.0.0.2'), true],
   ['unanswered', 10_000, (lookUp) => lookUp.fail(Object.assign(new Error(), { code: 'EAI_AGAIN' })), true],
   ['slow', 5_000, (lookUp) => lookUp.find('10.0.0.2'), false],
-  ['slow and negative', 5_000, (lookUp) => lookUp.fail(notFound), false],
+  ['delayed by a busy processor', 500, (lookUp) => lookUp.find('10.0.0.2'), true],
+  // The system ends with this error if only the name with a search domain gets no response.
+  ['slow and negative', 10_000, (lookUp) => lookUp.fail(notFound), true],
 ])('whether the name servers are checked after a first look-up that was %s', async (_, tookMs, end, isGuarded) => {
   const { lookUps, dial } = setUp();
   dial();
@@ -86,6 +88,22 @@ it.each([
   await after(1);
   dial();
   expect(lookUps).toMatchObject([{ isGuarded: false }, { isGuarded }]);
+});
+
+it('a slow look-up confirms its address for a second, and only for so long saves the check of the name servers', async () => {
+  const { lookUps, dial } = setUp();
+  const first = dial();
+  await after(2_000);
+  lookUps[0].find('10.0.0.2');
+  await after(1_001);
+  const late = dial();
+  await after(2_000);
+  lookUps[1].find('10.0.0.2');
+  await after(500);
+  const soon = dial();
+  await after(1);
+  expect([first, late, soon].map((one) => one.isInDoubt())).toEqual([false, true, false]);
+  expect(lookUps.map(({ isGuarded }) => isGuarded)).toEqual([false, true, false]);
 });
 
 it('a first look-up outlasts its dial, and serves a later one', async () => {

@@ -5,6 +5,9 @@ import type { Resolve } from './resolve.js';
 /** How long a dial waits for a look-up, if the name has addresses from an earlier one. */
 const patienceMs = 250;
 
+/** How long a successful look-up counts as current. One that takes longer than this is not repeated with a check. */
+const recentMs = 1_000;
+
 export interface NameParts {
   readonly clock: Pick<Clock, 'now' | 'setTimer'>;
   /** The pause after a failed look-up, while a dial still waits at the last addresses. */
@@ -29,6 +32,7 @@ export class Name {
   #failure: Error | undefined;
   /** How long the latest look-up took. Undefined before the first has ended. */
   #tookMs: number | undefined;
+  #foundAt = Number.NEGATIVE_INFINITY;
   #pending: { readonly since: number; readonly cancel: AbortController } | undefined;
   /** Dials without a result so far. */
   readonly #waiting = new Set<Asker>();
@@ -56,6 +60,11 @@ export class Name {
 
   get addresses(): readonly string[] | undefined {
     return this.#last?.map(({ address }) => address);
+  }
+
+  /** Whether a look-up has just found the last addresses. */
+  get isConfirmed(): boolean {
+    return this.#failure === undefined && this.#parts.clock.now() - this.#foundAt < recentMs;
   }
 
   get isInUse(): boolean {
@@ -92,11 +101,10 @@ export class Name {
 
   /**
    * The check of the name servers doubles the time of a look-up. So it is left out for the first one, which a dial has
-   * to wait for, and after a slow one that was answered.
+   * to wait for, and right after one that succeeded slowly.
    */
   get #isGuarded(): boolean {
-    const wasAnswered = (this.#failure as NodeJS.ErrnoException | undefined)?.code !== 'EAI_AGAIN';
-    return this.#tookMs !== undefined && !(this.#wasSlow && wasAnswered);
+    return this.#tookMs !== undefined && !(this.#tookMs >= recentMs && this.isConfirmed);
   }
 
   #lookUp(): void {
@@ -118,6 +126,7 @@ export class Name {
   #found(addresses: readonly LookupAddress[]): void {
     const hasMoved = addresses.some(({ address }) => !this.#last?.some((old) => old.address === address));
     this.#last = addresses;
+    this.#foundAt = this.#parts.clock.now();
     this.#failure = undefined;
     const unconfirmed = takeAll(this.#unconfirmed);
     for (const asker of takeAll(this.#waiting)) asker.onResult(addresses);

@@ -12,6 +12,8 @@ export interface NamedDial {
   readonly lookup: LookupFunction;
   /** Adds to the reason for a failed dial that the name's look-up has failed or is slow, if that is so. */
   explain(reason: string): string;
+  /** Whether the dial went to addresses of an earlier look-up, which may since have passed to another host. */
+  isInDoubt(): boolean;
   /** Call when the dial has succeeded or failed. No event follows. */
   end(): void;
 }
@@ -32,6 +34,7 @@ export class Names {
   dial(events: Partial<Pick<Asker, 'onFailed' | 'onMoved'>>): NamedDial {
     let asked: { readonly name: Name; readonly asker: Asker } | undefined;
     let hasAddresses = false;
+    let isInDoubt = false;
     let isOver = false;
     return {
       lookup: (host, options, done) => {
@@ -40,6 +43,7 @@ export class Names {
           onResult: (result) => {
             if (!Array.isArray(result)) return done(result as Error, '');
             hasAddresses = true;
+            isInDoubt = asked?.name.isConfirmed === false;
             if (options.all === true) done(null, [...result]);
             else done(null, result[0].address, result[0].family);
           },
@@ -54,6 +58,7 @@ export class Names {
         if (problem === undefined) return reason;
         return hasAddresses ? `${problem}; at its last known address: ${reason}` : problem;
       },
+      isInDoubt: () => isInDoubt,
       end: () => {
         isOver = true;
         asked?.name.forget(asked.asker);

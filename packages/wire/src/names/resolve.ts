@@ -1,4 +1,5 @@
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
+import { type NameServers, nameServers } from './name-servers.js';
 import { queriesFor, readSystemFiles } from './system-files.js';
 
 export interface LookUp {
@@ -15,15 +16,14 @@ export type Resolve = (lookUp: LookUp) => Promise<readonly LookupAddress[]>;
 /** The parts of the system that tests replace. */
 export interface System {
   readonly readFiles: typeof readSystemFiles;
-  newResolver(): Pick<dns.promises.Resolver, 'resolve4' | 'cancel'>;
+  newResolver(): NameServers;
   lookUp(host: string, options: LookupOptions): Promise<readonly LookupAddress[]>;
 }
 
 const thisSystem: System = {
   // An application that has replaced `dns.lookup` may find names without any name server.
   readFiles: async () => (isLookupOfNode() ? readSystemFiles() : null),
-  // A new resolver reads /etc/resolv.conf again. It tries once, because a retry would discard a late response.
-  newResolver: () => new dns.promises.Resolver({ timeout: 5_000, tries: 1 }),
+  newResolver: nameServers,
   lookUp: (host, options) =>
     new Promise((resolve, reject) => {
       dns.lookup(host, { ...options, all: true }, (error, found) => (error ? reject(error) : resolve(found)));
