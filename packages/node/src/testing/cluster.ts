@@ -2,9 +2,9 @@
 
 import type { JsonFields, JsonValue, KvClient } from '@raft/kv';
 import { type MachineNode, type MachineSources, machineNode, type WithMachines } from '../machines/client.js';
-import { MapWithMachines } from '../machines/map-with-machines.js';
 import { instantiate, loadMachine, type MachineSource, type Machines, mapMachines } from '../machines/source.js';
 import { type ClusterService, withService } from '../service/api.js';
+import { EagerWakes } from './eager-wakes.js';
 import { startMember } from './member.js';
 import { defaultHandlerWaitMs, isDuration, rules, type TestClusterOptions, timeOf } from './options.js';
 import { clusterStopped, startProcess, type TestProcess } from './process.js';
@@ -55,7 +55,7 @@ export async function createTestCluster(options?: TestClusterOptions & Machines<
   const time = new VirtualTime(start, handlerWaitMs ?? defaultHandlerWaitMs);
   const loaded = await mapMachines(options ?? {}, loadMachine);
   const { stateMachine, machines } = await mapMachines(loaded, instantiate);
-  const machine = new MapWithMachines({ ...machines, ...(stateMachine && { stateMachine }) });
+  const machine = new EagerWakes({ ...machines, ...(stateMachine && { stateMachine }) });
   const member = await startMember(time, machine);
   const renewals = new Renewals(member, machine.map);
   time.setWall(start);

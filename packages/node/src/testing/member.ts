@@ -1,6 +1,6 @@
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import type { KvAnswer, KvCommand, KvQuery, KvResult } from '@raft/kv';
-import type { MapWithMachines } from '../machines/map-with-machines.js';
+import type { EagerWakes } from './eager-wakes.js';
 import type { VirtualTime } from './virtual-time.js';
 
 export type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
@@ -12,14 +12,20 @@ export type Member = RaftNode<KvCommand, KvResult, KvQuery, KvAnswer>;
 const tickMs = 3_600_000;
 
 /** Starts a real node that is the only member of its cluster. The start takes a few ticks of virtual time. */
-export async function startMember(time: VirtualTime, stateMachine: MapWithMachines): Promise<Member> {
+export async function startMember(time: VirtualTime, stateMachine: EagerWakes): Promise<Member> {
   const member = new RaftNode({
     nodeId: 'test',
     peers: [{ id: 'test', address: 'memory', port: 1 }],
     stateMachine,
     storage: memoryStorage(),
     transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
-    clock: time,
+    clock: {
+      now: () => time.now(),
+      wallNow: () => time.wallNow(),
+      defer: (callback) => time.defer(callback),
+      // The leader waits a millisecond before a wake-up that is due, so `advance` could end before that.
+      setTimer: (callback, delayMs) => time.setTimer(callback, delayMs === 1 && stateMachine.isBehind ? 0 : delayMs),
+    },
     heartbeatIntervalMs: tickMs,
     electionTimeoutMinMs: 2 * tickMs,
     electionTimeoutMaxMs: 3 * tickMs,
