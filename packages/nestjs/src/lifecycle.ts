@@ -1,3 +1,4 @@
+import { clearTimeout as clearRealTimeout, setTimeout as setRealTimeout } from 'node:timers';
 import { Logger } from '@nestjs/common';
 import type { DiscoveryService } from '@nestjs/core';
 import type { Job, QueueWorker } from '@raft/coordination';
@@ -18,7 +19,7 @@ export class Lifecycle {
   constructor(connection: Connection, discovery: DiscoveryService) {
     this.#connection = connection;
     this.#discovery = discovery;
-    connections.add(connection);
+    connections.set(connection, (object) => this.#wrappers().some(({ instance }) => instance === object));
   }
 
   onModuleInit(): void {
@@ -50,8 +51,14 @@ export class Lifecycle {
     // The worker's own timeout would leave its jobs to expire. The stop of the cluster aborts them too, and gives them back.
     const stopped = Promise.allSettled(this.#running.splice(0).map((one) => one.stop({ timeoutMs: 2 ** 31 - 1 })));
     await new Promise<void>((resolve) => {
-      const timer = setTimeout(resolve, this.#connection.handlers.drainMs);
-      void stopped.then(() => resolve(clearTimeout(timer)));
+      // The real timer ends the wait even if a test has faked the global one, and does not advance it.
+      const { drainMs } = this.#connection.handlers;
+      const [timer, realTimer] = [setTimeout(resolve, drainMs), setRealTimeout(resolve, drainMs)];
+      void stopped.then(() => {
+        clearTimeout(timer);
+        clearRealTimeout(realTimer);
+        resolve();
+      });
     });
     this.#isPastDrain = true;
   }
@@ -61,10 +68,14 @@ export class Lifecycle {
     connections.delete(this.#connection);
   }
 
+  #wrappers(): ReturnType<DiscoveryService['getProviders']> {
+    return [...this.#discovery.getProviders(), ...this.#discovery.getControllers()];
+  }
+
   /** Throws for a handler on a class that has an instance per request, because nothing would ever call it. */
   #singletons(): Set<object> {
     const instances = new Set<object>();
-    for (const wrapper of [...this.#discovery.getProviders(), ...this.#discovery.getControllers()]) {
+    for (const wrapper of this.#wrappers()) {
       const { instance, metatype, isTransient } = wrapper;
       if (wrapper.isDependencyTreeStatic() && !isTransient) {
         if (typeof instance === 'object' && instance !== null) instances.add(instance);

@@ -14,13 +14,18 @@ interface Metadata {
 
 const current = new AsyncLocalStorage<Held>();
 
-/** The applications of this process that have not shut down. */
-export const connections: Set<Connection> = new Set();
+/** The applications of this process that have not shut down, each with a test of whether it provides an object. */
+export const connections: Map<Connection, (instance: object) => boolean> = new Map();
 /** The application of each provider and controller that exists once. */
 export const owners: WeakMap<object, Connection> = new WeakMap();
 
+/** A testing module that was only compiled gets no `onModuleInit`, so `owners` lacks its objects. Nor is it shut down. */
+function findOwner(instance: object): Connection | undefined {
+  return [...connections].findLast(([, provides]) => connections.size === 1 || provides(instance))?.[0];
+}
+
 function kvOf(instance: object): Kv {
-  const connection = owners.get(instance) ?? (connections.size === 1 ? [...connections][0] : undefined);
+  const connection = owners.get(instance) ?? findOwner(instance);
   if (connection !== undefined) return connection.kv;
   const cause =
     connections.size === 0

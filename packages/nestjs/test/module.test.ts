@@ -146,6 +146,26 @@ it('tells Terminus whether the cluster answers', async () => {
   expect(await failed).toBe(503);
 });
 
+it('locks with the map of its own module, when testing modules are compiled but neither initialized nor closed', async () => {
+  class Billing {
+    order(kv) {
+      return tryLock(kv, 'orders');
+    }
+  }
+  decorate(Billing, 'order', RaftLock('orders'));
+  const modules = [];
+  for (const { kv } of [await testCluster(), await testCluster(), await testCluster()]) {
+    class Root {}
+    Module({ imports: [RaftModule.forRoot({ kv })], providers: [Billing] })(Root);
+    // Like `compile()` of @nestjs/testing, this makes the providers and calls no hook.
+    const app = await NestFactory.create(Root, { logger: false });
+    onTestFinished(() => app.close());
+    modules.push({ kv, billing: app.get(Billing) });
+  }
+  for (const { kv, billing } of modules) expect(await billing.order(kv)).toBeNull();
+  await expect(new Billing().order()).rejects.toThrow('a singleton of none');
+});
+
 it('refuses to start with what it would otherwise ignore', async () => {
   const { kv } = await testCluster();
   const providerWith = (decorator, scope) => {
