@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { createTestCluster } from '@raft/node/testing';
 import { createCache } from 'cache-manager';
 import Keyv from 'keyv';
@@ -102,6 +103,12 @@ it('cache-manager computes a value once for all processes', async () => {
   expect([await caches[0].wrap('k', () => 1), await caches[1].wrap('k', () => 2)]).toEqual([1, 1]);
   await caches[1].del('k');
   expect(await caches[0].wrap('k', () => 3)).toBe(3);
+});
+
+it('the guide names the version of Keyv that cache-manager depends on', () => {
+  const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
+  const [major] = /\d+/.exec(JSON.parse(read('../node_modules/cache-manager/package.json')).dependencies.keyv);
+  expect(read('../../../docs/guides/adapters.md')).toContain(`npm install cache-manager keyv@${major}`);
 });
 
 it('a wrong argument is rejected with the next step', () => {

@@ -38,6 +38,7 @@ export function compileBlocks(root, blocks) {
     skipLibCheck: true,
     allowJs: true,
     experimentalDecorators: true,
+    paths: { '$app/env': [join(root, 'tooling/test/fixtures/sveltekit-env.d.mts')] },
   };
   const files = new Map(
     blocks.map((block, n) => [join(root, dirname(block.path), `block-${n}.mts`).replaceAll('\\', '/'), block]),

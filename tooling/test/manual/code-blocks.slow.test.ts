@@ -13,6 +13,21 @@ it('every TypeScript block compiles in strict mode', () => {
   expect(compileBlocks(root, [...blocks, wrong])).toEqual([expect.stringMatching(/^wrong: .*no exported member/)]);
 }, 180_000);
 
+it.for(['deploying', 'adapters'])(
+  'the recipes of %s.md compile from what the page shows',
+  { timeout: 180_000 },
+  (page) => {
+    const blocks = blocksIn('ts', 'js').filter(({ path }) => path === `docs/guides/${page}.md`);
+    expect(blocks.length).toBeGreaterThan(3);
+    expect(
+      compileBlocks(
+        root,
+        blocks.map((block) => ({ ...block, context: '' })),
+      ),
+    ).toEqual([]);
+  },
+);
+
 it('every shell block parses', () => {
   const problems = blocksIn('sh').flatMap(({ code, place }) => {
     const { status, stderr } = spawnSync('bash', ['-n'], { input: code, encoding: 'utf8' });

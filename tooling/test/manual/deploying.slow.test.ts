@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
@@ -38,30 +38,53 @@ it('a function and a replica share a queue through the members', async () => {
   await expect(replicas(project)).resolves.toBeUndefined();
 }, 120_000);
 
-it.for([
-  ['Next.js', 'instrumentation.js', "hooks.register(); process.kill(process.pid, 'SIGTERM')"],
-  ['SvelteKit', 'src/hooks.server.js', "process.emit('sveltekit:shutdown')"],
-])(
-  'the recipe for %s joins again after a failure, and stops the member before it exits',
-  { timeout: 120_000 },
-  async ([name, hooks, shutDown]) => {
+describe.each([
+  ['Next.js', 'instrumentation.js', 'register', "process.kill(process.pid, 'SIGTERM')"],
+  ['SvelteKit', 'src/hooks.server.js', 'init', "process.emit('sveltekit:shutdown')"],
+])('the recipe for %s', { timeout: 120_000 }, (name, hooks, hook, shutDown) => {
+  /** Calls the hook as the framework does at its start, and then runs `steps`. */
+  function serve(dir, steps, { options = '', building = false } = {}) {
     for (const path of ['app/visits', 'src']) mkdirSync(join(project.folder, path), { recursive: true });
-    for (const file of ['app/visits/route.js', hooks]) writeExample(project, file);
+    writeExample(project, 'app/visits/route.js');
+    writeExample(project, hooks, (text) =>
+      text
+        .replace("import { building } from '$app/env'", `const building = ${building}`)
+        .replace('{ dir:', `{ ${options} dir:`),
+    );
     project.writeProgram(
       'framework.mjs',
-      `import { rmSync, writeFileSync } from 'node:fs';
-    import { GET } from './app/visits/route.js';
-    import * as hooks from './${hooks}';
-    writeFileSync('${name}', 'a file in the place of the volume');
-    await GET().catch(() => console.log('failed'));
-    rmSync('${name}');
-    console.log('visit', await (await GET()).json());
-    (await globalThis.cluster).closed.then(() => console.log('stopped'));
-    ${shutDown};`,
+      `import { GET } from './app/visits/route.js';
+      import * as hooks from './${hooks}';
+      ${building && hook === 'register' ? '' : `await hooks.${hook}();`}
+      ${steps};`,
     );
-    const output = await project.run(
-      `DATA_DIR=${name}/data NEXT_RUNTIME=nodejs NEXT_MANUAL_SIG_HANDLE=true node framework.mjs`,
+    return project.run(
+      `DATA_DIR=${name}-${dir} NEXT_RUNTIME=nodejs NEXT_MANUAL_SIG_HANDLE=true node framework.mjs 2>&1 && echo "exit 0" || echo "exit $?"`,
     );
-    expect(output).toMatch(/failed.*visit 1.*stopped/s);
-  },
-);
+  }
+
+  it('joins before any request, and stops the member before it exits', async () => {
+    const steps = `const { closed } = await globalThis.cluster;
+      closed.then(() => console.log('stopped'));
+      console.log('visit', await (await GET()).json());
+      ${shutDown}`;
+    expect(await serve('data', steps)).toMatch(/visit 1.*stopped.*exit 0/s);
+  });
+
+  it('lets the server start and end while the other members are down', async () => {
+    const peers = (await freePorts(3)).map((port, n) => `${'abc'[n]}=127.0.0.1:${port}`);
+    const options = `id: 'a', peers: '${peers}', secret: '${'s'.repeat(32)}',`;
+    expect(await serve('alone', `console.log('serves'); ${shutDown}`, { options })).toMatch(
+      /serves.*AbortError.*exit 1/s,
+    );
+  });
+
+  it('exits if the join fails', async () => {
+    project.write(`${name}-file`, 'a file in the place of the volume');
+    expect(await serve('file/data', 'setInterval(() => {}, 1_000)')).toMatch(/RaftError.*exit 1/s);
+  });
+
+  it('starts no member in a build', async () => {
+    expect(await serve('built', 'console.log(globalThis.cluster)', { building: true })).toMatch(/undefined.*exit 0/s);
+  });
+});

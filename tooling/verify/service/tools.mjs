@@ -110,8 +110,7 @@ export async function next(project) {
     try {
       counts.push(await firstVisit(url));
       if (mode === 'start') continue;
-      // Without the cached promise, every request joins again.
-      const edit = (/** @type {string} */ source) => source.replace('??=', '=').replace('json(', 'json(-');
+      const edit = (/** @type {string} */ source) => source.replace('json(', 'json(-');
       writeExample(project, 'app/visits/route.js', edit);
       await until('the route is reloaded', async () => (await firstVisit(url)) < -2);
     } catch (error) {
