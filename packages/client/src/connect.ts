@@ -1,4 +1,5 @@
-import { clientNames } from '@raft/wire/client';
+import type { Timer } from '@raft/core';
+import { clientNames, setTimer } from '@raft/wire/client';
 import { dial } from './dial.js';
 import { Dispatcher } from './dispatcher.js';
 import { type ConnectOptions, settingsOf } from './options.js';
@@ -37,8 +38,8 @@ export async function connect<C = unknown, R = unknown, Q = unknown, A = unknown
 
 function firstNode(dispatcher: Dispatcher, signal: AbortSignal | undefined): Promise<void> {
   const { router, settings } = dispatcher;
-  let grace: NodeJS.Timeout | undefined;
-  let deadline: NodeJS.Timeout | undefined;
+  let grace: Timer | undefined;
+  let deadline: Timer | undefined;
   let onAbort = (): void => {};
   return new Promise<void>((resolve, reject) => {
     const decide = (isLate: boolean): void => {
@@ -50,16 +51,16 @@ function firstNode(dispatcher: Dispatcher, signal: AbortSignal | undefined): Pro
     };
     dispatcher.onProgress = (isComplete) => {
       if (isComplete) decide(false);
-      else grace ??= setTimeout(() => decide(false), graceMs);
+      else grace ??= setTimer(() => decide(false), graceMs, true);
     };
-    deadline = setTimeout(() => decide(true), settings.connectTimeoutMs);
+    deadline = setTimer(() => decide(true), settings.connectTimeoutMs, true);
     onAbort = () => reject(signal?.reason);
     signal?.addEventListener('abort', onAbort);
     router.search();
   }).finally(() => {
     dispatcher.onProgress = undefined;
-    clearTimeout(grace);
-    clearTimeout(deadline);
+    grace?.cancel();
+    deadline?.cancel();
     signal?.removeEventListener('abort', onAbort);
   });
 }

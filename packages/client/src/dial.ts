@@ -3,7 +3,7 @@ import { isIP, type LookupFunction, type Socket } from 'node:net';
 import { checkServerIdentity, type PeerCertificate } from 'node:tls';
 import { RaftError, type RaftErrorJson } from '@raft/core';
 import { agentFor, proxyFor } from '@raft/core/extensions';
-import { clientProtocol, type Names } from '@raft/wire/client';
+import { clientProtocol, type Names, soon } from '@raft/wire/client';
 import { WebSocket } from 'ws';
 import type { Wire, WireEvents } from './link.js';
 import { authorizationOf, type Settings } from './options.js';
@@ -32,7 +32,7 @@ export function dial(url: string, settings: Settings, events: WireEvents, names:
       )
       .on('close', () => fail(new Error('the connection was closed')));
   } catch (error) {
-    process.nextTick(fail, error);
+    soon(() => fail(error as Error));
   }
   return {
     get bytesRead() {

@@ -1,5 +1,5 @@
 import { RaftError, TimeoutError } from '@raft/core';
-import { decodeValue, type NodeStatus, type WireValue } from '@raft/wire/client';
+import { decodeValue, defer, type NodeStatus, soon, type WireValue } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
 import { closedError } from './errors.js';
 import { KeepAlive } from './keep-alive.js';
@@ -64,8 +64,8 @@ export class Dispatcher implements RequestChannel, RouterListener {
     this.#isAwake = true;
     // When idle, send at once for low latency. Under load, batch the calls of a whole event-loop iteration into one
     // frame.
-    if (this.#writes.isBusy || this.reads.isBusy) setImmediate(this.#send);
-    else process.nextTick(this.#send);
+    if (this.#writes.isBusy || this.reads.isBusy) defer(this.#send);
+    else soon(this.#send);
   }
 
   close(reason = closedError()): void {

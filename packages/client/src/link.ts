@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { encodeBinaryFrame, type NodeMessage, type NodeStatus } from '@raft/wire/client';
+import { encodeBinaryFrame, type NodeMessage, type NodeStatus, setTicker } from '@raft/wire/client';
 import type { Settings } from './options.js';
 
 /** Moves frames to one node, reliably and in order. It does not keep the process alive. */
@@ -48,7 +48,7 @@ export class Link {
   /** Null until the node has sent its first status. */
   status: NodeStatus | null = null;
   readonly #wire: Wire;
-  readonly #timer = setInterval(() => this.#tick(), tickMs).unref();
+  readonly #timer = setTicker(() => this.#tick(), tickMs);
   #ticks = 0;
   #bytesRead = 0;
   /** The ticks since the oldest unanswered ping, or since the handshake began. Null if no response is awaited. */
@@ -136,7 +136,7 @@ export class Link {
 
   close(): void {
     this.#isClosed = true;
-    clearInterval(this.#timer);
+    this.#timer.cancel();
     this.#wire.terminate();
   }
 

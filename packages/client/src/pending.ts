@@ -1,5 +1,7 @@
-import { type CallOptions, RaftError, TimeoutError } from '@raft/core';
+import { type CallOptions, RaftError, TimeoutError, type Timer } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
+import { defer, setTimer } from '@raft/wire/client';
+import { Deadline, type Moment, moment } from './deadline.js';
 import type { KeepAlive } from './keep-alive.js';
 import type { Settings } from './options.js';
 import { SignalGroups } from './signals.js';
@@ -9,7 +11,7 @@ export abstract class Call<T = never> {
   isSettled = false;
   /** See `ApplyOptions.urgent`. */
   isUrgent = false;
-  deadline = 0;
+  readonly deadline = new Deadline();
   /** The deadline has passed during a stall of this process, and was moved. That happens once. */
   isExtended = false;
   signal: AbortSignal | undefined;
@@ -52,8 +54,10 @@ export class PendingCalls {
   readonly #calls = new Set<Call>();
   readonly #signals = new SignalGroups<Call>((call, reason) => this.reject(call, reason, true));
   #bytes = 0;
-  #timer: NodeJS.Timeout | undefined;
-  #checkAt = Number.POSITIVE_INFINITY;
+  #timer: Timer | undefined;
+  /** When `#timer` is due, and the global `setTimeout` at the time when it was set. */
+  readonly #check = new Deadline();
+  #armedUnder: unknown;
   /** Called when the last call has settled. */
   onIdle: (() => void) | undefined;
   readonly #limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>;
@@ -85,11 +89,12 @@ export class PendingCalls {
     if (signal !== undefined) this.#signals.add(call, signal);
     call.signal = signal;
     call.timeoutMs = Math.min(Math.ceil(timeoutMs), longestTimerMs);
-    call.deadline = performance.now() + timeoutMs;
+    const now = moment();
+    call.deadline.set(timeoutMs, now);
     this.#calls.add(call);
     this.#bytes += call.bytes;
     this.#keepAlive.hold();
-    if (call.deadline < this.#checkAt) this.#checkIn(timeoutMs);
+    this.#checkWithin(timeoutMs, now);
   }
 
   resolve<T>(call: Call<T>, value: T): void {
@@ -105,8 +110,7 @@ export class PendingCalls {
 
   rejectAll(reason: RaftError): void {
     for (const call of this.#calls) this.reject(call, reason);
-    clearTimeout(this.#timer);
-    this.#checkAt = Number.POSITIVE_INFINITY;
+    this.#stopTimer();
   }
 
   #checkRoom(call: Call): void {
@@ -131,30 +135,44 @@ export class PendingCalls {
     return true;
   }
 
-  #checkIn(delayMs: number): void {
-    clearTimeout(this.#timer);
-    this.#checkAt = performance.now() + delayMs;
-    const check = (): void => {
-      const now = performance.now();
-      const hasStalled = now - this.#checkAt >= stallMs;
-      // Node runs timers before I/O, so responses that have arrived in time may still be unread.
-      setImmediate(() => this.#expire(now, hasStalled));
-    };
-    this.#timer = setTimeout(check, Math.min(delayMs, longestTimerMs)).unref();
+  /** Makes sure that the deadlines are checked within `delayMs`. */
+  #checkWithin(delayMs: number, now: Moment): void {
+    const leftMs = this.#timer === undefined ? Number.POSITIVE_INFINITY : this.#check.leftMs(now);
+    // A timer from before a test turned its fake timers on would not fire when the test advances them.
+    if (leftMs <= delayMs && this.#armedUnder === setTimeout) return;
+    this.#checkIn(Math.min(delayMs, leftMs));
   }
 
-  #expire(now: number, hasStalled: boolean): void {
-    let next = Number.POSITIVE_INFINITY;
+  #checkIn(delayMs: number): void {
+    this.#timer?.cancel();
+    this.#check.set(delayMs);
+    this.#armedUnder = setTimeout;
+    this.#timer = setTimer(() => {
+      const now = moment();
+      const hasStalled = now.real - this.#check.real >= stallMs;
+      // Node runs timers before I/O, so responses that have arrived in time may still be unread.
+      defer(() => this.#expire(now, hasStalled));
+    }, delayMs);
+  }
+
+  #expire(now: Moment, hasStalled: boolean): void {
     for (const call of this.#calls) {
-      if (hasStalled && call.deadline <= now && !call.isExtended) {
+      if (call.deadline.leftMs(now) > 0) continue;
+      if (hasStalled && !call.isExtended) {
         call.isExtended = true;
-        call.deadline = performance.now() + Math.min(call.timeoutMs, afterStallMs);
-      }
-      if (call.deadline <= now) this.reject(call, this.#late(call));
-      else next = Math.min(next, call.deadline);
+        call.deadline.set(Math.min(call.timeoutMs, afterStallMs));
+      } else this.reject(call, this.#late(call));
     }
-    this.#checkAt = next;
-    if (this.#calls.size > 0) this.#checkIn(Math.max(leastCheckMs, next - performance.now()));
+    const later = moment();
+    let nextMs = Number.POSITIVE_INFINITY;
+    for (const { deadline } of this.#calls) nextMs = Math.min(nextMs, deadline.leftMs(later));
+    if (this.#calls.size > 0) this.#checkIn(Math.max(leastCheckMs, nextMs));
+    else this.#stopTimer();
+  }
+
+  #stopTimer(): void {
+    this.#timer?.cancel();
+    this.#timer = undefined;
   }
 }
 

@@ -6,12 +6,11 @@ import {
   RaftError,
   type ReadOptions,
   type ReadResult,
-  systemClock,
   type WatchBatch,
   type WatchOptions,
 } from '@raft/core';
 import { Holdings, invalidArgument, toLogForm } from '@raft/core/internal';
-import { encodeValue } from '@raft/wire/client';
+import { clientClock, encodeValue } from '@raft/wire/client';
 import type { Dispatcher } from './dispatcher.js';
 import { checkIndex, closedError } from './errors.js';
 import { longestTimerMs } from './pending.js';
@@ -204,15 +203,15 @@ export class Client implements RemoteNode {
 
   async #close(timeoutMs: number, releaseAfterMs: number | undefined): Promise<void> {
     const dispatcher = this.#dispatcher;
-    const handOver = this.holdings.windDown(closedError(), systemClock, { timeoutMs, releaseAfterMs });
+    const handOver = this.holdings.windDown(closedError(), clientClock, { timeoutMs, releaseAfterMs });
     if (handOver !== undefined) await handOver;
     this.holdings.end(closedError());
     dispatcher.watches.close(closedError());
     if (dispatcher.pending.size > 0) {
       await new Promise<void>((resolve) => {
-        const timer = setTimeout(resolve, timeoutMs);
+        const timer = clientClock.setTimer(resolve, timeoutMs);
         dispatcher.pending.onIdle = () => {
-          clearTimeout(timer);
+          timer.cancel();
           resolve();
         };
       });

@@ -1,6 +1,6 @@
-import { RaftError, type RaftErrorCode } from '@raft/core';
+import { RaftError, type RaftErrorCode, type Timer } from '@raft/core';
 import { viaProxy } from '@raft/core/extensions';
-import type { NodeStatus } from '@raft/wire/client';
+import { type NodeStatus, setTimer, stopwatch } from '@raft/wire/client';
 import { ClusterIdentity } from './cluster-identity.js';
 import { type Dial, Link, type LinkListener, type Response } from './link.js';
 import { normalUrl, type Settings } from './options.js';
@@ -55,13 +55,13 @@ export class Router implements LinkListener {
   readonly #cluster: ClusterIdentity;
   /** The rank of `link` at its previous status. */
   #rank = 0;
-  #timer: NodeJS.Timeout | undefined;
+  #timer: Timer | undefined;
   /** After a rejection, nothing is dialled until there is a new call: wrong tokens are rate-limited. */
   #isSuspended = false;
   #isClosed = false;
   #pauseMs = pauseMs.first;
-  /** How long `link` may be silent before a responsive connection replaces it, and when it was last replaced. */
-  #patience = { ms: leastPatienceMs, since: Number.NEGATIVE_INFINITY };
+  /** How long `link` may be silent before a responsive connection replaces it, and how long ago it was last replaced. */
+  #patience = { ms: leastPatienceMs, ageMs: (): number => Number.POSITIVE_INFINITY };
   readonly #settings: Settings;
   readonly #dial: Dial;
   readonly #listener: RouterListener;
@@ -84,19 +84,19 @@ export class Router implements LinkListener {
 
   /** Dials all known URLs, now and repeatedly until the leader is connected. The current one too: it may be a proxy. */
   search(): void {
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
     for (const url of this.#urls) this.#probe(url);
     const isServed = this.#rank > 0 && this.link?.isSilent === false;
     const limit = this.#settings.isLocal ? pauseMs.local : isServed ? pauseMs.throughFollower : pauseMs.withoutLeader;
     this.#pauseMs = Math.min(limit, 2 * this.#pauseMs);
-    this.#timer = setTimeout(
+    this.#timer = setTimer(
       () => {
         this.#timer = undefined;
         const { link } = this;
         if (link === null || (!this.#settings.isLocal && (link.isSilent || !link.isLeader))) this.search();
       },
       this.#pauseMs * (0.5 + Math.random() / 2),
-    ).unref();
+    );
   }
 
   /** Dials at once if there is no connection. Call when a node may have become reachable. */
@@ -114,7 +114,7 @@ export class Router implements LinkListener {
   close(): void {
     this.#isClosed = true;
     this.#isSuspended = false;
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.link?.close();
     for (const probe of this.#probes.values()) probe.close();
     this.#probes.clear();
@@ -215,12 +215,11 @@ export class Router implements LinkListener {
     if (this.link === null) return true;
     if (this.#settings.isLocal) return false;
     if (rankOf(probe) > rankOf(this.link) && !this.#listener.needsLink) return true;
-    const now = performance.now();
-    if (now - this.#patience.since > 2 * this.#settings.pingTimeoutMs) this.#patience.ms = leastPatienceMs;
+    if (this.#patience.ageMs() > 2 * this.#settings.pingTimeoutMs) this.#patience.ms = leastPatienceMs;
     if (this.link.silentMs < this.#patience.ms) return false;
     // Double the timeout. On a slow network the ping waits behind a large command, which would recur on the next
     // connection.
-    this.#patience = { ms: 2 * this.#patience.ms, since: now };
+    this.#patience = { ms: 2 * this.#patience.ms, ageMs: stopwatch() };
     return true;
   }
 
@@ -246,8 +245,8 @@ export class Router implements LinkListener {
   }
 
   #searchLater(): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.search(), Math.min(this.#pauseMs, pauseMs.withoutLeader)).unref();
+    this.#timer?.cancel();
+    this.#timer = setTimer(() => this.search(), Math.min(this.#pauseMs, pauseMs.withoutLeader));
   }
 
   #use(link: Link | null): void {
@@ -282,7 +281,7 @@ export class Router implements LinkListener {
     // restart.
     const rejection = this.rejection(this.#urls.filter((url) => this.#proven.has(url)));
     if (rejection === null) return;
-    clearTimeout(this.#timer);
+    this.#timer?.cancel();
     this.#isSuspended = true;
     this.#listener.rejected(rejection);
   }

@@ -1,5 +1,5 @@
 import { type CallOptions, RaftError, type RaftEvent } from '@raft/core';
-import { adminOperations, type NodeStatus, type OperationName } from '@raft/wire/client';
+import { adminOperations, type NodeStatus, type OperationName, stopwatch } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
 import type { Link } from './link.js';
 import type { Settings } from './options.js';
@@ -20,7 +20,8 @@ const leaderlessMs = 2_000;
 
 class MethodCall extends Call<unknown> {
   method: OperationName = 'why';
-  sentAt: number | null = null;
+  /** Null while the call is not sent. */
+  sinceSentMs: (() => number) | null = null;
   override release: (isResolved: boolean) => void = () => {};
 
   get isChange(): boolean {
@@ -28,7 +29,7 @@ class MethodCall extends Call<unknown> {
   }
 
   override errorFor(reason: unknown): unknown {
-    if (!this.isChange || this.sentAt === null) return reason;
+    if (!this.isChange || this.sinceSentMs === null) return reason;
     const error = RaftError.from(reason).toJSON();
     const message = `${this.method} may still take effect, so check clusterInfo(): ${error.message}`;
     return RaftError.fromJSON({ ...error, message, retryable: false, indeterminate: true });
@@ -71,8 +72,8 @@ export class Service {
   /** Whether a move to another member would lose the outcome of a change, or a backup. */
   get needsLink(): boolean {
     const isLed = this.status?.leader != null;
-    const holds = ({ isChange, sentAt }: MethodCall): boolean =>
-      isChange && sentAt !== null && (isLed || performance.now() - sentAt < leaderlessMs);
+    const holds = ({ isChange, sinceSentMs }: MethodCall): boolean =>
+      isChange && sinceSentMs !== null && (isLed || sinceSentMs() < leaderlessMs);
     return (isLed && this.#backups.size > 0) || [...this.#calls.values()].some(holds);
   }
 
@@ -102,13 +103,13 @@ export class Service {
   send(link: Link, { service, nodeId }: NodeStatus): void {
     if (this.#calls.size === 0) return;
     for (const [id, call] of this.#calls) {
-      if (call.sentAt !== null) continue;
+      if (call.sinceSentMs !== null) continue;
       if (service === undefined) {
         const message = `member ${nodeId} runs a release that does not serve ${call.method}() to other processes: upgrade it`;
         this.failed(id, new RaftError('RAFT_UNSUPPORTED_VERSION', message, { fatal: false }));
         continue;
       }
-      call.sentAt = performance.now();
+      call.sinceSentMs = stopwatch();
       if (call.method === 'backup') this.#backups.add(id);
       link.write(call.text, call.bytes);
     }
@@ -129,7 +130,7 @@ export class Service {
   failed(id: number, error: RaftError): void {
     const call = this.#calls.get(id);
     if (call === undefined) return;
-    call.sentAt = null;
+    call.sinceSentMs = null;
     this.#dispatcher.pending.reject(call, error);
   }
 
@@ -137,9 +138,9 @@ export class Service {
   rewind(): void {
     this.#hasMoved = true;
     for (const [id, call] of this.#calls) {
-      if (this.#backups.has(id) || (call.isChange && call.sentAt !== null))
+      if (this.#backups.has(id) || (call.isChange && call.sinceSentMs !== null))
         this.#dispatcher.pending.reject(call, lost(call.method));
-      else call.sentAt = null;
+      else call.sinceSentMs = null;
     }
     this.#backups.clear();
   }
@@ -153,7 +154,7 @@ export class Service {
       call.method = method;
       call.release = (isResolved) => {
         this.#calls.delete(id);
-        if (!isResolved && call.sentAt !== null) this.#cancel(id);
+        if (!isResolved && call.sinceSentMs !== null) this.#cancel(id);
       };
       const isLong = this.status !== null && (call.isChange || method === 'backup');
       const { timeoutMs = isLong ? longestChangeMs : settings.readTimeoutMs } = options;

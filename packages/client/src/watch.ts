@@ -1,5 +1,5 @@
 import type { WatchBatch, WatchOptions } from '@raft/core';
-import { clientWindows } from '@raft/wire/client';
+import { clientWindows, stopwatch } from '@raft/wire/client';
 import type { KeepAlive } from './keep-alive.js';
 
 type Batch = WatchBatch<unknown>;
@@ -38,7 +38,7 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
   readonly #readers: Reader[] = [];
   /** Thrown once, after the batches that came before it. */
   #failure: { readonly error: unknown } | null = null;
-  #yieldedAt = 0;
+  #sinceYieldMs = stopwatch();
   readonly #owner: WatchOwner;
   readonly #options: WatchOptions;
 
@@ -106,7 +106,7 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
       const reader = this.#takeReader();
       if (reader === undefined) this.#batches.push(value);
       else reader.resolve({ done: false, value });
-      if (this.#options.progressIntervalMs !== undefined) this.#yieldedAt = performance.now();
+      if (this.#options.progressIntervalMs !== undefined) this.#sinceYieldMs = stopwatch();
     }
     this.#replenish();
   }
@@ -119,7 +119,7 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
     const { signal } = this.#options;
     if (signal?.aborted === true) return this.abort();
     this.state = 'active';
-    this.#yieldedAt = performance.now();
+    this.#sinceYieldMs = stopwatch();
     this.#owner.changed(this);
   }
 
@@ -135,7 +135,7 @@ export class Watch implements AsyncGenerator<Batch, undefined> {
   #wantsProgress(): boolean {
     const { progressIntervalMs: wanted } = this.#options;
     if (wanted === undefined) return false;
-    return wanted <= longestProgressMs || performance.now() - this.#yieldedAt >= wanted;
+    return wanted <= longestProgressMs || this.#sinceYieldMs() >= wanted;
   }
 
   /** Credit is returned in halves of the window, which saves messages. */

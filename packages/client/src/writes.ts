@@ -1,5 +1,5 @@
-import type { RaftError } from '@raft/core';
-import { clientWindows, type NodeStatus } from '@raft/wire/client';
+import type { RaftError, Timer } from '@raft/core';
+import { clientWindows, type NodeStatus, setTimer, stopwatch } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
 import { tooLarge } from './errors.js';
 import { frameOverhead, type Link } from './link.js';
@@ -30,12 +30,12 @@ export class Writes {
   readonly #inFlight = new Map<number, WriteCall>();
   #bytesInFlight = 0;
   #added = 0;
-  #sentAt = 0;
+  #sinceSentMs = stopwatch();
   #term = 0;
   #session = new Session();
   /** Commands that found their session expired. They are sent again first, once nothing is in flight. */
   #expired: WriteCall[] = [];
-  #pause: NodeJS.Timeout | undefined;
+  #pause: Timer | undefined;
   readonly #channel: RequestChannel;
 
   constructor(channel: RequestChannel) {
@@ -118,11 +118,11 @@ export class Writes {
   #announce(link: Link, { session, inOrder }: WriteCall, term: number): void {
     const { id, acknowledged } = session!;
     link.append(`["session",${JSON.stringify(id)},${acknowledged},${term}${inOrder ? ',true' : ''}]`);
-    this.#sentAt = performance.now();
+    this.#sinceSentMs = stopwatch();
   }
 
   status(link: Link, { term, keepsOrder = link.isLeader }: NodeStatus): void {
-    const isLost = !keepsOrder && this.isBusy && performance.now() - this.#sentAt > forwardTimeoutMs;
+    const isLost = !keepsOrder && this.isBusy && this.#sinceSentMs() > forwardTimeoutMs;
     if (term !== this.#term || isLost) this.rewind();
     this.#term = term;
   }
@@ -152,7 +152,7 @@ export class Writes {
     this.#expired = [];
     this.#inFlight.clear();
     this.#bytesInFlight = 0;
-    clearTimeout(this.#pause);
+    this.#pause?.cancel();
     this.#pause = undefined;
   }
 
@@ -184,10 +184,10 @@ export class Writes {
       return;
     }
     this.rewind([call]);
-    this.#pause = setTimeout(() => {
+    this.#pause = setTimer(() => {
       this.#pause = undefined;
       this.#channel.wake();
-    }, retryPauseMs).unref();
+    }, retryPauseMs);
   }
 
   /** Null while the command has to wait for the session to open. */

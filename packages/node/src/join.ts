@@ -4,6 +4,7 @@ import type { RemoteNode } from '@raft/client';
 import type { StopOptions } from '@raft/core';
 import { detached } from '@raft/core/internal';
 import { type JsonFields, type JsonValue, KvClient, type KvNode } from '@raft/kv';
+import { clientClock } from '@raft/wire/client';
 import { untilLoaded } from './host/loading.js';
 import { Membership } from './host/membership.js';
 import { rejectInMemberThread } from './host/placement.js';
@@ -95,7 +96,7 @@ async function join(options: ReturnType<typeof checkJoinOptions>): Promise<Joine
       {
         ...joined,
         ...(options.machines && { machines: machineClients({ ...node, watch: membership.watch }, loaded, ask) }),
-        kv: new KvClient({ ...node, commandHooks: client.commandHooks } as KvNode),
+        kv: new KvClient({ ...node, commandHooks: client.commandHooks } as KvNode, { clock: clientClock }),
       },
       service,
     );

@@ -1,12 +1,13 @@
 // Imported, because each access to the global `performance` calls a getter.
 import { performance } from 'node:perf_hooks';
-import timers from 'node:timers';
+// By name, because Vitest's fake timers replace the functions of the default export.
+import { setImmediate as nodeSetImmediate } from 'node:timers';
 import type { Clock, Random, Timer } from '../contracts/clock.js';
 import { fakeTimeOf } from './fake-timers.js';
 
 /** The longest delay that `setTimeout` supports. Node treats a longer one as 1 ms. */
 const longestDelayMs = 2 ** 31 - 1;
-const { setImmediate: realSetImmediate } = timers;
+const realSetImmediate = nodeSetImmediate;
 
 /** A pair of timer functions, and the time by which their timers fire. */
 interface TimeSource {
@@ -76,7 +77,7 @@ function setTimer(callback: () => void, delayMs: number): Timer {
 }
 
 function defer(callback: () => void): void {
-  if (!currentSource().isFake) {
+  if (setImmediate === realSetImmediate) {
     setImmediate(callback);
     return;
   }
@@ -88,7 +89,7 @@ function defer(callback: () => void): void {
     callback();
   };
   realSetImmediate(run);
-  if (setImmediate !== realSetImmediate) setImmediate(run);
+  setImmediate(run);
 }
 
 /**

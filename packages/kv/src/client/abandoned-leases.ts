@@ -145,6 +145,7 @@ async function all(requests: readonly Promise<void>[]): Promise<void> {
  * Waits for `delayMs` without keeping the process alive, so that a script can exit while its cluster is unreachable.
  */
 function pause(clock: Clock, delayMs: number): Promise<void> {
-  if (clock === systemClock) return delay(delayMs, undefined, { ref: false });
+  // The clock of `joinCluster` has the system's time too.
+  if (clock.now === systemClock.now) return delay(delayMs, undefined, { ref: false });
   return new Promise((resolve) => clock.setTimer(resolve, delayMs));
 }

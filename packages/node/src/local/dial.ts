@@ -1,6 +1,7 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { Dial } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
+import { realNow } from '@raft/wire/client';
 import { connectTo, isRemoved, otherOwnerOfSocket } from './address.js';
 import { portWire } from './port.js';
 import { FramedSocket, type Hello, socketWire } from './socket.js';
@@ -41,7 +42,7 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
       return new RaftError('RAFT_CLUSTER_MISMATCH', message, { cause });
     }
     own.waitsFor?.(null);
-    if (performance.now() >= contendFrom) own.contend();
+    if (realNow() >= contendFrom) own.contend();
     return new RaftError('RAFT_CONNECTION_FAILED', 'no process runs it at the moment', { cause });
   };
 
@@ -61,7 +62,7 @@ export function localDial(dir: string, hello: Omit<Hello, 'type' | 'canTakeOver'
     framed.onNotice = (notice) => {
       const { type } = notice;
       if (type === 'waiting') own.waitsFor?.(notice.why);
-      if (type === 'moving') contendFrom = performance.now() + headStartMs;
+      if (type === 'moving') contendFrom = realNow() + headStartMs;
       if (type === 'prepare') void own.prepare?.().then((isWilling) => framed.notify({ type: 'prepared', isWilling }));
     };
     return socketWire(framed, events, failureOf);

@@ -1,15 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RaftNode } from '@raft/core';
+import { stopwatch } from '@raft/wire/client';
 
 const attemptMs = 1_000;
 const reportAfterMs = 3_000;
 
 /** Returns a throttled `report` for use in a wait loop. It reports after 3 seconds, and then at growing intervals. */
 export function patientReport(report: (why: string) => void): (why: () => string) => void {
-  const startedAt = performance.now();
+  const elapsedMs = stopwatch();
   let reportAt = reportAfterMs;
   return (why) => {
-    if (performance.now() - startedAt < reportAt) return;
+    if (elapsedMs() < reportAt) return;
     report(why());
     reportAt *= 4;
   };

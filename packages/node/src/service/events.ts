@@ -1,7 +1,7 @@
 import type { Client } from '@raft/client/carrier';
 import { type Logger, RaftError, type RaftEvent } from '@raft/core';
 import { Emitter } from '@raft/core/internal';
-import type { NodeStatus } from '@raft/wire/client';
+import { type NodeStatus, setTimer } from '@raft/wire/client';
 import type { ServiceSource } from './api.js';
 
 /** Keeps the member subscribed to the events that this process listens for, across connections. */
@@ -46,11 +46,7 @@ export class RemoteEvents {
     const data = { leaderId, term, votesReceived: null, votesTotal: null, electionDurationMs: null };
     // Wait briefly for the member's own event, which follows its status and has more details.
     if (this.#subscribed === '[]') this.#ledTerm = term;
-    else
-      setTimeout(
-        () => this.#deliver({ type: 'leader.elected', nodeId, clusterId, timestamp: Date.now(), data }),
-        50,
-      ).unref();
+    else setTimer(() => this.#deliver({ type: 'leader.elected', nodeId, clusterId, timestamp: Date.now(), data }), 50);
   }
 
   /** Emits the final event locally, because the connection closes before the member could send it. */

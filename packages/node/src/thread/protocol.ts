@@ -4,6 +4,7 @@ import type { MessagePort } from 'node:worker_threads';
 import type { ClientTls } from '@raft/client';
 import { RaftError, type RaftErrorJson, type StopOptions } from '@raft/core';
 import type { MachineCode } from '@raft/core/internal';
+import { realNow } from '@raft/wire/client';
 import type { Profile } from '../directory/profile.js';
 import type { Hello } from '../local/socket.js';
 import type { MachineLocation, Machines } from '../machines/source.js';
@@ -104,12 +105,9 @@ export function received({ json, causeStack }: SentError): RaftError {
 /** A value of `sharedNow` in memory that both threads see. */
 export type SharedTime = BigInt64Array;
 
-// Captured at load time, because a test runner may fake `process.hrtime` later.
-const { bigint: nanoseconds } = process.hrtime;
-
 /** Monotonic milliseconds, with the same origin in every thread. */
 export function sharedNow(): number {
-  return Number(nanoseconds() / 1_000n) / 1_000;
+  return realNow();
 }
 
 export function sharedTime(time: number): SharedTime {

@@ -1,5 +1,5 @@
 /**
- * The messages that the client and its servers share, and the client's name resolution.
+ * The messages that the client and its servers share, and the client's name resolution and timers.
  * @internal
  * @module
  */
@@ -28,4 +28,5 @@ export {
   type ReadFields,
   type WatchFields,
 } from './messages.js';
+export { clientClock, defer, realNow, setTicker, setTimer, soon, stopwatch } from './timers.js';
 export { decodeValue, encodeBytes, encodeProperty, encodeValue, type WireValue } from './values.js';
