@@ -51,9 +51,9 @@ function firstNode(dispatcher: Dispatcher, signal: AbortSignal | undefined): Pro
     };
     dispatcher.onProgress = (isComplete) => {
       if (isComplete) decide(false);
-      else grace ??= setTimer(() => decide(false), graceMs, true);
+      else grace ??= setTimer(() => decide(false), graceMs, { keepsAlive: true });
     };
-    deadline = setTimer(() => decide(true), settings.connectTimeoutMs, true);
+    deadline = setTimer(() => decide(true), settings.connectTimeoutMs, { keepsAlive: true });
     onAbort = () => reject(signal?.reason);
     signal?.addEventListener('abort', onAbort);
     router.search();

@@ -1,6 +1,9 @@
 import { systemClock } from '@raft/core';
 import { realNow } from '@raft/wire/client';
 
+/** A test may advance its timers by exactly a timeout, and floating-point sums are not exact. */
+const roundingMs = 0.001;
+
 /** A reading of real time, and of `systemClock`, which follows a test's fake timers. */
 export interface Moment {
   readonly real: number;
@@ -13,15 +16,23 @@ export function moment(): Moment {
 
 /** Passes as soon as either clock has reached it, as the client's timers fire. */
 export class Deadline implements Moment {
-  real = 0;
-  system = 0;
+  real = Number.POSITIVE_INFINITY;
+  system = Number.POSITIVE_INFINITY;
 
   set(delayMs: number, now: Moment = moment()): void {
     this.real = now.real + delayMs;
     this.system = now.system + delayMs;
   }
 
-  leftMs(now: Moment): number {
-    return Math.min(this.real - now.real, this.system - now.system);
+  hasPassed(now: Moment): boolean {
+    return this.real <= now.real || this.system - roundingMs <= now.system;
+  }
+
+  /** Moves this deadline so that it is no later than `other` on either clock. Returns whether it has moved. */
+  lowerTo(other: Moment): boolean {
+    if (this.real <= other.real && this.system <= other.system) return false;
+    this.real = Math.min(this.real, other.real);
+    this.system = Math.min(this.system, other.system);
+    return true;
   }
 }

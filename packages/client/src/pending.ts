@@ -55,8 +55,9 @@ export class PendingCalls {
   readonly #signals = new SignalGroups<Call>((call, reason) => this.reject(call, reason, true));
   #bytes = 0;
   #timer: Timer | undefined;
-  /** When `#timer` is due, and the global `setTimeout` at the time when it was set. */
+  /** The earliest deadline, for which `#timer` is set. */
   readonly #check = new Deadline();
+  /** The global `setTimeout` at that time. */
   #armedUnder: unknown;
   /** Called when the last call has settled. */
   onIdle: (() => void) | undefined;
@@ -94,7 +95,7 @@ export class PendingCalls {
     this.#calls.add(call);
     this.#bytes += call.bytes;
     this.#keepAlive.hold();
-    this.#checkWithin(timeoutMs, now);
+    this.#checkBy(call.deadline, now);
   }
 
   resolve<T>(call: Call<T>, value: T): void {
@@ -110,7 +111,7 @@ export class PendingCalls {
 
   rejectAll(reason: RaftError): void {
     for (const call of this.#calls) this.reject(call, reason);
-    this.#stopTimer();
+    this.#stopChecks();
   }
 
   #checkRoom(call: Call): void {
@@ -135,44 +136,41 @@ export class PendingCalls {
     return true;
   }
 
-  /** Makes sure that the deadlines are checked within `delayMs`. */
-  #checkWithin(delayMs: number, now: Moment): void {
-    const leftMs = this.#timer === undefined ? Number.POSITIVE_INFINITY : this.#check.leftMs(now);
+  /** Makes sure that there is a check by `deadline`. */
+  #checkBy(deadline: Deadline, now: Moment): void {
     // A timer from before a test turned its fake timers on would not fire when the test advances them.
-    if (leftMs <= delayMs && this.#armedUnder === setTimeout) return;
-    this.#checkIn(Math.min(delayMs, leftMs));
+    if (this.#check.lowerTo(deadline) || this.#armedUnder !== setTimeout) this.#arm(now, 0);
   }
 
-  #checkIn(delayMs: number): void {
+  #arm(now: Moment, leastMs: number): void {
     this.#timer?.cancel();
-    this.#check.set(delayMs);
     this.#armedUnder = setTimeout;
-    this.#timer = setTimer(() => {
-      const now = moment();
-      const hasStalled = now.real - this.#check.real >= stallMs;
+    const delayMs = Math.max(leastMs, this.#check.real - now.real);
+    const check = (): void => {
+      const firedAt = moment();
+      const hasStalled = firedAt.real - now.real - delayMs >= stallMs;
       // Node runs timers before I/O, so responses that have arrived in time may still be unread.
-      defer(() => this.#expire(now, hasStalled));
-    }, delayMs);
+      defer(() => this.#expire(firedAt, hasStalled));
+    };
+    this.#timer = setTimer(check, delayMs, { fakeDelayMs: this.#check.system - now.system });
   }
 
   #expire(now: Moment, hasStalled: boolean): void {
     for (const call of this.#calls) {
-      if (call.deadline.leftMs(now) > 0) continue;
+      if (!call.deadline.hasPassed(now)) continue;
       if (hasStalled && !call.isExtended) {
         call.isExtended = true;
         call.deadline.set(Math.min(call.timeoutMs, afterStallMs));
       } else this.reject(call, this.#late(call));
     }
-    const later = moment();
-    let nextMs = Number.POSITIVE_INFINITY;
-    for (const { deadline } of this.#calls) nextMs = Math.min(nextMs, deadline.leftMs(later));
-    if (this.#calls.size > 0) this.#checkIn(Math.max(leastCheckMs, nextMs));
-    else this.#stopTimer();
+    this.#stopChecks();
+    for (const { deadline } of this.#calls) this.#check.lowerTo(deadline);
+    if (this.#calls.size > 0) this.#arm(moment(), leastCheckMs);
   }
 
-  #stopTimer(): void {
+  #stopChecks(): void {
     this.#timer?.cancel();
-    this.#timer = undefined;
+    this.#check.set(Number.POSITIVE_INFINITY);
   }
 }
 

@@ -30,14 +30,25 @@ function setFakeTimer(callback: () => void, delayMs: number): Timer | undefined 
   if (set === real.setTimeout || delayMs > longestDelayMs) return undefined;
   const due = systemClock.now() + delayMs - roundingMs;
   // The replacement may also be a tracer's wrapper of the real function, whose timers can be a millisecond early.
-  const timer = set(() => systemClock.now() >= due && callback(), Math.max(0, Math.ceil(delayMs)));
+  const timer = set(() => systemClock.now() >= due && callback(), Math.max(0, Math.ceil(delayMs - roundingMs)));
   timer.unref?.();
   // Another `clearTimeout` does not know this timer, and might clear one of its own.
   return { cancel: () => void (set === setTimeout && clearTimeout(timer)) };
 }
 
-/** Never fires early. Only with `keepsAlive` does it keep the process alive. */
-export function setTimer(callback: () => void, delayMs: number, keepsAlive = false): Timer {
+interface TimerOptions {
+  /** Whether the timer keeps the process alive. Default false. */
+  readonly keepsAlive?: boolean;
+  /** The delay in fake time, if it is another. */
+  readonly fakeDelayMs?: number;
+}
+
+/** Never fires early. */
+export function setTimer(
+  callback: () => void,
+  delayMs: number,
+  { keepsAlive, fakeDelayMs = delayMs }: TimerOptions = {},
+): Timer {
   const due = realNow() + delayMs;
   let timer: NodeJS.Timeout | undefined;
   const cancel = (): void => {
@@ -59,7 +70,7 @@ export function setTimer(callback: () => void, delayMs: number, keepsAlive = fal
     if (leftMs > 0) arm(leftMs);
     else fire();
   };
-  const fake = setFakeTimer(fire, delayMs);
+  const fake = setFakeTimer(fire, fakeDelayMs);
   arm(delayMs);
   return { cancel };
 }
@@ -104,6 +115,6 @@ export const soon: (callback: () => void) => void = 'clock' in nextTick ? defer 
 /** `systemClock` with these timers. They keep the process alive. */
 export const clientClock: Clock = Object.freeze<Clock>({
   ...systemClock,
-  setTimer: (callback, delayMs) => setTimer(callback, delayMs, true),
+  setTimer: (callback, delayMs) => setTimer(callback, delayMs, { keepsAlive: true }),
   defer,
 });
