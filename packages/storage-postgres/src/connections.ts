@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@raft/core';
 import { Connection } from './connection.js';
-import { isConnectionProblem, ServerUnavailable, SessionInDoubt } from './errors.js';
+import { isConnectionProblem, isReadOnly, ServerUnavailable, SessionInDoubt } from './errors.js';
 import type { StoreContext } from './schema.js';
 
 const reconnectEveryMs = 100;
@@ -36,8 +36,8 @@ export class Connections {
   }
 
   /**
-   * Runs a task, and retries it on a new connection if its own is lost. Throws `ServerUnavailable` if reconnecting times out;
-   * otherwise rethrows the task's error.
+   * Runs a task, and retries it on a new connection if its own is lost or has become read-only, as in a switchover. Throws
+   * `ServerUnavailable` if reconnecting times out; otherwise rethrows the task's error.
    */
   async run<T>(task: (connection: Connection) => Promise<T>): Promise<T> {
     const { settings, errors } = this.#context;
@@ -46,11 +46,12 @@ export class Connections {
       try {
         return await task(await this.#working());
       } catch (error) {
-        if (!isConnectionProblem(error)) throw error;
+        if (!isConnectionProblem(error) && !isReadOnly(error)) throw error;
         this.#current.abandon();
         if (giveUpAt === Number.POSITIVE_INFINITY) {
           giveUpAt = Date.now() + settings.timeoutMs;
-          errors.warn(settings.logger, 'the connection to the server is lost; connecting again', error);
+          const problem = isReadOnly(error) ? 'the server is read-only' : 'the connection to the server is lost';
+          errors.warn(settings.logger, `${problem}; connecting again`, error);
         }
         if (Date.now() >= giveUpAt) throw new ServerUnavailable(error);
       }

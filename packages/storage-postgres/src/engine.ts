@@ -95,7 +95,10 @@ export class PostgresEngine implements StorageEngine {
           throw this.#errors.make('RAFT_STORAGE_FAILED', message);
         }
         isUnknown = true;
-        await connection.commit(steps);
+        await connection.commit(steps).catch((error: unknown) => {
+          if (error instanceof BatchRolledBack) isUnknown = false;
+          throw error;
+        });
       });
     } catch (error) {
       if (error instanceof BatchRolledBack) throw batchRefused(error.cause, this.#errors);

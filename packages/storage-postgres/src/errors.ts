@@ -20,6 +20,7 @@ const nextSteps: Readonly<Record<string, string>> = {
 
 /** The error's SQLSTATE; `undefined` if the error is not from the server. */
 function sqlState(error: unknown): string | undefined {
+  if (error instanceof ReadOnlySession) return '25006';
   return error instanceof Error && 'severity' in error && 'code' in error ? String(error.code) : undefined;
 }
 
@@ -40,6 +41,13 @@ const reasonOf = (error: unknown): string => (error instanceof Error ? error.mes
 /** The conditions of `Statements.count` did not hold: division_by_zero. */
 export const isFailedCount = (error: unknown): boolean => sqlState(error) === '22012';
 
+/** A new session cannot write. It is reported like the error that its first write would get. */
+export class ReadOnlySession extends Error {
+  constructor() {
+    super('the server makes every transaction a read-only transaction');
+  }
+}
+
 /** The session could not be opened, or its view of the schema is uncertain. A new session resolves this. */
 export class SessionInDoubt extends Error {
   constructor(cause: unknown) {
@@ -54,16 +62,27 @@ export class BatchRolledBack extends Error {
   }
 }
 
-/** No connection could be made within `timeoutMs`. */
+/** No connection that can write could be made within `timeoutMs`. */
 export class ServerUnavailable extends Error {
   constructor(cause: unknown) {
-    super(`the server was unavailable for too long (${reasonOf(cause)})`, { cause });
+    const state = isReadOnly(cause) ? 'read-only' : 'unavailable';
+    super(`the server was ${state} for too long (${reasonOf(cause)})`, { cause });
   }
 }
 
+/** The error of the server or the socket, without this package's wrappers. */
+function originOf(error: unknown): unknown {
+  const isWrapper =
+    error instanceof ServerUnavailable || error instanceof SessionInDoubt || error instanceof BatchRolledBack;
+  return isWrapper ? originOf(error.cause) : error;
+}
+
+/** Whether the server accepts no writes: a standby, or a primary that is about to become one. */
+export const isReadOnly = (error: unknown): boolean => sqlState(originOf(error)) === '25006';
+
 /** What to do about an error of the server, of the socket, or else of the TLS or password handshake. */
-function nextStep(error: unknown): string {
-  if (error instanceof ServerUnavailable || error instanceof SessionInDoubt) return nextStep(error.cause);
+function nextStep(wrapped: unknown): string {
+  const error = originOf(wrapped);
   const state = sqlState(error);
   if (state !== undefined) return nextSteps[state] ?? "Check the server's log";
   const { code = '' }: { code?: string } = Object(error);
@@ -88,8 +107,13 @@ export class PostgresErrors extends StoreErrors {
   }
 }
 
-export const unreachable = (error: unknown, errors: StoreErrors): RaftError =>
-  errors.unavailable(`the server cannot be reached (${reasonOf(error)}). ${nextStep(error)}`, error);
+/** The error for an operation that had no effect, because there was no usable session. */
+export function unreachable(error: unknown, errors: StoreErrors): RaftError {
+  const problem = isReadOnly(error)
+    ? `nothing was written: ${reasonOf(error)}`
+    : `the server cannot be reached (${reasonOf(error)})`;
+  return errors.unavailable(`${problem}. ${nextStep(error)}`, error);
+}
 
 /** A batch was sent, and the server has confirmed neither its commit nor its rollback. */
 export function outcomeUnknown(cause: unknown, errors: StoreErrors): RaftError {

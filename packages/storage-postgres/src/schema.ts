@@ -1,7 +1,7 @@
 import type { StoreErrors } from '@raft/core/storage';
 import type { Client } from 'pg';
 import { oneValue } from './client.js';
-import { isConnectionProblem } from './errors.js';
+import { isConnectionProblem, ReadOnlySession } from './errors.js';
 import type { PostgresSettings } from './options.js';
 import { durabilitySettings, type Query, type Statements } from './statements.js';
 
@@ -26,6 +26,16 @@ const enableKeepAlive = `SELECT set_config(name, value, false)
   FROM (VALUES ('tcp_keepalives_idle', '5'), ('tcp_keepalives_interval', '2'), ('tcp_keepalives_count', '3'),
     ('tcp_user_timeout', '10000')) AS wanted (name, value)
   WHERE name IN (SELECT name FROM pg_settings)`;
+
+/**
+ * Must come before the other checks, which a lagging standby could fail for good. A read-only session is left inside its
+ * transaction, so that PgBouncer closes it instead of handing it to the next attempt.
+ */
+async function requireWritable(client: Client): Promise<void> {
+  await client.query('BEGIN');
+  if ((await oneValue(client, 'SHOW transaction_read_only')) === 'on') throw new ReadOnlySession();
+  await client.query('ROLLBACK');
+}
 
 /** Takes the schema lock. The server releases it when the session ends. */
 async function lock(client: Client, { schema, lockTimeoutMs, timeoutMs }: PostgresSettings): Promise<void> {
@@ -93,6 +103,7 @@ export async function prepareSchema(client: Client, context: StoreContext, isRec
   const { settings, errors, sql } = context;
   await client.query(liftTimeouts);
   await client.query(enableKeepAlive);
+  await requireWritable(client);
   await lock(client, settings);
   if (settings.sync) await requireSync(client, errors);
   else await client.query('SET synchronous_commit = off');
