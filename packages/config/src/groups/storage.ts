@@ -59,12 +59,12 @@ const postgres = group('Only for `type: postgres`.', {
     },
   ),
   timeout: key(
-    'How long the server may be unreachable before a write fails and the node stops.',
+    'How long the server may be unreachable or read-only before a write fails and the node stops.',
     duration({ min: 100, max: 3_600_000 }),
     30_000,
   ),
   lock_timeout: key(
-    'How long a start waits for the lock of a process that has died.',
+    'How long a start waits for the lock of a process that has died. `joinCluster` tries until it has the lock, and defaults to 500ms for each try.',
     duration({ max: 3_600_000 }),
     15_000,
   ),

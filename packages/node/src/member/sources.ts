@@ -18,10 +18,18 @@ export interface MemberSettings {
   /** The URL of a module; empty for a state machine that is given as an object. */
   readonly stateMachine?: string | undefined;
   readonly hasLogger: boolean;
+  /** Whether the caller tries again for as long as another process has the store. */
+  readonly isContending?: boolean;
 }
 
 /** The name of the member of a cluster of one. */
 export const loneId = 'a';
+
+/**
+ * Embedded stores report their lock at once, but PostgreSQL's waits for it. A process that loses the race for the member must
+ * soon look for the winner, or its leases expire meanwhile.
+ */
+const briefLockWait: Partial<Config> = { storage: { postgres: { lock_timeout: 500 } } };
 
 /** Translates the settings into configuration sources. A later source overrides an earlier one. */
 export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[]> {
@@ -29,6 +37,7 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
   const sources = config === undefined ? [baseOf(settings)] : [baseOf(settings), config as ConfigSource];
   const { config: read } = await loadConfig(sources, { requireConfig: true });
   const { node_id } = read;
+  if (settings.isContending && read.storage.type === 'postgres') sources.unshift(briefLockWait as ConfigSource);
   if (
     peers === undefined &&
     read.peers.length === 0 &&

@@ -9,7 +9,7 @@ import { headStartMs, type OwnMember } from '../local/dial.js';
 import type { Hello } from '../local/socket.js';
 import { codeOf } from '../machines/code.js';
 import { allOf, isInstance } from '../machines/source.js';
-import { sourcesOf } from '../member/sources.js';
+import { type MemberSettings, sourcesOf } from '../member/sources.js';
 import { type MemberParts, type StartedMember, startMember } from '../member/start.js';
 import { contend } from './contention.js';
 import { checkHost } from './host-check.js';
@@ -34,13 +34,13 @@ export class Member implements OwnMember {
   #isTakeover = false;
   #preloaded: Promise<void> | undefined;
   #isSilent = false;
-  readonly #plan: MemberPlan;
+  readonly #plan: MemberPlan & MemberSettings;
   readonly #data: ThreadData;
   readonly #tell: (message: ToHost) => void;
   readonly #parts: MemberParts;
 
   constructor(plan: MemberPlan, data: ThreadData, tell: (message: ToHost) => void, parts: MemberParts) {
-    this.#plan = plan;
+    this.#plan = { ...plan, isContending: true };
     this.#data = data;
     this.#tell = tell;
     this.#parts = parts;
