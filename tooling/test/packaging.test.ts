@@ -25,10 +25,8 @@ test.each([...packages])(
   (_, source) => {
     const { dependencies, bundleDependencies, peerDependencies, peerDependenciesMeta } = tarballFields(source);
     expect(Object.keys(dependencies).filter(isOurs).sort()).toEqual(bundleDependencies.toSorted());
-    for (const name of Object.keys(peerDependencies).filter(isOurs)) {
-      expect(name).toBe('@raft/core');
-      expect(peerDependenciesMeta[name]).toEqual({ optional: true });
-    }
+    expect(Object.keys(peerDependencies).filter(isOurs)).toEqual([]);
+    if (source.folder !== 'core') expect(peerDependenciesMeta['@raft/core']).toEqual({ optional: true });
   },
 );
 

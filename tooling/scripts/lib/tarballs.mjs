@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { outputOf } from '../../processes/command.mjs';
-import { copyPackage, packages, publishedRange } from './packages.mjs';
+import { copyPackage, packages } from './packages.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
 
@@ -52,9 +52,8 @@ export function forTarball({ name, dependencies = {}, peerDependencies = {}, pee
  * The dependency fields of a tarball. No registry has our packages, so nothing here may make a package manager look for one:
  *
  * - Those that it depends on are inside the tarball, and their own dependencies become its dependencies.
- * - Its peers among them are optional, or npm and pnpm would fetch a missing one.
- * - npm looks up even an optional peer, so only the core, which every project has, is listed with a range. The others are
- *   named in `peerDependenciesMeta` alone, which is enough for pnpm to link them.
+ * - Its peers among them are named in `peerDependenciesMeta` alone, as optional, which is enough for pnpm to link them. With a
+ *   range, even `*`, npm looks up a missing peer. And it removes an installed one that is outside the range.
  * @param {Package} source
  */
 export function tarballFields(source) {
@@ -68,24 +67,17 @@ export function tarballFields(source) {
   const peers = manifests
     .flatMap(({ peerDependencies, peerDependenciesMeta }) =>
       Object.entries(peerDependencies).map(([name, range]) => {
-        const own = packages.get(name)?.manifest;
-        const optional = own !== undefined || peerDependenciesMeta[name]?.optional === true;
-        return { name, range: publishedRange(name, range), optional };
+        const optional = packages.has(name) || peerDependenciesMeta[name]?.optional === true;
+        return { name, range, optional };
       }),
     )
-    .filter(({ name }) => !(name in dependencies))
-    // Of several ranges for the core, the last one counts, and it must be the narrowest.
-    .sort(
-      (a, b) =>
-        Number(a.range[0] === '~') - Number(b.range[0] === '~') ||
-        a.range.localeCompare(b.range, 'en', { numeric: true }),
-    );
+    .filter(({ name }) => !(name in dependencies));
   return {
     bin: source.manifest.bin,
     dependencies,
     bundleDependencies: bundled.map(({ name }) => name),
     peerDependencies: Object.fromEntries(
-      peers.filter(({ name }) => name === core || !packages.has(name)).map(({ name, range }) => [name, range]),
+      peers.filter(({ name }) => !packages.has(name)).map(({ name, range }) => [name, range]),
     ),
     peerDependenciesMeta: Object.fromEntries(
       peers.filter(({ optional }) => optional).map(({ name }) => [name, { optional: true }]),
