@@ -1,5 +1,5 @@
 // Operator actions and mistakes.
-import { cpSync, existsSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../processes/until.mjs';
@@ -32,7 +32,7 @@ export const accidents = {
   async churn({ cluster, victim }) {
     await cluster.remove(victim.id);
     await victim.kill();
-    cluster.wipe(victim);
+    await cluster.wipe(victim);
     return async () => {
       await cluster.add(victim);
       await cluster.start(victim);
@@ -45,8 +45,8 @@ export const accidents = {
 
   async 'lost-disk'({ cluster, victim }) {
     await victim.kill();
-    const hadData = existsSync(victim.data);
-    cluster.wipe(victim);
+    const hadData = await cluster.options.stores.hasData(victim);
+    await cluster.wipe(victim);
     cluster.harmed.add(victim);
     return async () => {
       await cluster.start(victim);
@@ -57,14 +57,14 @@ export const accidents = {
   async 'old-copy'({ cluster, load, victim }) {
     const copy = join(cluster.options.folder, 'old-copy');
     await victim.kill();
-    cpSync(victim.data, copy, { recursive: true });
+    await cluster.options.stores.copy(victim, copy);
     await cluster.start(victim);
     await cluster.settle();
     // The copy lacks a write that this very node has acknowledged.
     await until(`${victim.id} writes`, async () => (await load.append(victim)).value);
     await victim.kill();
-    rmSync(victim.data, { recursive: true });
-    cpSync(copy, victim.data, { recursive: true });
+    await cluster.options.stores.wipe(victim);
+    await cluster.options.stores.putBack(victim, copy);
     rmSync(copy, { recursive: true });
     cluster.harmed.add(victim);
     return async () => {

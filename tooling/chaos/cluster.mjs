@@ -1,5 +1,4 @@
 import { randomBytes } from 'node:crypto';
-import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { until } from '../processes/until.mjs';
 import { Network } from './network.mjs';
@@ -30,7 +29,7 @@ export class Cluster {
   #onElected;
 
   /**
-   * @param {{ size: number, storage: string, transport: string, folder: string, smallDisks: string[],
+   * @param {{ size: number, stores: import('./stores.mjs').Stores, transport: string, folder: string, smallDisks: string[],
    *   records: import('./records.mjs').Records }} options
    *   The first nodes have their data on `smallDisks`.
    * @param {(id: string, term: number) => void} onElected
@@ -47,7 +46,7 @@ export class Cluster {
     // Loopback addresses derived from the process id, so that concurrent runs do not collide.
     const host = `127.${1 + ((process.pid >> 8) % 250)}.${process.pid & 255}.${slot + 1}`;
     const disk = smallDisks[slot];
-    const place = { id, host, disk, data: join(disk ?? folder, id), logPath: records.logOf(id) };
+    const place = { id, slot, host, disk, data: join(disk ?? folder, id), logPath: records.logOf(id) };
     return new NodeProcess(place, (term) => {
       this.note(`${id} is leader in term ${term}`);
       this.#onElected(id, term);
@@ -81,7 +80,7 @@ export class Cluster {
       },
       transport: { type: this.options.transport },
       autopilot: { stabilization_time: '300ms', dead_server_cleanup: true },
-      storage: { type: this.options.storage, path: node.data },
+      storage: { path: node.data, ...this.options.stores.configOf(node.slot) },
       security: { enable_encryption: true, encryption_key: this.encryptionKey },
       admin_api: { enabled: false },
     };
@@ -99,8 +98,8 @@ export class Cluster {
   }
 
   /** @param {NodeProcess} node */
-  wipe(node) {
-    rmSync(node.data, { recursive: true, force: true });
+  async wipe(node) {
+    await this.options.stores.wipe(node);
     this.damaged.delete(node);
   }
 
@@ -191,7 +190,7 @@ export class Cluster {
     this.harmed.delete(node);
     if (!/replaceNode|member replace|aside/.test(message))
       this.violations.push(`${node.id} failed without advice that can be followed: ${failure}`);
-    this.wipe(node);
+    await this.wipe(node);
     await this.change(
       `replaceNode('${node.id}') takes its vote`,
       (leader) => leader.call('replaceNode', [node.id], 500),

@@ -19,12 +19,13 @@ export class NodeProcess {
   #log;
 
   /**
-   * @param {{ id: string, host: string, data: string, disk: string | undefined, logPath: string }} place
+   * @param {{ id: string, slot: number, host: string, data: string, disk: string | undefined, logPath: string }} place
    *   `disk` is the mount point of a small file system that the node has for itself.
    * @param {(term: number) => void} onElected
    */
-  constructor({ id, host, data, disk, logPath }, onElected) {
+  constructor({ id, slot, host, data, disk, logPath }, onElected) {
     this.id = id;
+    this.slot = slot;
     this.host = host;
     this.data = data;
     this.disk = disk;

@@ -1,4 +1,4 @@
-import { appendFileSync, cpSync, existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -27,9 +27,9 @@ export class Records {
     writeFileSync(join(this.folder, name), JSON.stringify(value));
   }
 
-  /** @param {{ id: string, data: string }} node */
-  copyData({ id, data }) {
-    if (existsSync(data)) cpSync(data, join(this.folder, 'data', id), { recursive: true });
+  /** @param {import('./node-process.mjs').NodeProcess} node @param {import('./stores.mjs').Stores} stores */
+  async copyData(node, stores) {
+    if (await stores.hasData(node)) await stores.copy(node, join(this.folder, 'data', node.id));
   }
 
   remove() {

@@ -30,7 +30,7 @@ async function destroy({ cluster, load, victim }, kept) {
   await load.stop();
   await load.audit(victim);
   await Promise.all(cluster.nodes.map((node) => node.kill()));
-  for (const node of cluster.nodes) if (kept !== undefined || node !== victim) cluster.wipe(node);
+  for (const node of cluster.nodes) if (kept !== undefined || node !== victim) await cluster.wipe(node);
   load.beginEpoch(kept ?? load.acknowledged());
   cluster.note('the cluster is destroyed');
   load.start(cluster.nodes);

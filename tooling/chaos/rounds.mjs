@@ -1,12 +1,13 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { accidents } from './accidents.mjs';
 import { measureCpuWait } from './cpu-wait.mjs';
+import { databaseFaults } from './databases.mjs';
 import { faults } from './faults.mjs';
 import { Dice } from './plan.mjs';
 import { recipeFaults } from './recipes.mjs';
 import { restores } from './restores.mjs';
 
-export const catalog = { ...faults, ...accidents, ...restores, ...recipeFaults };
+export const catalog = { ...faults, ...accidents, ...restores, ...recipeFaults, ...databaseFaults };
 
 /** Faults whose heal only starts nodes, which can be done while a second fault lasts. */
 const restarts = ['kill', 'bit-flip', 'truncation', 'lost-disk', 'old-copy', 'move-one'];

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { SmallDisk, whyNoMount } from '../../packages/testing/dist/storage/mounts.js';
 import { readArguments, rejectArguments } from '../scripts/lib/arguments.mjs';
 import { Cluster, ELECTION_TIMEOUT_MAX_MS } from './cluster.mjs';
+import { Databases, databaseFaults } from './databases.mjs';
 import { diskFaults } from './faults.mjs';
 import { judge } from './judge.mjs';
 import { Load } from './load.mjs';
@@ -13,10 +14,11 @@ import { Dice, plan } from './plan.mjs';
 import { Records } from './records.mjs';
 import { catalog, runRound } from './rounds.mjs';
 import { ServiceChaos, serviceFaults } from './service.mjs';
+import { Folders } from './stores.mjs';
 
 const allFaults = Object.keys({ ...catalog, ...serviceFaults });
-const USAGE = `usage: npm run chaos -- --seconds N [--seed S] [--nodes 3|5] [--storage sqlite|level|rocksdb|lmdb] [--json]
-         [--transport grpc|tcp] [--faults NAME,...] [--allow-cpu-wait]
+const USAGE = `usage: npm run chaos -- --seconds N [--seed S] [--nodes 3|5] [--storage sqlite|level|rocksdb|lmdb|postgres]
+         [--json] [--transport grpc|tcp] [--faults NAME,...] [--allow-cpu-wait]
 faults: ${allFaults.join(', ')}`;
 const HEAL_LIMIT_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
 /** A stage that takes longer is stuck. */
@@ -44,11 +46,16 @@ function readOptions() {
   if (!(seconds > 0 && seconds <= 86_400)) reject('--seconds must be a number above 0, at most 86400');
   if (!/^\d{1,15}$/.test(values.seed)) reject('--seed must be a whole number');
   if (!['3', '5'].includes(values.nodes)) reject('--nodes must be 3 or 5');
-  if (!['sqlite', 'level', 'rocksdb', 'lmdb'].includes(values.storage)) reject(`unknown storage '${values.storage}'`);
+  if (!['sqlite', 'level', 'rocksdb', 'lmdb', 'postgres'].includes(values.storage))
+    reject(`unknown storage '${values.storage}'`);
   if (!['grpc', 'tcp'].includes(values.transport)) reject('--transport must be grpc or tcp');
   const faults = values.faults?.split(',');
   for (const name of faults ?? []) if (!allFaults.includes(name)) reject(`unknown fault '${name}'`);
-  return { ...values, seconds, faults, seed: Number(values.seed), nodes: Number(values.nodes) };
+  const unfit = values.storage === 'postgres' ? [...diskFaults, 'bit-flip', 'truncation'] : Object.keys(databaseFaults);
+  for (const name of faults ?? [])
+    if (unfit.includes(name)) reject(`the fault '${name}' does not apply to ${values.storage}`);
+  const selected = faults ?? allFaults.filter((name) => !unfit.includes(name));
+  return { ...values, seconds, faults, selected, seed: Number(values.seed), nodes: Number(values.nodes) };
 }
 
 /** Run in reverse order on every exit. @type {(() => void)[]} */
@@ -65,9 +72,8 @@ for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP']))
   process.on(signal, () => process.exit(128 + constants.signals[signal]));
 
 const options = readOptions();
-const { seed, seconds, nodes: size, storage, transport } = options;
+const { seed, seconds, nodes: size, storage, transport, selected } = options;
 if (process.platform !== 'linux') reject('chaos needs Linux, where all of 127.0.0.0/8 is loopback');
-const selected = options.faults ?? allFaults;
 // The faults of services have a cluster of their own, and their share of the time after that of the nodes.
 const names = selected.filter((name) => name in catalog);
 const serviceNames = selected.filter((name) => name in serviceFaults);
@@ -83,10 +89,12 @@ const smallDisks = Array.from({ length: needsDisks ? (size + 1) / 2 : 0 }, () =>
   cleanups.push(() => disk.remove());
   return disk.path;
 });
+const stores = storage === 'postgres' ? await Databases.start(size) : new Folders(storage);
+if (stores instanceof Databases) cleanups.push(() => stores.removeFolders());
 const folder = mkdtempSync(join(tmpdir(), 'raft-chaos-'));
 const records = new Records(seed);
 const load = new Load(new Dice(`${seed}/load`));
-const cluster = new Cluster({ size, storage, transport, folder, smallDisks, records }, (id, term) => {
+const cluster = new Cluster({ size, stores, transport, folder, smallDisks, records }, (id, term) => {
   load.epoch.leaders.push({ id, term });
 });
 // The nodes are killed before this runs: `Program` has registered for the exit first.
@@ -144,7 +152,7 @@ const services = new ServiceChaos(new Dice(`${seed}/services`), records);
 let serviceWrites = 0;
 
 async function runServices() {
-  await stage('start of the services', () => services.start(folder, options));
+  await stage('start of the services', () => services.start(folder, { stores, transport }));
   const end = performance.now() + (seconds - nodeSeconds) * 1_000;
   do {
     for (const name of services.dice.shuffle(serviceNames)) {
@@ -220,7 +228,8 @@ else {
   records.save('report.json', report);
   records.save('ledger.json', { acknowledged: load.ledger, rejected: [...load.rejected] });
   records.save('nodes.json', { encryptionKey: cluster.encryptionKey, statuses });
-  for (const node of cluster.nodes) records.copyData(node);
+  for (const node of cluster.nodes)
+    await records.copyData(node, stores).catch((error) => progress(`no copy of the data of ${node.id}: ${error}`));
 }
 const summary = [
   `${rounds.length} rounds, ${report.operations} operations (${report.indeterminate} indeterminate), ${report.auditedWrites} audited writes, ${report.elections} elections, ${report.installedSnapshots} snapshots installed, ${report.replacements} nodes replaced`,

@@ -1,5 +1,5 @@
 // Services that use `joinCluster`: three machines with two processes each, and a replica without a member.
-import { openSync, readdirSync, readlinkSync } from 'node:fs';
+import { openSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { freePorts } from '../processes/ports.mjs';
@@ -11,6 +11,18 @@ const MAX_STALL_MS = 10_000;
 /** Well below the stall, which it would otherwise outlast without any renewal. */
 const SHORT_TTL_MS = 4_000;
 const DEFAULT_TTL_MS = 10_000;
+
+/** The socket that listens on a port of IPv4, as a link in `/proc/PID/fd` names it. @param {number} port */
+function listenerOn(port) {
+  const rows = readFileSync('/proc/net/tcp', 'utf8')
+    .split('\n')
+    .map((line) => line.trim().split(/\s+/));
+  const listening = '0A';
+  const row = rows.find(
+    ([, local = '', , state]) => state === listening && Number.parseInt(local.slice(-4), 16) === port,
+  );
+  return `socket:[${row?.[9]}]`;
+}
 
 /** One service across its restarts. It counts all the time, and holds a lock of its own. */
 class Service {
@@ -40,13 +52,15 @@ class Service {
     return `${this.name}/${this.#starts}`;
   }
 
-  /** Whether this process has the store open. */
+  /** Whether this process listens on its member's admin port. Open files would not tell: PostgreSQL's store has none. */
   get runsMember() {
     const folder = `/proc/${this.worker.child.pid}/fd`;
-    const { dir } = /** @type {{ dir?: string }} */ (this.options);
+    const { adminPort } = /** @type {{ adminPort?: number }} */ (this.options);
+    if (adminPort === undefined) return false;
+    const listener = listenerOn(adminPort);
     return readdirSync(folder).some((descriptor) => {
       try {
-        return readlinkSync(join(folder, descriptor)).startsWith(`${dir}/`);
+        return readlinkSync(join(folder, descriptor)) === listener;
       } catch {
         return false;
       }
@@ -141,21 +155,22 @@ export class ServiceChaos {
     this.records = records;
   }
 
-  /** @param {string} folder @param {{ storage: string, transport: string }} stack */
-  async start(folder, { storage, transport }) {
+  /** @param {string} folder @param {{ stores: import('./stores.mjs').Stores, transport: string }} stack */
+  async start(folder, { stores, transport }) {
     const ports = await freePorts(6);
     this.#adminPorts = ports.slice(3);
     const peers = ids.map((id, i) => `${id}=127.0.0.1:${ports[i]}`);
-    const config = /** @type {Partial<import('@raft/config').Config>} */ ({
-      storage: { type: storage },
-      transport: { type: transport },
-    });
+    const configOf = (/** @type {number} */ slot) =>
+      /** @type {Partial<import('@raft/config').Config>} */ ({
+        storage: stores.configOf(slot),
+        transport: { type: transport },
+      });
     /** @param {string} name @param {import('@raft/node').JoinOptions} options */
     const service = (name, options) =>
       new Service(name, { ...options, maxStallMs: MAX_STALL_MS }, this.records.logOf(name), this.violations);
     this.services = ids.flatMap((id, i) =>
       [1, 2].map((n) =>
-        service(`${id}${n}`, { id, peers, dir: join(folder, id), adminPort: this.#adminPorts[i], config }),
+        service(`${id}${n}`, { id, peers, dir: join(folder, id), adminPort: this.#adminPorts[i], config: configOf(i) }),
       ),
     );
     await Promise.all(this.services.map((one) => one.start()));

@@ -39,7 +39,7 @@ export async function run({ args, log }) {
   const parts = values.parts?.split(',') ?? allParts;
   if (!parts.every((part) => allParts.includes(part))) rejectArguments(`unknown part in "${values.parts}"`, usage);
   const chosen = variants.filter(({ engine }) => engine === (values.store ?? engine));
-  if (chosen.length === 0) rejectArguments('--store must be sqlite, leveldb, rocksdb or lmdb', usage);
+  if (chosen.length === 0) rejectArguments('--store must be sqlite, leveldb, rocksdb, lmdb or postgres', usage);
   /** @type {Record<string, { problems: number, seconds: number }>} */
   const runs = {};
 

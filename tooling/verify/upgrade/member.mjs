@@ -11,6 +11,7 @@ import { serve } from '../../processes/serve.mjs';
  * @property {string} checkout
  * @property {'tcp' | 'grpc'} transport
  * @property {import('../../compat/stores.mjs').StoreKind['engine']} engine
+ * @property {string} [dsn]  For PostgreSQL, where each member has a schema.
  * @property {boolean} usesLeases  Whether the release has transactions and leases.
  */
 
@@ -22,7 +23,7 @@ let writes = 0;
 const expiring = 'expiring/';
 
 /** @param {MemberPlan} plan */
-async function create({ checkout, id, address, port, peers, folder, transport, engine, usesLeases }) {
+async function create({ checkout, id, address, port, peers, folder, transport, engine, dsn, usesLeases }) {
   const load = loaderOf(checkout);
   const { RaftNode } = await load('core/index');
   const { KvClient, KvStateMachine } = await load('kv/index');
@@ -32,7 +33,7 @@ async function create({ checkout, id, address, port, peers, folder, transport, e
     clusterId: 'upgrade',
     peers,
     stateMachine: new KvStateMachine(),
-    storage: await storageOf(load, { name: id, engine, encrypted: false }, folder),
+    storage: await storageOf(load, { name: id, engine, encrypted: false }, dsn ?? folder),
     transport:
       transport === 'tcp'
         ? (await load('transport-tcp/index')).tcpTransport(listen)

@@ -2,6 +2,7 @@
 import { hasPackage } from '../../compat/checkout.mjs';
 import { Cluster } from '../../processes/cluster.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
+import { startService } from '../../services/index.mjs';
 import { LoadedCluster } from './loaded-cluster.mjs';
 
 const program = new URL('member.mjs', import.meta.url);
@@ -13,6 +14,7 @@ export const variants = /** @type {const} */ ([
   { transport: 'tcp', engine: 'leveldb' },
   { transport: 'grpc', engine: 'rocksdb' },
   { transport: 'tcp', engine: 'lmdb' },
+  { transport: 'grpc', engine: 'postgres' },
 ]);
 
 /**
@@ -21,13 +23,17 @@ export const variants = /** @type {const} */ ([
  * @param {(line: string) => void} log
  */
 export async function upgradeCluster(old, variant, log) {
-  const settings = { ...variant, checkout: old, usesLeases: hasPackage(old, 'coordination') };
-  const cluster = new LoadedCluster(await Cluster.start(program, { settings }));
+  const server = variant.engine === 'postgres' ? await startService('postgres') : undefined;
+  const settings = { ...variant, checkout: old, dsn: server?.url, usesLeases: hasPackage(old, 'coordination') };
+  /** @type {LoadedCluster | undefined} */
+  let cluster;
   try {
+    cluster = new LoadedCluster(await Cluster.start(program, { settings }));
     await upgrade(cluster, { old, current: root }, log);
     return { acknowledged: cluster.acknowledged.size, unacknowledged: cluster.unacknowledged };
   } finally {
-    await cluster.close();
+    await cluster?.close();
+    await server?.stop();
   }
 }
 
