@@ -130,6 +130,9 @@ describe('npm start', () => {
         await until('a read through it', () => requestJson(`${url(1)}/kv/start-check`).catch(() => undefined));
         kill('node-2');
         await expect.poll(() => program.stderr).toMatch(/node-2 has ended.*\n.*\n +2 of 3 nodes are left/);
+        kill('node-3');
+        await expect.poll(() => program.stderr).toMatch(/node-3 has ended.*\n.*\n +1 of 3 .*\n +to start it again/);
+        expect(program.isRunning).toBe(true);
       } finally {
         await restarted.kill();
         program.signal('SIGINT');

@@ -4,9 +4,18 @@ import { createInterface } from 'node:readline/promises';
 import { addAbortSignal } from 'node:stream';
 import { standardOutput } from './output/standard-output.js';
 
-// A supervisor may ask for a reload while the program still loads, or while it stops. By default that signal ends a process.
-if (process.argv[2] === 'start') process.on('SIGHUP', () => {});
+// A supervisor may ask `raft start` for a reload while the program still loads. By default that signal ends a process.
+let wasHungUp = false;
+const holdHangUp = (): void => {
+  wasHungUp = true;
+};
+process.on('SIGHUP', holdHangUp);
 const { run } = await import('./program.js');
+// By then the command has begun, and `start` has a listener of its own. Any other command gets the default.
+setImmediate(() => {
+  process.off('SIGHUP', holdHangUp);
+  if (wasHungUp && process.listenerCount('SIGHUP') === 0) process.kill(process.pid, 'SIGHUP');
+});
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop.abort());

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { chmodSync, chownSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -61,6 +61,16 @@ describe('output', { timeout: 120_000 }, () => {
     expect(await shell(script)).toMatchObject({ code: 0 });
   });
 
+  it('of a backup may have a long name, and replaces what killed backups have left', async () => {
+    const folder = newFolder();
+    const name = 'n'.repeat(250);
+    const [abandoned, inUse] = ['0000aaaa', '0000bbbb'].map((id) => `${name.slice(0, 60)}.${id}.part`);
+    for (const partial of [abandoned, inUse, 'other.part']) writeFileSync(join(folder, partial), '');
+    for (const old of [abandoned, 'other.part']) utimesSync(join(folder, old), 0, 0);
+    expect(await raft(['backup', join(folder, name)], cluster.env)).toMatchObject({ code: 0 });
+    expect(readdirSync(folder).sort()).toEqual([inUse, name, 'other.part']);
+  });
+
   it('of several backups to one name is an intact backup, and nothing else', async () => {
     const file = join(newFolder(), 'nightly');
     const runs = await Promise.all([1, 2, 3, 4].map(() => raft(['backup', file], cluster.env)));
@@ -89,7 +99,7 @@ async function configured(type = 'sqlite') {
 }
 
 describe('a reload', { timeout: 120_000 }, () => {
-  it('does not end a server that is still loading', async () => {
+  it('does not end a server that is still loading, but ends any other command', async () => {
     const { folder, file } = await configured();
     // Sends the signal when the program begins to load its commands.
     const hook = `export function load(url, context, next) {
@@ -105,16 +115,20 @@ describe('a reload', { timeout: 120_000 }, () => {
       '--import',
       join(folder, 'register.mjs'),
       cli,
+      '-o',
+      'json',
       'start',
       '-c',
       file,
-      '-o',
-      'json',
     ]);
     onTestFinished(() => server.kill());
     await server.prints(/"started"/);
     server.signal('SIGTERM');
     expect(await server.exited).toEqual({ code: 0, signal: null });
+    const other = new Program(process.execPath, ['--import', join(folder, 'register.mjs'), cli, 'status', '--watch'], {
+      env: cluster.env,
+    });
+    expect(await other.exited).toEqual({ code: null, signal: 'SIGHUP' });
   });
 
   it('that ends Node.js before the program runs makes systemd start it again', () => {

@@ -122,6 +122,10 @@ it('a queue and its worker accept settings whose rateLimit is for setLimits', as
   collectWarnings();
   const settings = { attempts: 3, rateLimit: { limit: 5, windowMs: 1_000 } };
   const jobs = queue(cluster.kv(), 'q', settings);
+  expect(process.emitWarning).toHaveBeenCalledWith(
+    expect.stringContaining('call setLimits({ rate })'),
+    expect.anything(),
+  );
   await jobs.setLimits({ rate: settings.rateLimit });
   await using _worker = jobs.work(() => 'done', settings);
   expect(await jobs.finished(await jobs.push(1, settings))).toBe('done');

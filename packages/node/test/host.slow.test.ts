@@ -1,4 +1,4 @@
-import { chmodSync, chownSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, chownSync, mkdirSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { outputOf } from '../../../tooling/processes/command.mjs';
@@ -28,6 +28,19 @@ describe('a process whose release is pruned', { timeout: 120_000 }, () => {
     await web.kv.set('a', 1);
     rmSync(old.folder, { recursive: true });
     await web.stop();
+    expect(await worker.kv.get('a')).toMatchObject({ value: 1 });
+  });
+
+  it('takes the member over once its configuration file is back', async () => {
+    const [{ dir, config }] = releases();
+    const logger = recordingLogger();
+    await using web = await joinCluster({ dir, config });
+    await using worker = await joinCluster({ dir, config, logger });
+    renameSync(config, `${config}.aside`);
+    await web.stop();
+    await eventually(() => logger.warnings.join()).toContain(`${config} was deleted`);
+    renameSync(`${config}.aside`, config);
+    await worker.kv.set('a', 1);
     expect(await worker.kv.get('a')).toMatchObject({ value: 1 });
   });
 

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { createReadStream, createWriteStream, existsSync } from 'node:fs';
 import { rename, rm, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -16,6 +15,7 @@ import { nameOfInput } from '../input.js';
 import { Invocation } from '../invocation.js';
 import { noteLeftFiles } from '../left-files.js';
 import { withProgress } from '../output/progress.js';
+import { newPartialFile } from '../partial-files.js';
 import { isStandardOutput, isStream, tee } from '../pipes.js';
 import type { Shell } from '../shell.js';
 import { backupOfStopped, isRunningIn, storageIn } from '../stopped-member.js';
@@ -82,7 +82,7 @@ type Verify = (written: AsyncIterable<Uint8Array>) => Promise<BackupInfo>;
 
 /** An earlier backup of that name stays until the new one is verified. Each run has its own temporary file. */
 async function replaceFile(file: string, stream: AsyncIterable<Uint8Array>, verify: Verify): Promise<BackupInfo> {
-  const partial = `${file}.${randomBytes(4).toString('hex')}.part`;
+  const partial = await newPartialFile(file);
   try {
     await pipeline(stream, createWriteStream(partial, { flags: 'wx', mode: 0o600, flush: true }));
     const info = await verify(createReadStream(partial));

@@ -121,7 +121,7 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
         const range = { ...(from !== undefined && { from }), ...(limit !== undefined && { limit }) };
         using store = await stored(config, io);
         for await (const entry of RaftNode.readStoredLog(store.storage, range)) {
-          if (io.signal.aborted) break;
+          if (io.signal.aborted) throw new Error('interrupted: the dump is incomplete');
           print.item(shown(entry, commands));
         }
         return ExitCode.healthy;

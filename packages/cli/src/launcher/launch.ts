@@ -127,13 +127,18 @@ async function serve<Cluster extends ProcessCluster>(
     wake = resolve;
   });
   signal.addEventListener('abort', wake);
+  let reporting = Promise.resolve();
   const cluster = kind.create({
     folder: path,
     clusterId,
     members,
-    onUnexpectedExit: async (member, reason) => {
-      note(await lossReport(cluster, member, reason));
-      if (cluster.running.length === 0) wake();
+    onUnexpectedExit: (member, reason) => {
+      // One at a time, because a check of a port listens on it for a moment.
+      reporting = reporting.then(async () => {
+        const left = await runningBesides(member, cluster);
+        note(lossReport(cluster, member, reason, left));
+        if (left === 0) wake();
+      });
     },
   });
   try {
@@ -172,18 +177,19 @@ function nodeCount(count: number): string {
   return count === 1 ? '1 node' : `${count} nodes`;
 }
 
-async function lossReport(cluster: ProcessCluster, lost: MemberProcess, reason: string): Promise<string> {
-  const { running, quorum, members } = cluster;
-  // A node that was started again by hand is no child of this process, but holds its ports.
+/** Counts the other nodes that run. One that was started again by hand is no child of this process, but holds its ports. */
+async function runningBesides(lost: MemberProcess, { running, members }: ProcessCluster): Promise<number> {
   const others = members.filter((member) => member !== lost && !running.includes(member));
   const busy = await Promise.all(others.map(({ member }) => busyPorts([member]).catch(() => [])));
-  const left = running.length + busy.filter((ports) => ports.length > 0).length;
+  return running.length + busy.filter((ports) => ports.length > 0).length;
+}
+
+function lossReport({ quorum, members }: ProcessCluster, lost: MemberProcess, reason: string, left: number): string {
   const outlook =
     left >= quorum
       ? `${left} of ${members.length} nodes are left, which is a quorum: they go on serving`
       : `${left} of ${members.length} nodes are left, and ${quorum} are needed: nothing is written, and only ` +
         'local reads are answered, until more of them run';
-  const restart =
-    running.length === 0 ? '' : `  to start it again, run this in another terminal:\n    ${lost.command}\n`;
+  const restart = left === 0 ? '' : `  to start it again, run this in another terminal:\n    ${lost.command}\n`;
   return `${lost.id} has ended: ${reason}\n  its log: ${lost.files.log}\n  ${outlook}\n${restart}`;
 }

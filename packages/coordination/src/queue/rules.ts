@@ -23,7 +23,7 @@ const noSelection = { filter: 'it applies to all jobs of the queue. Use a queue 
 const allJobs = (advice: string) => ({ filter: advice, group: advice, limit: advice, olderThan: advice });
 
 /** Options of other calls. They are tolerated because programs often pass one settings object to several calls. */
-const tolerates = /^(attempts|maxStalls|maxStallMs|runTimeoutMs|ttlMs|prefix)$/;
+const tolerates = /^(attempts|maxStalls|maxStallMs|runTimeoutMs|ttlMs|prefix|rateLimit|rate_limit)$/;
 
 const strict = none.with({ isStrict: true });
 const waiting = signal.with({ types: { timeoutMs: positive } });

@@ -56,7 +56,7 @@ export const dangerousNames = {
   maxStalls: ['maxStalledCount'],
   defaultJobOptions: ['jobOptions', 'defaults'],
   requeue: ['discard'],
-  limiter: [],
+  limiter: ['rateLimit'],
   delayMs: ['startAfter', 'retryAfter', 'retryIn', 'runAfter'],
   runAt: ['notBefore', 'processAt', 'scheduledAt'],
   dependsOn: ['parent'],

@@ -239,7 +239,8 @@ export class OptionRules {
       throw this.error(`${problem}${advice ? `: ${advice}` : ''}. ${this.#usage()}`, { option: name });
     }
     if (this.#warned.has(name)) return;
-    const next = nearest === undefined ? this.#usage() : `Did you mean '${nearest}'?`;
+    const instead = advice === undefined ? '' : `Advice: ${advice}. `;
+    const next = nearest === undefined ? instead + this.#usage() : `Did you mean '${nearest}'?`;
     this.warn(name, `has no option ${JSON.stringify(name)}, and ignores it. ${next}`);
   }
 

@@ -12,7 +12,7 @@ function spyOnWarnings() {
 
 it('the list of option names that throw instead of causing a warning has a fixed length, so that no name is newly rejected', () => {
   // Lower this number when you remove a name.
-  expect(rows.flat(2)).toHaveLength(244);
+  expect(rows.flat(2)).toHaveLength(245);
 });
 
 it.each(rows)(

@@ -34,6 +34,7 @@ export class Member implements OwnMember {
   #isTakeover = false;
   #preloaded: Promise<void> | undefined;
   #isSilent = false;
+  #hasMissedConfig = false;
   readonly #plan: MemberPlan & MemberSettings;
   readonly #data: ThreadData;
   readonly #tell: (message: ToHost) => void;
@@ -80,20 +81,28 @@ export class Member implements OwnMember {
     if (this.#node !== undefined || this.#stopping.signal.aborted || performance.now() < this.#contendFrom) return;
     this.#contending ??= this.#run()
       .catch((error: unknown) => {
-        // Another attempt would only replay the log and report the failure again.
+        if (this.#waitsForConfig()) return;
+        // The host stops this thread now. Another attempt would only replay the log and report the failure again.
         this.#contendFrom = Number.POSITIVE_INFINITY;
-        if (this.#stopping.signal.aborted) return;
-        // A deploy has pruned this process's release. It can still use the member once a later release runs it.
-        const { config } = this.#plan;
-        const isPruned =
-          this.#isTakeover && this.#node === undefined && typeof config === 'string' && !existsSync(config);
-        if (isPruned)
-          this.#warn(`cannot take over the member, because ${config} was deleted: waiting for another process`);
-        else this.#tell({ type: 'failed', error: sendable(error) });
+        if (!this.#stopping.signal.aborted) this.#tell({ type: 'failed', error: sendable(error) });
       })
       .finally(() => {
         this.#contending = undefined;
       });
+  }
+
+  /**
+   * A deploy may have pruned this process's release, or be replacing the configuration file. The process then stays a
+   * client, and tries the takeover again every second.
+   */
+  #waitsForConfig(): boolean {
+    const { config } = this.#plan;
+    if (!this.#isTakeover || this.#node !== undefined || typeof config !== 'string' || existsSync(config)) return false;
+    if (!this.#hasMissedConfig)
+      this.#warn(`cannot take over the member, because ${config} was deleted: waiting for another process`);
+    this.#hasMissedConfig = true;
+    this.#contendFrom = performance.now() + 1_000;
+    return true;
   }
 
   hurry(): void {
