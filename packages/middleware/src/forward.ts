@@ -30,6 +30,11 @@ export function wasForwarded(request: Request): boolean {
   return request.headers.has(viaHeader);
 }
 
+const responsesOfLeader = new WeakSet<Response>();
+
+/** Whether the leader's application has made this response, and not a rule on this node. */
+export const isOfLeader = (response: Response): boolean => responsesOfLeader.has(response);
+
 /** The encodings that `fetch` decompresses in every supported version of Node. */
 const unpacked = /^(x-gzip|gzip|deflate|br)$/i;
 
@@ -41,7 +46,8 @@ function headersFor({ headers: given, url }: Request, nodeId: string): Headers {
   headers.delete('expect');
   headers.set(viaHeader, nodeId);
   if (!headers.has('x-forwarded-host')) headers.set('x-forwarded-host', given.get('host') ?? host);
-  if (!headers.has('x-forwarded-proto')) headers.set('x-forwarded-proto', protocol.slice(0, -1));
+  // Plain HTTP says nothing about the client, whose TLS may have ended at a load balancer.
+  if (protocol === 'https:' && !headers.has('x-forwarded-proto')) headers.set('x-forwarded-proto', 'https');
   // Only this node can compare Origin with the real Host. A page can set X-Forwarded-Host, but no header that starts with Sec-.
   if (!given.has('sec-fetch-site') && given.get('origin') === origin) headers.set('sec-fetch-site', 'same-origin');
   // Avoids compressing on the leader only to decompress here.
@@ -57,7 +63,9 @@ function responseFrom({ body, headers: given, status }: Response, onEnd?: () => 
     for (const name of ['content-encoding', 'content-length']) headers.delete(name);
   if (body === null) onEnd?.();
   const passed = body && onEnd ? body.pipeThrough(new TransformStream({ flush: onEnd })) : body;
-  return new Response(passed, { status, headers });
+  const response = new Response(passed, { status, headers });
+  responsesOfLeader.add(response);
+  return response;
 }
 
 /**

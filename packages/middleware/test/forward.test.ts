@@ -6,13 +6,26 @@ import { createServer as createTlsServer } from 'node:https';
 import { createServer as createTcpServer } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { NestFactory } from '@nestjs/core';
+import compression from 'compression';
 import express from 'express';
+import Fastify from 'fastify';
 import { Hono } from 'hono';
 import { getCookie, setCookie } from 'hono/cookie';
+import Koa from 'koa';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { hostName, replaceResolver } from '../../../tooling/vitest/host-names.ts';
 import { OpensslFiles } from '../../../tooling/vitest/openssl.ts';
-import { compose, forward, rejectCrossSite, requireLeader, toExpress, toHono, toNest } from '../src/index.js';
+import {
+  compose,
+  forward,
+  rejectCrossSite,
+  requireLeader,
+  toExpress,
+  toFastify,
+  toHono,
+  toKoa,
+  toNest,
+} from '../src/index.js';
 import { nestModule } from './support/frameworks.js';
 import { exchange, type Listening, listen, nodeIn } from './support/http.js';
 
@@ -241,5 +254,58 @@ describe('a write that fails', () => {
       for (;;) await (await send(url)).text();
     };
     await expect(untilFailure()).rejects.toMatchObject(inDoubt);
+  });
+});
+
+describe('a follower', () => {
+  it.each([
+    ['http', undefined],
+    ['https', 'https'],
+  ])('that was reached over %s gives the leader the protocol %s', async (scheme, expected) => {
+    const leader = await serve(({ headers }, response) => response.end(JSON.stringify(headers)));
+    const response = await forward(new Request(`${scheme}://shop.test/`), leader.url, {
+      nodeId: 'b',
+      timeoutMs: 60_000,
+    });
+    expect((await response.json())['x-forwarded-proto']).toBe(expected);
+  });
+
+  it('under Koa passes on a path that its middleware has rewritten', async () => {
+    const leader = await serve(({ url }, response) => response.end(url));
+    const rewrite = (context, next) => Object.assign(context, { path: `/api${context.path}` }) && next();
+    const follower = await serve(
+      new Koa()
+        .use(rewrite)
+        .use(toKoa(forwardingTo(leader)))
+        .callback(),
+    );
+    expect(await (await fetch(`${follower.url}/orders`, { method: 'POST' })).text()).toBe('/api/orders');
+  });
+
+  it("under Fastify does not restore a header that the leader's handler has removed", async () => {
+    const leader = await serve((_, response) => response.end('private'));
+    const app = Fastify()
+      .addHook('onRequest', async (_, reply) => void reply.header('cache-control', 'public'))
+      .addHook('onRequest', toFastify(forwardingTo(leader)));
+    await app.ready();
+    const response = await fetch((await started(app.server)).url, { method: 'POST' });
+    expect([await response.text(), response.headers.get('cache-control')]).toEqual(['private', null]);
+  });
+
+  it('that compresses sends a stream of lines before its end, without a flush for each line', async () => {
+    const { readable: body, writable } = new TransformStream();
+    const writer = writable.getWriter();
+    const flush = vi.fn();
+    const counting = (_, response, next) => {
+      response.flush = flush.mockImplementation(response.flush);
+      next();
+    };
+    const rule = () => new Response(body, { headers: { 'Content-Type': 'text/csv' } });
+    const follower = await serve(express().use(compression(), counting, toExpress(rule)));
+    for (let line = 0; line < 100; line++) void writer.write(Buffer.from('a,b\n'));
+    const reader = (await fetch(follower.url)).body.getReader();
+    expect(Buffer.from((await reader.read()).value).toString()).toMatch(/^a,b\n/);
+    await writer.close();
+    expect(flush.mock.calls.length).toBeLessThan(50);
   });
 });

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { isOfLeader } from '../forward.js';
 import type { Middleware } from '../middleware.js';
 import { contextOf, requestOf, send } from './node-http.js';
 
@@ -15,9 +16,10 @@ export function toFastify(
   return async ({ raw }, reply) => {
     const result = await middleware(requestOf(raw, reply.raw), contextOf(reply.raw));
     if (result === undefined) return;
-    // Fastify keeps the headers of earlier hooks, such as those for CORS, apart from Node's response.
-    for (const [name, value] of Object.entries(reply.getHeaders?.() ?? {}))
-      if (value !== undefined) reply.raw.setHeader(name, value);
+    // Fastify keeps the headers of earlier hooks, such as those for CORS, apart from Node's response. The leader has run
+    // those hooks too, and its handler may have removed a header since.
+    const earlier = isOfLeader(result) ? {} : (reply.getHeaders?.() ?? {});
+    for (const [name, value] of Object.entries(earlier)) if (value !== undefined) reply.raw.setHeader(name, value);
     reply.hijack();
     await send(result, reply.raw);
   };

@@ -8,15 +8,19 @@ interface KoaContext {
   readonly res: ServerResponse;
   /** The path and query before `koa-mount` has removed a prefix. */
   readonly originalUrl?: string;
+  /** Set by `koa-mount`. */
+  readonly mountPath?: string;
   respond?: boolean;
 }
 
 /** For Koa: `app.use(toKoa(…))`. */
 export function toKoa(middleware: Middleware): (context: KoaContext, next: () => Promise<unknown>) => Promise<void> {
   return async (context, next) => {
-    const { req, res, originalUrl } = context;
+    const { req, res, originalUrl, mountPath } = context;
     const request = requestOf(req, res);
-    if (originalUrl !== undefined) setOriginalUrl(request, urlOf(new URL(request.url).origin, originalUrl));
+    // Any other change of the path is passed on: it may depend on the client's Host, which the leader does not see.
+    if (mountPath !== undefined && originalUrl !== undefined)
+      setOriginalUrl(request, urlOf(new URL(request.url).origin, originalUrl));
     const result = await middleware(request, contextOf(res));
     if (result === undefined) {
       await next();

@@ -109,17 +109,32 @@ export async function send(result: Response, response: ServerResponse): Promise<
   const source = Readable.fromWeb(result.body as Parameters<typeof Readable.fromWeb>[0]);
   // If the client or the leader disconnects midway, the connection is closed: the status has already been sent.
   const sent = pipeline(source, response).catch(() => {});
-  if (!result.headers.has('content-length')) flushAsItArrives(source, response);
+  const isEvents = result.headers.get('content-type')?.startsWith('text/event-stream') === true;
+  if (!result.headers.has('content-length')) flushAsItArrives(source, response, isEvents);
   await sent;
 }
 
-/** A body of unknown length may be a stream of events, so neither the headers nor a chunk may wait for the next chunk. */
-function flushAsItArrives(source: Readable, response: ServerResponse & { flush?(): void }): void {
+/** Flushing each chunk of a download would defeat its compression, so only events are flushed sooner than this. */
+const flushEveryMs = 100;
+
+/** A body of unknown length may be a stream, so neither the headers nor a chunk may wait for the next chunk. */
+function flushAsItArrives(source: Readable, response: ServerResponse & { flush?(): void }, isEvents: boolean): void {
   // A body that is ready shares a packet with the headers.
   const waiting = setImmediate(() => {
     if (!response.headersSent) response.flushHeaders();
   });
-  source.once('close', () => clearImmediate(waiting));
-  // The package `compression` adds `flush`.
-  source.on('data', () => response.flush?.());
+  let timer: NodeJS.Timeout | undefined;
+  const flush = (): void => {
+    timer = undefined;
+    // The package `compression` adds `flush`.
+    response.flush?.();
+  };
+  source.once('close', () => {
+    clearImmediate(waiting);
+    clearTimeout(timer);
+  });
+  source.on('data', () => {
+    if (isEvents) flush();
+    else if (response.flush !== undefined) timer ??= setTimeout(flush, flushEveryMs);
+  });
 }
