@@ -57,8 +57,6 @@ export class PendingCalls {
   #timer: Timer | undefined;
   /** The earliest deadline, for which `#timer` is set. */
   readonly #check = new Deadline();
-  /** The global `setTimeout` at that time. */
-  #armedUnder: unknown;
   /** Called when the last call has settled. */
   onIdle: (() => void) | undefined;
   readonly #limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>;
@@ -95,7 +93,7 @@ export class PendingCalls {
     this.#calls.add(call);
     this.#bytes += call.bytes;
     this.#keepAlive.hold();
-    this.#checkBy(call.deadline, now);
+    if (this.#check.lowerTo(call.deadline)) this.#arm(now, 0);
   }
 
   resolve<T>(call: Call<T>, value: T): void {
@@ -136,15 +134,8 @@ export class PendingCalls {
     return true;
   }
 
-  /** Makes sure that there is a check by `deadline`. */
-  #checkBy(deadline: Deadline, now: Moment): void {
-    // A timer from before a test turned its fake timers on would not fire when the test advances them.
-    if (this.#check.lowerTo(deadline) || this.#armedUnder !== setTimeout) this.#arm(now, 0);
-  }
-
   #arm(now: Moment, leastMs: number): void {
     this.#timer?.cancel();
-    this.#armedUnder = setTimeout;
     const delayMs = Math.max(leastMs, this.#check.real - now.real);
     const check = (): void => {
       const firedAt = moment();

@@ -112,9 +112,15 @@ export function defer(callback: () => void): void {
 /** Like `process.nextTick`. If Jest has faked that before the import, the real one is out of reach. */
 export const soon: (callback: () => void) => void = 'clock' in nextTick ? defer : nextTick;
 
-/** `systemClock` with these timers. They keep the process alive. */
+/**
+ * `systemClock` with these timers, which keep the process alive. A test that fakes only some functions, and not
+ * `setImmediate`, has chosen to stop time for the waits of locks and workers. It gets the timers of `systemClock`.
+ */
 export const clientClock: Clock = Object.freeze<Clock>({
   ...systemClock,
-  setTimer: (callback, delayMs) => setTimer(callback, delayMs, { keepsAlive: true }),
+  setTimer: (callback, delayMs) =>
+    globalThis.setImmediate === real.setImmediate
+      ? systemClock.setTimer(callback, delayMs)
+      : setTimer(callback, delayMs, { keepsAlive: true }),
   defer,
 });
