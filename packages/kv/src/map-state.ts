@@ -19,6 +19,7 @@ import type { KvStateMachineOptions } from './store/limits.js';
 import type { KvRecord } from './store/record.js';
 import { Settings } from './store/settings.js';
 import { type ReadableStore, Store, type StoreObserver } from './store/store.js';
+import { since } from './versions.js';
 
 /** The read-only view of the map that queries use. */
 export interface ReadableMap extends Readonly<Pick<MapState, 'access' | 'dateOffsetMs' | 'isFull' | 'queryMeter'>> {
@@ -55,7 +56,7 @@ export class MapState implements StoreObserver {
   #access = new AccessModel();
 
   constructor(version = 1) {
-    this.store.level = version;
+    this.store.version = version;
     this.queues.countAt(version);
     this.rules = rulesOf(version, this);
   }
@@ -87,15 +88,15 @@ export class MapState implements StoreObserver {
 
   /** The cluster time at which a lease or a queue is due; infinity for never. */
   get wakeTime(): number {
-    const { leases, level, clock } = this.store;
-    const ofQueues = (level >= 3 ? this.queues.earliest?.time : undefined) ?? Number.POSITIVE_INFINITY;
+    const { leases, version, clock } = this.store;
+    const ofQueues = (version >= since.queues ? this.queues.earliest?.time : undefined) ?? Number.POSITIVE_INFINITY;
     // `@raft/core` delays a second wake-up for the same time. To avoid that delay, report overdue work as due at the
     // time of the latest entry.
     return Math.max(clock.clusterTime, Math.min(leases.nextDeadline, ofQueues - clock.offsetMs));
   }
 
   commandMeter(): Meter {
-    return new Meter(this.store.level >= 3 ? this.settings.workLimits : null);
+    return new Meter(this.store.version >= since.clusterLimits ? this.settings.workLimits : null);
   }
 
   /**
@@ -160,28 +161,28 @@ export class MapState implements StoreObserver {
   /** Expires leases and runs due queue work, in a bounded amount. The next wake-up continues with the rest. */
   wake(moment: Moment): void {
     const lapses = this.queues.lapsesDuring(() => this.rules.expireLeases(this.store, moment));
-    if (this.store.level >= 3) wakeQueues(this, moment, lapses);
+    if (this.store.version >= since.queues) wakeQueues(this, moment, lapses);
     this.store.commit();
     this.queues.flush();
   }
 
   upgrade(version: number, { index, clusterTime, wallTime = 0 }: EntryContext): void {
     const { store, queues } = this;
-    const { level: before, leases } = store;
+    const { version: before, leases } = store;
     store.upgrade(version, index);
-    queues.countAt(store.level);
-    if (before < 3 && version >= 3) {
+    queues.countAt(store.version);
+    if (before < since.clusterLimits && version >= since.clusterLimits) {
       this.settings.adoptHistoryLimits();
       // Let existing jobs report when they were pushed. Their ids are cluster times in microseconds, so recording the
       // current cluster time with the current date is enough to convert all of them.
       if (queues.byPrefix.size > 0) queues.dates.note(0, clusterTime * 1_000, wallTime);
     }
-    if (before < version && version >= 4) {
+    if (before < version && version >= since.storedFingerprint) {
       const { value } = this.rules.fingerprint;
       this.rules = rulesOf(version, this);
       this.rules.fingerprint.value = value;
     }
-    if (before < 4 && version >= 4) {
+    if (before < since.elapsedClock && version >= since.elapsedClock) {
       for (const [id, lease] of leases.view().entries()) {
         const isTtl = lease.kind === 'claim' && leases.keysOf(id).every((key) => this.rules.leaseKind(key) === 'ttl');
         if (isTtl) leases.set({ ...lease, kind: 'ttl' });
@@ -194,8 +195,8 @@ export class MapState implements StoreObserver {
    * without a query: the users, the sizes, the limits, and the leases, whose keys the audit log names.
    */
   standIn(options: KvStateMachineOptions, lastFigures: JobFigures): MapState {
-    const { level, leases, changeNumber } = this.store;
-    const map = new MapState(level);
+    const { version, leases, changeNumber } = this.store;
+    const map = new MapState(version);
     map.#access = this.#access;
     Object.assign(map.store, { leases, changeNumber });
     Object.assign(map.account, this.account);
@@ -209,7 +210,7 @@ export class MapState implements StoreObserver {
   /** Loads one key of a snapshot. Snapshots before version 4 store no fingerprint, so it is recomputed here. */
   load(key: string, record: KvRecord): void {
     this.store.load(key, record);
-    if (this.store.level >= 4) return;
+    if (this.store.version >= since.storedFingerprint) return;
     this.rules.fingerprint.add({
       key,
       version: record.version,

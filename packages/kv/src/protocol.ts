@@ -9,6 +9,7 @@ import type { KvRateResult, RateCommand } from './recipes/rate/command.js';
 import type { KvLimits } from './store/limits.js';
 import type { KvCondition, KvOperation } from './txn-types.js';
 import type { KvCommand, KvEntry, KvEvent, KvQuery } from './types.js';
+import { since } from './versions.js';
 
 /**
  * With an `encoding`, the value is a string: bytes in base64, or the text of JSON exactly as it is stored. The latter
@@ -137,23 +138,22 @@ export type MapQuery =
   | { readonly type: 'access'; readonly [inProcess]?: true }
   | EtcdQuery;
 
-const version2Types: ReadonlySet<unknown> = new Set<Version2Command['type']>([
-  'txn',
-  'etcd',
-  'grant',
-  'keepAlive',
-  'revoke',
-  'compact',
-  'limitHistory',
-]);
-
-const version3Types: ReadonlySet<unknown> = new Set<Version3Command['type'] | RequestAs['type']>([
-  'limit',
-  'rate',
-  'memberQuota',
-  'access',
-  'as',
-]);
+const versionOfType: ReadonlyMap<unknown, number> = new Map(
+  Object.entries({
+    txn: since.transactions,
+    etcd: since.transactions,
+    grant: since.transactions,
+    keepAlive: since.transactions,
+    revoke: since.transactions,
+    compact: since.transactions,
+    limitHistory: since.transactions,
+    limit: since.clusterLimits,
+    memberQuota: since.clusterLimits,
+    rate: since.rateLimits,
+    access: since.users,
+    as: since.users,
+  } satisfies Record<(Version2Command | Version3Command | RequestAs)['type'], number>),
+);
 
 /**
  * Returns the application version that a command needs. Never add a field to `set`, `cas` or `delete`: members of
@@ -161,18 +161,17 @@ const version3Types: ReadonlySet<unknown> = new Set<Version3Command['type'] | Re
  */
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
-  if (type === 'raiseSequence') return 5;
+  if (type === 'raiseSequence') return since.raiseSequence;
   if (type === 'as' && ['txn', 'raiseSequence'].includes(Object((command as RequestAs).request).type))
-    return Math.max(3, versionOf((command as RequestAs).request));
-  if (version3Types.has(type)) return 3;
+    return Math.max(since.users, versionOf((command as RequestAs).request));
   if (type === 'etcd' && (command as { readonly request?: { readonly op?: unknown } }).request?.op === 'disarm')
-    return 3;
+    return since.clusterLimits;
   if (type === 'txn') {
     const { if: conditions, then, else: otherwise, grantMs } = command as TxnCommand;
-    if (grantMs !== undefined) return 5;
+    if (grantMs !== undefined) return since.leasedTransactions;
     return Math.max(versionOfList(conditions), versionOfList(then), versionOfList(otherwise));
   }
-  return version2Types.has(type) ? 2 : 1;
+  return versionOfType.get(type) ?? 1;
 }
 
 /** Whether a condition or step belongs to a queue. No others have a `queue` field. */
@@ -186,11 +185,11 @@ export function hasBounds(item: Readonly<Record<string, unknown>> | null | undef
 }
 
 function versionOfList(list: unknown): number {
-  let version = 2;
+  let version: number = since.transactions;
   for (const item of Array.isArray(list) ? list : []) {
     if (item?.queue !== undefined) version = Math.max(version, queueVersionOf(item));
-    else if (hasBounds(item)) version = Math.max(version, 5);
-    else if (item?.encoding === 'json') version = Math.max(version, 3);
+    else if (hasBounds(item)) version = Math.max(version, since.boundedCounts);
+    else if (item?.encoding === 'json') version = Math.max(version, since.unparsedValues);
   }
   return version;
 }

@@ -5,6 +5,7 @@
 import { Refusal } from './engine/refusal.js';
 import { asciiLength } from './store/byte-keys.js';
 import { type KvRecord, recordOverheadBytes } from './store/record.js';
+import { since } from './versions.js';
 
 /** The heap overhead of a lease, and of each key attached to one. */
 export const leaseOverheadBytes = 250;
@@ -117,7 +118,7 @@ export interface QuotaParts {
   readonly account: Account;
   fullMark?: FullMark | undefined;
   readonly settings: { readonly quotaBytes: number };
-  readonly store: { readonly level: number; readonly leases: { readonly granted: number } };
+  readonly store: { readonly version: number; readonly leases: { readonly granted: number } };
 }
 
 /** The quota rules of one application version. */
@@ -186,7 +187,7 @@ export class MapQuota implements Quota {
     this.#before.recipes = account.recipes;
     this.#before.results = account.results;
     this.#before.deliveries = this.#countedDeliveries();
-    if (this.#parts.store.level >= 5) this.#mark();
+    if (this.#parts.store.version >= since.deferredJobCosts) this.#mark();
   }
 
   admit(): void {
@@ -235,7 +236,9 @@ export class MapQuota implements Quota {
 
   get exceedsResultBudget(): boolean {
     const { account, store } = this.#parts;
-    return account.results - (store.level >= 5 ? account.retained : 0) > this.#budget(resultBudget);
+    return (
+      account.results - (store.version >= since.largeRetention ? account.retained : 0) > this.#budget(resultBudget)
+    );
   }
 
   hasRoomForResult(_value: string, bytes: number): boolean {
@@ -249,7 +252,8 @@ export class MapQuota implements Quota {
 
   get claimsLeft(): number {
     const { account, settings, store } = this.#parts;
-    if (store.level < 5 || this.#unevictableBytes() <= settings.quotaBytes) return Number.POSITIVE_INFINITY;
+    if (store.version < since.deferredJobCosts || this.#unevictableBytes() <= settings.quotaBytes)
+      return Number.POSITIVE_INFINITY;
     const bytes = this.#budget(claimBudget);
     return Math.max(0, Math.floor(bytes / claimBudget.bytesEach) - account.activeJobs);
   }
@@ -259,7 +263,8 @@ export class MapQuota implements Quota {
     const mapBytes = this.#unevictableBytes();
     // As JSON, a character takes up to six bytes.
     const textBytes = 6 * text.length * copies;
-    const fitsBudget = store.level < 6 || account.longErrors + textBytes <= this.#budget(longErrorBudget);
+    const fitsBudget =
+      store.version < since.deliveryBudgets || account.longErrors + textBytes <= this.#budget(longErrorBudget);
     if (fitsBudget && mapBytes + textBytes <= settings.quotaBytes * detailsShare) return text;
     const isBrief = what === 'error' && account.deliveries > this.#budget(reserve) && mapBytes > settings.quotaBytes;
     const maxBytes = isBrief ? briefErrorBytes : paidBytes;
@@ -313,7 +318,7 @@ export class MapQuota implements Quota {
 
   #countedDeliveries(): number {
     const { account, settings, store } = this.#parts;
-    if (store.level < 6) return account.deliveries;
+    if (store.version < since.deliveryBudgets) return account.deliveries;
     return Math.max(0, account.deliveries - Math.ceil(settings.quotaBytes * maxDeliveriesShare));
   }
 

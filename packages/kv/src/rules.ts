@@ -10,8 +10,6 @@ import type { Change } from './store/change.js';
 import type { KvRecord } from './store/record.js';
 import type { Store } from './store/store.js';
 
-export const latestVersion = 7;
-
 /** A hash of the state. Members compare it to detect divergence. */
 export interface Fingerprint {
   value: number;

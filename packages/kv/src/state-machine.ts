@@ -32,20 +32,20 @@ import { type MapCommand, type MapQuery, versionOf } from './protocol.js';
 import { commandProblem, withoutPayload } from './requests/command-checks.js';
 import { mapHooks } from './requests/hooks.js';
 import { queryProblem, watchProblem } from './requests/query-checks.js';
-import { latestVersion } from './rules.js';
 import { decodeSnapshot } from './snapshot/decode.js';
 import { encodeRecords } from './snapshot/records.js';
 import { encodeVersion1 } from './snapshot/version-1.js';
 import type { KeySelector } from './store/key-range.js';
 import type { KvStateMachineOptions } from './store/limits.js';
 import type { KvAnswer, KvAnswerTo, KvCommand, KvQuery, KvResult } from './types.js';
+import { latestVersion, since } from './versions.js';
 import { Watches } from './watch/watches.js';
 
 /** Number of 64 KiB blocks to hash before yielding to the event loop: about a millisecond. */
 const blocksPerTurn = 8;
 
 const notUpgraded = (version: number): string =>
-  `${version === 2 ? 'transactions, leases and bytes' : 'limits, users and the steps of queues'} need application version ${version}: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake`;
+  `${version === since.transactions ? 'transactions, leases and bytes' : 'limits, users and the steps of queues'} need application version ${version}: a state machine that wraps KvStateMachine must pass on its version, versionOf, onVersionChange, nextWakeTime and onWake`;
 
 /**
  * A replicated, ordered map from strings to JSON values or bytes, with transactions, leases and watches. Every key has
@@ -124,8 +124,8 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
     const given = withoutPayload(as === undefined ? outer : as.request);
     const problem = (as && principalProblem(as.principal)) ?? commandProblem(given);
     if (problem !== undefined) throw invalid(problem);
-    const version = Math.max(versionOf(given), as === undefined ? 1 : 3);
-    if (version > this.#map.store.level) throw invalid(notUpgraded(version));
+    const version = Math.max(versionOf(given), as === undefined ? 1 : since.users);
+    if (version > this.#map.store.version) throw invalid(notUpgraded(version));
     const { index, clusterTime, wallTime } = entry;
     const moment = { index, clusterTime, wallTime, principal: as?.principal };
     // The cast is needed because `KvResult` covers only `set`, `cas` and `delete`. `KvClient` types the other results.
@@ -255,7 +255,7 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
     const old = this.#map;
     old.store.history.dropOlder();
     // Below version 4, the health check needs the jobs to predict their size after the upgrade.
-    if (!this.#isOwnedByNode || this.#watches.isReadDirectly || old.store.level < 4) return;
+    if (!this.#isOwnedByNode || this.#watches.isReadDirectly || old.store.version < since.jobReserve) return;
     this.#map = old.standIn(this.#options, this.jobFigures(Date.now()));
     this.#watches.map = this.#map;
   }
@@ -283,8 +283,8 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
   }
 
   #onClock(entry: EntryContext & ClockContext): void {
-    const { level, clock } = this.#map.store;
-    if (level < 4) return;
+    const { version, clock } = this.#map.store;
+    if (version < since.elapsedClock) return;
     // Term 0 means that the clock has seen no entry: the cluster has just reached application version 4.
     if (entry.beforeStart !== undefined && clock.term === 0) clock.startAt(entry.beforeStart);
     this.#advance(entry);
@@ -298,7 +298,7 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
     const { store } = this.#map;
     if (wallTime) this.#map.dateOffsetMs = wallTime - clusterTime;
     store.history.advance(clusterTime);
-    if (store.level >= 4) store.clock.advance(entry);
+    if (store.version >= since.elapsedClock) store.clock.advance(entry);
     // A format 1 snapshot has no history and no index, so the history starts at the first entry after it.
     if (this.#index === undefined && !store.isUpgraded) store.history.raiseStart(index - 1, index, 0);
     this.#index = index;

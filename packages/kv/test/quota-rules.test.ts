@@ -6,9 +6,9 @@ import { Account, growthOf, MapQuota } from '../src/quota.ts';
 const [KiB, MiB] = [1024, 1024 * 1024];
 
 /** The quota during a command that has found the sizes `before`, and has added `growth` to them. */
-function during(quotaBytes, before, growth = {}, level = undefined) {
+function during(quotaBytes, before, growth = {}, version = undefined) {
   const account = Object.assign(new Account(), before);
-  const store = { level, leases: { granted: 0 } };
+  const store = { version, leases: { granted: 0 } };
   const quota = new MapQuota({ account, settings: { quotaBytes }, store });
   quota.begin();
   const { leases = 0, ...parts } = growth;
@@ -142,9 +142,9 @@ describe("a job's error text", () => {
 });
 
 /** The quota of a map that has these sizes at an application version. */
-function atVersion(level, quotaBytes, sizes) {
+function atVersion(version, quotaBytes, sizes) {
   const account = Object.assign(new Account(), sizes);
-  return new MapQuota({ account, settings: { quotaBytes }, store: { level, leases: { granted: 0 } } });
+  return new MapQuota({ account, settings: { quotaBytes }, store: { version, leases: { granted: 0 } } });
 }
 
 it('from version 5, the number of claims is limited while the map is above its quota', () => {

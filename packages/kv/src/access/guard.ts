@@ -3,6 +3,7 @@ import type { Condition, Expiry, Keys, Step } from '../engine/operations.js';
 import { Refusal } from '../engine/refusal.js';
 import { rangeOf } from '../store/key-range.js';
 import type { ReadableStore } from '../store/store.js';
+import { since } from '../versions.js';
 import { type AccessModel, type Grants, rootRole } from './model.js';
 import { byteRangeOf } from './ranges.js';
 import { tokenIdOf } from './tokens.js';
@@ -43,7 +44,7 @@ export function guardOf(map: GuardedMap, principal: KvPrincipal | undefined): Gu
 }
 
 /** Whether new leases record their owner. */
-const marksOwners = ({ access, store }: GuardedMap): boolean => access.enabled && store.level >= 4;
+const marksOwners = ({ access, store }: GuardedMap): boolean => access.enabled && store.version >= since.leaseOwners;
 
 /**
  * The owner to record in the leases that a request grants: the name of a restricted user, or '' (which is no user's

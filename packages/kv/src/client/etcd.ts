@@ -2,6 +2,7 @@ import type { ApplyOptions, ReadOptions, ReadResult, StateMachine } from '@raft/
 import type { KvPrincipal } from '../access/types.js';
 import type { EtcdFailed, EtcdRead, EtcdResult, EtcdWrite } from '../etcd/types.js';
 import { inProcess } from '../protocol.js';
+import { since } from '../versions.js';
 import { applyOnce, type KvNode, query } from './node.js';
 
 /** Applies a write request of etcd's protocol at most once, even if it is retried after a change of leader. */
@@ -32,7 +33,7 @@ export function isMap(machine: Pick<StateMachine<never>, 'versionOf' | 'openWatc
   const probed: Pick<StateMachine, 'versionOf'> = machine;
   const versionOf = (type: string): number | undefined => probed.versionOf?.({ type });
   try {
-    return machine.openWatch !== undefined && versionOf('set') === 1 && (versionOf('etcd') ?? 0) >= 2;
+    return machine.openWatch !== undefined && versionOf('set') === 1 && (versionOf('etcd') ?? 0) >= since.transactions;
   } catch {
     return false;
   }

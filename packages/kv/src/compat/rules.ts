@@ -5,6 +5,7 @@ import { currentRules, type Rules } from '../rules.js';
 import type { KvRecord } from '../store/record.js';
 import type { Store } from '../store/store.js';
 import { portableOf } from '../store/value.js';
+import { since } from '../versions.js';
 import { sortingByteOrder } from './byte-order.js';
 import { version3Jobs } from './jobs.js';
 import { Version3Quota } from './quota.js';
@@ -17,7 +18,7 @@ const keysPerWake = 50_000;
 
 export function rulesOf(version: number, parts: QuotaParts): Rules {
   if (version < 4) return earlierRules(parts);
-  if (version >= 7) return currentRules(parts);
+  if (version >= since.freeStops) return currentRules(parts);
   return { ...currentRules(parts), jobs: [version4Jobs, version5Jobs, version6Jobs][version - 4]! };
 }
 
@@ -52,7 +53,7 @@ function expireLeases(store: Store, { index, clusterTime }: Moment): void {
     // `@raft/core` delays a second wake-up for the same time. So leases with the same deadline expire in one wake-up,
     // unless they have too many keys.
     if (ended >= leasesPerWake && lease.deadline !== last) return;
-    if (deleted >= keysPerWake && store.level >= 3) return;
+    if (deleted >= keysPerWake && store.version >= 3) return;
     last = lease.deadline;
     deleted += store.expire(lease.id, index);
   }

@@ -10,7 +10,7 @@ import { factsOf, recordCompletion } from '../recipes/queue/outcomes.js';
  */
 export function recordOfVersion2Ack({ if: conditions, then = [] }: TxnCommand, host: QueueHost): Write[] {
   const parts = conditions?.length === 3 && then[0]?.type === 'delete' ? queueKeyOf(then[0].key) : undefined;
-  if (parts === undefined || host.store.level < 4) return [];
+  if (parts === undefined || host.store.version < 4) return [];
   const { prefix, name } = parts;
   const isAck = ['jobs', 'claims', 'attempts'].every(
     (folder, i) => then[i]?.type === 'delete' && then[i].key === `${prefix}${folder}/${name}`,

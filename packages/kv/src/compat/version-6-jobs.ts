@@ -55,7 +55,7 @@ function nextQueue({ account, queues, quota, settings, store }: QueueHost, index
   const largest = (share: number, matches: (queue: QueueIndex) => boolean): QueueIndex | undefined =>
     queues.byExpendable.find((queue) => matches(queue) && hasExpendable(queue), settings.quotaBytes * share) ??
     queues.byResults.find((queue) => matches(queue) && hasAny(queue));
-  const retainsMuch = store.level >= 6 && account.retained > settings.quotaBytes * retainedShares.total;
+  const retainsMuch = store.version >= 6 && account.retained > settings.quotaBytes * retainedShares.total;
   const retaining = retainsMuch && largest(retainedShares.spared, ({ retention }) => retention.completed !== null);
   return retaining || largest(sparedShare, () => true);
 }

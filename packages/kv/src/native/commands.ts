@@ -8,6 +8,7 @@ import type { CommandResults, MapCommand, TxnCommand, TxnOutcome, WireOperation 
 import { applyRate } from '../recipes/rate/window.js';
 import type { KvCommand, KvResult } from '../types.js';
 import { entryOf } from '../values.js';
+import { since } from '../versions.js';
 import { compileSingleKey, compileTxn } from './compile.js';
 import { invalid, maxReadEntries, rejectionOf } from './errors.js';
 import { answerOf } from './queries.js';
@@ -99,7 +100,10 @@ function applySingleKey(map: MapState, command: KvCommand, moment: Moment): KvRe
   if (root.op !== 'branch' || outcome.held) {
     return { ok: true, version: command.type === 'delete' ? 0 : moment.index, existed: count > 0 };
   }
-  return { ok: false, current: pairs[0] === undefined ? null : entryOf(...pairs[0], map.store.level < 3) };
+  return {
+    ok: false,
+    current: pairs[0] === undefined ? null : entryOf(...pairs[0], map.store.version < since.unparsedValues),
+  };
 }
 
 function applyTxn(map: MapState, txn: TxnCommand, moment: Moment): TxnOutcome {

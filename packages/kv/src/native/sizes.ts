@@ -51,7 +51,7 @@ export function* sizesUnder(map: Pick<ReadableMap, 'store' | 'queues'>, prefix: 
       const isInQueue = queuePrefix?.startsWith(prefix) === true && key.startsWith(queuePrefix);
       const queue = isInQueue ? map.queues.byPrefix.get(queuePrefix) : undefined;
       if (queue !== undefined) {
-        largest.add(queuePart(queue, map.store.level));
+        largest.add(queuePart(queue, map.store.version));
         if (meter.pauses(10)) yield;
         from = prefixEnd(queue.prefix);
         break;

@@ -7,6 +7,7 @@ import type { MapCommand } from '../protocol.js';
 import { qualifiedName } from '../recipes/layout.js';
 import { statusOf } from '../recipes/queue/queries.js';
 import { nativeAttachments } from '../values.js';
+import { since } from '../versions.js';
 import { mapAccess } from './map-access.js';
 import { quotaAdviceOf } from './quota-advice.js';
 
@@ -22,7 +23,8 @@ export function mapHooks(current: () => MapState): MachineHooks {
     access: mapAccess(current),
     attachmentsOf(given) {
       const [command, path] = isRequestAs(given) ? [given.request, ['request']] : [given, []];
-      if (current().store.level < 3 || !isObject(command) || command.payload !== undefined) return [];
+      if (current().store.version < since.unparsedValues || !isObject(command) || command.payload !== undefined)
+        return [];
       return command.type === 'etcd'
         ? etcdAttachments(command.request, [...path, 'request'])
         : nativeAttachments(command, path);
@@ -35,7 +37,7 @@ export function mapHooks(current: () => MapState): MachineHooks {
       const { store, quota, settings } = current();
       const { memberQuotas, ownQuotaBytes: quotaBytes } = settings;
       const matters = settings.hasOwnQuota || quota.bytes >= leastBytesForQuota || memberQuotas.size > 0;
-      if (store.level < 3 || !matters) return undefined;
+      if (store.version < since.clusterLimits || !matters) return undefined;
       const isStated =
         memberQuotas.get(nodeId) === quotaBytes && [...memberQuotas.keys()].every((id) => members.includes(id));
       return isStated ? undefined : { type: 'memberQuota', member: nodeId, quotaBytes, members };

@@ -3,13 +3,14 @@ import { isRequestAs, requestAs } from '../access/requests.js';
 import { hashOfToken, isUserToken, tokenIdOf } from '../access/tokens.js';
 import { isObject } from '../checks/fields.js';
 import type { ReadableMap } from '../map-state.js';
+import { since } from '../versions.js';
 import { describeChanges } from './describe.js';
 
 /** The authentication and audit hooks for servers. `current` is a function because a snapshot replaces the state. */
 export function mapAccess(current: () => ReadableMap): StateAccess {
   return {
     get isAvailable() {
-      return current().store.level >= 3;
+      return current().store.version >= since.users;
     },
     get view() {
       return current().access;

@@ -1,8 +1,8 @@
 import type { MachineHooks } from '@raft/core';
 import type { MapState } from '../map-state.js';
 import { MapQuota } from '../quota.js';
-import { latestVersion } from '../rules.js';
 import type { Settings } from '../store/settings.js';
+import { latestVersion, since } from '../versions.js';
 
 type Advice = ReturnType<NonNullable<MachineHooks['quotaAdvice']>>;
 
@@ -14,13 +14,13 @@ const mebibytes = (bytes: number): string => `${(bytes / 1024 ** 2).toFixed(1)} 
  * versions reserve space for each job's claim and failure record, so the same jobs use more of the quota.
  */
 export function quotaAdviceOf(map: MapState, nodeId: string): Advice {
-  const upgraded = map.store.level < 4 && { upgradedBytes: upgradedBytesOf(map) };
+  const upgraded = map.store.version < since.jobReserve && { upgradedBytes: upgradedBytesOf(map) };
   return { ...originOf(map.settings, nodeId), ...upgraded };
 }
 
 function upgradedBytesOf({ queues, settings, store }: MapState): number {
   const account = queues.accountAt(latestVersion);
-  return new MapQuota({ account, settings, store: { level: latestVersion, leases: store.leases } }).countedBytes;
+  return new MapQuota({ account, settings, store: { version: latestVersion, leases: store.leases } }).countedBytes;
 }
 
 function originOf(settings: Settings, nodeId: string): Advice {

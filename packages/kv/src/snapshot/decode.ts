@@ -2,7 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { crc32 } from 'node:zlib';
 import { RaftError } from '@raft/core';
 import type { MapState } from '../map-state.js';
-import { latestVersion } from '../rules.js';
+import { latestVersion, since } from '../versions.js';
 import { BlockReader, type RecordDecoder } from './block-reader.js';
 import { ByteQueue } from './byte-queue.js';
 import {
@@ -72,7 +72,7 @@ class SnapshotDecoder {
     if (magic.equals(withMachinesMagic)) throw needsMachines();
     if (!signature.equals(magic.subarray(0, -1))) throw corrupt('it is not a snapshot of @raft/kv');
     const format = magic.at(-1)!;
-    if (format >= 2 && format <= latestVersion) this.#decoder = new RecordsDecoder(format);
+    if (format >= since.transactions && format <= latestVersion) this.#decoder = new RecordsDecoder(format);
     else if (format !== 1) throw newerFormat(format);
     this.#checksum = crc32(magic);
     return true;

@@ -30,6 +30,7 @@ import type { KvLimits } from '../store/limits.js';
 import { droppedRecord, type KvRecord, recordOf } from '../store/record.js';
 import { isBytes, portableOf, storedOf } from '../store/value.js';
 import { TreeBuilder } from '../tree/builder.js';
+import { since } from '../versions.js';
 import type { BlockReader, RecordDecoder } from './block-reader.js';
 import { corrupt } from './format.js';
 import { SnapshotWriter, section } from './writer.js';
@@ -52,7 +53,7 @@ export function encodeRecords(map: MapState): Generator<Uint8Array> {
   const fingerprint = map.rules.fingerprint.value;
   const { clusterLimits, memberQuotas } = map.settings;
   const clock = JSON.stringify(store.clock);
-  const { tree, leases, history, changeNumber, sequence, compactedNumber, level: format } = store;
+  const { tree, leases, history, changeNumber, sequence, compactedNumber, version: format } = store;
   const urls = [...store.clientUrls];
   const { shared, limits } = history;
   const header = [changeNumber, sequence, shared.read, shared.watch, shared.number, limits.maxChanges, limits.maxBytes];
@@ -78,7 +79,7 @@ export function encodeRecords(map: MapState): Generator<Uint8Array> {
       for (const text of urls.flat()) writeKey(writer, text);
       writer.endRecord();
     }
-    if (format >= 3) {
+    if (format >= since.clusterLimits) {
       writeNumbers(writer, [Kind.limits, reach.read, reach.watch, reach.number, olderChanges.length]);
       writer.text(settings);
       writer.endRecord();
@@ -88,7 +89,7 @@ export function encodeRecords(map: MapState): Generator<Uint8Array> {
       writer.text(JSON.stringify(access.image));
       writer.endRecord();
     }
-    if (format >= 4) {
+    if (format >= since.elapsedClock) {
       writeNumbers(writer, [Kind.clock, fingerprint]);
       writer.text(clock);
       writer.endRecord();
@@ -160,7 +161,7 @@ function readKey(reader: BlockReader): string {
 }
 
 function writeRecord(writer: SnapshotWriter, record: KvRecord, format: number): void {
-  if (format >= 3 && isBytes(record.text)) writer.text(record.text, 'latin1');
+  if (format >= since.unparsedValues && isBytes(record.text)) writer.text(record.text, 'latin1');
   else writer.text(portableOf(record.text));
   writer.number(record.version);
   writer.text(record.lease);
@@ -213,10 +214,10 @@ export class RecordsDecoder implements RecordDecoder {
       store.sequence = reader.number();
       this.#shared = readStart(reader);
       store.history.limits = { maxChanges: reader.number(), maxBytes: reader.number() };
-    } else if (kind === Kind.limits && store.level >= 3) this.#readLimits(reader);
-    else if (kind === Kind.access && store.level >= 3) {
+    } else if (kind === Kind.limits && store.version >= since.clusterLimits) this.#readLimits(reader);
+    else if (kind === Kind.access && store.version >= since.users) {
       this.#map.access = AccessModel.of(JSON.parse(reader.text()) as AccessImage);
-    } else if (kind === Kind.clock && store.level >= 4) {
+    } else if (kind === Kind.clock && store.version >= since.elapsedClock) {
       this.#map.rules.fingerprint.value = reader.number();
       Object.assign(store.clock, JSON.parse(reader.text()));
     } else throw corrupt(`it has a record of the unknown kind ${kind}`);

@@ -1,3 +1,4 @@
+import { since } from '../versions.js';
 import { defaultSharedLimits } from './history.js';
 import { defaultHistory, defaultWork, heapShares, type KvLimits, type KvStateMachineOptions } from './limits.js';
 import type { Store } from './store.js';
@@ -12,9 +13,9 @@ export class Settings {
   quotaBytes = Number.POSITIVE_INFINITY;
   workLimits: Pick<KvLimits, keyof typeof defaultWork> = defaultWork;
   #options: KvStateMachineOptions = {};
-  readonly #store: Pick<Store, 'level' | 'history'>;
+  readonly #store: Pick<Store, 'version' | 'history'>;
 
-  constructor(store: Pick<Store, 'level' | 'history'>) {
+  constructor(store: Pick<Store, 'version' | 'history'>) {
     this.#store = store;
   }
 
@@ -56,7 +57,7 @@ export class Settings {
 
   limitHistory(maxChanges: number | undefined, maxBytes: number | undefined): void {
     const { history } = this.#store;
-    if (this.#store.level < 3)
+    if (this.#store.version < since.clusterLimits)
       history.limits = {
         maxChanges: maxChanges ?? history.limits.maxChanges,
         maxBytes: maxBytes ?? history.limits.maxBytes,
@@ -85,7 +86,7 @@ export class Settings {
   }
 
   #applyLimits(): void {
-    if (this.#store.level < 3) return;
+    if (this.#store.version < since.clusterLimits) return;
     const { history } = this.#store;
     const set = this.clusterLimits;
     const own = this.#options.history;

@@ -1,4 +1,5 @@
 import { Tree } from '../tree/tree.js';
+import { since } from '../versions.js';
 import { asciiLength, byteKey } from './byte-keys.js';
 import type { Change } from './change.js';
 import { ElapsedClock } from './elapsed-clock.js';
@@ -8,7 +9,7 @@ import { type KvRecord, plainRecord, recordOf } from './record.js';
 
 /** The read-only view of the store that queries use. */
 export interface ReadableStore
-  extends Readonly<Pick<Store, 'level' | 'changeNumber' | 'compactedNumber' | 'sequence' | 'restoredRevision'>> {
+  extends Readonly<Pick<Store, 'version' | 'changeNumber' | 'compactedNumber' | 'sequence' | 'restoredRevision'>> {
   readonly tree: Pick<Tree<KvRecord>, 'size' | 'peek'>;
   readonly byBytes: Pick<Tree<KvRecord>, 'peek'>;
   readonly leases: Pick<Leases, 'size' | 'get' | 'view' | 'peek' | 'keysOf' | 'countKeys'>;
@@ -30,7 +31,7 @@ export interface StoreObserver {
  */
 export class Store {
   /** The application version that the state has reached. */
-  level = 1;
+  version = 1;
   tree = new Tree<KvRecord>();
   /** A second index of the non-ASCII keys, as byte strings, because etcd's protocol orders them differently. */
   readonly byBytes = new Tree<KvRecord>();
@@ -61,7 +62,7 @@ export class Store {
   }
 
   get isUpgraded(): boolean {
-    return this.level >= 2;
+    return this.version >= since.transactions;
   }
 
   /** Makes the views that a query has taken immutable. From here on, writes copy what they change. */
@@ -76,13 +77,13 @@ export class Store {
     this.#replace(key, undefined, record);
   }
 
-  upgrade(level: number, index: number): void {
-    if (this.level < 2 && level >= 2) {
+  upgrade(version: number, index: number): void {
+    if (this.version < since.transactions && version >= since.transactions) {
       // The records of version 1 have their log index as their change number, so counting continues above it.
       this.changeNumber = this.tree.size === 0 ? 1 : index;
       if (this.tree.size > 0) this.history.raiseStart(0, 0, index);
     }
-    this.level = Math.max(this.level, level);
+    this.version = Math.max(this.version, version);
   }
 
   /**
@@ -94,9 +95,9 @@ export class Store {
     this.restoredRevision = index;
     if (this.history.shared.read >= index) return;
     this.changeNumber = Math.max(this.changeNumber + 1, index);
-    this.level = Math.max(this.level, 2);
+    this.version = Math.max(this.version, since.transactions);
     this.sequence = Math.max(this.sequence, index);
-    this.clock.hasJumped = this.level >= 4;
+    this.clock.hasJumped = this.version >= since.elapsedClock;
     this.history.compact(index);
     this.history.raiseStart(index, index + 1, this.changeNumber);
   }

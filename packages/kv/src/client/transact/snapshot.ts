@@ -8,6 +8,7 @@ import type { MapQuery } from '../../protocol.js';
 import { endingAt, type KeyRange, keyAfter, rangeOf, sharedPrefix } from '../../store/key-range.js';
 import type { KvCondition } from '../../txn-types.js';
 import type { KvEntry, KvKeys, KvPage, KvRange } from '../../types.js';
+import { since } from '../../versions.js';
 import { fromWire, pageFromWire } from '../bytes.js';
 import { isCompleteGuard } from '../lock-guard.js';
 import { type KvNode, query } from '../node.js';
@@ -120,8 +121,8 @@ export class Snapshot {
       const prefix = sharedPrefix(rangeOf(count));
       const { entries, next } = await this.page({ prefix, limit: maxOperations });
       if (next === null) continue;
-      const message = `the transaction has read a part of the keys with the prefix '${prefix}'. Until every member has application version 5 of the map, all of them must fit into a page of ${entries.length}; nothing was changed`;
-      throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { version: 5 } });
+      const message = `the transaction has read a part of the keys with the prefix '${prefix}'. Until every member has application version ${since.boundedCounts} of the map, all of them must fit into a page of ${entries.length}; nothing was changed`;
+      throw new RaftError('RAFT_UNSUPPORTED_VERSION', message, { details: { version: since.boundedCounts } });
     }
   }
 

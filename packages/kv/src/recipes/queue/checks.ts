@@ -13,6 +13,7 @@ import {
   valueProblem,
   wireValueProblem,
 } from '../../checks/fields.js';
+import { since } from '../../versions.js';
 import { listedKinds } from '../directories.js';
 import { namespaceProblem } from '../layout.js';
 import { scheduleRuleProblem } from './schedule-rule.js';
@@ -121,13 +122,13 @@ export function queueStepProblem(step: Fields): Problem {
   const only = (...known: readonly string[]): Problem =>
     unknownFieldProblem('this step', step, ['type', 'queue', 'namespace', 'action', ...known]) ?? queueProblem(step);
   const version = queueVersionOf(step);
-  const newer = (...names: string[]): string[] => (version >= 4 ? names : []);
-  const ofStop = version >= 6 ? ['isCrash'] : version === 5 ? ['isEarly'] : [];
+  const newer = (...names: string[]): string[] => (version >= since.jobControls ? names : []);
+  const ofStop = version >= since.crashReports ? ['isCrash'] : version === since.suspects ? ['isEarly'] : [];
   switch (step.action) {
     case 'claim':
       return (
         only('count', 'ttlMs', 'worker', 'waiter', ...newer('idleMs', 'lease', 'stalled')) ??
-        choiceProblem('stalled', step.stalled, version >= 5 ? ['pass', 'one'] : ['stop', 'alone']) ??
+        choiceProblem('stalled', step.stalled, version >= since.suspects ? ['pass', 'one'] : ['stop', 'alone']) ??
         waitProblem({ ...step, waiter: step.waiter ?? 'new' }, 1) ??
         ttlProblem(step.ttlMs) ??
         nameProblem('worker', step.worker)

@@ -1,4 +1,6 @@
 /** How workers get jobs, and wait for them. */
+
+import { since } from '../../versions.js';
 import { maxJobsPerStep } from './checks.js';
 import { paidBytes, waiterCostOf } from './cost.js';
 import { defaultAttempts, type QueueEditor } from './editor.js';
@@ -41,10 +43,11 @@ export function claim(editor: QueueEditor, step: Action<'claim'>, place: number)
   return {
     ...{ jobs, ...(lease !== undefined && { lease }), waiter },
     ...wait(editor, rest, place, passes && isSuspectNext),
-    ...(store.level >= 4 && { version: store.level }),
+    ...(store.version >= since.claimDetails && { version: store.version }),
     ...(isStalledNext && { isStalledNext }),
     ...(isSuspectNext && { isSuspectNext }),
-    ...(store.level >= 5 && queue.retention.evicted && { evicted: { ...queue.retention.evicted } }),
+    ...(store.version >= since.largeRetention &&
+      queue.retention.evicted && { evicted: { ...queue.retention.evicted } }),
   };
 }
 
@@ -96,7 +99,7 @@ function take(editor: QueueEditor, step: Action<'claim'>, most: number, place: n
 
 /** Whether the job is suspected of crashing its worker. Workers run such jobs apart from each other. */
 function isMarked({ store }: QueueEditor, { meta }: Job): boolean {
-  return (store.level >= 5 ? meta.isSuspect : meta.hasStalled) === true;
+  return (store.version >= since.suspects ? meta.isSuspect : meta.hasStalled) === true;
 }
 
 /** The most jobs that this worker may take, so that the other idle workers get theirs. */
@@ -113,11 +116,11 @@ function detailsOf(editor: QueueEditor, job: Job): object | undefined {
   const { id, meta, hasProgress } = job;
   if (meta === noMeta && !hasProgress) return undefined;
   const { group, runTimeoutMs, trace, schedule, tick, failures = 0, attempts = defaultAttempts } = meta;
-  if (editor.store.level < 4) return withoutUndefined({ group });
+  if (editor.store.version < since.claimDetails) return withoutUndefined({ group });
   return withoutUndefined({
     ...{ group, ownId: meta.id, runTimeoutMs, trace },
     stalls: isMarked(editor, job) ? (meta.stalls ?? 1) : undefined,
-    isLastAttempt: (editor.store.level >= 5 && failures + 1 >= attempts) || undefined,
+    isLastAttempt: (editor.store.version >= since.lastAttempt && failures + 1 >= attempts) || undefined,
     schedule: schedule === undefined ? undefined : { id: schedule, tick: tick ?? 0 },
     lastProgress: hasProgress ? progressOf(editor.get(`progress/${id}`)) : undefined,
   });
@@ -148,7 +151,8 @@ function wait(editor: QueueEditor, step: Omit<Action<'wait'>, 'action'>, place: 
  * for them.
  */
 export function waitAgain(editor: QueueEditor, step: Action<'wait'>, place: number): KvQueueResult {
-  const own = step.count > 0 && editor.store.level >= 4 ? editor.get(`waiters/${step.waiter}`) : undefined;
+  const own =
+    step.count > 0 && editor.store.version >= since.claimDetails ? editor.get(`waiters/${step.waiter}`) : undefined;
   return own !== undefined && waiterOf(own).woken > 0 ? { woken: true } : wait(editor, step, place);
 }
 

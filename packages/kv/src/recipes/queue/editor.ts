@@ -6,6 +6,7 @@ import type { KvRecord } from '../../store/record.js';
 import type { Settings } from '../../store/settings.js';
 import type { Store } from '../../store/store.js';
 import { flatKey } from '../../tree/flat-key.js';
+import { since } from '../../versions.js';
 import { paidBytes } from './cost.js';
 import type { Job } from './job-index.js';
 import { sortable, type ValueFolder, valueFolders } from './layout.js';
@@ -113,7 +114,7 @@ export class QueueEditor {
   newId(): string {
     for (;;) {
       const id = sortable(this.store.nextSequence(this.moment.clusterTime));
-      if (this.store.level < 4 || this.queue.jobs.get(id) === undefined) return id;
+      if (this.store.version < since.jobRecords || this.queue.jobs.get(id) === undefined) return id;
     }
   }
 

@@ -1,6 +1,7 @@
 /** Automatic queue maintenance. It runs after each command that changes a queue's keys, and at wake-ups. */
 import { maxOperations } from '../../checks/fields.js';
 import type { Moment } from '../../engine/lease-times.js';
+import { since } from '../../versions.js';
 import { QueueEditor, type QueueHost } from './editor.js';
 import { probe } from './parking.js';
 import type { QueueIndex, Waiter } from './queue-index.js';
@@ -94,7 +95,7 @@ class Maintenance {
 export function settleQueues(host: QueueHost, moment: Moment, sequence: number): void {
   const { store, queues } = host;
   host.rules.jobs.evictResults(host, moment);
-  if (queues.touched.size === 0 || store.level < 3) return;
+  if (queues.touched.size === 0 || store.version < since.queues) return;
   const maintenance = new Maintenance(host, moment);
   for (const queue of queues.touched) maintenance.settle(queue);
   if (store.sequence > sequence) queues.dates.note(sequence + 1, store.sequence, moment.wallTime ?? 0);

@@ -1,5 +1,6 @@
 /** What operators and producers do to the jobs and settings of a queue. */
 import { keyAfter } from '../../store/key-range.js';
+import { since } from '../../versions.js';
 import { roomOf } from './claims.js';
 import type { QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
@@ -31,7 +32,7 @@ const jobsPerSlice = 50;
  */
 function jobsOfBulkStep(editor: QueueEditor, total: number): number {
   const { jobs } = roomOf(editor);
-  return Math.min(jobs, total <= jobs || editor.store.level < 6 ? total : jobsPerSlice);
+  return Math.min(jobs, total <= jobs || editor.store.version < since.shortBulkSteps ? total : jobsPerSlice);
 }
 
 export function retryAll(editor: QueueEditor, { after = '' }: Action<'retryAll'>): KvQueueResult {
@@ -47,7 +48,7 @@ export function retryAll(editor: QueueEditor, { after = '' }: Action<'retryAll'>
     bytes += moved ?? 0;
     last = job.id;
   }
-  if (editor.store.level < 4) return { count, left: dead.size };
+  if (editor.store.version < since.bulkCursors) return { count, left: dead.size };
   // A client of version 3 ignores the cursor in the field `next`, and repeats this request until `left` is 0.
   return next() === undefined ? { count, left: 0 } : { count, left: count === 0 ? 0 : dead.size, next: last };
 }

@@ -2,6 +2,7 @@ import type { Guard } from '../../access/guard.js';
 import { keyAfter } from '../../store/key-range.js';
 import type { KvRecord } from '../../store/record.js';
 import type { ReadableStore } from '../../store/store.js';
+import { since } from '../../versions.js';
 import type { RecipeDirectories } from '../directories.js';
 import { isContenderKey, namespaceLength, recipeName } from '../layout.js';
 import { activityOf } from './activity.js';
@@ -39,11 +40,11 @@ export function answerQueue(
   };
   switch (query.read) {
     case 'version':
-      return map.store.level;
+      return map.store.version;
     case 'sequence':
       return map.store.sequence;
     case 'time':
-      return map.store.level < 4 ? null : map.store.clock.at(map.store.clock.clusterTime);
+      return map.store.version < since.elapsedClock ? null : map.store.clock.at(map.store.clock.clusterTime);
     case 'prefixes':
       return guard?.readablePrefixes() ?? [''];
     case 'recipes': {
@@ -252,12 +253,12 @@ function blockerOf({ jobs }: QueueIndex, { id, state, meta }: Job): Pick<KvJobIn
 function traceOf(map: QueriedMap, queue: QueueIndex, id: string): KvJobTrace {
   const job = queue.jobs.find(id);
   const name = job?.id ?? queue.results.withOwnId(id)?.name ?? (isJobId(id) ? id : undefined);
-  const recorded = map.store.level >= 4 && name !== undefined && { record: name };
+  const recorded = map.store.version >= since.jobRecords && name !== undefined && { record: name };
   if (job !== undefined) {
     const key = `${queue.prefix}${job.folder}/${job.id}`;
     return { key, isDead: job.state === 'dead', error: job.meta.error, ...recorded };
   }
-  if (map.store.level >= 4) return { ...recorded };
+  if (map.store.version >= since.jobRecords) return { ...recorded };
   const pushedAt = map.queues.dates.dateOf(Number(id));
   return pushedAt !== undefined && queue.results.size === 0 && Number(id) <= map.store.sequence ? { pushedAt } : {};
 }

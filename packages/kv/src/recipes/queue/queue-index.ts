@@ -1,6 +1,7 @@
 import { type Account, growthOf } from '../../quota.js';
 import type { KvRecord } from '../../store/record.js';
 import { flatKey } from '../../tree/flat-key.js';
+import { since } from '../../versions.js';
 import { keyCostOf, queueCostOf, resultIndexBytes, scheduleIndexCostOf, sideCostOf, waiterCostOf } from './cost.js';
 import { JobIndex } from './job-index.js';
 import { jobFolders, sortable } from './layout.js';
@@ -98,12 +99,12 @@ export class QueueIndex {
     if (this.keys === 0) return;
     const { waiters, results, schedules, unknown } = this.#bytes;
     account.data += sign * (this.jobs.bytes + schedules);
-    if (version >= 5) {
+    if (version >= since.deferredJobCosts) {
       account.data -= sign * this.jobs.deferredBytes;
       account.deliveries += sign * this.jobs.usedBytes;
       account.activeJobs += sign * this.jobs.byState.active.size;
     }
-    if (version >= 6 && this.jobs.size > 0) {
+    if (version >= since.deliveryBudgets && this.jobs.size > 0) {
       const { bytes, deferredBytes, longErrorBytes } = this.jobs;
       account.longErrors += sign * longErrorBytes;
       account.jobs += sign * (bytes - deferredBytes - longErrorBytes);

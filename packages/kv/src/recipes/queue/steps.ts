@@ -1,4 +1,6 @@
 /** The steps of a transaction that concern a queue. */
+
+import { since } from '../../versions.js';
 import { claim, waitAgain } from './claims.js';
 import type { QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
@@ -82,7 +84,7 @@ function runOnDelivery(
       editor.setMeta(job.id, {
         excused: step.token,
         isEarly: step.isEarly,
-        ...(editor.store.level >= 6 && { isCrash: step.isCrash }),
+        ...(editor.store.version >= since.crashReports && { isCrash: step.isCrash }),
       });
       break;
     case 'progress':

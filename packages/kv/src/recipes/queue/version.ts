@@ -1,4 +1,5 @@
 import type { Fields } from '../../checks/fields.js';
+import { since } from '../../versions.js';
 
 export const isJobId = (id: unknown): id is string => typeof id === 'string' && /^\d{16}$/.test(id);
 
@@ -9,15 +10,17 @@ export function queueVersionOf(item: object): 3 | 4 | 5 | 6 {
   const step = item as Fields;
   if (step.type === 'push') return pushVersionOf(step);
   if (step.type === 'queue' && step.isCrash === true && (step.action === 'release' || step.action === 'excuse'))
-    return 6;
-  return step.type === 'queue' && isOfVersion5(step) ? 5 : earlierVersionOf(step);
+    return since.crashReports;
+  return step.type === 'queue' && isAboutSuspects(step) ? since.suspects : earlierVersionOf(step);
 }
 
-export const pushVersionOf = (step: Fields): 3 | 4 | 5 => (step.isIndependent === true ? 5 : earlierVersionOf(step));
+export const pushVersionOf = (step: Fields): 3 | 4 | 5 =>
+  step.isIndependent === true ? since.independentPushes : earlierVersionOf(step);
 
-const earlierVersionOf = (step: Fields): 3 | 4 => (isNew(step) || version4Actions.includes(step.action) ? 4 : 3);
+const earlierVersionOf = (step: Fields): 3 | 4 =>
+  isNew(step) || version4Actions.includes(step.action) ? since.jobControls : since.queues;
 
-function isOfVersion5({ action, stalled, isEarly }: Fields): boolean {
+function isAboutSuspects({ action, stalled, isEarly }: Fields): boolean {
   if (action === 'claim') return stalled === 'pass' || stalled === 'one';
   return (action === 'release' || action === 'excuse') && isEarly === true;
 }
