@@ -33,14 +33,11 @@ export {
   recipePrefix,
 } from './recipes/layout.js';
 export {
-  isTraceparent,
-  jobOptionNames,
-  jobOptionsProblem,
-  ownIdProblem,
   progressProblem,
   queueSettingsProblem,
   retentionProblem,
 } from './recipes/queue/checks.js';
+export { isTraceparent, jobOptionNames, jobOptionsProblem, ownIdProblem } from './recipes/queue/job-options.js';
 export { abortPrefix, queueKeyOf, removalKeptMs, removalMarker } from './recipes/queue/layout.js';
 export type { Meta as JobMeta } from './recipes/queue/records.js';
 export type {

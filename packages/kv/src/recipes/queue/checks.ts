@@ -13,75 +13,45 @@ import {
   valueProblem,
   wireValueProblem,
 } from '../../checks/fields.js';
-import { since } from '../../versions.js';
+import { latestVersion, since } from '../../versions.js';
 import { listedKinds } from '../directories.js';
 import { namespaceProblem } from '../layout.js';
+import {
+  jobOptionsProblem,
+  maxDelayMs,
+  nameProblem,
+  optionNamesAt,
+  ownIdProblem,
+  scheduledOptionNames,
+} from './job-options.js';
 import { scheduleRuleProblem } from './schedule-rule.js';
 import { isJobId, pushVersionOf, queueVersionOf } from './version.js';
 
-export const maxPriority = 1_000_000_000;
 export const maxErrorLength = 2_000;
 /** The most jobs of one claim, page or bulk step. */
 export const maxJobsPerStep = 1_000;
 const maxProgressLength = 16 * 1024;
-const maxDate = 1e13;
-const maxNameLength = 1_000;
-/** The longest delay of a job: about 30 years, so that every due time is a safe integer. */
-const maxDelayMs = 1e12;
 const states: readonly unknown[] = ['waiting', 'delayed', 'active', 'dead'];
 
-const version3Options = ['delayMs', 'priority', 'dedupeKey', 'group', 'attempts', 'backoff'] as const;
-export const jobOptionNames = [...version3Options, 'id', 'runAt', 'runTimeoutMs', 'maxStalls'] as const;
-const scheduledJobOptions = ['priority', 'dedupeKey', 'group', 'attempts', 'backoff', 'runTimeoutMs', 'maxStalls'];
-
-/* A rejection's message lists the known fields and is a replicated result, so the list of version 3 must not change. */
-const pushFields = ['type', 'queue', 'namespace', 'value', 'encoding'];
-const fieldsOfPush = {
-  3: [...pushFields, ...version3Options],
-  4: [...pushFields, ...jobOptionNames, 'trace'],
-  5: [...pushFields, ...jobOptionNames, 'trace', 'isIndependent'],
-};
+/** By version. A rejection's message lists them and is a replicated result, so a released version's list never changes. */
+const fieldsOfPush = Array.from({ length: latestVersion + 1 }, (_, version) => [
+  ...['type', 'queue', 'namespace', 'value', 'encoding'],
+  ...optionNamesAt(version),
+  ...(version >= since.independentPushes ? ['isIndependent'] : []),
+]);
 
 export function pushProblem(step: Fields): Problem {
   return (
-    unknownFieldProblem('push', step, fieldsOfPush[pushVersionOf(step)]) ??
+    unknownFieldProblem('push', step, fieldsOfPush[pushVersionOf(step)]!) ??
     queueProblem(step) ??
     wireValueProblem(step) ??
     jobOptionsProblem(step)
   );
 }
 
-/** @internal */
-export function jobOptionsProblem(options: Fields): Problem {
-  const { delayMs, priority, dedupeKey, group, attempts, backoff, id, runAt, runTimeoutMs, maxStalls, trace } = options;
-  return (
-    optionalIntegerProblem('delayMs', delayMs, 0, maxDelayMs) ??
-    optionalIntegerProblem('priority', priority, -maxPriority, maxPriority) ??
-    (dedupeKey === undefined ? undefined : nameProblem('dedupeKey', dedupeKey)) ??
-    (group === undefined ? undefined : nameProblem('group', group)) ??
-    optionalIntegerProblem('attempts', attempts, 1) ??
-    (backoff === undefined ? undefined : backoffProblem(backoff)) ??
-    (id === undefined ? undefined : ownIdProblem(id)) ??
-    (runAt === undefined || delayMs === undefined ? undefined : 'give either delayMs or runAt') ??
-    optionalIntegerProblem('runAt', runAt, 0, maxDate) ??
-    optionalIntegerProblem('runTimeoutMs', runTimeoutMs, 1, maxDelayMs) ??
-    optionalIntegerProblem('maxStalls', maxStalls, 0) ??
-    (trace === undefined || isTraceparent(trace) ? undefined : 'trace must be a W3C traceparent')
-  );
-}
-
-export const isTraceparent = (text: unknown): text is string =>
-  typeof text === 'string' && /^00-[0-9a-f]{32}-[0-9a-f]{16}-[0-9a-f]{2}$/.test(text);
-
-/** Validates the caller-chosen id of a job or schedule. */
-export function ownIdProblem(id: unknown): Problem {
-  const isValid = typeof id === 'string' && /^[^\p{Surrogate}]{1,256}$/u.test(id);
-  return isValid ? undefined : 'id must be well-formed text of 1 to 256 characters';
-}
-
 export function scheduleProblem({ rule, job }: Fields): Problem {
   if (!isObject(job)) return 'job must be an object';
-  return scheduleRuleProblem(rule) ?? unknownFieldProblem('job', job, scheduledJobOptions) ?? jobOptionsProblem(job);
+  return scheduleRuleProblem(rule) ?? unknownFieldProblem('job', job, scheduledOptionNames) ?? jobOptionsProblem(job);
 }
 
 export function retentionProblem(retention: Fields): Problem {
@@ -100,22 +70,6 @@ export function retentionProblem(retention: Fields): Problem {
 export function progressProblem(value: unknown): Problem {
   const tooLong = `progress must have at most ${maxProgressLength} characters of JSON`;
   return valueProblem(value) ?? (JSON.stringify(value).length > maxProgressLength ? tooLong : undefined);
-}
-
-function backoffProblem(backoff: unknown): Problem {
-  if (!isObject(backoff)) return 'backoff must be a delay in milliseconds, or { delayMs, factor, maxDelayMs, jitter }';
-  const within = (name: string, min: number, max: number): Problem => {
-    const { [name]: value = min } = backoff;
-    const isValid = typeof value === 'number' && value >= min && value <= max;
-    return isValid ? undefined : `backoff.${name} must be a number from ${min} to ${max}`;
-  };
-  return (
-    unknownFieldProblem('backoff', backoff, ['delayMs', 'factor', 'maxDelayMs', 'jitter']) ??
-    integerProblem('backoff.delayMs', backoff.delayMs, 0, maxDelayMs) ??
-    optionalIntegerProblem('backoff.maxDelayMs', backoff.maxDelayMs, backoff.delayMs as number, maxDelayMs) ??
-    within('factor', 1, 100) ??
-    within('jitter', 0, 1)
-  );
 }
 
 export function queueStepProblem(step: Fields): Problem {
@@ -283,9 +237,4 @@ function noteProblem(name: string, note: unknown): Problem {
 
 function queueProblem({ queue, namespace = '' }: Fields): Problem {
   return nameProblem('the name of a queue', queue) ?? keyProblem(queue) ?? namespaceProblem(namespace);
-}
-
-function nameProblem(what: string, name: unknown): Problem {
-  const isValid = typeof name === 'string' && name !== '' && name.length <= maxNameLength;
-  return isValid ? undefined : `${what} must be a string of 1 to ${maxNameLength} characters`;
 }

@@ -5,6 +5,7 @@ import { maxJobsPerStep } from './checks.js';
 import { paidBytes, waiterCostOf } from './cost.js';
 import { defaultAttempts, type QueueEditor } from './editor.js';
 import type { Job } from './job-index.js';
+import type { WithOptionsOf } from './job-options.js';
 import { countInWindow } from './maintenance.js';
 import { countOf, noMeta, progressOf, waiterOf } from './records.js';
 import type { Action, KvClaimedJob, KvQueueResult, Liveness } from './types.js';
@@ -118,7 +119,7 @@ function detailsOf(editor: QueueEditor, job: Job): object | undefined {
   const { group, runTimeoutMs, trace, schedule, tick, failures = 0, attempts = defaultAttempts } = meta;
   if (editor.store.version < since.claimDetails) return withoutUndefined({ group });
   return withoutUndefined({
-    ...{ group, ownId: meta.id, runTimeoutMs, trace },
+    ...({ group, ownId: meta.id, runTimeoutMs, trace } satisfies WithOptionsOf<'claim', 'id'>),
     stalls: isMarked(editor, job) ? (meta.stalls ?? 1) : undefined,
     isLastAttempt: (editor.store.version >= since.lastAttempt && failures + 1 >= attempts) || undefined,
     schedule: schedule === undefined ? undefined : { id: schedule, tick: tick ?? 0 },

@@ -1,8 +1,8 @@
 import { keyAfter } from '../../store/key-range.js';
 import type { KvRecord } from '../../store/record.js';
 import { flatCopy, flatKey } from '../../tree/flat-key.js';
-import { maxPriority } from './checks.js';
 import { deferredCostOf, jobCostOf, longErrorCostOf, sideCostOf, usedCostOf, valueCostOf } from './cost.js';
+import { maxPriority } from './job-options.js';
 import { sortable, type ValueFolder, valueFolders } from './layout.js';
 import { isCount, type Meta, metaOf, noMeta } from './records.js';
 import { Sorted } from './sorted.js';

@@ -1,4 +1,5 @@
 import type { QueueEditor } from './editor.js';
+import type { WithOptionsOf } from './job-options.js';
 import { completedName } from './outcomes.js';
 import type { Meta } from './records.js';
 import type { KvJobOptions } from './types.js';
@@ -26,7 +27,7 @@ export function push(
     ...(delayMs > 0 && editor.dueAfter(delayMs)),
     ...(delayMs > 0 && runAt !== undefined && { dueAt: runAt }),
     ...{ id: options.id, runTimeoutMs, maxStalls, trace, schedule, tick },
-  });
+  } satisfies WithOptionsOf<'meta'>);
   return { id: options.id ?? id, duplicate: false };
 }
 

@@ -7,6 +7,7 @@ import type { RecipeDirectories } from '../directories.js';
 import { isContenderKey, namespaceLength, recipeName } from '../layout.js';
 import { activityOf } from './activity.js';
 import type { Job } from './job-index.js';
+import type { WithOptionsOf } from './job-options.js';
 import { queuePrefix, queuesPrefix } from './layout.js';
 import { completedName } from './outcomes.js';
 import { QueueIndex } from './queue-index.js';
@@ -239,8 +240,20 @@ function infoOf(map: QueriedMap, queue: QueueIndex, job: Job): KvJobInfo {
     stalls,
     priority,
     pushedAt: map.queues.dates.dateOf(Number(id)) ?? 0,
-    ...withoutUndefined({ attempts, group, dedupeKey, error, worker, dueAt, failedAt }),
-    ...withoutUndefined({ maxStalls, runTimeoutMs, progress, schedule, stops: stopsOf(meta).stops || undefined }),
+    ...withoutUndefined({
+      attempts,
+      group,
+      dedupeKey,
+      error,
+      worker,
+      dueAt,
+      failedAt,
+      maxStalls,
+      runTimeoutMs,
+      progress,
+      schedule,
+      stops: stopsOf(meta).stops || undefined,
+    } satisfies WithOptionsOf<'info', 'id' | 'priority'>),
   };
   return withValue(fields, recordOf(map, queue, job.folder!, job)!);
 }

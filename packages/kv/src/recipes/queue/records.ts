@@ -6,7 +6,8 @@
 import { type Fields, isObject, valueProblem } from '../../checks/fields.js';
 import type { JsonValue } from '../../json.js';
 import type { KvRecord } from '../../store/record.js';
-import { jobOptionsProblem, queueSettingsProblem, retentionProblem, scheduleProblem } from './checks.js';
+import { queueSettingsProblem, retentionProblem, scheduleProblem } from './checks.js';
+import { jobOptionsProblem } from './job-options.js';
 import type { KvEvictions, KvJobOptions, KvQueueLimits, KvRetention, KvScheduleRule } from './types.js';
 
 export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
