@@ -65,6 +65,19 @@ describe('status routes', () => {
     expect(await (await fetch(`${alone.members[0]!.server.url}/readyz`)).text()).toContain('[-] member');
   });
 
+  it('a node that has found a leader again is not ready by a read from before it lost one', async () => {
+    await using own = await startCluster(['a']);
+    const member = own.leader;
+    const readiness = () => ask('GET', '/readyz', undefined, member);
+    await expect.poll(async () => (await readiness()).status).toBe(200);
+    const partition = vi.spyOn(member.node, 'leader', 'get').mockReturnValue(null);
+    expect((await readiness()).status).toBe(503);
+    partition.mockRestore();
+    // The node is so far behind that its read does not end.
+    vi.spyOn(member.node, 'waitFor').mockReturnValue(new Promise(() => {}));
+    expect(await readiness()).toMatchObject({ status: 503, body: expect.stringContaining('no read has completed') });
+  });
+
   it('the leader is named with its URL', async () => {
     const leaderId = cluster.leader.node.nodeId;
     await expect

@@ -236,3 +236,15 @@ it("a worker's key counts as an idle worker only with a lease, which an import m
   await map.kv.set(`${prefix}workers/alive`, { paused: false }, { ttlMs: 5_000 });
   expect(map.query('status').idleWorkers).toBe(1);
 });
+
+it('a parked job that succeeds lets two others go at once', async () => {
+  const map = new QueueMap();
+  await map.kv.setLimits({ quotaBytes: 16 * 1024 * 1024 });
+  for (let i = 0; i < 5; i++)
+    await map.run('release', { ...(await map.deliver()), delayMs: 1_000, error: 'RAFT_QUOTA_EXCEEDED' });
+  map.wakeAt(1_000);
+  expect(map.query('status')).toMatchObject({ waiting: 1, delayed: 4 });
+  const [{ id }] = await map.claim();
+  await map.run('ack', { id, token: map.index });
+  expect(map.query('status')).toMatchObject({ waiting: 2, delayed: 2 });
+});

@@ -2,6 +2,7 @@ import { KvClient } from '@raft/kv';
 import { defineStateMachine } from '@raft/state-machine';
 import { expect, it } from 'vitest';
 import { machineNode } from '../src/machines/client.ts';
+import { HostedMachine } from '../src/machines/hosted-machine.ts';
 import { MapWithMachines } from '../src/machines/map-with-machines.ts';
 import { inVirtualTime, sleep } from './pairs/world.ts';
 import { DeployedCluster } from './support/deployed-cluster.ts';
@@ -63,3 +64,26 @@ it('a state machine that diverges between members is reported even if a second o
     for (let i = 0; i < 160; i++) await Promise.all([kv.set('k', i), sleep(100)]);
     expect(findings(cluster)).toEqual([differs, differs, differs]);
   }));
+
+it('the cluster is healthy again once the member that differed is removed', () =>
+  inVirtualTime(async () => {
+    await using cluster = new DeployedCluster(2);
+    await Promise.all(cluster.all.map((i) => cluster.join(i, charging(i + 1))));
+    await cluster.nodes[0].transferLeadership('a');
+    await sleep(1_500);
+    await cluster.at(0).apply('pay');
+    await sleep(4_000);
+    expect(findings(cluster)).toEqual([differs, differs]);
+    await cluster.nodes[0].removeNode('b');
+    await sleep(4_000);
+    expect(findings(cluster)[0]).toBeUndefined();
+  }));
+
+it('a state machine that installs a snapshot has the digest of that snapshot', async () => {
+  const [ahead, behind] = [0, 1].map(() => new HostedMachine('seats', charging(1).create(), () => {}));
+  const before = behind.digest();
+  await ahead.machine.apply({ command: { type: 'pay' }, index: 1, term: 1, clusterTime: 0, version: 1 });
+  await behind.restore(await ahead.machine.snapshot({ version: 1 }), { version: 1 });
+  expect(behind.digest()).toBe(ahead.digest());
+  expect(behind.digest()).not.toBe(before);
+});

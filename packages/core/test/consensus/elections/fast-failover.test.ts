@@ -92,3 +92,10 @@ it('a follower does not repeat an early pre-vote that no voter has answered', ()
   cluster.advance(800);
   expect(preVotesOf(cluster, 'b')).toBe(1);
 });
+
+it('a candidate that hears only one voter of five makes each of the others wait only once', () => {
+  const cluster = led('abcde');
+  // With one answer, b keeps repeating its pre-vote, but it can never win.
+  cluster.network.drop({ to: 'b', where: ({ from }) => from === 'd' || from === 'e' });
+  expect(failover(cluster)).toEqual({ ms: 525, leader: 'c', elections: 1 });
+});

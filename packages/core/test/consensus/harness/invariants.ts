@@ -49,7 +49,7 @@ export class Invariants {
     if (leadership === null) return;
     this.oneLeader(term, id);
     const known = this.committedTerms.get(commit);
-    if (commit > log.start.index && known === undefined) this.checkCommitted(node, commit);
+    if (commit > log.start.index && known === undefined) this.assertLeaderCompleteness(node, commit);
     for (let index = commit; index > log.start.index && !this.committedTerms.has(index); index--) {
       this.committed(id, index, log.termAt(index)!);
     }
@@ -92,7 +92,7 @@ export class Invariants {
   }
 
   /** The leader has just moved its commit index to `commit`. */
-  private checkCommitted({ id, replica }: SimNode, commit: number): void {
+  private assertLeaderCompleteness({ id, replica }: SimNode, commit: number): void {
     const { log, term, configuration } = replica;
     check(log.termAt(commit) === term, `${id} committed entry ${commit} of another term by counting`);
     for (const voters of setsOf(configuration)) {
