@@ -31,7 +31,7 @@ export const membership = [
   {
     name: 'learners are counted when entries commit',
     fast: true,
-    file: 'consensus/rules/replication.ts',
+    file: 'consensus/rules/commit.ts',
     find: 'const index = quorumValue(replica.configuration, (id) =>',
     replace:
       'const { configuration } = replica;\n' +
@@ -104,7 +104,7 @@ export const membership = [
   },
   {
     name: 'the last committed configuration counts, not the last one in the log',
-    file: 'consensus/rules/replication.ts',
+    file: 'consensus/rules/commit.ts',
     find: 'const index = quorumValue(replica.configuration, (id) =>',
     replace: 'const index = quorumValue(replica.committedConfiguration, (id) =>',
     only: ['membership', 'slow-disks'],

@@ -10,14 +10,14 @@ export const replication = [
   {
     name: 'entries of old terms are committed by counting',
     fast: true,
-    file: 'consensus/rules/replication.ts',
+    file: 'consensus/rules/commit.ts',
     find: 'if (index <= replica.commit || log.termAt(index) !== replica.term) return;',
     replace: 'if (index <= replica.commit) return;',
   },
   {
     name: 'the leader counts itself before its own disk has the entry',
     fast: true,
-    file: 'consensus/rules/replication.ts',
+    file: 'consensus/rules/commit.ts',
     find: 'id === replica.id ? writes.durableIndex :',
     replace: 'id === replica.id ? log.lastIndex :',
   },

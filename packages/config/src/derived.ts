@@ -33,7 +33,7 @@ export function withDerived(config: ResolvedConfig) {
   };
 }
 
-/** With the Go package's metric names, the default prefix is the Go package's too. */
+/** With the metric names of Forge's consensus extension, the default prefix is Forge's too. */
 export function withMetricsPrefix(given: Layer): Layer {
   const metrics = valueAt(given.values, ['observability', 'metrics']);
   if (!isTree(metrics) || metrics.names !== 'go' || metrics.prefix !== undefined) return given;

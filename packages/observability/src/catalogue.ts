@@ -128,7 +128,7 @@ export const metrics = {
 
 export type MetricName = keyof typeof metrics;
 
-/** Names from the Go package that break Prometheus conventions. They are exported only with `goNames`. */
+/** Names from Forge's consensus extension that break Prometheus conventions. They are exported only with `goNames`. */
 export const aliases = {
   operations_failed: gauge('The same as operations_failed_total.'),
   operations_per_sec: gauge('Recent rate of applied commands, per second.'),

@@ -21,7 +21,7 @@ export interface InstrumentOptions {
   /** Include histograms and per-peer metrics. Default true. */
   readonly detailed?: boolean;
   /**
-   * Add the Go package's `operations_failed` and `operations_per_sec`, which break Prometheus conventions. With
+   * Add Forge's `operations_failed` and `operations_per_sec`, which break Prometheus conventions. With
    * `prefix: 'forge_consensus_'`, all of its metric names exist. Default false.
    */
   readonly goNames?: boolean;

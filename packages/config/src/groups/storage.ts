@@ -6,7 +6,7 @@ const KiB = 1_024;
 const MiB = 1_024 * KiB;
 const maxBufferBytes = 0x7fffffff;
 
-/** The Go package's storage types, and the similar store that each selects here. */
+/** The storage types of Forge's consensus extension, and the similar store that each selects here. */
 export const storageAliases = { badger: 'level', boltdb: 'lmdb', pebble: 'rocksdb' } as const;
 
 const storageTypes = ['sqlite', 'level', 'rocksdb', 'lmdb', 'postgres', 'memory'] as const;

@@ -9,7 +9,7 @@ const units: readonly (readonly [string, number])[] = [
 ];
 
 /**
- * A number and a unit. `4MiB`, `4Mi` and `4MB` are binary, in any letter case: the Go package's documents write 4MB for
+ * A number and a unit. `4MiB`, `4Mi` and `4MB` are binary, in any letter case: Forge's documents write 4MB for
  * 4,194,304. `4M` is decimal, as in Kubernetes. `4m` is rejected: it is MiB to Docker and 0.004 to Kubernetes.
  */
 export const sizePattern = new RegExp(

@@ -5,11 +5,12 @@ import { encodeConfiguration } from '../log/configuration.js';
 import { restoredIndexAt } from '../log/origin.js';
 import type { LogPosition } from '../log/terms.js';
 import { dispatch } from './handlers/dispatch.js';
-import { checkCommit } from './rules/check-commit.js';
+import { checkCommitStall } from './rules/check-commit-stall.js';
 import { checkDisk } from './rules/check-disk.js';
 import { checkLoop } from './rules/check-loop.js';
 import { checkQuorum } from './rules/check-quorum.js';
 import { isFromOtherCluster } from './rules/cluster-epoch.js';
+import { advanceCommit } from './rules/commit.js';
 import { compact, compactFurther } from './rules/compaction.js';
 import { campaignTimedOut, countOwnVote } from './rules/election.js';
 import { tickLeader } from './rules/heartbeats.js';
@@ -27,7 +28,7 @@ import {
 import { peerDown } from './rules/peer-down.js';
 import { advanceReads, requestRead } from './rules/read-index.js';
 import { releaseCache } from './rules/release-cache.js';
-import { advanceCommit, appendToLog, type ProposeOutcome, propose, replicate } from './rules/replication.js';
+import { appendToLog, type ProposeOutcome, propose, replicate } from './rules/replication.js';
 import { restoreEntries } from './rules/restore-entries.js';
 import { becomeFollower } from './rules/roles.js';
 import { retime, type Timing } from './rules/timing.js';
@@ -303,6 +304,6 @@ export class Replica extends RaftState {
     if (this.leadership !== null) checkLoop(this, this.leadership);
     if (this.leadership !== null) checkQuorum(this, this.leadership);
     if (this.leadership !== null) checkDisk(this);
-    if (this.leadership !== null && time.now >= this.leadership.commitCheckAt) checkCommit(this, this.leadership);
+    if (this.leadership !== null && time.now >= this.leadership.commitCheckAt) checkCommitStall(this, this.leadership);
   }
 }

@@ -1,8 +1,8 @@
 import type { EntryBlock } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { AppendRequest } from '../../contracts/messages.js';
-import { checkCommitted } from '../rules/check-committed.js';
 import { commitTo } from '../rules/commit.js';
+import { assertLeaderCompleteness } from '../rules/leader-completeness.js';
 import { onLeaderMessage } from '../rules/leader-contact.js';
 import { appendToLog, configurationChanged } from '../rules/replication.js';
 import type { RaftState } from '../state/raft-state.js';
@@ -13,7 +13,7 @@ export function handleAppendRequest(replica: RaftState, from: string, message: A
   const { log } = replica;
   const { prevIndex, prevTerm, blocks, term, round } = message;
   replica.leaderCommit = message.commit;
-  checkCommitted(replica, prevIndex, prevTerm);
+  assertLeaderCompleteness(replica, prevIndex, prevTerm);
   // Every leader has all committed entries, so the logs match up to the commit index.
   if (prevIndex > replica.commit && !log.matches(prevIndex, prevTerm)) {
     const hint = log.lastAtMost(prevIndex, prevTerm);
@@ -43,7 +43,7 @@ export function handleAppendRequest(replica: RaftState, from: string, message: A
 function appendNew(replica: RaftState, block: EntryBlock): void {
   const { log } = replica;
   if (block.firstIndex <= replica.commit)
-    checkCommitted(replica, Math.min(block.lastIndex, replica.commit), block.term);
+    assertLeaderCompleteness(replica, Math.min(block.lastIndex, replica.commit), block.term);
   if (block.lastIndex <= replica.commit) return;
   const wanted = block.slice(Math.max(block.firstIndex, replica.commit + 1), block.lastIndex);
   const from = log.firstDifference(wanted);

@@ -1,4 +1,25 @@
+import type { Leadership } from '../state/leader-state.js';
+import { quorumValue } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';
+
+/**
+ * Commits what a quorum has persisted, but only up to an entry of the leader's own term (§5.4.2). The leader counts
+ * only its own durable entries.
+ */
+export function advanceCommit(replica: RaftState, leadership: Leadership): void {
+  leadership.commitHasMoved = false;
+  if (!leadership.commitMayAdvance) return;
+  leadership.commitMayAdvance = false;
+  const { log, writes } = replica;
+  const index = quorumValue(replica.configuration, (id) =>
+    id === replica.id ? writes.durableIndex : (leadership.progress.get(id)?.match ?? 0),
+  );
+  if (index <= replica.commit || log.termAt(index) !== replica.term) return;
+  commitTo(replica, index);
+  leadership.committed(index);
+  leadership.commitHasMoved = true;
+  leadership.commitNotice.committed(replica.time.now);
+}
 
 /** Advances the commit index to `index`. It never decreases. */
 export function commitTo(replica: RaftState, index: number): void {

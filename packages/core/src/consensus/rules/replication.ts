@@ -2,9 +2,7 @@ import { blockHeaderBytes, EntryBlock, entrySize, type Proposal } from '../../co
 import type { AppendRequest } from '../../contracts/messages.js';
 import type { Leadership } from '../state/leader-state.js';
 import type { Progress } from '../state/progress.js';
-import { quorumValue } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';
-import { commitTo } from './commit.js';
 
 export type ProposeOutcome =
   | { readonly accepted: true; readonly firstIndex: number; readonly term: number }
@@ -69,25 +67,6 @@ export function configurationChanged(replica: RaftState): void {
   replica.emit({ type: 'configuration', index: log.configurationIndex });
   leadership?.commitNotice.expedite();
   leadership?.track(replica.otherMembers(), log.lastIndex + 1, time.now, log.configurationIndex);
-}
-
-/**
- * Commits what a quorum has persisted, but only up to an entry of the leader's own term (§5.4.2). The leader counts
- * only its own durable entries.
- */
-export function advanceCommit(replica: RaftState, leadership: Leadership): void {
-  leadership.commitHasMoved = false;
-  if (!leadership.commitMayAdvance) return;
-  leadership.commitMayAdvance = false;
-  const { log, writes } = replica;
-  const index = quorumValue(replica.configuration, (id) =>
-    id === replica.id ? writes.durableIndex : (leadership.progress.get(id)?.match ?? 0),
-  );
-  if (index <= replica.commit || log.termAt(index) !== replica.term) return;
-  commitTo(replica, index);
-  leadership.committed(index);
-  leadership.commitHasMoved = true;
-  leadership.commitNotice.committed(replica.time.now);
 }
 
 /**

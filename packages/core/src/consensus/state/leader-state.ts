@@ -48,7 +48,7 @@ export class Leadership {
   readonly commitNotice = new CommitNotice();
   /**
    * Set while a commit waits for followers. `mark` is a number that changes whenever they make progress, and `since` is
-   * when it last changed. See `rules/check-commit.ts`.
+   * when it last changed. See `rules/check-commit-stall.ts`.
    */
   stall: { readonly mark: number; readonly since: number } | null = null;
   /** When `stall` is next updated: about once per heartbeat. */

@@ -1,5 +1,5 @@
 import type { NodeState } from '../../api/types.js';
-import { laggingVoters, stalledForMs } from '../../consensus/rules/check-commit.js';
+import { laggingVoters, stalledForMs } from '../../consensus/rules/check-commit-stall.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
 import type { RaftError } from '../../contracts/errors.js';
 import { recoverAdvice } from '../../util/advice.js';

@@ -1,6 +1,6 @@
 import type { NodeStatus } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
-import { stalledForMs } from '../../consensus/rules/check-commit.js';
+import { stalledForMs } from '../../consensus/rules/check-commit-stall.js';
 import { majority } from '../../consensus/state/quorum.js';
 import type { Configuration } from '../../contracts/configuration.js';
 

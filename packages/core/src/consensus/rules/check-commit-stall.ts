@@ -16,7 +16,7 @@ const maxDoublings = 6;
  * that can. Any progress of a lagging voter counts, in entries or in snapshot bytes. Missing heartbeat responses are
  * left to check-quorum.
  */
-export function checkCommit(replica: RaftState, leadership: Leadership): void {
+export function checkCommitStall(replica: RaftState, leadership: Leadership): void {
   const { commit, log, time, options } = replica;
   leadership.commitCheckAt = time.now + options.heartbeatIntervalMs;
   if (commit >= log.lastIndex) replica.commitStalls = 0;

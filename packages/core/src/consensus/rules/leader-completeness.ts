@@ -7,7 +7,7 @@ import type { RaftState } from '../state/raft-state.js';
  *
  * `term` is the term of the leader's entry at `index`.
  */
-export function checkCommitted({ log, commit }: RaftState, index: number, term: number): void {
+export function assertLeaderCompleteness({ log, commit }: RaftState, index: number, term: number): void {
   if (index > commit || index === 0) return;
   const own = log.termAt(index);
   // For a compacted entry, only an upper bound of its term is known.
