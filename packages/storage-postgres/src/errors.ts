@@ -98,7 +98,8 @@ export class PostgresErrors extends StoreErrors {
     const trouble = diagnose(error);
     if (trouble === 'in-use' || trouble === 'full') return super.openFailed(error);
     if (trouble !== 'not-writable') return this.failed(error);
-    return this.unavailable(`cannot be opened for writing: ${reasonOf(error)}. ${nextStep(error)}`, error);
+    const message = `cannot be opened for writing: ${reasonOf(error)}. ${nextStep(error)}`;
+    return this.make('RAFT_STORAGE_UNAVAILABLE', message, { cause: error, details: { readOnly: isReadOnly(error) } });
   }
 
   override failed(error: unknown): RaftError {

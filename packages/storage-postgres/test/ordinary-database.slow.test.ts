@@ -120,6 +120,7 @@ describe.skipIf(missing !== undefined)('on a PostgreSQL with its default setting
       'CREATE ROLE limited LOGIN CONNECTION LIMIT 0',
     );
     await expect(open('reader')).rejects.toThrow(/read-only transaction. Connect to the primary/);
+    await expect(open('reader')).rejects.toMatchObject({ details: { readOnly: true } });
     await expect(open('limited')).rejects.toThrow(/Close other connections/);
     await publish();
     await expect(open('writer')).rejects.toThrow(/have its owner add PRIMARY KEY/);

@@ -74,12 +74,14 @@ export function installArguments(manager, sources) {
 
 /**
  * Tarballs up to 0.6.0 have a range for the core. If the project's core is outside it, npm removes the core and asks a registry
- * for another, unless the project overrides the range. npm reads overrides only beside the lockfile.
+ * for another, unless the project overrides the range. npm reads overrides only beside the lockfile. In a workspace
+ * it would force the root's core on every member, and look for the tarball in each member's folder.
  * @param {string} project
  * @returns {string[] | undefined} The arguments of npm that add the override, if it is needed.
  */
 export function overrideArguments(project) {
   const isRoot = existsSync(join(project, 'package-lock.json'));
-  if (!isRoot || readManifest(project).overrides?.['@raft/core'] !== undefined) return undefined;
+  const { overrides, workspaces } = readManifest(project);
+  if (!isRoot || workspaces !== undefined || overrides?.['@raft/core'] !== undefined) return undefined;
   return ['pkg', 'set', 'overrides.@raft/core=$@raft/core'];
 }

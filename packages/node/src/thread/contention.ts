@@ -17,6 +17,8 @@ export interface Contender<Node> {
 
 /** How long to retry a port that is in use. A member holds its ports slightly longer than its store's lock. */
 const portPatienceMs = 3_000;
+/** How long to wait for a database that is read-only, as in a switchover. */
+const readOnlyPatienceMs = 30_000;
 const pauseMs = { first: 10, last: 250 };
 
 /** Returns the started node, or null if another process serves the directory. */
@@ -24,23 +26,20 @@ export async function contend<Node>(contender: Contender<Node>): Promise<Node | 
   const { dir, signal } = contender;
   const waiting = patientReport(contender.report);
   let storage: Storage | undefined;
-  let portTakenSince: number | undefined;
+  let obstacle: { readonly patienceMs: number; readonly since: number } | undefined;
   for (let attempt = 0; ; attempt++) {
     signal.throwIfAborted();
     if (await isServed(dir)) return null;
     // Probe the store's lock first. Unlike starting a node, that is cheap and logs nothing.
     if (attempt > 0 || contender.isTakeover) storage ??= await contender.storage();
-    if (storage !== undefined && (await isLocked(storage))) {
-      portTakenSince = undefined;
+    try {
+      if (storage === undefined || !(await isLocked(storage))) return await contender.start();
+      obstacle = undefined;
       waiting(() => lockedBy(dir));
-    } else {
-      try {
-        return await contender.start();
-      } catch (error) {
-        portTakenSince = isPortTaken(error) ? (portTakenSince ?? performance.now()) : undefined;
-        const mayPass = portTakenSince !== undefined && performance.now() - portTakenSince < portPatienceMs;
-        if (!mayPass && !isInUse(error)) throw error;
-      }
+    } catch (error) {
+      const patienceMs = patienceFor(error, storage !== undefined);
+      if (obstacle?.patienceMs !== patienceMs) obstacle = { patienceMs, since: performance.now() };
+      if (performance.now() - obstacle.since >= patienceMs) throw error;
     }
     await sleep(Math.min(pauseMs.last, pauseMs.first * 1.2 ** attempt) * (0.5 + Math.random()), null, { signal });
   }
@@ -50,11 +49,23 @@ async function isLocked(storage: Storage): Promise<boolean> {
   try {
     await storage.open();
   } catch (error) {
+    if (isReadOnly(error)) throw error;
     // Leave any other error to the node, which repairs or reports it when it starts.
     return isInUse(error);
   }
   await storage.close();
   return false;
+}
+
+/** For how long to try again after this error. A first start reports a read-only database at once: its DSN may be wrong. */
+function patienceFor(error: unknown, hasWaited: boolean): number {
+  if (isInUse(error)) return Number.POSITIVE_INFINITY;
+  if (isPortTaken(error)) return portPatienceMs;
+  return hasWaited && isReadOnly(error) ? readOnlyPatienceMs : 0;
+}
+
+function isReadOnly(error: unknown): boolean {
+  return error instanceof RaftError && error.details.readOnly === true;
 }
 
 function isInUse(error: unknown): boolean {
