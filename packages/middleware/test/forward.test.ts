@@ -12,6 +12,7 @@ import Fastify from 'fastify';
 import { Hono } from 'hono';
 import { getCookie, setCookie } from 'hono/cookie';
 import Koa from 'koa';
+import mount from 'koa-mount';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { hostName, replaceResolver } from '../../../tooling/vitest/host-names.ts';
 import { OpensslFiles } from '../../../tooling/vitest/openssl.ts';
@@ -276,6 +277,7 @@ describe('a follower', () => {
     const follower = await serve(
       new Koa()
         .use(rewrite)
+        .use(mount('/api', (_, next) => next()))
         .use(toKoa(forwardingTo(leader)))
         .callback(),
     );

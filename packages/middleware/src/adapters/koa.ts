@@ -8,7 +8,7 @@ interface KoaContext {
   readonly res: ServerResponse;
   /** The path and query before `koa-mount` has removed a prefix. */
   readonly originalUrl?: string;
-  /** Set by `koa-mount`. */
+  /** Set by `koa-mount`, which leaves it in place for later middleware. */
   readonly mountPath?: string;
   respond?: boolean;
 }
@@ -18,9 +18,13 @@ export function toKoa(middleware: Middleware): (context: KoaContext, next: () =>
   return async (context, next) => {
     const { req, res, originalUrl, mountPath } = context;
     const request = requestOf(req, res);
-    // Any other change of the path is passed on: it may depend on the client's Host, which the leader does not see.
-    if (mountPath !== undefined && originalUrl !== undefined)
-      setOriginalUrl(request, urlOf(new URL(request.url).origin, originalUrl));
+    // Only a prefix that `koa-mount` has removed is put back. A rewrite may depend on the client's Host, which the leader
+    // does not see.
+    if (mountPath !== undefined && originalUrl !== undefined) {
+      const { origin, pathname } = new URL(request.url);
+      const original = urlOf(origin, originalUrl);
+      if (pathname === '/' || original.pathname.endsWith(pathname)) setOriginalUrl(request, original);
+    }
     const result = await middleware(request, contextOf(res));
     if (result === undefined) {
       await next();
