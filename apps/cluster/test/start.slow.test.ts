@@ -132,7 +132,8 @@ describe('npm start', () => {
         await expect.poll(() => program.stderr).toMatch(/node-2 has ended.*\n.*\n +2 of 3 nodes are left/);
         kill('node-3');
         await expect.poll(() => program.stderr).toMatch(/node-3 has ended.*\n.*\n +1 of 3 .*\n +to start it again/);
-        expect(program.isRunning).toBe(true);
+        program.signal('SIGINT');
+        expect((await program.exited).code).toBe(0);
       } finally {
         await restarted.kill();
         program.signal('SIGINT');

@@ -2,20 +2,22 @@
 import { fstatSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { addAbortSignal } from 'node:stream';
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { standardOutput } from './output/standard-output.js';
 
-// A supervisor may ask `raft start` for a reload while the program still loads. By default that signal ends a process.
-let wasHungUp = false;
-const holdHangUp = (): void => {
-  wasHungUp = true;
-};
-process.on('SIGHUP', holdHangUp);
-const { run } = await import('./program.js');
-// By then the command has begun, and `start` has a listener of its own. Any other command gets the default.
-setImmediate(() => {
-  process.off('SIGHUP', holdHangUp);
-  if (wasHungUp && process.listenerCount('SIGHUP') === 0) process.kill(process.pid, 'SIGHUP');
+// A supervisor may ask `raft start` for a reload while the program still loads. By default that signal ends a process, so
+// it is held until the command has begun. Then it ends any command that has no listener of its own.
+process.on('SIGHUP', async function hold() {
+  const isHandled = (): boolean => process.listenerCount('SIGHUP') > 1;
+  if (isHandled()) return;
+  await loading;
+  await nextTurn();
+  if (isHandled()) return;
+  process.off('SIGHUP', hold);
+  process.kill(process.pid, 'SIGHUP');
 });
+const loading = import('./program.js');
+const { run } = await loading;
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop.abort());

@@ -1,12 +1,15 @@
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 
 /** A file that nothing has written to for this long was left by a command that was killed. */
 const abandonedAfterMs = 10 * 60_000;
 
-/** Sixty characters and the suffix fit into the 255 bytes of a file name. */
-const stemOf = (file: string): string => [...basename(file)].slice(0, 60).join('');
+/** A file name has at most 255 bytes, so a long name is replaced by its hash. */
+function stemOf(file: string): string {
+  const name = basename(file);
+  return Buffer.byteLength(name) <= 200 ? name : createHash('sha256').update(name).digest('hex');
+}
 
 /** A name of its own under which a command can write `file`. Removes those that killed commands have left. */
 export async function newPartialFile(file: string): Promise<string> {

@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { chmodSync, chownSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -64,11 +64,13 @@ describe('output', { timeout: 120_000 }, () => {
   it('of a backup may have a long name, and replaces what killed backups have left', async () => {
     const folder = newFolder();
     const name = 'n'.repeat(250);
-    const [abandoned, inUse] = ['0000aaaa', '0000bbbb'].map((id) => `${name.slice(0, 60)}.${id}.part`);
+    const [abandoned, inUse] = ['0000aaaa', '0000bbbb'].map(
+      (id) => `${createHash('sha256').update(name).digest('hex')}.${id}.part`,
+    );
     for (const partial of [abandoned, inUse, 'other.part']) writeFileSync(join(folder, partial), '');
     for (const old of [abandoned, 'other.part']) utimesSync(join(folder, old), 0, 0);
     expect(await raft(['backup', join(folder, name)], cluster.env)).toMatchObject({ code: 0 });
-    expect(readdirSync(folder).sort()).toEqual([inUse, name, 'other.part']);
+    expect(readdirSync(folder).sort()).toEqual([inUse, name, 'other.part'].sort());
   });
 
   it('of several backups to one name is an intact backup, and nothing else', async () => {

@@ -152,7 +152,9 @@ async function serve<Cluster extends ProcessCluster>(
       return;
     }
     out(await kind.describe({ cluster, leader, existed, checked }));
-    await ending;
+    // A node that was started by hand does not keep this process alive.
+    const alive = setInterval(() => {}, 2 ** 30);
+    await ending.finally(() => clearInterval(alive));
     if (!signal.aborted) throw new Error('no node is left');
     out(`\nstopping ${nodeCount(cluster.running.length)} …\n`);
   } finally {
