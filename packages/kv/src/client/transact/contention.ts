@@ -33,6 +33,12 @@ export interface Turn {
   end(): void;
 }
 
+export interface CommitWatch {
+  /** True if this process has committed on one of the keys since the watch began. */
+  hasSeenCommit(): boolean;
+  end(): void;
+}
+
 /**
  * Contention state shared by the transactions of one node. Keys include their namespace. A range is identified by a
  * string, and treated like a key.
@@ -41,6 +47,7 @@ export class Contention {
   /** For each key, a promise that resolves when all calls queued for the key so far have ended their turn to commit. */
   readonly #lines = new Map<string, Promise<void>>();
   readonly #streaks = new Map<string, Streak>();
+  readonly #watched = new Map<string, { watches: number; commits: number }>();
 
   /**
    * Queues a transaction behind the earlier ones on each of its keys. It joins all these queues at once, so two
@@ -61,6 +68,29 @@ export class Contention {
       this.#lines.set(key, last);
     }
     return { isFirst, ready, end };
+  }
+
+  /** Observes whether the lines of these keys get any work done. `#streaks` cannot tell, because it forgets keys. */
+  watchCommits(keys: readonly string[]): CommitWatch {
+    const watched = keys.map((key) => {
+      const counts = this.#watched.get(key) ?? { watches: 0, commits: 0 };
+      this.#watched.set(key, counts);
+      counts.watches++;
+      return { key, counts, commitsBefore: counts.commits };
+    });
+    return {
+      hasSeenCommit: () => watched.some(({ counts, commitsBefore }) => counts.commits > commitsBefore),
+      end: () => {
+        for (const { key, counts } of watched) if (--counts.watches === 0) this.#watched.delete(key);
+      },
+    };
+  }
+
+  tellWatches(keys: readonly string[]): void {
+    for (const key of keys) {
+      const counts = this.#watched.get(key);
+      if (counts !== undefined) counts.commits++;
+    }
   }
 
   wasWrittenAfter(key: string, revision: number): boolean {

@@ -103,8 +103,8 @@ export class Transact<V, R> {
 
   /**
    * Builds the timeout error. As with locks, an error with `details.waitedMs` uses up an attempt of the job that throws
-   * it. A job must not lose attempts to an outage, so the field is omitted if a read is overdue, or if waiting in line
-   * and the slowest request together took more than half of the timeout.
+   * it. A job must not lose attempts to an outage, so the field is omitted if a read is overdue, or if an excused wait in
+   * line and the slowest request together took more than half of the timeout.
    */
   #timeoutError(timeoutMs: number): RaftError {
     const conflicts = this.#conflicts;
@@ -112,7 +112,7 @@ export class Transact<V, R> {
       conflicts > 0 ? 'Read fewer keys that others write, or use increment' : 'Try again, or raise timeoutMs';
     const message = `the transaction did not finish in time, after ${conflicts} conflicts; nothing was changed. ${next}`;
     const { unansweredMs = 0, slowestMs = 0 } = this.#snapshot ?? {};
-    const blockedMs = this.#turns.waitedMs + Math.max(this.#requestMs, slowestMs, unansweredMs);
+    const blockedMs = this.#turns.excusedMs + Math.max(this.#requestMs, slowestMs, unansweredMs);
     const wasBlocked = unansweredMs > responseMs || blockedMs > timeoutMs / 2;
     const details = { conflicts, ...(!wasBlocked && { waitedMs: timeoutMs }) };
     return new TimeoutError(message, { retryable: true, details });

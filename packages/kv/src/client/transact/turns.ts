@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '@raft/core';
 import type { KvNode } from '../node.js';
-import { Contention, type Turn } from './contention.js';
+import { type CommitWatch, Contention, type Turn } from './contention.js';
 import type { Deadline } from './deadline.js';
 import { type Lines, linesOf } from './lines.js';
 import type { Run } from './run.js';
@@ -31,6 +31,11 @@ export class Turns {
   #lostCommits = 0;
   /** The time spent waiting in the lines that the call has left. */
   #earlierWaitMs = 0;
+  #hasLost = false;
+  /** The keys of the lines that the call has joined last. */
+  #keys: readonly string[] = [];
+  /** One for each time that the call has had to wait. */
+  readonly #watches: CommitWatch[] = [];
 
   constructor(node: KvNode, deadline: Deadline) {
     this.#root = node.inNamespace?.of ?? node;
@@ -45,6 +50,15 @@ export class Turns {
   get waitedMs(): number {
     if (this.#turn?.isFirst !== false) return this.#earlierWaitMs;
     return this.#earlierWaitMs + (this.#readyAt ?? this.#clock.now()) - this.#joinedAt;
+  }
+
+  /**
+   * The part of `waitedMs` that does not count against a job. That is none of it if the call has lost a commit, and its
+   * process has committed nothing on those keys meanwhile. Otherwise ten jobs that always lose would wait behind each
+   * other, and never use an attempt.
+   */
+  get excusedMs(): number {
+    return this.#hasLost && !this.#watches.some((watch) => watch.hasSeenCommit()) ? 0 : this.waitedMs;
   }
 
   /**
@@ -63,12 +77,21 @@ export class Turns {
     const sentAt = this.#clock.now();
     const revision = await send();
     const now = this.#clock.now();
-    if (revision === null) await this.#afterConflict(lines, now - sentAt);
-    else for (const key of lines.updated) this.#contention.committed(key, revision, startedAt, now);
-    return revision !== null;
+    if (revision === null) {
+      await this.#afterConflict(lines, now - sentAt);
+      return false;
+    }
+    for (const key of lines.updated) this.#contention.committed(key, revision, startedAt, now);
+    for (const keys of [lines.updated, lines.around, this.#keys]) this.#contention.tellWatches(keys);
+    return true;
   }
 
   end(): void {
+    this.#leave();
+    for (const watch of this.#watches) watch.end();
+  }
+
+  #leave(): void {
     this.#turn?.end();
     this.#timer?.cancel();
   }
@@ -86,12 +109,13 @@ export class Turns {
     if (this.#deadline.leftMs > Math.min(runMs, this.waitedMs, this.#contention.lastRunMs(guarded))) return false;
     // When more calls arrive than the key can commit, each reaches the front just before its timeout. If they all took
     // their turns, none would finish. So a call with too little time left lets the next one go, and times out.
-    this.end();
+    this.#leave();
     this.#readyAt = undefined;
     return this.#deadline.race(() => new Promise<never>(() => {}));
   }
 
   async #afterConflict({ read, updated: [hot], guarded, around }: Lines, commitMs: number): Promise<void> {
+    this.#hasLost = true;
     // This call writes no key that it reads, so it has not waited in line. Example: a report reads all accounts and
     // writes their sum elsewhere. It has now conflicted with a payment, and would keep conflicting. So it joins the
     // lines of the keys that it reads, which makes the payments of this process wait for it.
@@ -101,20 +125,22 @@ export class Turns {
     if (++this.#lostCommits === 1 && around.length > 0) return this.#take([...guarded, ...around]);
     // If such a report conflicts even while it is first in line, the writer is in another process. Its time in line
     // then counts towards `turnMs`. Otherwise eight queued reports would block the local payments for eight seconds.
-    if (hot === undefined && this.#clock.now() - this.#joinedAt >= turnMs) this.end();
+    if (hot === undefined && this.#clock.now() - this.#joinedAt >= turnMs) this.#leave();
     await this.#pause(this.#contention.lost(hot ?? read[0] ?? '', this.#lostCommits, commitMs));
     const leftMs = this.#readyAt! + turnMs - this.#clock.now();
     // With a slow disk, many calls reach `turnMs` without a successful commit. They move to a second line for the same
     // keys, so that they neither block new calls nor all compete at once.
-    if (hot !== undefined && leftMs <= 0) return this.#take(guarded.map((key) => `\0${key}`));
+    if (hot !== undefined && leftMs <= 0) return this.#take(guarded, { isSecondLine: true });
     this.#endAfter(Math.max(0, leftMs));
   }
 
-  async #take(keys: readonly string[]): Promise<void> {
-    this.end();
+  async #take(keys: readonly string[], { isSecondLine = false } = {}): Promise<void> {
+    this.#leave();
     this.#earlierWaitMs = this.waitedMs;
-    const turn = this.#contention.join(keys);
+    const turn = this.#contention.join(isSecondLine ? keys.map((key) => `\0${key}`) : keys);
+    if (!turn.isFirst) this.#watches.push(this.#contention.watchCommits(keys));
     this.#turn = turn;
+    this.#keys = keys;
     this.#joinedAt = this.#clock.now();
     this.#readyAt = undefined;
     await this.#deadline.race(() => turn.ready);
