@@ -146,6 +146,46 @@ describe.each([
   });
 });
 
+describe.each([{ completed: null }, week])("when another queue's ids fill the map, a queue with %j", (retention) => {
+  async function fullMap(version) {
+    const map = await mapWith(MiB, version);
+    const [webhooks, invoices] = [queue(map.kv, 'webhooks'), queue(map.kv, 'invoices')];
+    await webhooks.setRetention(week);
+    await invoices.setRetention(retention);
+    await complete(webhooks, 1_600);
+    expect(await isKept(webhooks, '0')).toBe(false);
+    let events = 0;
+    const arrive = async (count) => {
+      for (let i = 0; i < count; i++) {
+        await webhooks.push(i, { id: `event-${events++}` });
+        await (await webhooks.take()).ack();
+      }
+    };
+    return { map, invoices, arrive };
+  }
+
+  it('keeps its latest results, and loses the older ones', async () => {
+    const { invoices, arrive } = await fullMap();
+    await complete(invoices, 20, 1_000);
+    await arrive(10);
+    expect(await invoices.finished('19')).toHaveLength(1_000);
+    expect(await reasonOf(invoices.finished('0'))).toBe('dropped');
+  });
+
+  it('loses its latest result at application version 7, and keeps one after the upgrade', async () => {
+    const { map, invoices, arrive } = await fullMap(7);
+    await complete(invoices, 1, 1_000);
+    await arrive(10);
+    expect(await reasonOf(invoices.finished('0'))).toBe('dropped');
+    await map.restart();
+    map.upgrade();
+    await invoices.push(1, { id: 'later' });
+    await (await invoices.take()).ack({ result: 'x'.repeat(1_000) });
+    await arrive(10);
+    expect(await invoices.finished('later')).toHaveLength(1_000);
+  });
+});
+
 it("a queue keeps its latest result when other queues' ids exceed the shared budget of a nearly empty map", async () => {
   const { kv } = await mapWith(16 * MiB);
   const calls = queue(kv, 'calls');

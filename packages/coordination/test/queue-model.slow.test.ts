@@ -112,7 +112,7 @@ function summaryOf({ id, state, attempt, failures, stalls, progress }) {
 it.each(times(hasAllRounds ? 12 : 3, (i) => i + 1))(
   'a queue behaves like the model of its diagram: seed %i',
   async (seed) => {
-    const version = [5, 7, 6][seed % 3];
+    const version = [5, 8, 6, 7][seed % 4];
     const map = new LoneMap({ version });
     const model = Object.assign(new QueueModel(), { version });
     const random = randomOf(seed);

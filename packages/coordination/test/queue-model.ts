@@ -8,7 +8,7 @@ const inDeliveryOrder = (a, b) =>
 
 /** The diagram of docs/internals/queue.md, as a list of jobs with no indexes. Every job has a constant backoff. */
 export class QueueModel {
-  version = 7;
+  version = 8;
   now = 0;
   jobs = [];
   paused = false;
@@ -72,7 +72,7 @@ export class QueueModel {
 
   interrupt(job, { isEarly, isCrash }) {
     if (this.version === 5) return this.addPoints(job, isEarly);
-    if (this.version === 7) return this.useFreeStops(job, isCrash);
+    if (this.version >= 7) return this.useFreeStops(job, isCrash);
     const before = job.points++;
     job.state = 'waiting';
     if (before > 0) this.giveWay(job);

@@ -66,6 +66,7 @@ export class KvStateMachine extends HookForwarders implements StateMachine<KvCom
    *
    * Version 6 keeps failure records out of the quota, does not count graceful shutdowns against a job, and holds back
    * jobs that failed on a full map. Version 7 limits those uncounted shutdowns, and evicts custom job ids last.
+   * Version 8 spares each queue's latest results on a full map.
    */
   readonly version: number = latestVersion;
   #map = this.#watched(new MapState());

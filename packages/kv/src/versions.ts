@@ -65,6 +65,10 @@ export const since = Object.freeze({
   // Release 0.6.0
   /** A job has 100 free stops, and custom ids outlast the results of all queues. */
   freeStops: 7,
+
+  // Release 0.7.0
+  /** A full map spares each queue's latest results, even at the cost of another queue's custom ids. */
+  sparedResults: 8,
 } as const);
 
 export const latestVersion: number = Math.max(...Object.values(since));

@@ -41,6 +41,7 @@ describe.each([
   { version: 5, maxGrowth: 1.11 },
   { version: 6, maxGrowth: 1.11 },
   { version: 7, maxGrowth: 1.11 },
+  { version: 8, maxGrowth: 1.11 },
 ])('at version $version, job failures use a bounded amount of quota', ({ version, maxGrowth }) => {
   const backoff = { delayMs: 10, factor: 1.234_567_891_234_5, maxDelayMs: 1e12, jitter: 0.123_456_789_123_456 };
   const kinds = {

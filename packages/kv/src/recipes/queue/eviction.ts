@@ -2,12 +2,13 @@
  * Chooses the results to evict when the map is full. A caller-chosen id keeps its job from being pushed twice, so
  * results are evicted before such ids.
  *
- * All of it decides the results of commands, so it must be equal in every release that has application version 7.
- * Versions 5 and 6 share all but `nextQueue`.
+ * All of it decides the results of commands, so it must be equal in every release that has application version 7
+ * or 8. Versions 5 and 6 share all but `nextQueue`.
  */
 import type { Moment } from '../../engine/lease-times.js';
 import type { KvRecord } from '../../store/record.js';
 import { flatKey } from '../../tree/flat-key.js';
+import { since } from '../../versions.js';
 import { QueueEditor, type QueueHost } from './editor.js';
 import { idSuffix, isRecordName } from './layout.js';
 import type { QueueIndex } from './queue-index.js';
@@ -24,8 +25,8 @@ export const maxEvictions = 20_000;
  */
 export const retainedShares = { total: 1 / 8, spared: 1 / 16 };
 /**
- * When results exceed their budget, each queue's results are first trimmed to about this fraction of the quota. After
- * that, the largest queue loses records, even with custom job ids. A full map can trim results further.
+ * Each queue's results are first trimmed to about this fraction of the quota, because callers may be about to read the
+ * latest ones. After that, the largest queue loses records, even with custom job ids.
  */
 const latestShare = 1 / 256;
 const evictedResult = 'it was evicted to make room';
@@ -51,26 +52,25 @@ export function evictResults(host: QueueHost, moment: Moment, chooseQueue = next
 }
 
 /**
- * Chooses the queue to evict from. A queue that has only custom ids left is chosen last, when evicting results would
- * not help. Larger queues go first, so that a busy queue cannot displace the results of a quiet queue.
+ * Chooses the queue to evict from. A queue that has only custom ids left is chosen last, when no queue has more than
+ * its latest results. Larger queues go first, so that a busy queue cannot displace the results of a quiet queue.
  */
-function nextQueue({ account, queues, quota, settings }: QueueHost, index: number): QueueIndex | undefined {
+function nextQueue({ account, queues, quota, settings, store }: QueueHost, index: number): QueueIndex | undefined {
   const hasAny = (queue: QueueIndex): boolean => nextEntry(queue, index) !== undefined;
   const withResult = (matches: (queue: QueueIndex) => boolean, leastBytes = 0): QueueIndex | undefined =>
     queues.byExpendable.find((queue) => matches(queue) && queue.results.oldestExpendable!.version < index, leastBytes);
   const retains = ({ retention }: QueueIndex): boolean => retention.completed !== null;
+  const latestBytes = settings.quotaBytes * latestShare;
   if (quota.exceedsResultBudget) {
-    // Only the budget for results may be exceeded, while the map has room. So leave each queue its latest results,
-    // which callers may be about to read.
-    const overBudget =
-      withResult((queue) => !retains(queue), settings.quotaBytes * latestShare) ?? queues.byUnretained.find(hasAny);
+    const overBudget = withResult((queue) => !retains(queue), latestBytes) ?? queues.byUnretained.find(hasAny);
     if (overBudget !== undefined || !quota.isOverfull) return overBudget;
   }
   const retainsMuch = account.retained > settings.quotaBytes * retainedShares.total;
   const retaining = retainsMuch ? withResult(retains, settings.quotaBytes * retainedShares.spared) : undefined;
   const retainingIds = (): QueueIndex | undefined =>
     retainsMuch ? queues.byResults.find((queue) => retains(queue) && hasAny(queue)) : undefined;
-  return retaining ?? withResult(() => true) ?? retainingIds() ?? queues.byResults.find(hasAny);
+  const sparedBytes = store.version >= since.sparedResults ? latestBytes : 0;
+  return retaining ?? withResult(() => true, sparedBytes) ?? retainingIds() ?? queues.byResults.find(hasAny);
 }
 
 /**
