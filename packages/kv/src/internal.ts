@@ -20,3 +20,4 @@ export { newLease } from './protocol.js';
 export { recipesPrefix } from './recipes/layout.js';
 export type { QueueActivity } from './recipes/queue/activity.js';
 export type { KvEvictions, PushResult } from './recipes/queue/types.js';
+export { since } from './versions.js';

@@ -8,6 +8,7 @@ import {
   type QueueTxnResult,
   queueVersionOf,
   readVersion,
+  since,
   supports,
 } from '@raft/kv/internal';
 import { type Kv, prefixOf } from '../keys.js';
@@ -75,12 +76,15 @@ export async function readQueue<A>(
 }
 
 function neededBy({ then }: QueueTxn): number {
-  return Math.max(2, ...then.map((step) => ('queue' in Object(step) ? queueVersionOf(step) : 2)));
+  return Math.max(
+    since.transactions,
+    ...then.filter((step) => 'queue' in Object(step)).map((step) => queueVersionOf(step)),
+  );
 }
 
 function neededToRead(query: KvQueueQuery): number {
   const isNew = /^(completed|schedules?)$/.test('state' in query ? query.state : query.read);
-  return isNew || ('id' in query && !isJobId(query.id)) ? 4 : 3;
+  return isNew || ('id' in query && !isJobId(query.id)) ? since.jobRecords : since.queues;
 }
 
 async function explained(kv: Kv, what: string, error: unknown, needed: number): Promise<unknown> {

@@ -1,7 +1,7 @@
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { type KvClaimedJob, type KvTransaction, type KvTransactOptions, plainValue } from '@raft/kv';
-import { progressProblem, type QueueTxnStep, supports } from '@raft/kv/internal';
+import { progressProblem, type QueueTxnStep, since, supports } from '@raft/kv/internal';
 import { errorText } from '../error-text.js';
 import { commandsWith } from '../options.js';
 import { type QueueApi, tooOld } from './api.js';
@@ -242,7 +242,7 @@ export class Delivery<T> {
   async #writeProgress(value: unknown): Promise<boolean> {
     const { api } = this.#source;
     try {
-      if (!supports(api.kv, 'jobProgress')) throw tooOld('progress', 4);
+      if (!supports(api.kv, 'jobProgress')) throw tooOld('progress', since.jobControls);
       return (await api.run('progress', { action: 'progress', ...this.ids, value })).ok!;
     } catch (error) {
       if (!api.kv.holdings.hasEnded) this.#holder.report(error);

@@ -1,5 +1,5 @@
 /** The events of a queue follow from the changes of its keys, so they cost nothing while nobody reads them. */
-import { closing } from '@raft/kv/internal';
+import { closing, since } from '@raft/kv/internal';
 import { Scope } from '../waiting.js';
 import { type QueueApi, readQueue, tooOld } from './api.js';
 import { queueEventsIn } from './changes.js';
@@ -17,7 +17,7 @@ export function eventsOf(api: QueueApi, { from, signal }: QueueEventsOptions): A
     try {
       const { value: version, index } = await start;
       // A cluster at version 1 is new, and about to upgrade itself.
-      if (version === 2 || version === 3) throw tooOld('events', 4);
+      if (version >= since.transactions && version < since.jobRecords) throw tooOld('events', since.jobRecords);
       for await (const batch of kv.watchBatches({ prefix, from: from ?? index + 1, signal: scope.signal })) {
         for (const event of queueEventsIn(batch.events, prefix, resultIn)) {
           scope.signal.throwIfAborted();

@@ -1,6 +1,6 @@
 import type { RaftError } from '@raft/core';
 import type { KvJobTrace } from '@raft/kv';
-import { isJobId, removalKeptMs, removalMarker } from '@raft/kv/internal';
+import { isJobId, removalKeptMs, removalMarker, since } from '@raft/kv/internal';
 import { nextEvent } from '../waiting.js';
 import { type QueueApi, readQueue } from './api.js';
 import { jobFailed, resultDropped } from './errors.js';
@@ -70,7 +70,7 @@ export async function resultOf(api: QueueApi, id: string, keepMs: number, signal
     if ((await kv.get(`${prefix}results/${removalMarker}`, at()))?.version === revision)
       return settled(name, id, { outcome: 'removed' });
     // Application version 3 does not record every acknowledgement.
-    if (trace.record === undefined && (await kv.commands.version({ signal })) < 4) return undefined;
+    if (trace.record === undefined && (await kv.commands.version({ signal })) < since.jobRecords) return undefined;
     break;
   }
   // Only version 3 sets `pushedAt`. A job this recent would still have its result or removal marker, so it has

@@ -1,15 +1,27 @@
 /** What the cluster of each node or connection is known to support. */
 import type { CallOptions, Clock, ReadOptions } from '@raft/core';
 import { type Holdings, within } from '@raft/core/internal';
+import { since } from '../versions.js';
 
-/** The application version of the map that introduced each feature. */
-const since = {
-  ...{ assignedJobs: 3, rateCommand: 3 },
-  ...{ stalls: 4, workerPresence: 4, finalFailures: 4, jobProgress: 4, jobTraces: 4 },
-  ...{ leasedTxn: 5, boundedCounts: 5, sharedPushes: 5, passingSuspects: 5, lastAttempt: 5, earlyStops: 5 },
-  ...{ freeStops: 6 },
+/** The version of the map from which a client may use each feature. */
+const versionOf = {
+  assignedJobs: since.queues,
+  rateCommand: since.rateLimits,
+  stalls: since.jobControls,
+  workerPresence: since.claimDetails,
+  finalFailures: since.jobControls,
+  jobProgress: since.jobControls,
+  jobTraces: since.jobControls,
+  leasedTxn: since.leasedTransactions,
+  boundedCounts: since.boundedCounts,
+  sharedPushes: since.independentPushes,
+  passingSuspects: since.suspects,
+  lastAttempt: since.lastAttempt,
+  earlyStops: since.suspects,
+  // The client's part is to report crashes, which it does since before the number of free stops had a limit.
+  freeStops: since.crashReports,
 };
-type Feature = keyof typeof since;
+type Feature = keyof typeof versionOf;
 
 export interface Connection {
   readonly clock: Clock;
@@ -34,7 +46,7 @@ const knownOf = ({ holdings }: Connection): Known =>
  * returns false until a response has reported a version that is high enough.
  */
 export const supports = (kv: Connection, needed: Feature | number): boolean =>
-  knownOf(kv).version >= (typeof needed === 'number' ? needed : since[needed]);
+  knownOf(kv).version >= (typeof needed === 'number' ? needed : versionOf[needed]);
 
 export function noteVersion(kv: Connection, version: number): void {
   if (version > knownOf(kv).version) knownOf(kv).version = version;
