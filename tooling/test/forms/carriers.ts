@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { MessageChannel } from 'node:worker_threads';
 import { adminServer } from '@raft/admin-http';
 import type { RaftNode } from '@raft/core';
+import { clientNames } from '@raft/wire/client';
 import { localClient } from '../../../packages/client/src/carrier.ts';
 import { dial as dialWebSocket } from '../../../packages/client/src/dial.ts';
 import { Dispatcher } from '../../../packages/client/src/dispatcher.ts';
@@ -49,9 +50,13 @@ const webSocket: Carrier = {
     const server = adminServer(node, { port: 0 });
     await server.start();
     const { url } = server;
+    const names = clientNames();
     return {
-      dial: (_, settings, events) => dialWebSocket(url, settings, events),
-      close: () => void server.stop({ timeoutMs: 0 }),
+      dial: (_, settings, events) => dialWebSocket(url, settings, events, names),
+      close() {
+        names.close();
+        void server.stop({ timeoutMs: 0 });
+      },
     };
   },
   client: (dial) => remoteClient(dial),
