@@ -186,6 +186,24 @@ describe.each([{ completed: null }, week])("when another queue's ids fill the ma
   });
 });
 
+it('the latest results of hundreds of queues cost a full map at most an eighth of its custom ids', async () => {
+  const keptIds = async (version) => {
+    const { kv } = await mapWith(4 * MiB, version);
+    const webhooks = queue(kv, 'webhooks');
+    await webhooks.setRetention(week);
+    await complete(webhooks, 2_000);
+    for (let i = 0; i < 300; i++) {
+      const tenant = queue(kv, `tenant-${i}`);
+      await tenant.setRetention(week);
+      await complete(tenant, 1, 12_000);
+    }
+    return (await webhooks.counts()).completed;
+  };
+  const before = await keptIds(7);
+  expect(before).toBeGreaterThan(1_000);
+  expect(await keptIds()).toBeGreaterThan((7 / 8) * before);
+});
+
 it("a queue keeps its latest result when other queues' ids exceed the shared budget of a nearly empty map", async () => {
   const { kv } = await mapWith(16 * MiB);
   const calls = queue(kv, 'calls');

@@ -66,6 +66,7 @@ const situations = [
   { name: 'a rush in three processes', calls: 300, processes: 3, syncMs: 30, call: (kv) => add(kv, 4_000), failed: 250, charged: 1 },
   { name: 'a function that is slower than its timeout', calls: 1, call: (kv) => add(kv, 1_000, 1_100), failed: 1, charged: 1 },
   { name: 'a function that always loses', calls: 1, call: (kv) => kv.update('k', () => kv.set('k', 0).then(() => 1), { timeoutMs: 2_000 }), failed: 1, charged: 1 },
+  { name: 'an outage while calls that have lost wait in line', calls: 40, outage: [20, 12_000], call: (kv, i) => kv.transact(async (tx) => tx.set(`s/5${i}`, await tx.count({ start: `s/1${i}`, end: 's/9' })), { timeoutMs: 10_000 }), failed: 40, unknown: 1 },
   { name: 'overlapping ranges', calls: 40, call: (kv, i) => kv.transact(async (tx) => tx.set(`s/5${i}`, await tx.count({ start: `s/1${i}`, end: 's/9' }))), entriesEach: 2 },
   { name: 'neighbouring ranges', calls: 9, call: (kv, i) => kv.transact(async (tx) => tx.set(`n/${i}`, await tx.count({ start: `n/${i}`, end: `n/${i}z` }))), entriesEach: 1, slowestMs: 12 },
 ];

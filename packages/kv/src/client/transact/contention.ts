@@ -5,6 +5,8 @@
  * contender. Between processes, one that commits many times in a row pauses briefly. If another process commits during
  * that gap, the first backs off for about as long as its streak has lasted.
  */
+import type { Clock } from '@raft/core';
+import { Requests } from './requests.js';
 
 const maxPauseMs = 250;
 /** A process pauses after each of these numbers of consecutive commits, and after every multiple of the last number. */
@@ -48,6 +50,11 @@ export class Contention {
   readonly #lines = new Map<string, Promise<void>>();
   readonly #streaks = new Map<string, Streak>();
   readonly #watched = new Map<string, { watches: number; commits: number }>();
+  readonly requests: Requests;
+
+  constructor(clock: Clock) {
+    this.requests = new Requests(clock);
+  }
 
   /**
    * Queues a transaction behind the earlier ones on each of its keys. It joins all these queues at once, so two

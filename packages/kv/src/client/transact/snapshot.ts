@@ -12,6 +12,7 @@ import { since } from '../../versions.js';
 import { fromWire, pageFromWire } from '../bytes.js';
 import { isCompleteGuard } from '../lock-guard.js';
 import { type KvNode, query } from '../node.js';
+import type { Requests } from './requests.js';
 
 export type PageQuery = Omit<KvRange, 'type' | 'revision'>;
 type Count = Extract<KvCondition, { readonly count: number }>;
@@ -50,11 +51,13 @@ export class Snapshot {
   readonly #node: KvNode;
   readonly #clock: Clock;
   readonly #options: () => CallOptions;
+  readonly #requests: Requests;
 
-  constructor(node: KvNode, clock: Clock, options: () => CallOptions) {
+  constructor(node: KvNode, clock: Clock, options: () => CallOptions, requests: Requests) {
     this.#node = node;
     this.#clock = clock;
     this.#options = options;
+    this.#requests = requests;
   }
 
   get conditions(): KvCondition<never>[] {
@@ -197,7 +200,10 @@ export class Snapshot {
   #query<A>(node: KvNode, asked: MapQuery, options: ReadOptions): Promise<ReadResult<A>> {
     const request = { sentAt: this.#clock.now() };
     this.#pending.add(request);
-    return query<A>(node, asked, options).finally(() => {
+    const response = query<A>(node, asked, options);
+    const end = this.#requests.begin();
+    return response.finally(() => {
+      end();
       this.#pending.delete(request);
       this.slowestMs = Math.max(this.slowestMs, this.#clock.now() - request.sentAt);
     });

@@ -4,17 +4,13 @@ import { defaultLimit } from '../../native/compile.js';
 import { rules } from '../arguments.js';
 import type { KvNode } from '../node.js';
 import { Deadline } from './deadline.js';
+import { responseMs } from './requests.js';
 import { Run } from './run.js';
 import { Snapshot } from './snapshot.js';
 import { Turns } from './turns.js';
 import type { Committer, KvTransaction, KvTransactOptions, Plan } from './types.js';
 
 const defaultTimeoutMs = 30_000;
-/**
- * A healthy cluster responds within this time. It is the minimum timeout of a read, and of a commit that contention has
- * delayed, even if the transaction's deadline is nearer.
- */
-const responseMs = 1_000;
 
 const warnedOfCutPage = new WeakSet<KvNode>();
 
@@ -53,7 +49,8 @@ export class Transact<V, R> {
     try {
       for (; ; this.#conflicts++) {
         const startedAt = this.#host.clock.now();
-        this.#snapshot = new Snapshot(this.#host.node, this.#host.clock, () => this.#deadline.options(responseMs));
+        const options = (): CallOptions => this.#deadline.options(responseMs);
+        this.#snapshot = new Snapshot(this.#host.node, this.#host.clock, options, this.#turns.requests);
         const run = new Run(this.#snapshot);
         try {
           const { result, plan } = await this.#deadline.race(() => this.#plan(run, work));

@@ -3,6 +3,7 @@ import type { KvNode } from '../node.js';
 import { type CommitWatch, Contention, type Turn } from './contention.js';
 import type { Deadline } from './deadline.js';
 import { type Lines, linesOf } from './lines.js';
+import type { Requests } from './requests.js';
 import type { Run } from './run.js';
 
 /**
@@ -23,6 +24,7 @@ export class Turns {
   readonly #deadline: Deadline;
   readonly #clock: Clock;
   readonly #contention: Contention;
+  readonly #calledAt: number;
   #turn: Turn | undefined;
   #timer: Timer | undefined;
   #joinedAt = 0;
@@ -42,8 +44,13 @@ export class Turns {
     this.#namespace = node.inNamespace?.prefix ?? '';
     this.#deadline = deadline;
     this.#clock = deadline.clock;
-    this.#contention = contentions.get(this.#root) ?? new Contention();
+    this.#contention = contentions.get(this.#root) ?? new Contention(this.#clock);
+    this.#calledAt = this.#clock.now();
     contentions.set(this.#root, this.#contention);
+  }
+
+  get requests(): Requests {
+    return this.#contention.requests;
   }
 
   /** How long the call has waited in line, in total. */
@@ -53,12 +60,13 @@ export class Turns {
   }
 
   /**
-   * The part of `waitedMs` that does not count against a job. That is none of it if the call has lost a commit, and its
-   * process has committed nothing on those keys meanwhile. Otherwise ten jobs that always lose would wait behind each
-   * other, and never use an attempt.
+   * The part of `waitedMs` that does not count against a job. That is none of it if the call has lost a commit, and
+   * nobody in its lines has committed meanwhile although the cluster has responded. Otherwise ten jobs that always lose
+   * would wait behind each other, and never use an attempt.
    */
   get excusedMs(): number {
-    return this.#hasLost && !this.#watches.some((watch) => watch.hasSeenCommit()) ? 0 : this.waitedMs;
+    const isAmongLosers = this.#hasLost && !this.#watches.some((watch) => watch.hasSeenCommit());
+    return isAmongLosers && !this.requests.wasOverdueSince(this.#calledAt) ? 0 : this.waitedMs;
   }
 
   /**
@@ -75,7 +83,7 @@ export class Turns {
     this.#timer?.cancel();
     if (hot !== undefined) await this.#pause(this.#contention.gapMs(hot, startedAt));
     const sentAt = this.#clock.now();
-    const revision = await send();
+    const revision = await send().finally(this.requests.begin());
     const now = this.#clock.now();
     if (revision === null) {
       await this.#afterConflict(lines, now - sentAt);

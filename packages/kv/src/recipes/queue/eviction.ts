@@ -29,6 +29,11 @@ export const retainedShares = { total: 1 / 8, spared: 1 / 16 };
  * latest ones. After that, the largest queue loses records, even with custom job ids.
  */
 const latestShare = 1 / 256;
+/**
+ * A full map spares the latest results only while all results take at most this fraction of the records' space.
+ * Otherwise the latest results of 300 queues would leave no room for any custom id, and jobs could run twice.
+ */
+const sparedShare = 1 / 8;
 const evictedResult = 'it was evicted to make room';
 
 export function shrinkResults(editor: QueueEditor): void {
@@ -69,8 +74,14 @@ function nextQueue({ account, queues, quota, settings, store }: QueueHost, index
   const retaining = retainsMuch ? withResult(retains, settings.quotaBytes * retainedShares.spared) : undefined;
   const retainingIds = (): QueueIndex | undefined =>
     retainsMuch ? queues.byResults.find((queue) => retains(queue) && hasAny(queue)) : undefined;
-  const sparedBytes = store.version >= since.sparedResults ? latestBytes : 0;
-  return retaining ?? withResult(() => true, sparedBytes) ?? retainingIds() ?? queues.byResults.find(hasAny);
+  const sparesLatest =
+    store.version >= since.sparedResults && queues.expendableBytes <= queues.resultBytes * sparedShare;
+  return (
+    retaining ??
+    withResult(() => true, sparesLatest ? latestBytes : 0) ??
+    retainingIds() ??
+    queues.byResults.find(hasAny)
+  );
 }
 
 /**
