@@ -186,17 +186,17 @@ describe.each([{ completed: null }, week])("when another queue's ids fill the ma
   });
 });
 
-it('the latest results of hundreds of queues cost a full map at most an eighth of its custom ids', async () => {
+it.each([
+  ['large', 0, async (tenant) => tenant.setRetention(week).then(() => complete(tenant, 1, 12_000))],
+  ['tiny', 900_000, async (tenant) => tenant.push(1).then(async () => (await tenant.take()).ack({ result: 1 }))],
+])('%s results of hundreds of queues cost a full map at most an eighth of its custom ids', async (_, length, use) => {
   const keptIds = async (version) => {
     const { kv } = await mapWith(4 * MiB, version);
     const webhooks = queue(kv, 'webhooks');
     await webhooks.setRetention(week);
     await complete(webhooks, 2_000);
-    for (let i = 0; i < 300; i++) {
-      const tenant = queue(kv, `tenant-${i}`);
-      await tenant.setRetention(week);
-      await complete(tenant, 1, 12_000);
-    }
+    for (const key of 'ab') await kv.set(key, 'x'.repeat(length));
+    for (let i = 0; i < 300; i++) await use(queue(kv, `tenant-${i}`));
     return (await webhooks.counts()).completed;
   };
   const before = await keptIds(7);

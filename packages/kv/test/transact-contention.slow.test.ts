@@ -47,6 +47,10 @@ class Model {
 const add = (kv, timeoutMs = 30_000, runMs = 0) =>
   kv.update('k/hot', (n = 0) => after(runMs).then(() => n + 1), { timeoutMs });
 
+async function overwrite(kv, forMs) {
+  for (const until = clock.now() + forMs; clock.now() < until; await after(100)) await kv.set('k/hot', 0);
+}
+
 /** A row's `call` starts `calls` times, `everyMs` apart. Limits: log entries per commit, failures, and the longest call. */
 // biome-ignore format: one row per situation.
 const situations = [
@@ -66,7 +70,7 @@ const situations = [
   { name: 'a rush in three processes', calls: 300, processes: 3, syncMs: 30, call: (kv) => add(kv, 4_000), failed: 250, charged: 1 },
   { name: 'a function that is slower than its timeout', calls: 1, call: (kv) => add(kv, 1_000, 1_100), failed: 1, charged: 1 },
   { name: 'a function that always loses', calls: 1, call: (kv) => kv.update('k', () => kv.set('k', 0).then(() => 1), { timeoutMs: 2_000 }), failed: 1, charged: 1 },
-  { name: 'an outage while calls that have lost wait in line', calls: 40, outage: [20, 12_000], call: (kv, i) => kv.transact(async (tx) => tx.set(`s/5${i}`, await tx.count({ start: `s/1${i}`, end: 's/9' })), { timeoutMs: 10_000 }), failed: 40, unknown: 1 },
+  { name: 'an outage after each has lost', calls: 5, outage: [8_000, 30_000], call: (kv, i) => (i === 0 ? overwrite(kv, 7_900) : add(kv, 25_000, 400)), failed: 4, unknown: 2 },
   { name: 'overlapping ranges', calls: 40, call: (kv, i) => kv.transact(async (tx) => tx.set(`s/5${i}`, await tx.count({ start: `s/1${i}`, end: 's/9' }))), entriesEach: 2 },
   { name: 'neighbouring ranges', calls: 9, call: (kv, i) => kv.transact(async (tx) => tx.set(`n/${i}`, await tx.count({ start: `n/${i}`, end: `n/${i}z` }))), entriesEach: 1, slowestMs: 12 },
 ];

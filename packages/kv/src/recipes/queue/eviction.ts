@@ -74,8 +74,7 @@ function nextQueue({ account, queues, quota, settings, store }: QueueHost, index
   const retaining = retainsMuch ? withResult(retains, settings.quotaBytes * retainedShares.spared) : undefined;
   const retainingIds = (): QueueIndex | undefined =>
     retainsMuch ? queues.byResults.find((queue) => retains(queue) && hasAny(queue)) : undefined;
-  const sparesLatest =
-    store.version >= since.sparedResults && queues.expendableBytes <= queues.resultBytes * sparedShare;
+  const sparesLatest = store.version >= since.sparedResults && queues.freeableBytes <= account.results * sparedShare;
   return (
     retaining ??
     withResult(() => true, sparesLatest ? latestBytes : 0) ??

@@ -120,6 +120,15 @@ export class QueueIndex {
   }
 
   /**
+   * The most that evicting the queue's results can free without losing a custom id. An idle queue that loses its last
+   * record also frees its fixed cost, which is as large as ten ids.
+   */
+  get freeableBytes(): number {
+    const { expendableBytes, size } = this.results;
+    return expendableBytes > 0 && this.keys === size ? expendableBytes + this.#cost : expendableBytes;
+  }
+
+  /**
    * Estimates the number of idle workers, for the queue's status only. A worker can have neither a claim nor a key
    * under `waiters/`, as when its handler continues after `job.ack()`. So the result is at least the number of
    * registered workers minus the number of active jobs.

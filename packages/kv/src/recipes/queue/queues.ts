@@ -33,9 +33,8 @@ export class Queues {
   readonly byUnretained = new Ranking('unretained', ({ results, retention }) =>
     retention.completed ? 0 : results.bytes,
   );
-  /** The sums over all queues of what `byResults` and `byExpendable` measure. */
-  resultBytes = 0;
-  expendableBytes = 0;
+  /** The sum of `QueueIndex.freeableBytes` over all queues. */
+  freeableBytes = 0;
   readonly #account: Account;
   #version = 1;
   #last: QueueIndex | undefined;
@@ -99,10 +98,9 @@ export class Queues {
     if (end <= at + queuesPrefix.length + 1) return false;
     const queue = this.open(key.slice(0, end));
     queue.charge(this.#account, -1, this.#version);
-    const { bytes, expendableBytes } = queue.results;
+    this.freeableBytes -= queue.freeableBytes;
     queue.changed(key, previous, record);
-    this.resultBytes += queue.results.bytes - bytes;
-    this.expendableBytes += queue.results.expendableBytes - expendableBytes;
+    this.freeableBytes += queue.freeableBytes;
     queue.charge(this.#account, 1, this.#version);
     this.byResults.update(queue);
     this.byExpendable.update(queue);
