@@ -126,8 +126,10 @@ const corrected = {
 };
 
 const neverPromised = {
-  '0.4.0': {
+  '0.6.0': {
     'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
+  },
+  '0.4.0': {
     'That a stub of an internal method gives one client of a node another version.': [
       'the timeoutMs of a rate limit is for all its writes together',
     ],
