@@ -18,6 +18,7 @@ export const testFiles = testedFolders.flatMap((folder) =>
 
 /** By package, the slow files that take only seconds and need no server. */
 const shortSlowFiles = {
+  cli: ['directory', 'dry-run', 'files', 'operations', 'recovery', 'wait'],
   client: ['access', 'failover', 'guarantees', 'order'],
   coordination: [
     'bulk-steps',

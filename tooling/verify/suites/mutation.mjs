@@ -15,6 +15,13 @@ const targets = {
     sources: /^(client-server|admin-http\/src\/clients)\//,
     tests: /^(client-server\/|admin-http\/test\/client[s-]|client\/test\/(access|calls|watch|guarantees|order))/,
   },
+  'admin-http': { sources: /^admin-http\/src\/(?!clients|generated)/, tests: /^admin-http\// },
+  // What keeps an operator from losing data or the quorum: prompts, dry runs, and the checks before a restart or a restore.
+  'cli-safety': {
+    sources:
+      /^cli\/src\/(commands\/)?(backup|dry-run|files|invocation|members|partial-files|recovery|restart-safety|stopped-member|wait)\.ts/,
+    tests: /^cli\//,
+  },
   client: { sources: /^client\//, tests: /^client\// },
   coordination: { sources: /^coordination\//, tests: /^coordination\// },
   'state-machine': { sources: /^state-machine\//, tests: /^state-machine\// },
