@@ -5,7 +5,8 @@ import { adapters } from './adapters.mjs';
 
 /** @typedef {{ clients: number, bytes: number, windowMs: number }} JobLoad */
 
-const pushEveryMs = 20;
+/** Every subject must sustain this rate with one client. Otherwise the delay would be that of a growing backlog. */
+const pushEveryMs = 100;
 const finishWithinMs = 120_000;
 
 /** @type {import('./adapters.mjs').Adapter} */

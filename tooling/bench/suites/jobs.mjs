@@ -94,7 +94,7 @@ export async function run(context) {
     }
     const table = {
       title:
-        'Jobs that are pushed and then worked off, with so many producers and that concurrency; delays at 50 jobs a second',
+        'Jobs that are pushed and then worked off, with so many producers and that concurrency; delays at 10 jobs a second',
       head: ['', 'clients', 'bytes', 'jobs/s', 'range', 'pushes/s', 'handled/s', 'delay p50 ms', 'p99 ms'],
       rows: rows.map((row) => [
         row.subject,

@@ -1,11 +1,12 @@
 import { compareFresh, putPoints } from '../lib/fresh.mjs';
 import { startEtcd } from '../subjects/etcd.mjs';
+import { startFloor } from '../subjects/floor.mjs';
 import { startHashicorp } from '../subjects/hashicorp.mjs';
 import { serviceStarts } from '../subjects/service.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'Ten writes a second in processes that have just started, without a warm-up, beside etcd 3.5 through its Go client and hashicorp/raft. A window is five times `--seconds` long.';
+  'Ten writes a second in processes that have just started, without a warm-up, beside etcd 3.5 through its Go client, hashicorp/raft, and the least Node program that sends and syncs a write. A window is five times `--seconds` long.';
 
 /** @param {import('../run.mjs').Context} context */
 export function run(context) {
@@ -13,6 +14,7 @@ export function run(context) {
   return compareFresh(context, points, [
     (folder) => startEtcd(folder, 'the Go client'),
     (folder) => startHashicorp(folder, 'tuned'),
+    startFloor,
     ...serviceStarts(context, ['joinCluster'], 'own'),
     ...serviceStarts(context, ['joinCluster'], '@raft/client'),
   ]);

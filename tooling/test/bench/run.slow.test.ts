@@ -1,7 +1,10 @@
 import { execFile } from 'node:child_process';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { startFloor } from '../../bench/subjects/floor.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
+import { newFolder } from '../../vitest/folders.ts';
 
 const run = promisify(execFile);
 
@@ -11,4 +14,19 @@ test('the measurement of a cluster works', async () => {
   const { rows } = JSON.parse(stdout) as { rows: { subject: string; median: { operationsPerSecond: number } }[] };
   expect(rows.map(({ subject }) => subject)).toEqual(['tcp + sqlite + counter']);
   for (const { median } of rows) expect(median.operationsPerSecond).toBeGreaterThan(0);
+}, 120_000);
+
+test('the program without Raft ends a write only when a follower has stored it', async () => {
+  const subject = await startFloor(newFolder());
+  onTestFinished(subject.stop);
+  const load = () => subject.load({ operation: 'put', clients: 1, bytes: 256, durationMs: 50 });
+  const [, first, second] = subject.members;
+  first.worker.signal('SIGSTOP');
+  expect((await load()).operations).toBeGreaterThan(0);
+  second.worker.signal('SIGSTOP');
+  await sleep(100);
+  const waiting = load();
+  expect(await Promise.race([waiting, sleep(500, 'waits')])).toBe('waits');
+  second.worker.signal('SIGCONT');
+  expect(await waiting).toMatchObject({ operations: 1, failures: 0 });
 }, 120_000);
