@@ -15,8 +15,10 @@ const notes = notesIn(journal);
 const note = (/** @type {Note} */ entry) => notes.push(entry) && append(journal, entry);
 /** The parent starts a new worker while mutants remain. */
 const restart = () => process.kill(process.pid, 'SIGKILL');
+// A test's fake timers replace the global `performance`.
+const { eventLoopUtilization } = performance;
 /** Unlike the time of day, these do not depend on the machine's load. */
-const usage = () => ({ cpuMs: process.cpuUsage().user / 1_000, idleMs: performance.eventLoopUtilization().idle });
+const usage = () => ({ cpuMs: process.cpuUsage().user / 1_000, idleMs: eventLoopUtilization().idle });
 const costOf = (/** @type {Cost} */ { cpuMs, idleMs }) => cpuMs + idleMs / 10;
 const hookCost = { cpuMs: 1_000, idleMs: 1_000 };
 const loaded = new Set();
