@@ -105,7 +105,7 @@ describe.skipIf((await whyNoService('chromium')) !== undefined)('teams in Chromi
     await press('Confirm');
     await shows('events', 'firstcancelled');
     await press('Add a job');
-    await fill('Own id', 'second');
+    await fill('Custom id', 'second');
     await fill('Run timeout', '60');
     await press('Add');
     const job = await mails.take();

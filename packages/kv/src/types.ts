@@ -70,7 +70,7 @@ export interface KvCount extends KvKeys {
   readonly revision?: number;
 }
 
-/** One page. It ends early, after at least one entry, where its values exceed 4 MiB. */
+/** One page. It ends early, after at least one entry, where its keys or its values exceed 2 Mi characters. */
 export interface KvPage<V = JsonValue> {
   readonly entries: readonly KvEntry<V>[];
   /** The `after` value for the next page; null on the last page. */

@@ -44,7 +44,7 @@ it('a member reports depth, age, failures, and overdue and missed ticks', async 
   });
 });
 
-it('a member reports the own ids that a retention has lost', async () => {
+it('a member reports the custom ids that a retention has lost', async () => {
   await using cluster = await KvCluster.start(['a']);
   const [kv, instrumented] = [cluster.kv(), instrument(cluster.nodes.get('a'))];
   const mails = queue(kv, 'mail');

@@ -127,7 +127,7 @@ export function NewJobDialog({ queue, like, changes, onClose }: NewJobProps): VN
       {...{ changes, onClose }}
       fields={{
         value: { label: 'Value, as JSON', type: 'json', initial: textOf(like) },
-        id: { label: 'Own id; nothing is added if it is in use' },
+        id: { label: 'Custom id; nothing is added if it is in use' },
         delay: { label: 'Delay in seconds', type: 'number', min: 0 },
         runAt: { label: 'Or run at, in local time', type: 'datetime-local' },
         timeout: {

@@ -116,7 +116,7 @@ function withJob(command: Command): Command {
 
 export function addPushCommands(add: AddSubcommand): void {
   withJob(add('push', 'add a job, and print its id', push))
-    .option('--id <id>', 'your own id; add nothing while that job or its record is kept')
+    .option('--id <id>', 'a custom id; add nothing while that job or its record is kept')
     .option('--run-at <date>', 'the job is due then, such as 2030-01-31T09:00:00Z', dateOf)
     .option('--delay <duration>', 'the job is due after this time', wholeMilliseconds);
   const scheduling = add('schedule', 'store or replace a schedule that pushes a job at each tick', schedule);

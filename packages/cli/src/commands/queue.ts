@@ -241,7 +241,7 @@ async function remove(use: QueueUse, ids: readonly string[], { state }: { state?
     throw wrong('give either the ids of jobs, or --state for all jobs in one');
   for (const id of ids)
     if ((await jobOf(use, id)).state === 'completed' && isJobId(id))
-      throw wrong(`job ${id} is completed. Records without an id of your own are removed by --state completed`);
+      throw wrong(`job ${id} is completed. Records without a custom id are removed by --state completed`);
   const which = state === undefined ? jobs(ids.length) : `all ${state} jobs (now ${(await statusOf(use))[state]})`;
   const what = `remove ${which} of queue '${name}' for good`;
   if ((await use.isDryWrite(what)) || !(await invocation.confirms(what))) return;

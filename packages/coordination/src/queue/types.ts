@@ -12,15 +12,18 @@ import type { WaitOptions } from '../waiting.js';
 
 export interface JobOptions {
   /**
-   * Your own id for the job, of up to 256 characters. While the job or its record is kept, pushing it again adds
-   * nothing.
+   * A custom id of up to 256 characters. While the job or its record is kept, also as a dead letter, pushing it again
+   * adds nothing. To skip a push only while its job is unfinished, use `dedupeKey`.
    */
   readonly id?: string | undefined;
   /** The job is due at this date. A number is milliseconds since 1970. */
   readonly runAt?: Date | number | undefined;
   /** A run in `work` fails after this time, and its signal aborts. (`timeoutMs` limits the call of `push`.) */
   readonly runTimeoutMs?: number | undefined;
-  /** How many stalls, such as expired claims, the job survives. Default: 4, or `attempts` - 1 if that is more; 0 if `attempts` is 1. */
+  /**
+   * How many stalls, such as expired claims, the job survives. Default: 4, or `attempts` - 1 if that is more; 0 if
+   * `attempts` is 1. If it is set, each stop after an uncaught exception is a stall too, except the first.
+   */
   readonly maxStalls?: number | undefined;
   /** The job is due after this many milliseconds. Default 0. */
   readonly delayMs?: number | undefined;
@@ -82,8 +85,8 @@ export interface Job<T> {
   /** The W3C `traceparent` of the span that has pushed the job. */
   readonly trace?: string;
   /**
-   * Reports JSON of up to 16 KiB. Calls within 250 ms of a write are coalesced, and the last value is written before
-   * the delivery ends. Resolves to whether the value is stored by then, and never rejects.
+   * Reports JSON of up to 16,384 characters. Calls within 250 ms of a write are coalesced, and the last value is written
+   * before the delivery ends. Resolves to whether the value is stored by then, and never rejects.
    */
   progress(value: JsonValue | object): Promise<boolean>;
   /** Ends this delivery without using an attempt. The job is due again after the delay. */
@@ -350,7 +353,7 @@ export interface Queue<T> {
   retryAll(options?: ApplyOptions): Promise<number>;
   /** Ends a job that is waiting, delayed or active, and aborts the signal of its handler. False for any other. */
   cancel(id: string, options?: ApplyOptions): Promise<boolean>;
-  /** Like `cancel`, and also for a dead letter, and for the record of a completed job with an id of your own. */
+  /** Like `cancel`, and also for a dead letter, and for the record of a completed job with a custom id. */
   remove(id: string, options?: ApplyOptions): Promise<boolean>;
   /** Removes the jobs in a state, in several writes if they are many, and returns their number. */
   removeAll(state: JobState | 'completed', options?: ApplyOptions): Promise<number>;

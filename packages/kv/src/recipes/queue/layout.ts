@@ -12,7 +12,7 @@
  *     claims/ID    who has it, with a lease. Workers of version 2 write a string, and `false` to delay the next
  *                  delivery.
  *     progress/ID  what its handler has last reported
- *     results/ID   the record of a completed job, or `ID-id` once all but its own id is evicted. The other keys there
+ *     results/ID   the record of a completed job, or `ID-id` once only its custom id is left. The other keys there
  *                  are short-lived notices:
  *                    ID-ended  the outcome of a job that leaves no record
  *                    abort-ID  tells the worker that an active job is gone
