@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { bank } from './bank.mjs';
 import { freeStops } from './free-stops.mjs';
 import { jobs } from './jobs.mjs';
+import { latestResults } from './latest-results.mjs';
 import { machines } from './machines.mjs';
 import { map } from './map.mjs';
 import { schedules } from './schedules.mjs';
@@ -26,7 +27,7 @@ import { suspects } from './suspects.mjs';
  */
 
 /** @type {Record<string, Workload>} */
-export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects, stops, freeStops };
+export const workloads = { map, bank, sessions, jobs, schedules, machines, suspects, stops, freeStops, latestResults };
 
 /** The workloads that a release can run. @param {number} version the application version of its map */
 export const workloadsAt = (version) =>

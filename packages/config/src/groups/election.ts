@@ -5,7 +5,7 @@ export const election = group('Leader preference and stickiness.', {
   ...tuningKeys('election', {
     priority_election: 'Nodes with a higher `priority` campaign earlier.',
     priority:
-      "This node's priority. It campaigns later by (100 − priority) % of the range between the election timeouts, also after the leader's process has died: by a second with the defaults. So give all nodes high values, such as 100, 90 and 80.",
+      "This node's priority. With the default election timeouts, each point below 100 delays its campaign by 10 ms. So if the leader's process dies and the others have 0, the failover takes a second longer. Give all nodes high values, such as 100, 90 and 80.",
     step_down_on_remove:
       'A leader that is removed tells its successor to campaign at once. `false`: the others wait for their election timeout.',
     leader_stickiness: {

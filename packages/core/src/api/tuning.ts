@@ -65,8 +65,8 @@ export const tuningOptions = {
   /** Nodes with a higher `priority` campaign earlier. Default false. */
   priorityElection: { key: 'election.priority_election', type: 'flag', default: false },
   /**
-   * 0 to 100. Default 0. With `priorityElection`, the node campaigns later by (100 - priority) % of the range between the
-   * election timeouts, also in a fast failover. So give all nodes high values.
+   * 0 to 100. Default 0. With `priorityElection`, each point below 100 delays the node's campaign by a hundredth of the
+   * range between the election timeouts, also in a fast failover. So give all nodes high values.
    */
   priority: { key: 'election.priority', type: 'count', default: 0, min: 0, max: 100 },
   /** Maximum entries per append. Default 4096. */
