@@ -1,7 +1,10 @@
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { joinCluster } from '@raft/node';
+import { sqliteStorage } from '@raft/storage-sqlite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { logEnd, logStart } from '../../core/src/disk/keys.ts';
 import { eventually, newFolder, quiet } from '../../node/test/support/setting.ts';
 import { raft } from './support/shell.ts';
 
@@ -80,6 +83,37 @@ describe('--dir with a stopped member', () => {
     expect(await app.kv.count()).toBe(2);
   });
 
+  const editRecord = (changes) => (dir) => {
+    const file = join(dir, 'member.json');
+    writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...changes }));
+  };
+
+  async function corruptLog(dir) {
+    const storage = sqliteStorage({ path: join(dir, 'raft.db') });
+    await storage.open();
+    const [, { key, value }] = await storage.getRange(logStart, logEnd);
+    await storage.set(key, Uint8Array.from(value).with(-1, value.at(-1) ^ 1));
+    await storage.close();
+  }
+
+  it.each([
+    ['has a state machine in place of the map', editRecord({ module: 'bank' }), 'only the application can run'],
+    ['has one beside the map', editRecord({ machines: ['bank'] }), 'only the application can run'],
+    ['has no record', (dir) => rmSync(join(dir, 'member.json')), 'does not record its state machine'],
+    ['has a corrupt log', corruptLog, 'is damaged: back up another member'],
+  ])('writes no backup that may be incomplete, if it %s', async (_, prepare, cause) => {
+    const [dir, file] = [newFolder(), newFile()];
+    const { kv, stop } = await joinCluster({ dir });
+    for (const key of 'abc') await kv.set(key, 1);
+    await stop();
+    await prepare(dir);
+    expect(await raft(['--dir', dir, 'backup', file])).toMatchObject({
+      code: 1,
+      notes: expect.stringContaining(cause),
+    });
+    expect(existsSync(file)).toBe(false);
+  });
+
   it('says which id a restore without --id has assumed', async () => {
     const [dir, file] = [newFolder(), newFile()];
     const { stop } = await joinCluster({ dir });
@@ -90,7 +124,7 @@ describe('--dir with a stopped member', () => {
   });
 
   it('restores a cluster from one of its members, and recovers that member', async () => {
-    const [ports, file] = [await freePorts(2), newFile()];
+    const [ports, file] = [await freePorts(3), newFile()];
     const peers = `x=127.0.0.1:${ports[0]},y=127.0.0.1:${ports[1]}`;
     const newMembers = () =>
       ['x', 'y'].map((id) => ({ id, peers, dir: newFolder(), config: { ...quiet, cluster_id: 'shop' } }));
@@ -104,6 +138,9 @@ describe('--dir with a stopped member', () => {
     await outputIn(old[0].dir, `backup ${file}`);
     for (const { dir, id } of restored) await outputIn(dir, `restore ${file} --id ${id}`);
     expect(await countAfterWrite(restored, 'second')).toBe(2);
+    const newcomer = { ...newMembers()[0], id: 'z', peers: `z=127.0.0.1:${ports[2]}` };
+    await outputIn(newcomer.dir, `restore ${file} --id z`);
+    expect(await countAfterWrite([newcomer], 'alone')).toBe(2);
     await outputIn(old[0].dir, 'recover');
     expect(await countAfterWrite([old[0]], 'third')).toBe(2);
   });

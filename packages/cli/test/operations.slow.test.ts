@@ -34,3 +34,29 @@ it('dry runs check and write nothing, and a stopped member is reset in one step'
   const reset = await raft(['member', 'replace', id, id, 'memory:9', '-y'], env);
   expect(reset).toMatchObject({ code: 0, out: expect.stringContaining('was reset: start it') });
 }, 60_000);
+
+it('a replacement by a voter, or a transfer to no voter, is rejected and changes nothing', async () => {
+  await using cluster = await startCluster(['a', 'b', 'c']);
+  const { node, server } = cluster.leader;
+  const [first, second] = cluster.members.flatMap((one) => (one.node === node ? [] : one.node.nodeId));
+  const rejects = async (line, cause) => {
+    const { index } = node.configuration();
+    const finished = await raft(line.split(' '), { RAFT_ENDPOINT: server.url });
+    expect(finished).toMatchObject({ code: 1, notes: expect.stringContaining(cause) });
+    expect(node.configuration().index).toBe(index);
+  };
+  await rejects(`member replace ${first} ${second} memory:9 -y`, `${second} is a voter already`);
+  await node.demoteNode(first);
+  await rejects(`leader transfer --to ${first} --dry-run`, `'${first}' is not a voter`);
+  await node.demoteNode(second);
+  await rejects('leader transfer --dry-run', 'there is no other voter');
+}, 60_000);
+
+it('a member may take the address of one that has stopped', async () => {
+  await using cluster = await startCluster(['a', 'b', 'c']);
+  const [moving, stopped] = cluster.members.filter((one) => one !== cluster.leader);
+  await stopped.close();
+  const address = `memory:${cluster.members.indexOf(stopped) + 1}`;
+  const line = ['member', 'update', moving.node.nodeId, address, '--dry-run'];
+  expect(await raft(line, { RAFT_ENDPOINT: cluster.leader.server.url })).toMatchObject({ code: 0 });
+}, 60_000);

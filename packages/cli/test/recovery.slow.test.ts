@@ -96,7 +96,11 @@ it('a node with empty storage is passed over, and a survivor without a quorum ca
   await expect.poll(() => survivor.node.leader, { timeout: 20_000 }).toBe(null);
   const file = join(folder, 'stale.backup');
   const usual = await raft(['backup', file, '--timeout', '200ms'], env);
-  expect([usual.code === 0, usual.notes, existsSync(file)]).toEqual([false, expect.stringContaining('--stale'), false]);
+  expect([usual.code === 0, usual.notes, existsSync(file)]).toEqual([
+    false,
+    expect.stringContaining('Without a quorum, --stale'),
+    false,
+  ]);
   const stale = await raft(['backup', file, '--stale'], env);
   expect(stale).toMatchObject({ code: 0, notes: expect.stringContaining('may lack acknowledged writes') });
   expect([stale.notes, readFileSync(file).includes('hunter2')]).toEqual([using, true]);
