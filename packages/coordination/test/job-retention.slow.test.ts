@@ -204,6 +204,24 @@ it.each([
   expect(await keptIds()).toBeGreaterThan((7 / 8) * before);
 });
 
+it('the empty results of dozens of busy queues cost a full map at most an eighth of its custom ids', async () => {
+  const keptIds = async (version) => {
+    const { kv } = await mapWith(2 * MiB, version);
+    for (const tenant of Array.from({ length: 30 }, (_, i) => queue(kv, `tenant-${i}`))) {
+      await tenant.pushMany(Array.from({ length: 31 }, (_, i) => i));
+      for (let i = 0; i < 30; i++) await (await tenant.take()).ack();
+    }
+    const webhooks = queue(kv, 'webhooks');
+    await webhooks.setRetention(week);
+    await complete(webhooks, 2_800);
+    return (await webhooks.counts()).completed;
+  };
+  const before = await keptIds(7);
+  expect(before).toBeLessThan(2_800);
+  // The share is checked before each eviction, so it can be off by a record.
+  expect(await keptIds()).toBeGreaterThan((7 / 8) * before - 2);
+});
+
 it("a queue keeps its latest result when other queues' ids exceed the shared budget of a nearly empty map", async () => {
   const { kv } = await mapWith(16 * MiB);
   const calls = queue(kv, 'calls');

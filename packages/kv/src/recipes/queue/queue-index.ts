@@ -120,12 +120,13 @@ export class QueueIndex {
   }
 
   /**
-   * The most that evicting the queue's results can free without losing a custom id. An idle queue that loses its last
-   * record also frees its fixed cost, which is as large as ten ids.
+   * The most that evicting the queue's results can free without losing a custom id, as `Account.results` counts it. An
+   * idle queue that loses its last record also frees its fixed cost, which is as large as ten ids.
    */
   get freeableBytes(): number {
-    const { expendableBytes, size } = this.results;
-    return expendableBytes > 0 && this.keys === size ? expendableBytes + this.#cost : expendableBytes;
+    const { expendableBytes, expendableSize, size } = this.results;
+    const bytes = expendableBytes + expendableSize * resultIndexBytes;
+    return bytes > 0 && this.keys === size ? bytes + this.#cost : bytes;
   }
 
   /**

@@ -48,6 +48,11 @@ export class ResultIndex {
   /** The total length of the keys in `#byOwnId`, whose memory counts towards the quota. */
   ownIdLength = 0;
 
+  /** The number of records and notices that `expendableBytes` counts. */
+  get expendableSize(): number {
+    return this.#expendable.size + this.notices.size;
+  }
+
   /** The record or notice that expires first. */
   get first(): ResultEntry | undefined {
     const [record, notice] = [this.byExpiry.first(), this.notices.first()];
