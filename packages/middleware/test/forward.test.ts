@@ -284,6 +284,25 @@ describe('a follower', () => {
     expect(await (await fetch(`${follower.url}/orders`, { method: 'POST' })).text()).toBe('/api/orders');
   });
 
+  const addTenant = (context) => Object.assign(context, { query: { tenant: 'acme' } });
+  const dropTenant = (context) => Object.assign(context, { path: context.path.replace('/acme', '') });
+  const inside = (prefix) => (rule) => [mount(prefix, rule)];
+  const behind = (prefix) => (rule) => [mount(prefix, (_, next) => next()), rule];
+
+  it.each([
+    ['a new query, behind a mount', addTenant, behind('/api'), '/api/orders', '/api/orders?tenant=acme'],
+    ['a new query, in a mount', addTenant, inside('/api'), '/api/orders?a=1', '/api/orders?tenant=acme'],
+    ['a shorter path, behind a mount', dropTenant, behind('/api'), '/acme/api/orders', '/api/orders'],
+    ['the root of a mount', () => {}, inside('/api'), '/api?a=1', '/api?a=1'],
+    ['a mount that ends in a slash', () => {}, inside('/api/'), '/api/orders?a=1', '/api/orders?a=1'],
+  ])('under Koa passes on %s', async (_, rewrite, place, target, expected) => {
+    const leader = await serve(({ url }, response) => response.end(url));
+    const app = new Koa().use((context, next) => next(rewrite(context)));
+    for (const middleware of place(toKoa(forwardingTo(leader)))) app.use(middleware);
+    const follower = await serve(app.callback());
+    expect(await (await fetch(follower.url + target, { method: 'POST' })).text()).toBe(expected);
+  });
+
   it("under Fastify does not restore a header that the leader's handler has removed", async () => {
     const leader = await serve((_, response) => response.end('private'));
     const app = Fastify()

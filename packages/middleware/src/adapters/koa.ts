@@ -18,12 +18,9 @@ export function toKoa(middleware: Middleware): (context: KoaContext, next: () =>
   return async (context, next) => {
     const { req, res, originalUrl, mountPath } = context;
     const request = requestOf(req, res);
-    // Only a prefix that `koa-mount` has removed is put back. A rewrite may depend on the client's Host, which the leader
-    // does not see.
     if (mountPath !== undefined && originalUrl !== undefined) {
-      const { origin, pathname } = new URL(request.url);
-      const original = urlOf(origin, originalUrl);
-      if (pathname === '/' || original.pathname.endsWith(pathname)) setOriginalUrl(request, original);
+      const target = unmounted(req.url ?? '/', originalUrl, mountPath);
+      if (target !== undefined) setOriginalUrl(request, urlOf(new URL(request.url).origin, target));
     }
     const result = await middleware(request, contextOf(res));
     if (result === undefined) {
@@ -33,4 +30,15 @@ export function toKoa(middleware: Middleware): (context: KoaContext, next: () =>
     context.respond = false;
     await send(result, res);
   };
+}
+
+/**
+ * The current path and query, behind the prefix that `koa-mount` has removed; undefined if it has removed none. Other
+ * rewrites stay, because they may depend on the client's Host, which the leader does not see.
+ */
+function unmounted(url: string, originalUrl: string, mountPath: string): string | undefined {
+  const [path = ''] = url.split('?', 1);
+  const [original = ''] = originalUrl.split('?', 1);
+  const isMounted = original.endsWith(mountPath + path) || (path === '/' && original.endsWith(mountPath));
+  return isMounted ? original + url.slice(path.length) : undefined;
 }
