@@ -116,7 +116,10 @@ describe('npm start', () => {
     });
   });
 
-  test('prints the command that starts a killed node again, and then counts that node', async () => {
+  test.each([
+    ['Ctrl-C', 0, ({ program }) => program.signal('SIGINT')],
+    ['its end', 1, ({ restarted }) => restarted.kill()],
+  ])('prints the command that starts a killed node again, and counts that node until %s', async (_, code, end) => {
     await inFolder(async (folder) => {
       const program = startNew(folder);
       await program.prints(serving);
@@ -132,8 +135,8 @@ describe('npm start', () => {
         await expect.poll(() => program.stderr).toMatch(/node-2 has ended.*\n.*\n +2 of 3 nodes are left/);
         kill('node-3');
         await expect.poll(() => program.stderr).toMatch(/node-3 has ended.*\n.*\n +1 of 3 .*\n +to start it again/);
-        program.signal('SIGINT');
-        expect((await program.exited).code).toBe(0);
+        await end({ program, restarted });
+        expect((await program.exited).code).toBe(code);
       } finally {
         await restarted.kill();
         program.signal('SIGINT');

@@ -7,8 +7,10 @@ import { standardOutput } from './output/standard-output.js';
 
 // A supervisor may ask `raft start` for a reload while the program still loads. By default that signal ends a process, so
 // it is held until the command has begun. Then it ends any command that has no listener of its own.
+const preloadedListeners = process.listenerCount('SIGHUP');
 process.on('SIGHUP', async function hold() {
-  const isHandled = (): boolean => process.listenerCount('SIGHUP') > 1;
+  // The listener of a preload does not count: that of signal-exit, for one, ends the process only if it is the last.
+  const isHandled = (): boolean => process.listenerCount('SIGHUP') > preloadedListeners + 1;
   if (isHandled()) return;
   await loading;
   await nextTurn();

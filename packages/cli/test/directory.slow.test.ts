@@ -4,7 +4,7 @@ import { joinCluster } from '@raft/node';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { logEnd, logStart } from '../../core/src/disk/keys.ts';
+import { logEnd, logStart, snapshotDataEnd, snapshotDataStart } from '../../core/src/disk/keys.ts';
 import { eventually, newFolder, quiet } from '../../node/test/support/setting.ts';
 import { raft } from './support/shell.ts';
 
@@ -88,22 +88,24 @@ describe('--dir with a stopped member', () => {
     writeFileSync(file, JSON.stringify({ ...JSON.parse(readFileSync(file, 'utf8')), ...changes }));
   };
 
-  async function corruptLog(dir) {
+  const corrupt = (start, end) => async (dir) => {
     const storage = sqliteStorage({ path: join(dir, 'raft.db') });
     await storage.open();
-    const [, { key, value }] = await storage.getRange(logStart, logEnd);
+    const { key, value } = (await storage.getRange(start, end)).at(0);
     await storage.set(key, Uint8Array.from(value).with(-1, value.at(-1) ^ 1));
     await storage.close();
-  }
+  };
 
   it.each([
     ['has a state machine in place of the map', editRecord({ module: 'bank' }), 'only the application can run'],
     ['has one beside the map', editRecord({ machines: ['bank'] }), 'only the application can run'],
     ['has no record', (dir) => rmSync(join(dir, 'member.json')), 'does not record its state machine'],
-    ['has a corrupt log', corruptLog, 'is damaged: back up another member'],
-  ])('writes no backup that may be incomplete, if it %s', async (_, prepare, cause) => {
+    ['has a corrupt log', corrupt(logStart, logEnd), 'is damaged: back up another member'],
+    ['has a corrupt snapshot', corrupt(snapshotDataStart, snapshotDataEnd), 'is damaged: back up another member'],
+  ])('writes no backup that may be incomplete, if it %s', async (what, prepare, cause) => {
     const [dir, file] = [newFolder(), newFile()];
-    const { kv, stop } = await joinCluster({ dir });
+    const { kv, snapshot, stop } = await joinCluster({ dir });
+    if (what.endsWith('snapshot')) await snapshot();
     for (const key of 'abc') await kv.set(key, 1);
     await stop();
     await prepare(dir);

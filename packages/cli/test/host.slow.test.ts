@@ -133,6 +133,16 @@ describe('a reload', { timeout: 120_000 }, () => {
     expect(await other.exited).toEqual({ code: null, signal: 'SIGHUP' });
   });
 
+  it('ends a watch whose preload ends the process only if nobody else listens', async () => {
+    const preload = `process.on('SIGHUP', () => process.listenerCount('SIGHUP') === 1 && process.exit(129))`;
+    const args = ['--import', `data:text/javascript,${encodeURIComponent(preload)}`, cli, 'status', '--watch'];
+    const watch = new Program(process.execPath, args, { env: cluster.env });
+    onTestFinished(() => watch.kill());
+    await watch.prints(/leader/);
+    watch.signal('SIGHUP');
+    expect(await watch.exited).toEqual({ code: 129, signal: null });
+  });
+
   it('that ends Node.js before the program runs makes systemd start it again', () => {
     const unit = readFileSync(new URL('../../../deploy/systemd/raft.service', import.meta.url), 'utf8');
     expect(unit).toMatch(/^RestartForceExitStatus=SIGHUP$/m);

@@ -12,6 +12,7 @@ import { messageOf } from './report.js';
 /** The highest values of `--nodes` and `--port`. */
 export const limits = { nodes: 9, base: 65_000 } as const;
 const defaultNodes = 3;
+const pollMs = 2_000;
 
 /** A cluster that has passed its check. */
 export interface Running<Cluster> {
@@ -152,9 +153,13 @@ async function serve<Cluster extends ProcessCluster>(
       return;
     }
     out(await kind.describe({ cluster, leader, existed, checked }));
-    // A node that was started by hand does not keep this process alive.
-    const alive = setInterval(() => {}, 2 ** 30);
-    await ending.finally(() => clearInterval(alive));
+    // A node that was started by hand is no child: it neither keeps this process alive, nor reports its end.
+    const poll = setInterval(() => {
+      reporting = reporting.then(async () => {
+        if (cluster.running.length === 0 && (await runningBesides(undefined, cluster)) === 0) wake();
+      });
+    }, pollMs);
+    await ending.finally(() => clearInterval(poll));
     if (!signal.aborted) throw new Error('no node is left');
     out(`\nstopping ${nodeCount(cluster.running.length)} …\n`);
   } finally {
@@ -180,7 +185,7 @@ function nodeCount(count: number): string {
 }
 
 /** Counts the other nodes that run. One that was started again by hand is no child of this process, but holds its ports. */
-async function runningBesides(lost: MemberProcess, { running, members }: ProcessCluster): Promise<number> {
+async function runningBesides(lost: MemberProcess | undefined, { running, members }: ProcessCluster): Promise<number> {
   const others = members.filter((member) => member !== lost && !running.includes(member));
   const busy = await Promise.all(others.map(({ member }) => busyPorts([member]).catch(() => [])));
   return running.length + busy.filter((ports) => ports.length > 0).length;
