@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { adminClient } from '../src/index.js';
+import { resultIn } from '../src/responses/forms.js';
 import { useFakeTime } from './support/fake-time.js';
 
 const url = 'http://localhost/consensus';
@@ -89,3 +90,13 @@ it.each(['raft_term 3', 'raft_term{node="n1"} 12.5', '# HELP\nraft_bytes 1.5e+21
   'the page %j of an earlier release counts as metrics',
   async (page) => expect(await clientOf(() => new Response(page)).client.metrics()).toBe(page),
 );
+
+it.each([
+  ['/cluster/log/n1', { entries: [], commitIndex: 1 }],
+  ['/cluster/log/n1', null],
+  ['/watch', { index: 1, events: [] }],
+  ['/watch', null],
+])('%s can have the result %j, and not any other object', async (path, result) => {
+  expect(await resultIn(Response.json(result), path)).toEqual(result);
+  expect(await resultIn(Response.json({ login: true }), path)).toBeUndefined();
+});

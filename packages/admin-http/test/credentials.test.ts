@@ -1,5 +1,6 @@
 import { get as getSecurely } from 'node:https';
 import { text } from 'node:stream/consumers';
+import { CommandRejected } from '@raft/core';
 import {
   accessControl,
   createAuthority,
@@ -8,7 +9,7 @@ import {
   tokenAuthenticator,
 } from '@raft/security';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { jsonOf, startApi, startServer, statusOf } from './support/single-node.js';
+import { apiOf, jsonOf, startApi, startNode, startServer, statusOf } from './support/single-node.js';
 
 const roles = ['monitor', 'read', 'write', 'admin'];
 const tokens = roles.map((role) => ({ token: role, name: role, role }));
@@ -105,6 +106,17 @@ it('the audit log names the member of a change, marks a dry run, and has no addr
     { what: 'POST /nodes/remove n9 (dry run)', from: 'unknown' },
     { what: 'POST /leadership/transfer n9', from: 'unknown' },
   ]);
+});
+
+it("a state machine's own rejection reaches the caller, and is audited without changes", async () => {
+  const audit = [];
+  const apply = () => {
+    throw new CommandRejected('not today');
+  };
+  const node = await startNode({ apply, async *snapshot() {}, async restore() {} });
+  const { post } = apiOf(node, { access: newAccess({ onAudit: (record) => audit.push(record) }) });
+  expect(await jsonOf(post('/apply', { command: 1 }, as('write')))).toMatchObject({ code: 'RAFT_COMMAND_REJECTED' });
+  expect(audit.map(({ who, changes = [] }) => [who, changes])).toEqual([['write', []]]);
 });
 
 describe('over TLS', () => {

@@ -152,3 +152,24 @@ it('recent events end the stream with follow=false', async () => {
   await node.snapshot();
   expect(await (await get('/events?recent=100&follow=false')).text()).toContain('event: snapshot.completed');
 });
+
+it('a watch starts at the given index', async () => {
+  const { node, post } = await startApi();
+  await node.apply({ type: 'set', key: 'before', value: 1 });
+  const { index } = await node.apply({ type: 'set', key: 'at', value: 1 });
+  expect(await jsonOf(post('/watch', { query: { prefix: '' }, from: index }))).toMatchObject({
+    events: [{ key: 'at' }],
+  });
+});
+
+it.each(['?recent=1', '?follow=false'])('the stream of /events%s goes on with new events', async (query) => {
+  const { node, get } = await startApi();
+  const { body } = await get(`/events${query}`);
+  await node.snapshot();
+  let text = '';
+  for await (const chunk of body.pipeThrough(new TextDecoderStream())) {
+    text += chunk;
+    if (text.includes('snapshot.completed')) break;
+  }
+  expect(text).toContain('event: snapshot.completed');
+});
