@@ -188,9 +188,14 @@ class Server implements AdminServer {
   }
 
   async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
-    this.#responses.set(message.socket, response);
+    const { socket } = message;
+    this.#responses.set(socket, response);
+    // `stop` would wait for a connection that is kept alive. An event stream has sent its headers by then, and cannot announce this.
+    response.once('finish', () => this.#stopping && socket.destroySoon());
     try {
-      await sendResponse(await this.#responseTo(message, response), response);
+      const result = await this.#responseTo(message, response);
+      if (this.#stopping !== undefined) response.setHeader('Connection', 'close');
+      await sendResponse(result, response);
     } catch (error) {
       // Truncated, because the client chooses the URL, and the error quotes it.
       const [path, reason] = [message.url, String(error)].map((text) => text?.slice(0, 200));

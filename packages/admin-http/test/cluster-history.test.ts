@@ -163,6 +163,7 @@ describe("the cluster's history", () => {
     cluster.b.happen('node.started');
     await cluster.ofA.history();
     change(cluster);
+    cluster.b.happen('snapshot.completed');
     await pass(3_600_001);
     expect(await textsOf(cluster.ofA)).toEqual(['b started']);
   });

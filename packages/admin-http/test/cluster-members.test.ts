@@ -18,6 +18,7 @@ describe('the leader', () => {
   it('is named by its followers if it gives no report, and then nothing is measured', () => {
     const cluster = reportsOf();
     cluster.silence('a');
+    for (const { stats } of Object.values(cluster.reports)) stats.term = 1;
     expect(cluster.view()).toMatchObject({ leader: 'a', hasQuorum: true, availableVoters: 3 });
     expect(cluster.member('c')).toMatchObject({ status: 'active', matchIndex: null, lag: null, lagMs: null });
   });

@@ -103,3 +103,11 @@ it('resumes after an id of this process, and starts with recent events after any
   await vi.advanceTimersByTimeAsync(100);
   expect(clients.map(({ hasEnded }) => hasEnded)).toEqual([true, true, true, true]);
 });
+
+it('a client that stops reading is still disconnected after another one has left', async () => {
+  const { open } = setUp();
+  const stalled = open();
+  await open().cancel();
+  await vi.advanceTimersByTimeAsync(120_000);
+  await expect(stalled.getReader().read()).rejects.toThrow();
+});
