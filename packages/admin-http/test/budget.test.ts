@@ -17,19 +17,25 @@ async function begin(url: string, head: string) {
 
 const statusOn = async (socket) => Number(String((await once(socket, 'data'))[0]).split(' ')[1]);
 
-it('refuses a body for which the budget has no room, and serves small requests meanwhile', async () => {
-  await using cluster = await startCluster(['a'], { maxBufferedBytes: 2 * MiB });
-  const { url } = cluster.leader.server;
-  const post = (length) =>
-    fetch(`${url}/barrier`, { method: 'POST', body: '{}'.padEnd(length) }).then(({ status }) => status);
-  const slow = await begin(url, 'POST PREFIX/barrier');
-  slow.write(`Content-Length: ${MiB}\r\n\r\n`);
-  await vi.waitFor(async () => expect(await post(20_000)).toBe(429), { timeout: 30_000 });
-  expect(await post(2)).toBe(200);
-  slow.write('{}'.padEnd(MiB));
-  expect(await statusOn(slow)).toBe(200);
-  await vi.waitFor(async () => expect(await post(20_000)).toBe(200), { timeout: 30_000 });
-});
+it.each([
+  { header: `Content-Length: ${MiB}`, body: '{}'.padEnd(MiB) },
+  { header: 'Transfer-Encoding: chunked', body: '2\r\n{}\r\n0\r\n\r\n' },
+])(
+  'while a body with $header fills the budget, refuses another and serves small requests',
+  async ({ header, body }) => {
+    await using cluster = await startCluster(['a'], { maxBufferedBytes: 2 * MiB, maxBodyBytes: MiB });
+    const { url } = cluster.leader.server;
+    const post = (length) =>
+      fetch(`${url}/barrier`, { method: 'POST', body: '{}'.padEnd(length) }).then(({ status }) => status);
+    const slow = await begin(url, 'POST PREFIX/barrier');
+    slow.write(`${header}\r\n\r\n`);
+    await vi.waitFor(async () => expect(await post(20_000)).toBe(429), { timeout: 30_000 });
+    expect(await post(2)).toBe(200);
+    slow.write(body);
+    expect(await statusOn(slow)).toBe(200);
+    await vi.waitFor(async () => expect(await post(20_000)).toBe(200), { timeout: 30_000 });
+  },
+);
 
 it('tells a connection beyond the limit so', async () => {
   await using cluster = await startCluster(['a'], { maxConnections: 1 });
