@@ -190,11 +190,13 @@ class Server implements AdminServer {
   async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
     const { socket } = message;
     this.#responses.set(socket, response);
-    // `stop` would wait for a connection that is kept alive. An event stream has sent its headers by then, and cannot announce this.
-    response.once('finish', () => this.#stopping && socket.destroySoon());
+    // `stop` would wait for a connection that is kept alive, so its last response closes it. Pipelined requests get theirs first.
+    const isLast = (): boolean => this.#stopping !== undefined && this.#responses.get(socket) === response;
+    // An event stream has sent its headers before the stop, and cannot announce the close.
+    response.once('finish', () => isLast() && socket.destroySoon());
     try {
       const result = await this.#responseTo(message, response);
-      if (this.#stopping !== undefined) response.setHeader('Connection', 'close');
+      if (isLast()) response.setHeader('Connection', 'close');
       await sendResponse(result, response);
     } catch (error) {
       // Truncated, because the client chooses the URL, and the error quotes it.

@@ -96,6 +96,19 @@ describe('stop', () => {
     expect((await answerDuringStop()).headers.connection).toBe('close');
   });
 
+  it('responds to every pipelined request that it has begun', async () => {
+    const { node, server, port } = await startServer();
+    const finishes = [];
+    vi.spyOn(node, 'barrier').mockImplementation(() => new Promise((resolve) => finishes.push(resolve)));
+    const socket = connect(port, '127.0.0.1');
+    socket.write('POST /consensus/barrier HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n'.repeat(3));
+    await expect.poll(() => finishes, { interval: 2 }).toHaveLength(3);
+    const stopped = server.stop({ timeoutMs: 60_000 });
+    for (const finish of finishes) finish(7);
+    const [received] = await Promise.all([text(socket), stopped]);
+    expect(received.match(/HTTP\/1.1 200/g)).toHaveLength(3);
+  });
+
   it('drops a request that outlasts the timeout', async () => {
     const { server, response } = await withPendingRequest();
     await Promise.all([server.stop({ timeoutMs: 1 }), expect(response).rejects.toThrow('socket hang up')]);
