@@ -2,24 +2,23 @@
 import { fstatSync } from 'node:fs';
 import { createInterface } from 'node:readline/promises';
 import { addAbortSignal } from 'node:stream';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { standardOutput } from './output/standard-output.js';
 
 // A supervisor may ask `raft start` for a reload while the program still loads. By default that signal ends a process, so
 // it is held until the command has begun. Then it ends any command that has no listener of its own.
-const preloadedListeners = process.listenerCount('SIGHUP');
-process.on('SIGHUP', async function hold() {
-  // The listener of a preload does not count: that of signal-exit, for one, ends the process only if it is the last.
-  const isHandled = (): boolean => process.listenerCount('SIGHUP') > preloadedListeners + 1;
-  if (isHandled()) return;
-  await loading;
-  await nextTurn();
-  if (isHandled()) return;
-  process.off('SIGHUP', hold);
-  process.kill(process.pid, 'SIGHUP');
-});
-const loading = import('./program.js');
-const { run } = await loading;
+let isHeld = false;
+const hold = (): void => {
+  isHeld = true;
+};
+process.on('SIGHUP', hold);
+const { run } = await import('./program.js');
+// A signal that arrived while a module was running reaches `hold` only in the event loop's next iteration.
+setImmediate(() =>
+  setImmediate(() => {
+    process.off('SIGHUP', hold);
+    if (isHeld && process.listenerCount('SIGHUP') === 0) process.kill(process.pid, 'SIGHUP');
+  }),
+);
 
 const stop = new AbortController();
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop.abort());
