@@ -1086,7 +1086,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.6.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1114,7 +1114,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.6.0
         version: link:../wire
     devDependencies:
       '@raft/core':
