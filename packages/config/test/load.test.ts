@@ -6,7 +6,7 @@ import { fileWith, fixture } from './support/files.js';
 const load = async (source: Parameters<typeof loadConfig>[0], env = {}) => (await loadConfig(source, { env })).config;
 
 describe('a configuration', () => {
-  it("may be the Go package's main example", async () => {
+  it("may be Forge's main example", async () => {
     const { config, warnings } = await loadConfig(fixture('extension.yaml'), { env: {} });
     expect(config).toMatchObject({
       node_id: 'node-1',
@@ -23,7 +23,7 @@ describe('a configuration', () => {
     ]);
   });
 
-  it("may be the Go package's production settings", async () => {
+  it("may be Forge's production settings", async () => {
     const CONSENSUS_ENCRYPTION_KEY = 'ab'.repeat(32);
     const certificates = { cert_file: 'a.crt', key_file: 'a.key', ca_file: 'ca.crt' };
     const config = await load([{ node_id: 'a', security: certificates }, fixture('tuning.yaml')], {

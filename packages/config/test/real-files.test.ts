@@ -96,7 +96,7 @@ describe('a file is rejected, with its line and the cause,', () => {
     expect(await errorsOf(text)).toEqual(like(expected));
   });
 
-  it("for the Go package's tuning blocks appended to its main file", async () => {
+  it("for Forge's tuning blocks appended to its main file", async () => {
     const main = readFileSync(fixture('extension.yaml'), 'utf8');
     const blocks =
       'raft:\n  heartbeat_interval: 500ms\ntransport:\n  compression_level: 6\nstorage:\n  max_batch_size: 5000\nsecurity:\n  enable_encryption: true\n';

@@ -117,3 +117,19 @@ it.each([
     expect([fleet.restarts, fleet.done.size]).toEqual([restarts, 9]);
   },
 );
+
+it.each([
+  [{}, 'dead'],
+  [{ maxStalls: 4 }, 'completed'],
+  [{ maxStalls: 20 }, 'completed'],
+])(
+  'beside a job with %j that throws at every run, a healthy one with a maxStalls of 4 is %s',
+  async (options, state) => {
+    await using fleet = await fleetOf(1, 10);
+    const id = await fleet.jobs.push({ ms: 30 * min }, { maxStalls: 4 });
+    await fleet.jobs.push({ ms: 100, poison: 'exception' }, options);
+    const stateOf = async () => (await fleet.jobs.get(id))?.state ?? 'completed';
+    await fleet.timeUntil(async () => ['dead', 'completed'].includes(await stateOf()));
+    expect(await stateOf()).toBe(state);
+  },
+);

@@ -1,4 +1,4 @@
-/** The Go package's examples of configuration, each with a state machine of one's own. */
+/** Forge's examples of configuration, each with a state machine of one's own. */
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -43,7 +43,7 @@ async function emptyKubernetes(asked) {
   return file;
 }
 
-it("the Go package's YAML example forms a cluster, with mutual TLS and Kubernetes", async () => {
+it("Forge's YAML example forms a cluster, with mutual TLS and Kubernetes", async () => {
   const example = readFileSync(new URL('../../config/test/fixtures/extension.yaml', import.meta.url), 'utf8');
   const [[port, ...adminPorts], asked] = [await freePorts(4), []];
   const [authority, kubeconfig] = [await createAuthority({ keyBits: 2048 }), await emptyKubernetes(asked)];
@@ -72,7 +72,7 @@ it("the Go package's YAML example forms a cluster, with mutual TLS and Kubernete
   expect(asked.join()).toContain('forge-consensus');
 }, 180_000);
 
-it("the Go package's settings for Consul discovery form a cluster", async ({ skip }) => {
+it("Forge's settings for Consul discovery form a cluster", async ({ skip }) => {
   if ((await whyNoService('consul')) !== undefined) skip();
   const consul = await startService('consul');
   onTestFinished(() => consul.stop());

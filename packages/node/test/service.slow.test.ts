@@ -79,7 +79,7 @@ describe.each(['member', 'sharer', 'endpoints', 'test cluster'])('the service AP
   });
 });
 
-describe("the Go package's usage examples", async () => {
+describe("Forge's usage examples", async () => {
   const ports = await freePorts(6);
   const ids = ['a', 'b', 'c'];
   const logger = recordingLogger();

@@ -41,7 +41,7 @@ export const metrics: Observations<MetricsConfig> = {
     },
   ],
   names: [
-    "go selects the Go package's prefix and its extra names",
+    "go selects Forge's prefix and its extra names",
     async () => {
       expect(await pageOf({ names: 'go' })).toContain('forge_consensus_operations_per_sec{');
       expect(await pageOf({ names: 'go', prefix: 'raft_' })).toContain('raft_operations_failed{');

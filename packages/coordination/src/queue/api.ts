@@ -36,7 +36,7 @@ export class QueueApi {
    * itself.
    */
   async isVersion2(signal?: AbortSignal): Promise<boolean> {
-    return !this.isUpgraded && (await readVersion(this.kv, withSignal(signal))) === 2;
+    return !this.isUpgraded && (await readVersion(this.kv, withSignal(signal))) === since.transactions;
   }
 
   step(action: KvQueueAction): QueueStep {

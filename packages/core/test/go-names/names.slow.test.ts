@@ -17,7 +17,7 @@ interface Row {
   readonly note: string;
 }
 
-/** The names that the Go package's documentation exports or shows never change, so their number and hash stand for them. */
+/** The names that Forge's documentation exports or shows never change, so their number and hash stand for them. */
 const seedNames = { count: 394, sha256: 'c8d881ffdf0c0c22f0c22a129d6f96a4cfe3998712d10f6bd3bea3726fd1efa4' };
 const rows = parse(read('packages/core/test/go-names/names.md'));
 const { exported, checker } = program();
@@ -33,7 +33,7 @@ const measured = [...read('packages/observability/src/catalogue.ts').matchAll(/^
 const alive = rows.filter(({ state }) => state === 'there');
 
 describe('packages/core/test/go-names/names.md', () => {
-  test('has exactly one row for every name of the Go package, in its section, and no other', () => {
+  test('has exactly one row for every name of Forge, in its section, and no other', () => {
     const names = rows.map(({ section, seed }) => `${section}: ${seed}`).sort();
     const sha256 = createHash('sha256').update(names.join('\n')).digest('hex');
     expect({ count: names.length, sha256 }).toEqual(seedNames);
