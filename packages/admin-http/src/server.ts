@@ -188,16 +188,9 @@ class Server implements AdminServer {
   }
 
   async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
-    const { socket } = message;
-    this.#responses.set(socket, response);
-    // `stop` would wait for a connection that is kept alive, so its last response closes it. Pipelined requests get theirs first.
-    const isLast = (): boolean => this.#stopping !== undefined && this.#responses.get(socket) === response;
-    // An event stream has sent its headers before the stop, and cannot announce the close.
-    response.once('finish', () => isLast() && socket.destroySoon());
+    this.#responses.set(message.socket, response);
     try {
-      const result = await this.#responseTo(message, response);
-      if (isLast()) response.setHeader('Connection', 'close');
-      await sendResponse(result, response);
+      await sendResponse(await this.#responseTo(message, response), response);
     } catch (error) {
       // Truncated, because the client chooses the URL, and the error quotes it.
       const [path, reason] = [message.url, String(error)].map((text) => text?.slice(0, 200));
