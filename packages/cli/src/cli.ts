@@ -5,7 +5,7 @@ import { addAbortSignal } from 'node:stream';
 import { standardOutput } from './output/standard-output.js';
 
 // A supervisor may ask `raft start` for a reload while the program still loads. By default that signal ends a process, so
-// it is held until the command has begun. Then it ends any command that has no listener of its own.
+// it is held until the command has begun. Then it is sent again, and ends any command that does not listen for it.
 let isHeld = false;
 const hold = (): void => {
   isHeld = true;
@@ -16,7 +16,7 @@ const { run } = await import('./program.js');
 setImmediate(() =>
   setImmediate(() => {
     process.off('SIGHUP', hold);
-    if (isHeld && process.listenerCount('SIGHUP') === 0) process.kill(process.pid, 'SIGHUP');
+    if (isHeld) process.kill(process.pid, 'SIGHUP');
   }),
 );
 

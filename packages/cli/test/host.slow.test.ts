@@ -131,6 +131,10 @@ describe('a reload', { timeout: 120_000 }, () => {
       env: cluster.env,
     });
     expect(await other.exited).toEqual({ code: null, signal: 'SIGHUP' });
+    const devArgs = ['--import', join(folder, 'register.mjs'), cli, 'dev', '--check'];
+    const dev = new Program(process.execPath, devArgs);
+    await dev.exited;
+    expect(dev.stderr).toContain('interrupted before the cluster was ready');
   });
 
   it('ends a watch whose preload ends the process only if nobody else listens', async () => {
