@@ -226,7 +226,7 @@ export const features: Record<string, Feature> = {
       return timed(async (other) => (await jobsOf(other).counts()).waiting > 0);
     },
   },
-  'own id of a job': {
+  'custom id of a job': {
     outcomes: { usually: 'kept' },
     async use(kv) {
       await jobsOf(kv).push('first', { id: 'own' });
