@@ -43,6 +43,11 @@ export const discovery = group('How nodes find each other. It never decides who 
     duration(),
     { otherwise: 'never' },
   ),
+  leave_on_stop: key(
+    'A graceful stop asks the leader to remove this node, for instances that never return. It keeps `autopilot.min_quorum` voters.',
+    flag(),
+    false,
+  ),
   ca_file: optionalKey("For `consul` and `etcd`: the authorities of the registry's certificate, as PEM.", path(), {
     otherwise: "the system's",
   }),

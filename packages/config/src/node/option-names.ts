@@ -14,6 +14,7 @@ export const identityNames = {
 export const joiningNames = {
   auto_join: 'autoJoin',
   auto_rejoin: 'autoRejoin',
+  leave_on_stop: 'leaveOnStop',
   remove_unlisted_after: 'removeUnlistedAfterMs',
 } as const;
 

@@ -83,6 +83,16 @@ export const clusterRules: readonly Rule[] = [
     must: 'be false when `discovery.type` is static or `discovery.auto_join` is false',
     holds: ({ discovery: { type, auto_join, auto_rejoin } }) => !auto_rejoin || (auto_join && type !== 'static'),
   },
+  {
+    key: 'discovery.leave_on_stop',
+    must: 'be false without `discovery.auto_rejoin`, which lets a node that has left join again after a restart',
+    holds: ({ discovery }) => !discovery.leave_on_stop || discovery.auto_rejoin,
+  },
+  {
+    key: 'discovery.leave_on_stop',
+    must: 'be false without `discovery.remove_unlisted_after`, which removes a node that crashed and could not leave',
+    holds: ({ discovery }) => !discovery.leave_on_stop || discovery.remove_unlisted_after !== undefined,
+  },
 ];
 
 const allDiffer = (values: readonly string[]): boolean => new Set(values).size === values.length;

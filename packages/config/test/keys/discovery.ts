@@ -157,6 +157,13 @@ export const discovery: Observations<DiscoveryConfig> = {
       await until(() => a.clusterInfo().totalNodes === 4);
     },
   ],
+  leave_on_stop: [
+    'a member that stops is removed at once',
+    async () => {
+      const { a } = await shrunk({ leave_on_stop: true, auto_rejoin: true, remove_unlisted_after: '1h' });
+      await until(() => a.clusterInfo().totalNodes === 3);
+    },
+  ],
   auto_join: [
     'a node without a cluster is added to the one that it finds',
     async () => {

@@ -177,7 +177,7 @@ export const tuningOptions = {
    * Set this long enough for a reboot. 0: a member is removed as soon as its status is `failed`. Default 30 minutes.
    */
   autoRemoveAfterMs: { key: 'autopilot.auto_remove_after', type: 'duration', default: 30 * minute, min: 0, live: true },
-  /** Dead members are not removed if fewer voters than this would remain. Default 3. */
+  /** Dead or leaving members are not removed if fewer voters than this would remain. Default 3. */
   minQuorum: { key: 'autopilot.min_quorum', type: 'count', default: 3, min: 0, live: true },
   /** Window of the rates and percentiles in `stats()`: they cover one to two periods. Default 15 000. */
   statsPeriodMs: { key: 'observability.metrics.collection_interval', type: 'duration', default: 15_000, live: true },

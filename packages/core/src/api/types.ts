@@ -127,7 +127,8 @@ export interface StopOptions {
    * Maximum wait for leader tasks, pending requests and the last snapshot of your own state machine together, in
    * milliseconds. Default 5 000. The leadership transfer may add as much, but at most `electionTimeoutMaxMs`. Closing
    * the storage is not included: if that takes more than 30 s, `stop` rejects with `RAFT_TIMEOUT`. Before these steps,
-   * the stop waits up to the same time for the holders of locks, leases and jobs.
+   * the stop waits up to the same time for the holders of locks, leases and jobs. Leaving the cluster, or having a
+   * learner promoted, may also take the same time, but at most 5 s.
    */
   readonly timeoutMs?: number;
   /**

@@ -28,7 +28,7 @@ import {
 import { peerDown } from './rules/peer-down.js';
 import { advanceReads, requestRead } from './rules/read-index.js';
 import { releaseCache } from './rules/release-cache.js';
-import { appendToLog, type ProposeOutcome, propose, replicate } from './rules/replication.js';
+import { appendOwn, appendToLog, type ProposeOutcome, propose, replicate } from './rules/replication.js';
 import { restoreEntries } from './rules/restore-entries.js';
 import { becomeFollower } from './rules/roles.js';
 import { retime, type Timing } from './rules/timing.js';
@@ -141,6 +141,13 @@ export class Replica extends RaftState {
     this.advance(time);
     if (origin?.isForwarded === true) this.leadership?.commitNotice.expedite();
     return propose(this, proposals);
+  }
+
+  /** Appends an entry without effect, even under overload. Does nothing unless this node is the leader and remains it. */
+  appendNoop(time: Time): void {
+    this.advance(time);
+    if (this.leadership === null || this.leadership.isTransferring) return;
+    appendOwn(this, this.leadership, [{ type: EntryType.noop, data: new Uint8Array(0) }]);
   }
 
   /** Starts a configuration change, if this node is the leader and the change is allowed. */

@@ -12,10 +12,13 @@ import type { LeadershipTask } from './leadership/tasks.js';
 import type { Emitter } from './loop/emitter.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
 import { NodeEnd, warnOfFailure } from './node-end.js';
+import { announceStop, concernsLeader } from './runtime/announce-stop.js';
 import { loadRuntime, type Runtime } from './runtime/runtime.js';
 import { needsStopSnapshot, takeStopSnapshot } from './runtime/stop-snapshot.js';
 
 const stopTimeoutMs = 5_000;
+/** The longest wait for the leader to remove this node, or to promote another. */
+const departureMs = 5_000;
 /** A storage that takes longer than this to finish its writes and close is considered stalled. */
 const closeTimeoutMs = 30_000;
 
@@ -25,6 +28,8 @@ export class Lifecycle<C, R, Q, A> {
   readonly holdings = new Holdings();
   /** Called once the runtime is assembled, before it receives messages. */
   onLoaded: ((runtime: Runtime<C, R, Q, A>) => void) | null = null;
+  /** See `RaftNode.stayMember`. */
+  staysMember = false;
   private current: NodeState = 'created';
   private failureReason: RaftError | null = null;
   private loaded: Runtime<C, R, Q, A> | null = null;
@@ -240,7 +245,7 @@ export class Lifecycle<C, R, Q, A> {
 
   /**
    * The graceful phase of a stop. Waits for held locks, leases and jobs, ends the leader tasks, transfers leadership,
-   * and waits for pending requests. Returns the time that is left for a last snapshot.
+   * waits for pending requests, and leaves the cluster. Returns the time that is left for a last snapshot.
    */
   private async windDown(timeoutMs: number, releaseAfterMs: number | undefined): Promise<number> {
     const { clock } = this.options;
@@ -257,7 +262,21 @@ export class Lifecycle<C, R, Q, A> {
     if (this.current === 'running') await this.transferLeadership(timeoutMs);
     const until = clock.now() + leftMs;
     await this.drain(leftMs);
-    return reservedMs + Math.max(0, until - clock.now());
+    const snapshotMs = reservedMs + Math.max(0, until - clock.now());
+    await this.depart(timeoutMs);
+    return snapshotMs;
+  }
+
+  /** This comes last, because a removed member can complete no request. */
+  private async depart(timeoutMs: number): Promise<void> {
+    const { clock, leaveOnStop } = this.options;
+    const leaves = leaveOnStop === true && !this.staysMember;
+    if (this.current !== 'running' || !concernsLeader(this.loaded!.replica, leaves)) return;
+    const limitMs = Math.min(timeoutMs, departureMs);
+    const deadline = clock.now() + limitMs;
+    await announceStop(this.loaded!, leaves, limitMs);
+    // Another stopping member may have made this one the leader meanwhile.
+    if (this.current === 'running' && clock.now() < deadline) await this.transferLeadership(deadline - clock.now());
   }
 
   private async end(runtime: Runtime<C, R, Q, A>): Promise<void> {

@@ -140,6 +140,11 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return this.options.code;
   }
 
+  /** @internal Turns `leaveOnStop` off, because another process will run this member. */
+  stayMember(): void {
+    this.lifecycle.staysMember = true;
+  }
+
   /** @internal Runs snapshots and backups at full speed from now on, because a stop will follow. */
   hurry(): void {
     this.lifecycle.runtime?.store.pace?.hurry();

@@ -83,14 +83,14 @@ export class LocalServer {
 
   /**
    * Asks another process to prepare a takeover, which shortens the downtime. The newest process is asked first, because
-   * a rolling reload stops it last.
+   * a rolling reload stops it last. Resolves with whether one may take over, as a process that is too busy to respond will.
    */
-  async findSuccessor(): Promise<void> {
+  async findSuccessor(): Promise<boolean> {
     const signal = AbortSignal.timeout(prepareWithinMs);
     for (const [successor, { canTakeOver }] of [...this.#sharers].reverse()) {
-      if (signal.aborted) return;
-      if (canTakeOver && (await this.#appoint(successor, signal))) return;
+      if (canTakeOver && ((await this.#appoint(successor, signal)) || signal.aborted)) return true;
     }
+    return false;
   }
 
   async #appoint(successor: FramedSocket, signal: AbortSignal): Promise<boolean> {

@@ -115,7 +115,8 @@ export class Member implements OwnMember {
     await this.#yielding;
     await this.#preloaded;
     const node = this.#node;
-    if (node?.state === 'running' && options.graceful !== false) await this.#server?.findSuccessor();
+    if (node?.state === 'running' && options.graceful !== false && (await this.#server?.findSuccessor()))
+      node.stayMember();
     this.#server?.close(node?.state === 'running');
     await node?.stop(options);
   }
@@ -188,6 +189,7 @@ export class Member implements OwnMember {
     this.#server = undefined;
     this.#tell({ type: 'yielded' });
     server.close(true);
+    node.stayMember();
     // `#watch` reports a failure.
     await node.stop().catch(() => {});
     this.#contendFrom = performance.now() + headStartMs;

@@ -1,4 +1,5 @@
 import type { ConsensusMessage } from '../../contracts/messages.js';
+import { countElection } from '../rules/election-backoff.js';
 import { becomeFollower } from '../rules/roles.js';
 import type { RaftState } from '../state/raft-state.js';
 import { handleAppendRequest } from './append-request.js';
@@ -21,6 +22,7 @@ export function dispatch(replica: RaftState, from: string, message: ConsensusMes
     return;
   }
   if (message.term > replica.term && !takesTerm(replica, from, message)) return;
+  if ((message.type === 'voteRequest' || message.type === 'voteResponse') && !message.preVote) countElection(replica);
   if (message.term < replica.term) {
     if (message.type === 'readIndexRequest') handleReadIndexRequest(replica, from, message);
     else rejectStale(replica, from, message);

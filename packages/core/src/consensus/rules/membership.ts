@@ -126,6 +126,6 @@ function appendConfiguration(replica: RaftState, leadership: Leadership, configu
   return replica.log.lastIndex;
 }
 
-function sameIds(a: readonly string[], b: readonly string[]): boolean {
+export function sameIds(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((id) => b.includes(id));
 }

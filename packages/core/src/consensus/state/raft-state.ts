@@ -26,6 +26,8 @@ export class RaftState {
   leaderCommit = 0;
   /** The current election: a pre-vote while still a follower, or a vote as a candidate. */
   campaign: Campaign | null = null;
+  /** The number of elections since this node last knew a leader, and the term of the latest. */
+  elections = { count: 0, term: 0 };
   leadership: Leadership | null = null;
   /** The snapshot that is replacing the log and the state machine. */
   installing: SnapshotMetadata | null = null;
@@ -160,6 +162,7 @@ export class RaftState {
   setLeader(leader: string | null): void {
     if (leader === this.leader) return;
     this.leader = leader;
+    if (leader !== null) this.elections = { count: 0, term: 0 };
     this.emit({ type: 'leader', leader, term: this.term });
   }
 
@@ -233,5 +236,7 @@ export interface Campaign {
    */
   readonly transfer: boolean;
   readonly startedAt: number;
+  /** When a candidate voted for itself, and began to store that vote. */
+  readonly votedAt?: number;
   readonly votes: Map<string, boolean>;
 }

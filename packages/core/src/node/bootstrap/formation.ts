@@ -225,7 +225,9 @@ export class Formation {
   private stated(formed: boolean): FormationProposal | null {
     const { id } = this.promised;
     if (id === nothingPromised.id) return null;
-    return formed && !this.hasBootstrapped ? { id, members: [] } : this.promised;
+    if (!formed || this.hasBootstrapped) return this.promised;
+    // After a restart, the cluster UUID shows which proposal has succeeded.
+    return this.parts.replica.configuration.origin === id ? this.promised : { id, members: [] };
   }
 
   /**

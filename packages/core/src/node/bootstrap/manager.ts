@@ -8,6 +8,7 @@ import type { Admission } from '../identity/admission-client.js';
 import type { Place } from '../identity/probes.js';
 import { type PeerReport, Probes } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
+import type { AutomaticChanges } from '../membership/automatic-changes.js';
 import { UnlistedMembers } from '../membership/unlisted-members.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { AddressBook } from './address-book.js';
@@ -26,6 +27,7 @@ export interface BootstrapperParts extends ContextWith<'driver' | 'peerRpc'> {
   readonly identity: Identity;
   readonly held: HeldStart | null;
   readonly leaderRpc: LeaderRpc;
+  readonly automaticChanges: AutomaticChanges;
   readonly admission: Admission;
   /** Whether messages to the peer arrive. */
   isReached(id: string): boolean;
@@ -153,7 +155,8 @@ export class Bootstrapper {
     return expected !== undefined && expected === memberOf(this.parts.replica.configuration, id)?.incarnation;
   }
 
-  private get registered(): readonly PeerAddress[] {
+  /** The other nodes in the registry. */
+  get registered(): readonly PeerAddress[] {
     return this.discoveredPeers?.nodes ?? [];
   }
 

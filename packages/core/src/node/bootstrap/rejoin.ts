@@ -5,9 +5,10 @@ import { memberOf } from '../../log/configuration.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Place } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
+import type { EventListener } from '../loop/emitter.js';
 import { statusOf } from '../loop/failure-detector.js';
+import type { AutomaticChanges } from '../membership/automatic-changes.js';
 import { planReset } from '../membership/changes.js';
-import { type ChangingParts, tryChange } from '../membership/try-change.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 /** The requester's address. Its connection gives its id and incarnation. */
@@ -19,7 +20,8 @@ interface RejoinRequest extends Place {
 /** Empty if the request was granted, otherwise the reason. Null from a node that is not the leader. */
 type RejoinResponse = { readonly refusal: string } | null;
 
-export interface RejoiningParts extends ChangingParts, ContextWith<'peerRpc'> {
+export interface RejoiningParts extends ContextWith<'peerRpc'> {
+  readonly automaticChanges: AutomaticChanges;
   readonly leaderRpc: LeaderRpc;
   address(): Place;
   /** The ids of the other nodes in the registry. */
@@ -45,6 +47,11 @@ export class Rejoining {
     });
   }
 
+  /** This node is leaving, and must not ask to be added again. */
+  stop(): void {
+    this.askedAt = Number.POSITIVE_INFINITY;
+  }
+
   /** Asks every listed node, because this one does not know the leader. */
   ask(): void {
     const { replica, peerRpc, clock, options, logger, address, listed, onUnsupported } = this.parts;
@@ -65,7 +72,7 @@ export class Rejoining {
 
   /** Handles a rejoin request on the leader. Resolves with the reason for a rejection, or with an empty string. */
   private async decide({ id, incarnation }: PeerIdentity, { address, port, data }: RejoinRequest): Promise<string> {
-    const { replica, leaderRpc, options, listed } = this.parts;
+    const { replica, options, listed } = this.parts;
     const member = memberOf(replica.configuration, id);
     if (member !== undefined && [incarnation, ''].includes(member.incarnation)) return '';
     if (data !== null && (data.origin !== originOf(replica) || !isSameEpoch(data.term, replica.term))) {
@@ -79,21 +86,38 @@ export class Rejoining {
     if (member !== undefined) {
       return data === null ? this.replace(id, { address, port }) : `member '${id}' has other data than this node`;
     }
-    await leaderRpc.call('addNode', { member: { id, address, port } }, options.membershipTimeoutMs, true);
+    await this.add(id, { address, port });
     return '';
   }
 
-  private replace(id: string, place: Place): string {
-    const { replica, clock, logger } = this.parts;
-    // A second process under the id of a running member must not take its vote away.
-    if (statusOf(replica, id, clock.now()) !== 'failed') {
-      return `member '${id}' was recently running with its data; it is replaced once it counts as failed`;
+  /** The call lasts until the promotion. If the node leaves first, a retry under the next leader must not add it again. */
+  private async add(id: string, place: Place): Promise<void> {
+    const { leaderRpc, options, emitter } = this.parts;
+    const left = new AbortController();
+    const onLeft: EventListener<'node.left'> = ({ data }) => {
+      if (data.nodeId === id) left.abort();
+    };
+    emitter.on('node.left', onLeft);
+    try {
+      await leaderRpc.call('addNode', { member: { id, ...place } }, options.membershipTimeoutMs, true, {
+        signal: left.signal,
+      });
+    } catch (error) {
+      if (!left.signal.aborted) throw error;
+    } finally {
+      emitter.off('node.left', onLeft);
     }
-    let refusal = 'the membership cannot be changed at the moment';
-    tryChange(this.parts, planReset(id, place), () => {
-      refusal = '';
-      logger.warn({ peer: id }, 'a member has lost its storage, and is replaced by an empty learner');
-    });
-    return refusal;
+  }
+
+  private async replace(id: string, place: Place): Promise<string> {
+    const { replica, clock, logger, automaticChanges } = this.parts;
+    // A second process under the id of a running member must not take its vote away.
+    const hasFailed = (): boolean => statusOf(replica, id, clock.now()) === 'failed';
+    if (!hasFailed())
+      return `member '${id}' was recently running with its data; it is replaced once it counts as failed`;
+    if (!(await automaticChanges.attempt(planReset(id, place), hasFailed)))
+      return 'the membership cannot be changed at the moment';
+    logger.warn({ peer: id }, 'a member has lost its storage, and is replaced by an empty learner');
+    return '';
   }
 }

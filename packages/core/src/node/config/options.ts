@@ -50,6 +50,11 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
    * and whose status is `failed`. It keeps `minQuorum` voters. Default: never.
    */
   readonly removeUnlistedAfterMs?: number;
+  /**
+   * A graceful stop ends by asking the leader to remove this node, which takes at most 5 s. For instances that never
+   * return: see docs/guides/replaced-instances.md. It needs `autoRejoin` and `removeUnlistedAfterMs`. Default false.
+   */
+  readonly leaveOnStop?: boolean;
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly storage: Storage;
   readonly transport: Transport;
@@ -227,10 +232,15 @@ function discoveryProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): st
 }
 
 function scalingProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[] {
-  const { discovery, autoJoin, autoRejoin = false, removeUnlistedAfterMs: afterMs } = options;
+  const { discovery, autoJoin, autoRejoin = false, leaveOnStop = false, removeUnlistedAfterMs: afterMs } = options;
   const problems: string[] = [];
   if (typeof autoRejoin !== 'boolean') problems.push('autoRejoin must be a boolean');
   if (autoRejoin && (discovery === undefined || !autoJoin)) problems.push('autoRejoin needs discovery and autoJoin');
+  if (typeof leaveOnStop !== 'boolean') problems.push('leaveOnStop must be a boolean');
+  if (leaveOnStop && !autoRejoin)
+    problems.push('leaveOnStop needs autoRejoin, or a node that restarts after it has left could not join again');
+  if (leaveOnStop && afterMs === undefined)
+    problems.push('leaveOnStop needs removeUnlistedAfterMs, or a node that crashes would stay a voter for good');
   if (afterMs === undefined) return problems;
   if (!Number.isFinite(afterMs) || afterMs < 0) problems.push(`removeUnlistedAfterMs cannot be ${afterMs}`);
   if (discovery === undefined) problems.push('removeUnlistedAfterMs needs discovery');

@@ -143,9 +143,24 @@ const installing: Explanation = ({ replica }) => {
   return `was far behind and is installing a snapshot up to entry ${replica.installing.index}: wait until it is restored`;
 };
 
-const outside: Explanation = ({ replica, bootstrapper: { rejoining } }) => {
+/** A node asks only the members that it knows to take it back, and all of those may have been replaced. */
+const outlived: Explanation = ({ replica, bootstrapper, options }) => {
+  const listed = bootstrapper.registered.map(({ id }) => id);
+  const known = replica.others();
+  if (options.leaveOnStop !== true || replica.leader !== null || known.length === 0) return null;
+  if (listed.length === 0 || known.some((id) => listed.includes(id))) return null;
+  const cause = `the registry lists ${listed.join(', ')}, but none of the members that it knows (${known.join(', ')})`;
+  const next = 'if those were replaced and the cluster works, move its data directory aside and start it again';
+  return `cannot rejoin with its data, because ${cause}: ${next}; otherwise start them`;
+};
+
+const outside: Explanation = (running) => {
+  const { replica, options } = running;
+  const { rejoining } = running.bootstrapper;
   if (rejoining?.refusal && replica.leader === null) return `has asked to join its cluster again: ${rejoining.refusal}`;
   if (replica.configuration.members.some(({ id }) => id === replica.id)) return null;
+  if (options.leaveOnStop === true && replica.leader === null && replica.configuration.removed?.includes(replica.id))
+    return `has left its cluster, and rejoins once that has a leader: if this persists, start ${located(running, replica.others(), ', ')}`;
   if (replica.wasRemoved(replica.id))
     return `is no longer a member of the cluster: run addNode('${replica.id}') on a member, or stop it`;
   return 'is catching up, and has not yet received the entry that adds it: wait';
@@ -261,6 +276,7 @@ const explanations: readonly Explanation[] = [
   diskStalled,
   jumping,
   installing,
+  outlived,
   outside,
   notAdmitted,
   incomplete,

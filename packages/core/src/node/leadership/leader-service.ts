@@ -2,8 +2,11 @@ import type { CallOptions } from '../../api/types.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { LeadershipLostError, type RaftError, TimeoutError } from '../../contracts/errors.js';
 import { notLeader } from '../loop/error-factories.js';
+import { AutomaticChanges } from '../membership/automatic-changes.js';
 import { Autopilot, type AutopilotParts } from '../membership/autopilot.js';
 import { Membership } from '../membership/changer.js';
+import { planReadmit } from '../membership/changes.js';
+import { Departures } from '../membership/departures.js';
 import { NewMembers, type NewMembersParts } from '../membership/new-members.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { Spans } from '../telemetry/spans.js';
@@ -15,8 +18,8 @@ import { Transfers } from './transfer.js';
 
 export interface LeaderServiceParts
   extends NewMembersParts,
-    AutopilotParts,
-    ContextWith<'calls' | 'ids' | 'conditions' | 'capabilities'> {
+    Pick<AutopilotParts, 'logTimes'>,
+    ContextWith<'driver' | 'calls' | 'ids' | 'conditions' | 'capabilities'> {
   /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
@@ -26,6 +29,7 @@ const taskTimeoutMs = 5_000;
 
 /** The operations that run on the leader, and the RPC through which any member requests them. */
 export class LeaderService {
+  readonly automaticChanges: AutomaticChanges;
   readonly autopilot: Autopilot;
   readonly transfers: Transfers;
   /** The tasks of `onLeadership`. */
@@ -35,7 +39,8 @@ export class LeaderService {
   private readonly membership: Membership;
 
   constructor(private readonly parts: LeaderServiceParts) {
-    this.autopilot = new Autopilot(parts);
+    this.automaticChanges = new AutomaticChanges({ ...parts, isRequested: () => this.membership.isChecking });
+    this.autopilot = new Autopilot({ ...parts, automaticChanges: this.automaticChanges });
     this.tasks = new LeadershipTasks({
       ...parts,
       onThrow: () => this.transferLeadership(),
@@ -45,7 +50,8 @@ export class LeaderService {
     const { autopilot, taskDrain } = this;
     this.transfers = new Transfers({ ...parts, taskDrain });
     this.membership = new Membership({ ...parts, autopilot, taskDrain, newMembers: new NewMembers(parts) });
-    const methods = leaderMethods(this.membership, this.transfers, ({ keepsDigests }, timeoutMs) =>
+    const departures = new Departures({ ...parts, autopilot, membership: this.membership });
+    const methods = leaderMethods(this.membership, departures, this.transfers, ({ keepsDigests }, timeoutMs) =>
       this.barrier(timeoutMs, keepsDigests),
     );
     const spans = new Spans(parts.observers, parts.emitter);
@@ -83,7 +89,8 @@ export class LeaderService {
 
   /** Makes a member that has lost its stored term and vote a learner, under its new storage identity `incarnation`. */
   readmit(id: string, incarnation: string): void {
-    this.membership.readmit(id, incarnation, this.parts.options.electionTimeoutMaxMs);
+    // The member repeats its admission request, so a rejected change is retried.
+    void this.automaticChanges.attempt(planReadmit(id, incarnation), () => true);
   }
 
   /** Transfers leadership without a caller's request, for example because this node's disk is nearly full. */

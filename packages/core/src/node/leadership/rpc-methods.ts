@@ -1,6 +1,7 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { Membership } from '../membership/changer.js';
 import type { NewMember } from '../membership/changes.js';
+import type { DepartureRequest, Departures } from '../membership/departures.js';
 import type { LeaderMethods } from './leader-rpc.js';
 import type { Transfers } from './transfer.js';
 
@@ -29,6 +30,8 @@ export interface LeaderArguments {
    * 0.3.0 ignore it.
    */
   readonly barrier: { readonly keepsDigests?: boolean };
+  /** Leaders of releases up to 0.7.0 reject it. */
+  readonly depart: DepartureRequest;
   readonly transferLeadership: { readonly target: string | null };
 }
 
@@ -47,6 +50,7 @@ type Handler<M extends LeaderMethod> = (args: LeaderArguments[M], timeoutMs: num
 /** The handlers that the leader runs for members' requests. */
 export function leaderMethods(
   membership: Membership,
+  departures: Departures,
   transfers: Transfers,
   barrier: Handler<'barrier'>,
 ): LeaderMethods {
@@ -72,6 +76,7 @@ export function leaderMethods(
       return methods[method]({ ...args, dryRun: true } as never, timeoutMs);
     },
     barrier,
+    depart: (request, timeoutMs) => departures.handle(request, timeoutMs),
     transferLeadership: ({ target }, timeoutMs) => transfers.transfer(target, timeoutMs),
   };
   // Both sides take the types of one method from `LeaderArguments`; in between the arguments are JSON.

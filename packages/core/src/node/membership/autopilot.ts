@@ -1,11 +1,12 @@
 import type { Configuration } from '../../contracts/configuration.js';
+import type { NodeContext } from '../context/context.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
-import type { ContextWith } from '../shared/shared-parts.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
-import { type Plan, planPromote, planRemove } from './changes.js';
-import { tryChange } from './try-change.js';
+import type { AutomaticChanges } from './automatic-changes.js';
+import { newcomersOf, type Plan, planPromote, planRemove } from './changes.js';
 
-export interface AutopilotParts extends ContextWith<'driver'> {
+export interface AutopilotParts extends NodeContext {
+  readonly automaticChanges: Pick<AutomaticChanges, 'attempt'>;
   /** When the leader's log reached each index. */
   readonly logTimes: Pick<IndexTimes, 'at'>;
 }
@@ -31,12 +32,13 @@ export class Autopilot {
       return;
     }
     this.trackLearners(replica.configuration, now);
-    const { members, learners } = replica.configuration;
-    const ready = members.find(
-      ({ id, promote }) => promote === true && learners.includes(id) && this.isStable(id, now),
-    );
-    if (ready !== undefined) this.change(planPromote([ready.id], replica.leadership), ready.id, 'is promoted to voter');
-    else if (options.deadServerCleanup) this.removeDead(now);
+    const ready = newcomersOf(replica.configuration).filter((id) => this.isStable(id, now));
+    // The first change that passes its check begins, so a learner with a hung disk holds up no other.
+    for (const id of ready) {
+      const isDue = (): boolean => this.hasCaughtUp(id, replica.time.now);
+      void this.change(planPromote([id], replica.leadership), isDue, id, 'is promoted to voter');
+    }
+    if (options.deadServerCleanup) this.removeDead(now);
   }
 
   /** Whether a learner has been healthy for long enough to be promoted. */
@@ -76,8 +78,7 @@ export class Autopilot {
   }
 
   /**
-   * Removes one failed member. This is safe: the change needs a majority of the old voters, and consensus rejects it
-   * unless a majority of the new ones is active.
+   * Removes one failed member. This is safe: the change needs a majority of the old voters and of the new ones.
    */
   private removeDead(now: number): void {
     const { replica, options } = this.parts;
@@ -87,11 +88,13 @@ export class Autopilot {
         return false;
       return !voters.includes(id) || voters.length > Math.max(1, options.minQuorum);
     });
-    if (dead !== undefined) this.change(planRemove([dead]), dead, 'is removed, because it has failed');
+    if (dead === undefined) return;
+    const isDue = (): boolean => statusOf(replica, dead, replica.time.now) === 'failed';
+    void this.change(planRemove([dead]), isDue, dead, 'is removed, because it has failed');
   }
 
-  /** If consensus rejects the change, for example during another one, the next poll retries it. */
-  private change(plan: Plan, peer: string, what: string): void {
-    tryChange(this.parts, plan, () => this.parts.logger.info({ peer }, `a member ${what}`));
+  /** If the change is rejected, for example during another one, the next poll retries it. */
+  private async change(plan: Plan, isDue: () => boolean, peer: string, what: string): Promise<void> {
+    if (await this.parts.automaticChanges.attempt(plan, isDue)) this.parts.logger.info({ peer }, `a member ${what}`);
   }
 }

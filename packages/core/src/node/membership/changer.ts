@@ -1,6 +1,11 @@
 import type { CallOptions } from '../../api/types.js';
-import { type MembershipRejection, type MembershipTarget, rejectionOf } from '../../consensus/rules/membership.js';
-import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
+import {
+  type MembershipRejection,
+  type MembershipTarget,
+  rejectionOf,
+  sameIds,
+} from '../../consensus/rules/membership.js';
+import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkConfigurationSize, checkMember } from '../../log/member-checks.js';
 import { notLeader } from '../loop/error-factories.js';
@@ -12,12 +17,14 @@ import {
   planAdd,
   planDemote,
   planPromote,
-  planReadmit,
   planRemove,
   planReset,
+  planSwap,
   planUpdate,
 } from './changes.js';
 import type { NewMembers } from './new-members.js';
+import { leadershipLost, rejection } from './rejections.js';
+import { checkVotersWrite } from './write-check.js';
 
 export interface MembershipOptions extends CallOptions {
   /** Compare-and-set: reject with `RAFT_CONFIG_MISMATCH` unless this is the index of the active configuration. */
@@ -56,6 +63,9 @@ export interface MembershipParts extends ContextWith<'driver' | 'conditions' | '
 
 /** Membership changes, on the leader. They run one at a time, and are idempotent. */
 export class Membership {
+  /** Whether a change is waiting for its new voters to store an entry. It counts as in progress. */
+  isChecking = false;
+
   constructor(private readonly parts: MembershipParts) {}
 
   /** Adds a learner and, unless it is to stay one, waits until it is promoted. */
@@ -182,11 +192,7 @@ export class Membership {
     const caughtUp = (): boolean => joining.every(isReady);
     await this.untilCaughtUp(joining, caughtUp, 'nothing was removed', timeoutMs, options);
     return this.change(
-      (configuration) => {
-        const grown = planPromote(joining, replica.leadership)(configuration);
-        const base = grown === null ? configuration : { ...configuration, ...grown };
-        return planRemove(remove)(base) ?? grown;
-      },
+      (configuration) => planSwap(joining, remove, replica.leadership)(configuration),
       timeoutMs,
       asItWas(),
     );
@@ -212,12 +218,11 @@ export class Membership {
     return this.change(all, timeoutMs, options);
   }
 
-  /**
-   * Readmits a member that has lost its hard state. It repeats its admission request, so a failed change is retried.
-   */
-  readmit(id: string, incarnation: string, timeoutMs: number): void {
-    if (!this.isSettled()) return;
-    this.change(planReadmit(id, incarnation), timeoutMs).catch(() => {});
+  /** Whether a change could begin now. */
+  get isIdle(): boolean {
+    const { leadership, commit } = this.parts.replica;
+    if (leadership === null || leadership.isTransferring || commit < leadership.firstIndex) return false;
+    return this.isSettled() && !this.isChecking;
   }
 
   /** No change is in progress. */
@@ -226,7 +231,8 @@ export class Membership {
     return configuration.oldVoters === null && log.configurationIndex <= commit;
   }
 
-  private async change(
+  /** Makes one change, and resolves when it is complete. */
+  async change(
     plan: Plan,
     timeoutMs: number,
     options?: MembershipOptions,
@@ -240,27 +246,37 @@ export class Membership {
       const message = `the configuration has index ${actual}, not ${expected}: read it again and retry the change`;
       throw new RaftError('RAFT_CONFIG_MISMATCH', message, { details: { expected, actual } });
     }
-    if (!this.isSettled()) throw rejection('inProgress');
-    const target = plan(replica.configuration);
-    if (target === null) {
+    if (!this.isSettled() || this.isChecking) throw rejection('inProgress');
+    const planned = plan(replica.configuration);
+    if (planned === null) {
       await this.confirmLeadership(timeoutMs, options);
       return { index: actual };
     }
-    checkConfigurationSize(replica.configuration, target, this.parts.capabilities.limit);
-    const isDry = options?.dryRun === true;
-    if (!isDry && !isDrained && this.deposesLeader(target)) {
+    checkConfigurationSize(replica.configuration, planned, this.parts.capabilities.limit);
+    const needsCheck = this.checkAllowed(planned);
+    if (options?.dryRun === true) {
+      if (needsCheck) await checkVotersWrite(this.parts, planned.voters, timeoutMs, options);
+      return { index: actual };
+    }
+    this.isChecking = true;
+    try {
+      if (needsCheck) await checkVotersWrite(this.parts, planned.voters, timeoutMs, options);
+    } finally {
+      this.isChecking = false;
+    }
+    // A promotion records the learner's incarnation, which may have changed during the check.
+    const target = plan(replica.configuration) ?? planned;
+    if (!isDrained && this.deposesLeader(target)) {
       // The configuration may change during the wait, so everything is checked again.
       return this.parts.taskDrain.before((leftMs) => this.change(plan, leftMs, options, true), timeoutMs, options);
     }
-    let rejected: MembershipRejection | null = isDry ? rejectionOf(replica, replica.leadership!, target) : null;
-    if (isDry && rejected === null) return { index: actual };
+    let rejected: MembershipRejection | null = null;
     let index = 0;
-    if (!isDry)
-      driver.input(() => {
-        const outcome = replica.changeMembership(target, driver.time());
-        if (outcome.accepted) index = outcome.index;
-        else rejected = outcome.reason;
-      });
+    driver.input(() => {
+      const outcome = replica.changeMembership(target, driver.time());
+      if (outcome.accepted) index = outcome.index;
+      else rejected = outcome.reason;
+    });
     if (rejected !== null) throw rejected === 'notLeader' ? notLeader(replica) : rejection(rejected);
     // The caller may shut a removed node down at once, so a removed leader must have stepped down by then.
     const isLeaving = (): boolean => replica.leadership !== null && replica.wasRemoved(replica.id);
@@ -274,6 +290,16 @@ export class Membership {
       },
     );
     return { index: replica.log.configurationIndex };
+  }
+
+  /** Throws if consensus rejects the change. Returns whether it changes the voters, which must then be checked. */
+  private checkAllowed(target: MembershipTarget): boolean {
+    const { replica } = this.parts;
+    const reason = replica.leadership === null ? 'notLeader' : rejectionOf(replica, replica.leadership, target);
+    const changesVoters = !sameIds(target.voters, replica.configuration.voters);
+    // A new leader has not heard from all members yet, so the check decides whether there is a quorum.
+    if (reason === null || (reason === 'losesQuorum' && changesVoters)) return changesVoters;
+    throw reason === 'notLeader' ? notLeader(replica) : rejection(reason);
   }
 
   /** Whether the change would be accepted, and leaves this leader without a vote. */
@@ -322,33 +348,5 @@ export class Membership {
       throw leadershipLost();
     };
     return conditions.until(poll, late, timeoutMs, options);
-  }
-}
-
-function leadershipLost(): RaftError {
-  return new LeadershipLostError(
-    'leadership was lost during the change; the next leader completes or undoes it, try again',
-  );
-}
-
-function rejection(reason: Exclude<MembershipRejection, 'notLeader'>): RaftError {
-  switch (reason) {
-    case 'notReady':
-    case 'inProgress':
-      return new RaftError(
-        'RAFT_CONFIG_CHANGE_IN_PROGRESS',
-        'another change is in progress; try again when it is done',
-      );
-    case 'transferring':
-      return new RaftError('RAFT_TRANSFER_IN_PROGRESS', 'leadership is being transferred; try again when it is done');
-    case 'noVoters':
-      return new RaftError('RAFT_UNSAFE_MEMBERSHIP', 'the change would leave no voters; a cluster needs at least one');
-    case 'losesQuorum': {
-      const message = 'fewer than a majority of the new voters can be reached, so the cluster would lose its quorum';
-      return new RaftError(
-        'RAFT_UNSAFE_MEMBERSHIP',
-        `${message}. Bring them back first, or remove the failed members instead`,
-      );
-    }
   }
 }

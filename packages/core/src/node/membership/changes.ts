@@ -18,6 +18,11 @@ export interface NewMember {
 /** A configuration change: returns the target membership, or null if nothing needs to change. */
 export type Plan = (configuration: Configuration) => MembershipTarget | null;
 
+/** The learners that are waiting for their promotion, unlike those that were added to stay learners. */
+export function newcomersOf({ members, learners }: Configuration): string[] {
+  return members.filter(({ id, promote }) => promote === true && learners.includes(id)).map(({ id }) => id);
+}
+
 /** A new member starts as a learner, so that commits never wait for an empty node (thesis 4.2.1). */
 export function planAdd(added: NewMember): Plan {
   checkMember(added);
@@ -63,6 +68,18 @@ export function planPromote(ids: readonly string[], leadership: Pick<Leadership,
       voters: [...voters, ...added],
       learners: learners.filter((id) => !ids.includes(id)),
     };
+  };
+}
+
+/** Promotes some learners and removes other members in one change. */
+export function planSwap(
+  promote: readonly string[],
+  remove: readonly string[],
+  leadership: Pick<Leadership, 'incarnationOf'> | null,
+): Plan {
+  return (configuration) => {
+    const grown = planPromote(promote, leadership)(configuration);
+    return planRemove(remove)({ ...configuration, ...grown }) ?? grown;
   };
 }
 

@@ -1,9 +1,11 @@
 import { majority } from '../../consensus/state/quorum.js';
+import type { NodeContext } from '../context/context.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
+import type { AutomaticChanges } from './automatic-changes.js';
 import { planRemove } from './changes.js';
-import { type ChangingParts, tryChange } from './try-change.js';
 
-export interface UnlistedMembersParts extends ChangingParts {
+export interface UnlistedMembersParts extends NodeContext {
+  readonly automaticChanges: AutomaticChanges;
   isListed(id: string): boolean;
 }
 
@@ -17,7 +19,7 @@ export class UnlistedMembers {
   constructor(private readonly parts: UnlistedMembersParts) {}
 
   poll(now: number): void {
-    const { replica, options, logger } = this.parts;
+    const { replica, options } = this.parts;
     const { removeUnlistedAfterMs: afterMs, minQuorum } = options;
     if (afterMs === undefined) return;
     this.unlistedSince = new Map(this.unlisted().map((id) => [id, this.unlistedSince.get(id) ?? now]));
@@ -26,10 +28,16 @@ export class UnlistedMembers {
       const goneMs = Math.min(now - since, silenceOf(replica, id, now) ?? 0);
       if (goneMs < afterMs || statusOf(replica, id, now) !== 'failed') continue;
       if (voters.includes(id) && voters.length <= Math.max(1, minQuorum)) continue;
-      const log = (): void => logger.info({ peer: id }, 'a member is removed, because it has left the registry');
-      tryChange(this.parts, planRemove([id]), log);
+      void this.remove(id);
       return;
     }
+  }
+
+  private async remove(id: string): Promise<void> {
+    const { replica, logger, automaticChanges } = this.parts;
+    const isDue = (): boolean => statusOf(replica, id, replica.time.now) === 'failed';
+    if (await automaticChanges.attempt(planRemove([id]), isDue))
+      logger.info({ peer: id }, 'a member is removed, because it has left the registry');
   }
 
   /**

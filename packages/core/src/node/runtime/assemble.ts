@@ -289,6 +289,7 @@ function withCluster<C, R, Q, A>(
     ...below,
     identity,
     leaderRpc: leaderService.calls,
+    automaticChanges: leaderService.automaticChanges,
     admission,
     held,
     onRestoredPeer: (id) => leaderService.autopilot.expedite(id),

@@ -29,6 +29,7 @@ class InitialMember {
   /** The cluster that it belongs to, and whether its log would survive a crash. */
   cluster: string | null = null;
   isDurable = false;
+  configuration = {};
   private wipes = 0;
 
   constructor(
@@ -47,6 +48,7 @@ class InitialMember {
         nodeId: id,
         incarnation,
         discovers: true,
+        replica: this,
         storage: {
           get: async () => this.record,
           set: (_, value) => new Promise((done) => (isDead() ? undefined : this.writes.push({ value, done }))),
@@ -72,7 +74,8 @@ class InitialMember {
         onRemoved: () => {},
         isFormed: () => this.cluster !== null,
         onFormedWithout: () => {},
-        onFormed: ({ members }) => {
+        onFormed: ({ members, origin }) => {
+          this.configuration = { origin };
           this.cluster = members.map((member) => member.incarnation).join();
           world.clusters.add(this.cluster);
         },

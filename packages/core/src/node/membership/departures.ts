@@ -1,0 +1,132 @@
+import { majority } from '../../consensus/state/quorum.js';
+import { RaftError, TimeoutError } from '../../contracts/errors.js';
+import { memberOf } from '../../log/configuration.js';
+import { notLeader } from '../loop/error-factories.js';
+import { statusOf } from '../loop/failure-detector.js';
+import type { Autopilot } from './autopilot.js';
+import type { Membership } from './changer.js';
+import { newcomersOf, planSwap } from './changes.js';
+import { appendTestEntry, type WriteCheckParts } from './write-check.js';
+
+/** A member's notice to the leader that it is about to stop. */
+export interface DepartureRequest {
+  readonly id: string;
+  readonly incarnation: string;
+  /** Whether it asks to be removed. */
+  readonly leaves: boolean;
+}
+
+export interface DepartureResponse {
+  readonly isRemoved: boolean;
+}
+
+export interface DeparturesParts extends WriteCheckParts {
+  readonly membership: Pick<Membership, 'change' | 'isIdle'>;
+  readonly autopilot: Pick<Autopilot, 'hasCaughtUp'>;
+}
+
+interface Decision {
+  readonly promote: readonly string[];
+  readonly remove: readonly string[];
+  /** False if an acknowledgement that is still expected could change the decision. */
+  readonly isFinal: boolean;
+}
+
+/**
+ * Runs on the leader: handles the members that stop, one at a time. One that leaves is removed and passes its vote to a
+ * newcomer, unless fewer than `minQuorum` voters would remain. For one that stays a voter, a newcomer is promoted only
+ * if that saves the majority, because a release that crashes at once must not get votes early.
+ */
+export class Departures {
+  private readonly queue: DepartureRequest[] = [];
+  /** The members that have announced their stop, each with the boot that did. */
+  private readonly stopping = new Map<string, string>();
+
+  constructor(private readonly parts: DeparturesParts) {}
+
+  async handle(request: DepartureRequest, timeoutMs: number): Promise<DepartureResponse> {
+    const { replica, clock, conditions } = this.parts;
+    const deadline = clock.now() + timeoutMs;
+    for (const id of this.stopping.keys()) if (!memberOf(replica.configuration, id)) this.stopping.delete(id);
+    this.queue.push(request);
+    try {
+      for (;;) {
+        try {
+          return await this.attempt(request, deadline);
+        } catch (error) {
+          // Another change or a transfer may begin between the wait and this change.
+          if (!RaftError.from(error).code.endsWith('_IN_PROGRESS') || clock.now() >= deadline) throw error;
+        }
+      }
+    } finally {
+      this.queue.splice(this.queue.indexOf(request), 1);
+      conditions.poll();
+    }
+  }
+
+  private async attempt(request: DepartureRequest, deadline: number): Promise<DepartureResponse> {
+    const { replica, clock, options, logger, membership } = this.parts;
+    const left = (): number => Math.max(1, deadline - clock.now());
+    await this.until(() => replica.leadership?.isTransferring === false, left());
+    if (this.isMember(request)) this.stopping.set(request.id, this.bootOf(request.id));
+    const hasStored = appendTestEntry(this.parts);
+    const waitsUntil = clock.now() + Math.min(options.electionTimeoutMaxMs, left() / 2);
+    const isDecided = (): boolean => clock.now() >= waitsUntil || this.decide(request, hasStored).isFinal;
+    await this.until(() => this.next === request && membership.isIdle && isDecided(), left());
+    const { promote, remove } = this.decide(request, hasStored);
+    if (promote.length + remove.length > 0) {
+      await membership.change(planSwap(promote, remove, replica.leadership), left());
+      const what = remove.length > 0 ? 'has left the cluster' : 'is stopping, so a learner was promoted early';
+      logger.info({ peer: request.id, promoted: promote }, `a member ${what}`);
+    }
+    return { isRemoved: !this.isMember(request) };
+  }
+
+  private decide(request: DepartureRequest, hasStored: (id: string) => boolean): Decision {
+    const { replica, options, autopilot } = this.parts;
+    const { configuration, time } = replica;
+    const { voters } = configuration;
+    if (!this.isMember(request)) return { promote: [], remove: [], isFinal: true };
+    const remove = request.leaves ? [request.id] : [];
+    if (!voters.includes(request.id)) return { promote: [], remove, isFinal: true };
+
+    const staysUp = (id: string): boolean =>
+      id !== request.id && this.stopping.get(id) !== this.bootOf(id) && statusOf(replica, id, time.now) === 'active';
+    const newcomers = newcomersOf(configuration).filter(staysUp);
+    const promote = newcomers.filter((id) => hasStored(id) && autopilot.hasCaughtUp(id, time.now)).slice(0, 1);
+    const isChosen = promote.length > 0 || newcomers.length === 0;
+    if (request.leaves && voters.length - 1 + promote.length >= Math.max(1, options.minQuorum))
+      return { promote, remove, isFinal: isChosen };
+
+    const others = voters.filter(staysUp);
+    const working = others.filter(hasStored).length;
+    if (working >= majority(voters.length)) return { promote: [], remove: [], isFinal: isChosen || !request.leaves };
+    const isFinal = newcomers.length === 0 || (isChosen && working === others.length);
+    return { promote: working + 1 >= majority(voters.length + 1) ? promote : [], remove: [], isFinal };
+  }
+
+  /** The leader goes last, so that the others need not ask its successor again. */
+  private get next(): DepartureRequest | undefined {
+    return this.queue.find(({ id }) => id !== this.parts.nodeId) ?? this.queue[0];
+  }
+
+  /** False for a process whose id now belongs to a member with other storage. */
+  private isMember({ id, incarnation }: DepartureRequest): boolean {
+    const member = memberOf(this.parts.replica.configuration, id);
+    return member !== undefined && [incarnation, ''].includes(member.incarnation);
+  }
+
+  private bootOf(id: string): string {
+    return this.parts.replica.leadership?.progress.get(id)?.life ?? '';
+  }
+
+  private until(check: () => boolean, timeoutMs: number): Promise<void> {
+    const { replica, conditions } = this.parts;
+    const poll = (): boolean => {
+      if (replica.leadership === null) throw notLeader(replica);
+      return check();
+    };
+    const late = (): RaftError => new TimeoutError('the leader did not complete its earlier changes in time');
+    return conditions.until(poll, late, timeoutMs);
+  }
+}

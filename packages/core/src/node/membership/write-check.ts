@@ -1,0 +1,59 @@
+import type { CallOptions } from '../../api/types.js';
+import type { Replica } from '../../consensus/replica.js';
+import { majority } from '../../consensus/state/quorum.js';
+import type { RaftError } from '../../contracts/errors.js';
+import { notLeader } from '../loop/error-factories.js';
+import { silenceOf } from '../loop/failure-detector.js';
+import type { ContextWith } from '../shared/shared-parts.js';
+import { stalledVoters, unreachableVoters } from './rejections.js';
+
+export type WriteCheckParts = ContextWith<'driver' | 'conditions'>;
+
+/** Appends a no-op on the leader. Returns a function that tells whether a member has stored it. */
+export function appendTestEntry({ replica, driver }: WriteCheckParts): (id: string) => boolean {
+  const index = replica.log.lastIndex + 1;
+  driver.input(() => replica.appendNoop(driver.time()));
+  return (id) => storedIndex(replica, id) >= index;
+}
+
+/**
+ * Resolves once a majority of `voters` has stored a new entry. Every change of voters begins with this, because a
+ * member with a hung disk still responds to heartbeats, and a change that needs it can be neither completed nor undone.
+ * For example, if b of a, b and c hangs, the removal of c would stop the two healthy members.
+ */
+export function checkVotersWrite(
+  parts: WriteCheckParts,
+  voters: readonly string[],
+  timeoutMs: number,
+  call?: CallOptions,
+): Promise<void> {
+  const { replica, conditions, options, clock } = parts;
+  const { leadership } = replica;
+  const mayFail = voters.length - majority(voters.length);
+  const silent = (): string[] =>
+    voters.filter((id) => (silenceOf(replica, id, clock.now()) ?? 0) > options.electionTimeoutMaxMs);
+  if (silent().length > mayFail) return Promise.reject(unreachableVoters(silent()));
+  const hasStored = appendTestEntry(parts);
+  const lagging = (): string[] => voters.filter((id) => !hasStored(id));
+  const began = clock.now();
+  const stalled = (): RaftError => stalledVoters(lagging(), clock.now() - began);
+  // The entry may have to wait for a write that is in flight, so it gets the time of two.
+  const patienceMs = 2 * Math.max(options.diskStallTimeoutMs, options.electionTimeoutMaxMs);
+  let last = { mark: -1, at: began };
+  const check = (): boolean => {
+    if (leadership === null || replica.leadership !== leadership) throw notLeader(replica);
+    if (lagging().length <= mayFail) return true;
+    if (silent().length > mayFail) throw unreachableVoters(silent());
+    // A voter that is working through a backlog or a snapshot is waited for.
+    let mark = 0;
+    for (const id of lagging()) mark += storedIndex(replica, id) + (leadership.progress.get(id)?.snapshotOffset ?? 0);
+    if (mark !== last.mark) last = { mark, at: clock.now() };
+    if (clock.now() - last.at >= patienceMs) throw stalled();
+    return false;
+  };
+  return conditions.until(check, stalled, timeoutMs, call);
+}
+
+function storedIndex(replica: Replica, id: string): number {
+  return id === replica.id ? replica.writes.durableIndex : (replica.leadership?.progress.get(id)?.match ?? 0);
+}
