@@ -42,13 +42,26 @@ function checkTables({ tables }: Manifest, { directory, errors }: InspectOptions
 
 const sizeOf = (file: string): number => statSync(file, { throwIfNoEntry: false })?.size ?? 0;
 
-/** Without `CURRENT` the library would create a database, and remove the files of this one. */
-function checkNew({ directory, sideFiles }: InspectOptions): void {
+function hasHistory({ directory, sideFiles }: InspectOptions): boolean {
   const hasData = readdirSync(directory).some(
     (name) => /^\d{6,}\.(log|ldb|sst)$/.test(name) && sizeOf(join(directory, name)) > 0,
   );
-  const hasHistory = hasData || sideFiles.readMark() !== undefined;
-  sideFiles.assertNew(join(directory, 'CURRENT'), hasHistory ? [`the directory ${directory}`] : []);
+  return hasData || sideFiles.readMark() !== undefined;
+}
+
+/** Without `CURRENT` the library would create a database, and remove the files of this one. */
+function checkNew(options: InspectOptions): void {
+  const { directory, sideFiles } = options;
+  sideFiles.assertNew(join(directory, 'CURRENT'), hasHistory(options) ? [`the directory ${directory}`] : []);
+}
+
+/**
+ * LevelDB does not sync its first manifest, and replaces it before the first open ends. A power cut in between leaves
+ * a store that has never held data, and that the library cannot open. Without `CURRENT`, it starts again.
+ */
+function undoInterruptedCreation(options: InspectOptions): void {
+  const current = join(options.directory, 'CURRENT');
+  if (String(contentOf(current)) === 'MANIFEST-000001\n' && !hasHistory(options)) rmSync(current);
 }
 
 function findLoss(options: InspectOptions): Loss | undefined {
@@ -115,6 +128,7 @@ export function inspectDirectory(options: InspectOptions): void {
   if (found !== undefined && !types.includes(engine === 'leveldb' ? 'level' : engine)) {
     throw otherStoreType(found, errors);
   }
+  if (engine === 'leveldb') undoInterruptedCreation(options);
   const loss = confirmed(() => findLoss(options), errors);
   sideFiles.checkLoss(loss?.what, allowsLoss);
   if (loss !== undefined) cutLogs(loss, options);

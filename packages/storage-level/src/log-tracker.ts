@@ -1,6 +1,6 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { SideFiles } from '@raft/core/storage';
+import { type SideFiles, syncDirectory } from '@raft/core/storage';
 
 /** The name of a log or table. */
 export const fileName = (number: number, extension: string): string =>
@@ -44,7 +44,12 @@ export class LogTracker {
     this.#directory = directory;
     this.#sideFiles = sideFiles;
     this.#firstLog = firstLog;
-    sideFiles.writeMark(() => [firstLog], { sync: true });
+    const describe = (): number[] => {
+      // LevelDB renames `CURRENT` without a sync. The mark must not reach the disk before the manifest that it describes.
+      syncDirectory(directory);
+      return [firstLog];
+    };
+    sideFiles.writeMark(describe, { sync: true });
   }
 
   /** A batch was written and synced. */

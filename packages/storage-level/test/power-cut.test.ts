@@ -1,0 +1,62 @@
+import { fstatSync, fsyncSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync, writeSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { levelStorage } from '@raft/storage-level';
+import { expect, it, onTestFinished, vi } from 'vitest';
+
+vi.mock('node:fs', async (original) => {
+  const fs = await original<typeof import('node:fs')>();
+  return { ...fs, fsyncSync: vi.fn(fs.fsyncSync), writeSync: vi.fn(fs.writeSync) };
+});
+
+const key = Buffer.from('a');
+
+function newStore() {
+  vi.resetAllMocks();
+  const path = mkdtempSync(join(tmpdir(), 'raft-level-'));
+  const store = levelStorage({ path });
+  onTestFinished(() => store.close().finally(() => rmSync(path, { recursive: true })));
+  return { path, store };
+}
+
+async function writeAndClose(store) {
+  await store.open();
+  await store.set(key, key, { sync: true });
+  await store.close();
+}
+
+function leaveFirstManifest(path, bytes = 0) {
+  writeFileSync(join(path, 'CURRENT'), 'MANIFEST-000001\n');
+  writeFileSync(join(path, 'MANIFEST-000001'), Buffer.alloc(bytes));
+}
+
+it('a restart makes the name of the new manifest durable before it writes the sync mark', async () => {
+  const { path, store } = newStore();
+  await writeAndClose(store);
+  const current = () => readFileSync(join(path, 'CURRENT'), 'utf8');
+  const events = [];
+  vi.mocked(fsyncSync).mockImplementation((descriptor) => {
+    if (fstatSync(descriptor).ino === statSync(path).ino) events.push(current());
+  });
+  vi.mocked(writeSync).mockImplementation(() => events.push('mark'));
+  await store.open();
+  expect(events.slice(0, 2)).toEqual([current(), 'mark']);
+});
+
+it.each([0, 41])('a store opens after a cut during its creation has left a manifest of %i zeros', async (bytes) => {
+  const { path, store } = newStore();
+  leaveFirstManifest(path, bytes);
+  for (const name of ['000003.log', 'MANIFEST-000002']) writeFileSync(join(path, name), '');
+  await writeAndClose(store);
+  await store.open();
+  expect(String(await store.get(key))).toBe('a');
+});
+
+it.each(['SYNCED', '000003.log'])('a store that has held data is not created again, even without %s', async (name) => {
+  const { path, store } = newStore();
+  await writeAndClose(store);
+  leaveFirstManifest(path);
+  rmSync(join(path, name));
+  await expect(store.open()).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
+  expect(statSync(join(path, 'CURRENT')).size).toBeGreaterThan(0);
+});
