@@ -1,6 +1,7 @@
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { invalidArgument } from '@raft/core/internal';
+import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
 import type { TlsPaths } from './connection/tls.js';
 import { checkWritable } from './files.js';
 import type { Io } from './io.js';
@@ -55,12 +56,10 @@ export async function contextsToChange(env: Io['env']): Promise<Contexts> {
 }
 
 /** Replaces the file atomically. It holds tokens, so only the user may read it. */
-export function writeContexts(env: Io['env'], contexts: Contexts): void {
+export async function writeContexts(env: Io['env'], contexts: Contexts): Promise<void> {
   const file = requiredFileOf(env);
-  mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-  const next = `${file}.${process.pid}`;
-  writeFileSync(next, `${JSON.stringify(contexts, null, 2)}\n`, { mode: 0o600 });
-  renameSync(next, file);
+  await makeDirectoryDurably(dirname(file), 0o700);
+  replaceDurably(file, `${JSON.stringify(contexts, null, 2)}\n`, `${file}.${process.pid}`, 0o600);
 }
 
 /** Throws for an unknown name. */

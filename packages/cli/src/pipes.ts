@@ -3,7 +3,7 @@ import { mkdtemp, open, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chunksOf, isStandardInput } from './input.js';
-import { OutputError } from './output/standard-output.js';
+import { isSyncUnsupported, OutputError } from './output/standard-output.js';
 import type { Terminal } from './output/terminal.js';
 
 export const isStandardOutput = (file: string): boolean => ['-', '/dev/stdout', '/dev/fd/1'].includes(file);
@@ -39,6 +39,11 @@ export async function* tee(chunks: AsyncIterable<Uint8Array>, file: string, io: 
     });
     yield chunk;
   }
+  const target = await handle?.stat({ bigint: true });
+  if (!target?.isFile() && !target?.isBlockDevice()) return;
+  await handle?.sync().catch((error: Error) => {
+    if (!isSyncUnsupported(error)) throw incomplete(file, error);
+  });
 }
 
 function incomplete(target: string, error: Error): Error {

@@ -5,6 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import type { AdminClient, NodeStatus } from '@raft/admin-http';
 import { type BackupInfo, RaftError, RaftNode } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
+import { syncNames } from '@raft/core/storage';
 import { decryptBackup, encryptBackup, encryptionKeyId } from '@raft/security';
 import type { Command } from 'commander';
 import { backupKeyOption, backupKeysOf, readBackup } from '../backup-file.js';
@@ -87,6 +88,7 @@ async function replaceFile(file: string, stream: AsyncIterable<Uint8Array>, veri
     await pipeline(stream, createWriteStream(partial, { flags: 'wx', mode: 0o600, flush: true }));
     const info = await verify(createReadStream(partial));
     await rename(partial, file);
+    await syncNames(dirname(file));
     return info;
   } finally {
     await rm(partial, { force: true });

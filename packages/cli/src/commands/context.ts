@@ -29,7 +29,10 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
         const { current, contexts } = await contextsToChange(io.env);
         if (invocation.isDry(`save ${endpoint.join(', ')} as ${name}`)) return ExitCode.healthy;
         const added = { endpoint, cacert, cert, key };
-        writeContexts(io.env, { current: current ?? name, contexts: { ...contexts, [name]: { ...added, token } } });
+        await writeContexts(io.env, {
+          current: current ?? name,
+          contexts: { ...contexts, [name]: { ...added, token } },
+        });
         const hasToken = token !== undefined;
         const text = `${name} is ${endpoint.join(', ')}${hasToken ? ', with a token' : ''}${cert ? ', with a client certificate' : ''}`;
         invocation.print.one('context', { name, current: (current ?? name) === name, ...added, hasToken }, text);
@@ -46,7 +49,7 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
         const known = await contextsToChange(io.env);
         contextNamed(known, name);
         if (invocation.isDry(`switch to context ${name}`)) return ExitCode.healthy;
-        writeContexts(io.env, { ...known, current: name });
+        await writeContexts(io.env, { ...known, current: name });
         invocation.print.one('context', { name, current: true }, `switched to context ${name}`);
         return ExitCode.healthy;
       }),
@@ -83,7 +86,7 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
         contextNamed(known, name);
         if (invocation.isDry(`remove context ${name} and its token`)) return ExitCode.healthy;
         const { [name]: _, ...contexts } = known.contexts;
-        writeContexts(io.env, { current: known.current === name ? null : known.current, contexts });
+        await writeContexts(io.env, { current: known.current === name ? null : known.current, contexts });
         invocation.print.one('context', { name, removed: true }, `removed context ${name}`);
         return ExitCode.healthy;
       }),

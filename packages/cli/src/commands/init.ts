@@ -1,7 +1,8 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { readdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { invalidArgument } from '@raft/core/internal';
+import { makeDirectoryDurably, syncNames } from '@raft/core/storage';
 import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
@@ -54,10 +55,11 @@ async function writeAll(dir: string, files: Files): Promise<void> {
   try {
     for (const [name, text] of Object.entries(files)) {
       const path = join(dir, name);
-      const folder = await mkdir(dirname(path), { recursive: true, mode: 0o700 });
+      const folder = await makeDirectoryDurably(dirname(path), 0o700);
       if (folder !== undefined) created.push(folder);
       await writeFile(path, text, { flag: 'wx', mode: 0o600, flush: true });
       created.push(path);
+      await syncNames(dirname(path));
     }
   } catch (error) {
     for (const path of created) await rm(path, { recursive: true, force: true });

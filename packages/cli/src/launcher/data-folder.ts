@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
 import { levelStorage } from '@raft/storage-level';
 import { isMember, isObject, type MemberConfig } from './members.js';
 import { messageOf } from './report.js';
@@ -50,7 +51,7 @@ export async function openDataFolder(options: DataFolderOptions): Promise<DataFo
     const existing = marker?.members.length === 0 ? undefined : marker;
     const members = await options.chooseMembers(existing?.members);
     if (existing === undefined) await empty(path, options.format);
-    const { clusterId } = existing ?? (await writeMarker(path, options.format, members));
+    const { clusterId } = existing ?? writeMarker(path, options.format, members);
     return { path, clusterId, members, existed: existing !== undefined, release };
   } catch (error) {
     await release();
@@ -60,7 +61,7 @@ export async function openDataFolder(options: DataFolderOptions): Promise<DataFo
 
 async function makeFolder(path: string): Promise<void> {
   try {
-    await mkdir(path, { recursive: true });
+    await makeDirectoryDurably(path);
     const probe = join(path, `${lockName}.probe-${process.pid}`);
     await writeFile(probe, '');
     await rm(probe);
@@ -122,7 +123,7 @@ async function lock(path: string): Promise<() => Promise<void>> {
 
 /** Deletes everything. If interrupted, a marker without members remains, and the next run finishes the deletion. */
 async function empty(path: string, format: string): Promise<void> {
-  await writeMarker(path, format, []);
+  writeMarker(path, format, []);
   for (const name of await readdir(path)) {
     if (name.startsWith(lockName) || name === markerName) continue;
     await rm(join(path, name), { recursive: true, force: true });
@@ -157,12 +158,11 @@ function parsed(text: string): Marker | undefined {
 }
 
 /** Atomic, because a partial marker would be corrupt. */
-async function writeMarker(path: string, format: string, members: readonly MemberConfig[]): Promise<Marker> {
+function writeMarker(path: string, format: string, members: readonly MemberConfig[]): Marker {
   const clusterId = `kv-${randomBytes(4).toString('hex')}`;
   const marker: Marker = { format, version: 1, clusterId, members };
   const file = join(path, markerName);
   const draft = join(path, `${lockName}.${markerName}`);
-  await writeFile(draft, `${JSON.stringify(marker, null, 2)}\n`);
-  await rename(draft, file);
+  replaceDurably(file, `${JSON.stringify(marker, null, 2)}\n`, draft);
   return marker;
 }

@@ -1,6 +1,7 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Config } from '@raft/config';
+import { makeDirectoryDurably } from '@raft/core/storage';
 import { MemberProcess } from './member-process.js';
 import type { MemberConfig } from './members.js';
 import { until } from './wait.js';
@@ -97,7 +98,7 @@ export abstract class ProcessCluster {
   protected abstract configOf(member: MemberProcess): object;
 
   async #writeConfig(member: MemberProcess): Promise<void> {
-    await mkdir(member.files.folder, { recursive: true });
+    await makeDirectoryDurably(member.files.folder);
     await writeFile(member.files.config, `${JSON.stringify(this.configOf(member), null, 2)}\n`);
   }
 }

@@ -18,6 +18,11 @@ export function standardOutput(): Required<Pick<Io, 'out' | 'outBytes'>> & { syn
   return fstatSync(1, { bigint: true }).isFile() ? fileOutput() : streamOutput();
 }
 
+/** Whether a sync has failed only because the file system does not offer it. */
+export function isSyncUnsupported(error: unknown): boolean {
+  return ['EINVAL', 'ENOTSUP', 'EPERM'].includes((error as NodeJS.ErrnoException).code ?? '');
+}
+
 function end(cause: unknown): never {
   const error = new OutputError(cause as Error);
   if (!error.isClosedPipe) process.stderr.write(`${error.message}\n`);
@@ -48,7 +53,7 @@ function fileOutput(): ReturnType<typeof standardOutput> {
       try {
         if (hasCopy) fsyncSync(1);
       } catch (cause) {
-        if (!['EINVAL', 'ENOTSUP', 'EPERM'].includes((cause as NodeJS.ErrnoException).code ?? '')) end(cause);
+        if (!isSyncUnsupported(cause)) end(cause);
       }
     },
   };

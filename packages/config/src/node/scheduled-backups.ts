@@ -1,8 +1,9 @@
 import { createReadStream, createWriteStream } from 'node:fs';
-import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { readdir, rename, rm } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { type HealthFinding, type Logger, RaftError, RaftNode } from '@raft/core';
+import { makeDirectoryDurably, syncNames } from '@raft/core/storage';
 import type { ResolvedConfig } from '../schema/config.js';
 import { BackupOwners, type Transform } from './backup-owners.js';
 import type { AnyConfiguredNode, Companion } from './companion.js';
@@ -65,10 +66,8 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
     } finally {
       await rm(partial, { force: true });
     }
-    // The new name must be durable before older backups are deleted. Windows cannot sync a directory.
-    if (process.platform === 'win32') return;
-    const folder = await open(directory, 'r');
-    await folder.sync().finally(() => folder.close());
+    // The new name must be durable before older backups are deleted.
+    await syncNames(directory);
   };
 
   const warnOnce = (message: string): void => {
@@ -99,7 +98,7 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
   const writeIfDue = async (node: AnyConfiguredNode): Promise<void> => {
     // A member that is still joining does not know the UUID of its cluster yet.
     await node.catchUp({ signal: stopped.signal });
-    await mkdir(directory, { recursive: true });
+    await makeDirectoryDurably(directory);
     const times = await listOwn(node);
     const now = Date.now();
     const nextAt = (times.find((time) => time <= now) ?? 0) + interval;

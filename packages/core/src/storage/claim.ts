@@ -1,5 +1,5 @@
 import { accessSync, closeSync, constants, fsyncSync, mkdirSync, openSync, realpathSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import type { StoreErrors } from './errors.js';
 import { otherStoreType, storeTypeOfFile, storeTypesIn } from './store-type.js';
 
@@ -40,15 +40,20 @@ export function syncFile(path: string): void {
   syncDirectory(dirname(path));
 }
 
+/** The directories that have gained a name by a recursive `mkdir` of `directory`, which returned `firstCreated`. */
+export function* parentsOfCreated(directory: string, firstCreated: string | undefined): Generator<string> {
+  if (firstCreated === undefined) return;
+  const oldest = resolve(dirname(firstCreated));
+  for (let parent = dirname(directory); ; parent = dirname(parent)) {
+    yield parent;
+    if (resolve(parent) === oldest || parent === dirname(parent)) return;
+  }
+}
+
 /** Creates the directory with its parents, and makes each new one survive a power cut. */
 function createDirectory(directory: string): void {
   const firstCreated = mkdirSync(directory, { recursive: true, mode: 0o700 });
-  if (firstCreated === undefined) return;
-  const oldest = dirname(firstCreated);
-  for (let parent = dirname(directory); ; parent = dirname(parent)) {
-    syncDirectory(parent);
-    if (parent === oldest || parent === dirname(parent)) return;
-  }
+  for (const parent of parentsOfCreated(directory, firstCreated)) syncDirectory(parent);
 }
 
 /** Creates an empty file unless there is one; an existing one is not opened, which would drop this process's locks. */

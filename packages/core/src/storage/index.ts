@@ -3,6 +3,7 @@ export { BaseStorage, type MaintainedStorage } from './base.js';
 export { checksum } from './checksum.js';
 export { type Claim, claim, claimName, syncDirectory, syncFile } from './claim.js';
 export { descriptorsOf } from './descriptors.js';
+export { makeDirectoryDurably, replaceDurably, syncNames } from './durable-files.js';
 export type { KeyRange, StorageEngine, StoredRecord } from './engine.js';
 export { StoreErrors, type Trouble } from './errors.js';
 export { currentFormat, formatKey, inspectFormat, isOneBitApart, shortRange } from './format.js';

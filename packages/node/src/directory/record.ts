@@ -1,8 +1,9 @@
 /** The file in which a data directory records how its member was last run. */
 
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RaftError } from '@raft/core';
+import { replaceDurably } from '@raft/core/storage';
 import type { MemberSettings } from '../member/sources.js';
 import type { Profile } from './profile.js';
 
@@ -26,8 +27,7 @@ export function writeRecord(dir: string, profile: Profile): void {
   if (JSON.stringify(readRecord(dir)) === JSON.stringify(profile)) return;
   mkdirSync(dir, { recursive: true, mode: 0o700 });
   const file = recordFileOf(dir);
-  writeFileSync(`${file}.part`, `${JSON.stringify(profile, null, 2)}\n`, { mode: 0o600, flush: true });
-  renameSync(`${file}.part`, file);
+  replaceDurably(file, `${JSON.stringify(profile, null, 2)}\n`, `${file}.part`, 0o600);
 }
 
 /** Throws if this process could not run the member, because it lacks one of the cluster's state machines. */

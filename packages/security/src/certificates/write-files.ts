@@ -1,9 +1,7 @@
-import { randomUUID } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, open, rename, rm } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import type { TlsCredentials } from '@raft/core';
 import { configError } from '../errors.js';
+import { replaceFiles } from './replace-files.js';
 
 /** The paths of a certificate, its key and the trusted authorities. */
 export interface CertificateFiles {
@@ -20,27 +18,9 @@ export interface WriteFilesOptions {
   readonly replace?: boolean;
 }
 
-/** Replaces the file atomically: a reader sees the old content or the new. */
-async function writeAtomically(path: string, text: string, mode: number): Promise<void> {
-  await mkdir(dirname(path), { recursive: true });
-  const temporary = `${path}.${randomUUID()}.tmp`;
-  try {
-    const file = await open(temporary, 'wx', mode);
-    try {
-      await file.writeFile(text);
-      await file.sync();
-    } finally {
-      await file.close();
-    }
-    await rename(temporary, path);
-  } catch (error) {
-    await rm(temporary, { force: true });
-    throw error;
-  }
-}
-
 /**
- * Writes credentials to files, each atomically, with the key readable by its owner only. Creates missing directories.
+ * Writes credentials to files, each atomically and durably, with the key readable by its owner only.
+ * Creates missing directories.
  *
  * @throws {RaftError} `RAFT_INVALID_CONFIG` when a file exists and `replace` is not set. File system errors are passed
  * on.
@@ -60,5 +40,5 @@ export async function writeCertificateFiles(
     const problems = present.map(({ path }) => `${path} already exists`);
     throw configError('nothing was written', [...problems, 'choose another path, or set replace']);
   }
-  for (const { path, text, mode } of files) await writeAtomically(path, text, mode);
+  await replaceFiles(files);
 }
