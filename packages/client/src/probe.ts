@@ -1,3 +1,4 @@
+import type { AttemptBudget } from './attempt-budget.js';
 import type { Link } from './link.js';
 
 /** The oldest attempt, which a slow network needs, and the two newest. */
@@ -22,9 +23,9 @@ export class Probe {
     return this.#attempts[0]?.explain('no response');
   }
 
-  /** Adds an attempt if all open ones are silent. */
-  widen(): void {
-    if (!this.#attempts.every((link) => link.isSilent)) return;
+  /** Adds an attempt if all open ones are silent, and the budget has one left. */
+  widen(budget: AttemptBudget): void {
+    if (!this.#attempts.every((link) => link.isSilent) || !budget.take()) return;
     if (this.#attempts.length === maxAttempts) this.#attempts.splice(1, 1)[0]?.close();
     this.#attempts.push(this.#open());
   }

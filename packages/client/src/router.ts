@@ -1,6 +1,7 @@
 import { RaftError, type RaftErrorCode, type Timer } from '@raft/core';
 import { viaProxy } from '@raft/core/extensions';
 import { type NodeStatus, setTimer, stopwatch } from '@raft/wire/client';
+import { AttemptBudget } from './attempt-budget.js';
 import { ClusterIdentity } from './cluster-identity.js';
 import { type Dial, Link, type LinkListener, type Response } from './link.js';
 import { normalUrl, type Settings } from './options.js';
@@ -45,6 +46,8 @@ export class Router implements LinkListener {
   link: Link | null = null;
   /** By URL: connections that are being opened, to compare their node with the current one. */
   readonly #probes = new Map<string, Probe>();
+  /** By URL, until it responds to a new connection. */
+  readonly #budgets = new Map<string, AttemptBudget>();
   /** The latest connection error of each URL. */
   readonly problems = new Map<string, RaftError>();
   /** The URLs that have led to this cluster. */
@@ -156,6 +159,7 @@ export class Router implements LinkListener {
     this.#proven.add(link.url);
     const isProbe = link !== this.link;
     if (isProbe) {
+      this.#budgets.delete(link.url);
       this.#endProbe(link);
       if (cluster === 'restored' || this.#isBetter(link)) this.#use(link);
       else link.close();
@@ -226,7 +230,13 @@ export class Router implements LinkListener {
   #probe(url: string): void {
     const probe = this.#probes.get(url);
     if (probe === undefined) this.#probes.set(url, new Probe(() => new Link(url, this.#settings, this.#dial, this)));
-    else if (this.link?.isSilent !== false && this.#mayBeBalancer(url)) probe.widen();
+    else if (this.link?.isSilent !== false && this.#mayBeBalancer(url)) probe.widen(this.#budgetOf(url));
+  }
+
+  #budgetOf(url: string): AttemptBudget {
+    const budget = this.#budgets.get(url) ?? new AttemptBudget();
+    this.#budgets.set(url, budget);
+    return budget;
   }
 
   #mayBeBalancer(url: string): boolean {

@@ -60,12 +60,12 @@ describe('attempts that get no response', () => {
   const balancer = 'http://balancer.test';
 
   /** A router in virtual time, whose attempts are silent until the test ends them. */
-  function routerTo(endpoints) {
-    vi.useFakeTimers();
-    const attempts = [];
+  function routerTo(endpoints, attempts = []) {
+    if (!vi.isFakeTimers()) vi.useFakeTimers();
     const dial = (url, _, { frame, failed }) => {
       const status = { nodeId: 'a', clusterId: 'c', term: 1, leader: 'a', index: 0, members: 3, urls: endpoints };
       const attempt = { url, isOpen: true, failed, answer: () => frame(JSON.stringify([['status', status]])) };
+      attempt.isExtra = attempts.some(({ isOpen }) => isOpen);
       attempts.push(attempt);
       return { bytesRead: 0, send() {}, terminate: () => Object.assign(attempt, { isOpen: false }) };
     };
@@ -87,6 +87,37 @@ describe('attempts that get no response', () => {
     attempts[6].answer();
     expect(open()).toEqual([attempts[6]]);
     expect(router.link.isLeader).toBe(true);
+  });
+
+  it('are joined by only six at first, and then by one every 30 s', () => {
+    const { attempts } = routerTo([balancer]);
+    const extra = () => attempts.filter(({ isExtra }) => isExtra).length;
+    vi.advanceTimersByTime(30_000);
+    expect(extra()).toBe(6);
+    vi.advanceTimersByTime(60_000);
+    expect(extra()).toBe(8);
+  });
+
+  it('are joined by six again when a member hangs after an outage', () => {
+    const { attempts, open } = routerTo([balancer]);
+    vi.advanceTimersByTime(8_000);
+    open()[0].answer();
+    attempts.length = 0;
+    vi.advanceTimersByTime(5_000);
+    expect(attempts).toHaveLength(7);
+  });
+
+  it('let a member that accepts 50 connections a second serve 60 clients again after a pause', () => {
+    const backlog = [];
+    const routers = Array.from({ length: 60 }, () => routerTo([balancer], backlog).router);
+    vi.advanceTimersByTime(8_000);
+    for (let ms = 0; ms < 20_000; ms += 20) {
+      backlog.shift()?.answer();
+      for (const router of routers) if (router.link !== null) router.close();
+      vi.advanceTimersByTime(20);
+    }
+    expect(backlog).toHaveLength(0);
+    expect(routers.every(({ knowsCluster }) => knowsCluster)).toBe(true);
   });
 
   it('do not end because a later one fails, so that a slow network still connects', () => {
