@@ -55,12 +55,12 @@ function resolving(host, zone, { tookMs = 0, isGuarded = true } = {}) {
     });
   const cancel = () => pending.splice(0).map((reject) => reject({ code: 'ECANCELLED' }));
   const lookUp = vi.fn(async () => 'from the system');
-  const system = { readFiles: async () => files, newResolver: () => ({ resolve4, cancel }), lookUp };
+  const system = { readFiles: async () => files, newResolver: vi.fn(() => ({ resolve4, cancel })), lookUp };
   const stop = new AbortController();
   const result = resolveName({ host, options: {}, isGuarded, signal: stop.signal }, system).catch(
     ({ message }) => message,
   );
-  return { result, lookUp, pending, stop };
+  return { result, lookUp, pending, stop, system };
 }
 
 describe('a guarded look-up', () => {
@@ -70,9 +70,17 @@ describe('a guarded look-up', () => {
     [{ 'b.lan.test': 'ESERVFAIL', b: '10.0.0.2' }, 5_000],
     [{ 'b.lan.test': 'ESERVFAIL' }, 0],
     [{ 'b.lan.test': 'ECONNREFUSED' }, 0],
+    [{ 'b.lan.test': 'ETIMEOUT', b: '10.0.0.2' }, 5_000],
+    [{ 'b.lan.test': 'ETIMEOUT', b: 'ENODATA' }, 5_000],
     [{}, 5_000],
   ])('is left to the system if the name server responds with %j after %d ms', async (zone, tookMs) => {
     expect(await resolving('b', zone, { tookMs }).result).toBe('from the system');
+  });
+
+  it('has a resolver for each name, so that quick responses do not shorten the timeout of the next', async () => {
+    const { result, system } = resolving('b', { b: '10.0.0.2' });
+    await result;
+    expect(system.newResolver).toHaveBeenCalledTimes(2);
   });
 
   it('of a name in the hosts file does not wait for the name server', async () => {
@@ -80,7 +88,9 @@ describe('a guarded look-up', () => {
   });
 
   it.each([
-    [{ 'b.lan.test': 'ETIMEOUT', b: 'silent' }, 'no name server responds'],
+    [{ 'b.lan.test': 'ETIMEOUT', b: 'ETIMEOUT' }, 'no name server responds'],
+    [{ 'b.lan.test': 'ETIMEOUT', b: 'ENOTFOUND' }, 'no name server responds'],
+    [{ 'b.lan.test': 'ETIMEOUT', b: 'EREFUSED' }, 'no name server responds'],
     [{ b: 'ETIMEOUT' }, 'no name server responds'],
     [{ b: 'ESERVFAIL' }, 'the name server fails (SERVFAIL)'],
   ])('takes no thread of the system after a late %j', async (zone, expected) => {

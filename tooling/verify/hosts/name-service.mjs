@@ -8,6 +8,9 @@ const raftPort = 7000;
 const ttlSeconds = 5;
 const headerBytes = 12;
 
+/** A search domain that stands for one which is forwarded to another server. */
+export const outerDomain = 'outer';
+
 /** BIND without an upstream, behind a relay that can delay, drop or fail the hosts' queries. */
 export class NameService {
   /** @type {'working' | 'silent' | 'failing'} */
@@ -15,6 +18,8 @@ export class NameService {
   /** The hosts whose names get no response. @type {string[]} */
   silentFor = [];
   delayMs = 0;
+  /** The further delay for names in `outerDomain`. */
+  outerDelayMs = 0;
   #server;
   #network;
 
@@ -63,10 +68,11 @@ export class NameService {
       const respond = (/** @type {Buffer} */ response) => socket.send(response, from.port, from.address, () => {});
       if (this.state === 'silent' || this.silentFor.includes(firstLabelOf(query))) return;
       if (this.state === 'failing') return respond(serverFailureOf(query));
+      const delayMs = this.delayMs + (query.includes(`${outerDomain}\0`, headerBytes) ? this.outerDelayMs : 0);
       const upstream = createSocket('udp4');
       upstream.once('message', (response) => {
         upstream.close();
-        setTimeout(respond, this.delayMs, response);
+        setTimeout(respond, delayMs, response);
       });
       upstream.send(query, this.#server.port, '127.0.0.1');
     });

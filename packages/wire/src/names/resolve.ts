@@ -52,24 +52,29 @@ export async function resolveName(lookUp: LookUp, system: System = thisSystem): 
   return system.lookUp(host, options);
 }
 
-/** Queries each name in turn, until one exists. Rejects if the name servers are silent, or slow to fail. */
+/** Queries each name in turn, until one exists. If none does, rejects if a query was unanswered, or slow to fail. */
 async function checkNameServers(names: readonly string[], system: System, signal: AbortSignal): Promise<void> {
-  const resolver = system.newResolver();
-  const cancel = (): void => resolver.cancel();
+  let resolver: NameServers | undefined;
+  const cancel = (): void => resolver?.cancel();
   const began = performance.now();
   let hasFailed = false;
+  let hasTimedOut = false;
   signal.addEventListener('abort', cancel);
   try {
     for (const name of names) {
       signal.throwIfAborted();
+      // After three quick responses, c-ares shortens a resolver's timeout, and would miss a slower search domain.
+      resolver = system.newResolver();
       const code = await resolver.resolve4(name).then(
         () => undefined,
         (error: NodeJS.ErrnoException) => error.code,
       );
-      if (code === dns.TIMEOUT) throw unanswered('no name server responds');
-      if (code === dns.SERVFAIL) hasFailed = true;
-      else if (code !== dns.NOTFOUND) return;
+      if (code === undefined || code === dns.NODATA) return;
+      if (code === dns.TIMEOUT) hasTimedOut = true;
+      else if (code === dns.SERVFAIL) hasFailed = true;
+      else if (code !== dns.NOTFOUND && !hasTimedOut) return;
     }
+    if (hasTimedOut) throw unanswered('no name server responds');
     if (hasFailed && performance.now() - began > promptMs) throw unanswered('the name server fails (SERVFAIL)');
   } finally {
     signal.removeEventListener('abort', cancel);

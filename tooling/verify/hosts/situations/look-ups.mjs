@@ -1,5 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { zone } from '../../../services/index.mjs';
 import { deployMembers, startMembers } from '../deployments.mjs';
+import { outerDomain } from '../name-service.mjs';
 import { ipv4, nameServers } from '../network.mjs';
 import { replica } from '../site.mjs';
 
@@ -44,6 +46,20 @@ export const lookUps = {
       for (const host of [follower, replica]) await site.kill(host);
       for (const host of [follower, replica]) site.start(host);
       await site.resumes('a member and the replica restart', [follower, replica]);
+    },
+  },
+
+  'slow-search-domain': {
+    async run(site) {
+      await site.addHosts();
+      // As in a pod: three domains of the cluster, and one of its host.
+      const after = `search shop.svc.${zone} svc.${zone} ${zone} ${outerDomain}\noptions ndots:5`;
+      for (const host of [...site.members, replica]) site.network.setResolver(host, { after });
+      deployMembers(site, { addressOf: (host) => `${host}.${zone}` });
+      await site.resumes('first start');
+      site.dns.outerDelayMs = 1_500;
+      await site.move(Object.fromEntries(site.members.map((host, i) => [host, 21 + i])));
+      await site.resumes('the last search domain is slow, and all members restart at new addresses');
     },
   },
 
