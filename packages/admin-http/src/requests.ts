@@ -5,10 +5,14 @@ import type { ProblemDocument } from '@raft/middleware';
 import { readEvents } from './http/read-events.js';
 import {
   describeForeign,
+  hasResultStatus,
   hasSample,
   hasType,
   isConclusive,
+  jsonIn,
   memberHeader,
+  missingIn,
+  problemFields,
   problemIn,
   resultIn,
 } from './responses/forms.js';
@@ -55,10 +59,12 @@ export class Requests {
   }
 
   async json<T>(call: Call): Promise<T> {
-    const [response, result] = await this.#inTime(call, async (one) => [one, await resultIn(one, call.path)] as const);
-    if (result !== undefined && (isConclusive(result, call.path, response) || (await this.#isMarked(response))))
-      return result as T;
-    throw this.#foreign(call, response);
+    const [response, result] = await this.#inTime(call, async (one) => [one, await jsonIn(one)] as const);
+    if (!hasResultStatus(response, call.path)) throw this.#foreign(call, response);
+    const missing = missingIn(result, call.path);
+    if (missing !== undefined) throw this.#foreign(call, response, missing);
+    if (isConclusive(result, call.path) || (await this.#isMarked(response))) return result as T;
+    throw this.#foreign(call, response, `the header ${memberHeader}`);
   }
 
   metrics(): Promise<string> {
@@ -67,7 +73,7 @@ export class Requests {
       const text = await response.text();
       const isPage = response.headers.has(memberHeader) || (!hasType(response, 'text/html') && hasSample(text));
       if (response.ok && isPage) return text;
-      throw this.#foreign(call, response);
+      throw this.#foreign(call, response, "a sample in Prometheus's format");
     });
   }
 
@@ -89,7 +95,7 @@ export class Requests {
     const response = await this.#fetch(call, signal);
     if (!response.ok || !hasType(response, type) || response.body === null) {
       await response.body?.cancel().catch(() => {});
-      throw this.#foreign(call, response);
+      throw this.#foreign(call, response, `a body of type ${type}`);
     }
     try {
       yield* read(response.body);
@@ -157,8 +163,11 @@ export class Requests {
     throw problem === undefined ? this.#foreign(call, response) : errorOf(problem);
   }
 
-  #foreign(call: Call, response: Response): RaftError {
-    return this.#unanswered(call, new Error(describeForeign(response)), { httpStatus: response.status });
+  /** `missing` is named only after a status of success, since any other status is the better explanation. */
+  #foreign(call: Call, response: Response, missing?: string): RaftError {
+    const isProblem = hasType(response, 'application/problem+json') && !response.redirected;
+    const why = describeForeign(response, isProblem ? problemFields : response.ok ? missing : undefined);
+    return this.#unanswered(call, new Error(why), { httpStatus: response.status });
   }
 
   #unanswered(call: Call, cause: unknown, details: Readonly<Record<string, unknown>> = {}): RaftError {
