@@ -69,3 +69,22 @@ it('lets a process with endpoints exit without stop once it has released its loc
   );
   expect(await script.exited).toMatchObject({ code: 0 });
 });
+
+it.each(['dir', 'endpoints'])(
+  "keeps a lock with %s if the thread's clock began an hour after the application's, as on Bun and Deno",
+  async (shape) => {
+    const place = shape === 'dir' ? newFolder() : (await startMembers(['a']))[0].endpoints;
+    // The thread runs no preloads.
+    const preload = 'const { uptime } = process; process.uptime = () => uptime() + 3600';
+    await using script = program(
+      { [shape]: place },
+      `const { kv } = await raft.joinCluster(options);
+      const held = await recipes.lock(kv, 'billing', { ttlMs: 8_000 });
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 8_000);
+      console.log('held:', held.isHeld());`,
+      ['--import', `data:text/javascript,${encodeURIComponent(preload)}`],
+    );
+    await script.prints(/held: \w+/);
+    expect(script.stdout).toContain('held: true');
+  },
+);

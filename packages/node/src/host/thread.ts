@@ -10,6 +10,7 @@ import { newLeaseSlots } from '../thread/lease-slots.js';
 import {
   maxStalledSeconds,
   received,
+  type Stamped,
   setTime,
   sharedNow,
   sharedTime,
@@ -71,7 +72,8 @@ export class Thread extends EventEmitter<Events> {
 
   send(message: ToThread, port?: MessagePort): void {
     if (this.#isStopping) return port?.close();
-    (this.#worker ?? this.#start()).postMessage(message, port && [port]);
+    const worker = this.#worker ?? this.#start();
+    worker.postMessage({ hostTime: sharedNow(), ...message } satisfies Stamped, port && [port]);
   }
 
   /** Resolves when the thread has loaded its modules, or has ended. */

@@ -58,6 +58,9 @@ export type ToThread =
   | { readonly type: 'hurry' }
   | { readonly type: 'stop'; readonly options: StopOptions };
 
+/** A message with the host's `sharedNow` when it was sent. */
+export type Stamped = ToThread & { readonly hostTime?: number };
+
 export type LogLevel = 'trace' | 'debug' | 'info' | 'warn' | 'error';
 
 /** The messages that `unreadLines` counts. */
@@ -105,9 +108,18 @@ export function received({ json, causeStack }: SentError): RaftError {
 /** A value of `sharedNow` in memory that both threads see. */
 export type SharedTime = BigInt64Array;
 
-/** Monotonic milliseconds, with the same origin in every thread. */
+/** How far the host's clock is known to be ahead of this thread's. On Bun and Deno, each thread counts from its own start. */
+let hostLeadMs = 0;
+
+/** Monotonic milliseconds by the host's clock. In the thread they may lag, which only shortens the trust in a lease. */
 export function sharedNow(): number {
-  return realNow();
+  return realNow() + hostLeadMs;
+}
+
+/** Advances `sharedNow` to a time that the host has already seen, if it is behind that. */
+export function catchUpWith(hostTime: number): void {
+  const leadMs = hostTime - realNow();
+  if (leadMs > hostLeadMs) hostLeadMs = leadMs;
 }
 
 export function sharedTime(time: number): SharedTime {

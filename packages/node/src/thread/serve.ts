@@ -4,7 +4,15 @@ import { RaftError } from '@raft/core';
 import type { MemberParts } from '../member/start.js';
 import { LeaseConnection, loadClient } from './lease-connection.js';
 import { LeaseKeeper } from './lease-keeper.js';
-import { sendable, type ThreadData, type ToHost, type ToThread } from './protocol.js';
+import {
+  catchUpWith,
+  type Stamped,
+  sendable,
+  type ThreadData,
+  type ToHost,
+  type ToThread,
+  timeOf,
+} from './protocol.js';
 
 /** Renews the application's leases, and runs the member if this process gets the store. Calls `ended` after `stop`. */
 export async function serveHost(
@@ -35,7 +43,9 @@ export async function serveHost(
 
   const code = await member?.code();
 
-  host.on('message', (message: ToThread) => {
+  host.on('message', (message: Stamped) => {
+    // The heartbeat is more recent if the message has waited for this thread to load.
+    catchUpWith(Math.max(message.hostTime ?? 0, timeOf(data.hostAliveAt)));
     switch (message.type) {
       case 'connect':
         return member?.accept(message.port);

@@ -13,7 +13,7 @@ const { nextTick, uptime } = process;
 const longestDelayMs = 2 ** 31 - 1;
 const roundingMs = 0.001;
 
-/** Monotonic milliseconds with the same origin in every thread. Unlike `hrtime`, no test runner fakes their source. */
+/** Monotonic milliseconds. Unlike `hrtime`, no test runner fakes their source. */
 export function realNow(): number {
   return uptime() * 1_000;
 }
