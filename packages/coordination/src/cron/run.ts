@@ -2,6 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { RaftError } from '@raft/core';
 import { inOwnContext } from '../background.js';
+import { TimeSlice } from '../time-slice.js';
 import { Scope, sleep } from '../waiting.js';
 import type { Claim } from './planner.js';
 import { overrun } from './problems.js';
@@ -49,6 +50,8 @@ export async function perform(
   { stopping, leased }: { readonly stopping: AbortSignal; readonly leased: AbortSignal },
 ): Promise<Outcome> {
   const { kv, reporter, timeoutMs, ttlMs } = setup;
+  const slice = TimeSlice.of(kv);
+  while (!slice.admits()) await slice.over;
   /** Aborts when the run loses its lease or times out. */
   using expired = new Scope(leased);
   using told = new Scope(stopping, expired.signal);

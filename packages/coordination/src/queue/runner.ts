@@ -1,6 +1,7 @@
 import { RaftError } from '@raft/core';
 import type { Renewal, RenewalOrder } from '@raft/kv';
 import { commandsWith } from '../options.js';
+import { TimeSlice } from '../time-slice.js';
 import { persist } from '../waiting.js';
 import type { Claim, Ending } from './consumer.js';
 import type { Source } from './delivery.js';
@@ -22,7 +23,7 @@ export interface RunnerOwner<T> extends Omit<ExecutionOwner<T>, 'ended'> {
  * Runs the handlers of one worker. The jobs of a claim share a lease, which is renewed until all of them have ended.
  */
 export class Runner<T> {
-  /** The runs that currently count towards the worker's `concurrency`. */
+  /** The runs that have started, and have not freed their slots. */
   readonly running = new Set<JobExecution<T>>();
   readonly #isolation: Isolation;
   readonly #source: Source;
@@ -34,11 +35,17 @@ export class Runner<T> {
   readonly #closed = new AbortController();
   #renew: ((order: RenewalOrder) => Renewal) | undefined;
   #removals: Removals | undefined;
+  #unstarted = 0;
 
   constructor(source: Source, isolation: Isolation, owner: RunnerOwner<T>) {
     this.#source = source;
     this.#owner = owner;
     this.#isolation = isolation;
+  }
+
+  /** The jobs that count towards the worker's `concurrency`: those that run, and those that are about to. */
+  get usedSlots(): number {
+    return this.running.size + this.#unstarted;
   }
 
   /** Call before each claim. */
@@ -47,6 +54,7 @@ export class Runner<T> {
     this.#renew ??= await commandsWith(api.kv, 'renewals').renewals(settings.ackWithinMs);
   }
 
+  /** Resolves when each job has been started or given back. */
   async start(claim: Claim): Promise<void> {
     const sentAt = await this.#trustedSince(claim);
     const open = new Set<JobExecution<T>>();
@@ -59,7 +67,11 @@ export class Runner<T> {
     const executions = claim.jobs.map((job) => new JobExecution(this.#source, job, claim, owner));
     for (const execution of executions) open.add(execution);
     if (!owner.draining.aborted) this.#keep(claim.lease, sentAt, open);
+    const slice = TimeSlice.of(this.#source.api.kv);
+    this.#unstarted = executions.length;
     for (const [i, execution] of executions.entries()) {
+      while (!owner.draining.aborted && !slice.admits()) await slice.over;
+      this.#unstarted--;
       if (owner.draining.aborted || !owner.mayStart()) owner.finished(execution, execution.delivery.giveBackStep());
       else this.#run(execution, claim.jobs[i]!.stalls);
     }

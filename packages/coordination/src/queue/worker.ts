@@ -117,7 +117,7 @@ export class Worker<T> {
   #freeSlots(more = 0): number {
     const { paused, concurrency } = this.settings;
     if (paused || this.#draining.signal.aborted) return 0;
-    return Math.max(0, Math.min(perWrite.steps, concurrency - this.#runner.running.size + more));
+    return Math.max(0, Math.min(perWrite.steps, concurrency - this.#runner.usedSlots + more));
   }
 
   /**
