@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { fstatSync } from 'node:fs';
+import { constants } from 'node:os';
 import { createInterface } from 'node:readline/promises';
 import { addAbortSignal } from 'node:stream';
 import { standardOutput } from './output/standard-output.js';
@@ -11,6 +12,10 @@ const hold = (): void => {
   isHeld = true;
 };
 process.on('SIGHUP', hold);
+// The kernel drops a signal for which process 1, as in a container, has no handler. Any other process would end here.
+const stopSignals = ['SIGINT', 'SIGTERM'] as const;
+const exitEarly = (signal: NodeJS.Signals): void => process.exit(128 + constants.signals[signal]);
+if (process.pid === 1) for (const signal of stopSignals) process.on(signal, exitEarly);
 const { run } = await import('./program.js');
 // A signal that arrived while a module was running reaches `hold` only in the event loop's next iteration.
 setImmediate(() =>
@@ -21,7 +26,7 @@ setImmediate(() =>
 );
 
 const stop = new AbortController();
-for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => stop.abort());
+for (const signal of stopSignals) process.once(signal, () => stop.abort()).off(signal, exitEarly);
 const { out, outBytes, sync } = standardOutput();
 // A log that cannot be written must not stop a node.
 process.stderr.on('error', () => {});

@@ -1,3 +1,4 @@
+import { spawnSync } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import { chmodSync, chownSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -100,38 +101,46 @@ async function configured(type = 'sqlite') {
   return { folder, file, data };
 }
 
+/** Writes a preload that sends the signal when the program begins to load its commands. */
+function signalWhileLoading(folder, signal) {
+  const hook = `export function load(url, context, next) {
+    if (url.endsWith('/program.js')) process.kill(process.pid, '${signal}');
+    return next(url, context);
+  }`;
+  writeFileSync(join(folder, 'hook.mjs'), hook);
+  writeFileSync(join(folder, 'register.mjs'), "(await import('node:module')).register('./hook.mjs', import.meta.url);");
+  return join(folder, 'register.mjs');
+}
+
+describe('process 1', { timeout: 120_000 }, () => {
+  beforeEach(({ skip }) => skip(spawnSync('unshare', ['-pf', 'true']).status !== 0, 'needs a PID namespace'));
+
+  it.each([
+    ['SIGTERM', 143],
+    ['SIGINT', 130],
+  ])('obeys a %s that arrives while it loads', async (signal, code) => {
+    const { folder, file } = await configured();
+    const args = ['--import', signalWhileLoading(folder, signal), cli, 'start', '-c', file];
+    const server = new Program('unshare', ['-pf', '--kill-child', process.execPath, ...args]);
+    onTestFinished(() => server.kill());
+    expect(await server.exited).toEqual({ code, signal: null });
+  });
+});
+
 describe('a reload', { timeout: 120_000 }, () => {
   it('does not end a server that is still loading, but ends any other command', async () => {
     const { folder, file } = await configured();
-    // Sends the signal when the program begins to load its commands.
-    const hook = `export function load(url, context, next) {
-      if (url.endsWith('/program.js')) process.kill(process.pid, 'SIGHUP');
-      return next(url, context);
-    }`;
-    writeFileSync(join(folder, 'hook.mjs'), hook);
-    writeFileSync(
-      join(folder, 'register.mjs'),
-      "(await import('node:module')).register('./hook.mjs', import.meta.url);",
-    );
-    const server = new Program(process.execPath, [
-      '--import',
-      join(folder, 'register.mjs'),
-      cli,
-      '-o',
-      'json',
-      'start',
-      '-c',
-      file,
-    ]);
+    const preload = signalWhileLoading(folder, 'SIGHUP');
+    const server = new Program(process.execPath, ['--import', preload, cli, '-o', 'json', 'start', '-c', file]);
     onTestFinished(() => server.kill());
     await server.prints(/"started"/);
     server.signal('SIGTERM');
     expect(await server.exited).toEqual({ code: 0, signal: null });
-    const other = new Program(process.execPath, ['--import', join(folder, 'register.mjs'), cli, 'status', '--watch'], {
+    const other = new Program(process.execPath, ['--import', preload, cli, 'status', '--watch'], {
       env: cluster.env,
     });
     expect(await other.exited).toEqual({ code: null, signal: 'SIGHUP' });
-    const devArgs = ['--import', join(folder, 'register.mjs'), cli, 'dev', '--check'];
+    const devArgs = ['--import', preload, cli, 'dev', '--check'];
     const dev = new Program(process.execPath, devArgs);
     await dev.exited;
     expect(dev.stderr).toContain('interrupted before the cluster was ready');

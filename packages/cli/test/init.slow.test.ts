@@ -62,6 +62,16 @@ it('the cluster of `raft init` starts without a warning, and is closed to anybod
   expect(filesIn(dir).filter((path) => readFileSync(path).includes('hunter2'))).toEqual([]);
 }, 120_000);
 
+it("its files stay out of any git repository, and out of the image's build", async () => {
+  const repository = join(folder, 'repository');
+  execFileSync('git', ['init', '-q', repository]);
+  expect(await raft(['init', '--dir', join(repository, 'any-name')])).toMatchObject({ code: 0 });
+  expect(execFileSync('git', ['add', '--all', '--dry-run'], { cwd: repository, encoding: 'utf8' })).toBe('');
+  const [, usualDir] = /--dir .*?default:\s+"(.+?)"/s.exec((await raft(['init', '--help'])).out);
+  const ignored = readFileSync(new URL('../../../deploy/Dockerfile.dockerignore', import.meta.url), 'utf8');
+  expect(ignored.split('\n')).toContain(`**/${usualDir}`);
+});
+
 it('the folder of a node on another machine has what its configuration names, and no key of the authority', async () => {
   const dir = join(folder, 'remote');
   const { out, notes } = await raft(['init', '--dir', dir, 'east=raft.example', 'fd00::2']);

@@ -34,6 +34,8 @@ export async function filesOf(nodes: readonly PlannedNode[], options: InitOption
     };
   });
   return Object.assign(
+    // First, so that git never sees a key.
+    { '.gitignore': '# Keys and tokens of a cluster.\n*\n' },
     { 'backup-key': backupKey, 'admin.env': environmentOf(nodes, adminToken.trim(), options) },
     pairOf('certs/ca', authority),
     pairOf('certs/admin', await issueClientCertificate({ authority, name: 'admin', role: 'admin' })),
