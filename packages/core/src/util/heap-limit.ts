@@ -22,10 +22,18 @@ setEnvironmentData(flagsKey, processFlags);
  * @internal
  */
 export function heapBytes(): number {
-  const memory = memoryLimitBytes();
-  // A container that is too small for the sizing rule still gets an eighth of its memory as heap.
-  const affordable = Math.max((memory - residentBaseBytes) / 2, memory / 8);
+  const affordable = heapBytesWithin(memoryLimitBytes());
   return Math.floor(Math.max(16 * MiB, Math.min(oldSpaceBytes(assumedMemoryBytes()), affordable)));
+}
+
+/**
+ * The largest heap for which this much memory has room.
+ *
+ * @internal
+ */
+export function heapBytesWithin(memory: number): number {
+  // A container that is too small for the sizing rule still gets an eighth of its memory as heap.
+  return Math.max((memory - residentBaseBytes) / 2, memory / 8);
 }
 
 /**

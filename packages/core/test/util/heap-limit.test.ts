@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { heapBytes } from '../../src/util/heap-limit.js';
-import { memoryLimitBytes } from '../../src/util/memory-limit.js';
+import { memoryLimitBytes, parentMemoryLimitBytes } from '../../src/util/memory-limit.js';
 
 const MiB = 1024 * 1024;
 
@@ -29,4 +29,18 @@ it.each([
   for (const [name, text] of Object.entries({ ...given, soft_limit_in_bytes: 256 * MiB }))
     files.set(`/sys/fs/cgroup/memory${group}memory.${name}`, `${text}\n`);
   expect(memoryLimitBytes((path) => files.get(path) ?? '')).toBe(limit * MiB);
+});
+
+it.each([
+  ['0::/a/b/c', { 'a/memory.max': 256 * MiB, 'a/b/memory.max': 300 * MiB, 'a/b/c/memory.max': 'max' }, 256 * MiB],
+  ['0::/a', { 'memory.max': 256 * MiB }, 256 * MiB],
+  ['0::/a/b', { 'a/memory.max': 768 * MiB, 'a/b/memory.max': 512 * MiB }, undefined],
+  ['4:memory:/a/b\n0::/', { 'memory/a/b/memory.stat': `hierarchical_memory_limit ${256 * MiB}` }, 256 * MiB],
+  ['4:memory:/a/b', { 'memory/memory.stat': `hierarchical_memory_limit ${256 * MiB}` }, 256 * MiB],
+  ['', {}, undefined],
+])("in the cgroup %j with %j, a parent's limit below 512 MiB is %s", (group, files, limit) => {
+  vi.spyOn(process, 'constrainedMemory').mockReturnValue(512 * MiB);
+  const read = (path) =>
+    `${path === '/proc/self/cgroup' ? group : (files[path.replace('/sys/fs/cgroup/', '')] ?? '')}\n`;
+  expect(parentMemoryLimitBytes(read)).toBe(limit);
 });

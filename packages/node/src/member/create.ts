@@ -3,6 +3,7 @@ import { type ConfigSource, type CreateNodeOptions, createNode } from '@raft/con
 import { toLogger } from '@raft/core';
 import { DirectoryGuard } from '../directory/guard.js';
 import type { GuardedNode } from './guarded.js';
+import { checkParentLimit } from './parent-limit.js';
 import type { MemberSettings } from './sources.js';
 
 export interface GuardedMember<C = unknown, R = unknown, Q = unknown, A = unknown> extends GuardedNode<C, R, Q, A> {
@@ -33,6 +34,7 @@ export async function createMember<C = unknown, R = unknown, Q = unknown, A = un
   if (guard.profile.module !== null) node.machineCode.declare(guard.profile.module);
   async function start(): Promise<void> {
     try {
+      checkParentLimit(options.stateMachine, warn);
       await guard.start();
     } catch (error) {
       await node.stop({ graceful: false });

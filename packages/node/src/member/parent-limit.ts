@@ -1,0 +1,22 @@
+import { heapBytes } from '@raft/core';
+import { heapBytesWithin, parentMemoryLimitBytes } from '@raft/core/internal';
+import type { KvStateMachine } from '@raft/kv';
+
+const MiB = 1024 * 1024;
+const inMiB = (bytes: number): number => Math.floor(bytes / MiB);
+
+/**
+ * Warns if the map's quota does not fit the memory limit of a parent cgroup, by the rules of docs/reference/limits.md. The
+ * default quota does not follow that limit, because a map that is in use could then be full after an upgrade.
+ */
+export function checkParentLimit(machine: object, warn: (message: string) => void): void {
+  const limit = parentMemoryLimitBytes();
+  if (limit === undefined) return;
+  const quota = (machine as Partial<KvStateMachine>).quotaUsage?.().quotaBytes ?? 0;
+  const usual = heapBytesWithin(limit) / 4;
+  const allowsLargerQuota = limit >= 1_024 * MiB && heapBytes() <= limit / 2;
+  if (quota <= (allowsLargerQuota ? (limit * 3) / 16 : usual)) return;
+  warn(
+    `a parent cgroup limits this process to ${inMiB(limit)} MiB, so the kernel may kill it before the map reaches its quota of ${inMiB(quota)} MiB. Raise that limit, or set map.quota to ${inMiB(usual)}MiB: see docs/reference/limits.md#sizing`,
+  );
+}
