@@ -1,6 +1,13 @@
 /** @type {import('./mutant.mjs').Mutant[]} */
 export const elections = [
   {
+    name: 'an election does not allow for slow disks',
+    file: 'consensus/rules/election-backoff.ts',
+    find: 'replica.electionDeadline += ms;',
+    replace: 'replica.electionDeadline += 0 * ms;',
+    only: ['throttled-disks'],
+  },
+  {
     name: 'a vote leaves before it is durable',
     fast: true,
     file: 'consensus/handlers/vote-request.ts',

@@ -30,7 +30,10 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const { beyondBudget = false } = overrides;
   const wanted = overrides.only ?? (beyondBudget ? [...new Set([...drawn, ...harms])] : drawn);
   const excluded = excludedFrom(wanted, overrides, faults);
-  const on = wanted.filter((name) => !excluded.includes(name) && overrides.without?.includes(name) !== true);
+  const left = wanted.filter((name) => !excluded.includes(name) && overrides.without?.includes(name) !== true);
+  // With `autoRejoin`, the cluster would race the simulated operator to replace a harmed member.
+  const mayLeave = left.includes('membership') && !left.some((name) => harms.includes(name));
+  const on = left.filter((name) => name !== 'leavers' || mayLeave);
   const workload = rng.stream('workload');
   const clients = workload.int(2, 6);
   const sessions = rng.stream('sessions');

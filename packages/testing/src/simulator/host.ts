@@ -11,6 +11,7 @@ import type { Rng } from './engine/random.js';
 import { isBeyondBudget, isHealed, promisedBy } from './fault-budget.js';
 import { HostChecker } from './invariants/host-checker.js';
 import { startLeaderTask } from './invariants/leader-tasks.js';
+import { leavingOptions } from './leaving.js';
 import { listen } from './listen.js';
 import { MachineClock } from './machine-clock.js';
 import type { Abandon, Harm, Host, Promised, World } from './model.js';
@@ -183,6 +184,7 @@ export class SimulatedHost implements Host {
     const { RaftNode } = world.engine;
     run.node = new RaftNode({
       ...world.plan.tuningOf(this.number),
+      ...leavingOptions(this, run),
       nodeId: this.id,
       clusterId: 'simulated',
       ...this.founding(run),

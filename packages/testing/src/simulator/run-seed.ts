@@ -5,6 +5,7 @@ import { runSteps } from './engine/microtasks.js';
 import { Violation } from './engine/violation.js';
 import { startFaults } from './faults/index.js';
 import { heal, livenessPhase } from './liveness.js';
+import { minorityPhase } from './minority.js';
 import type { Application, Workload, World } from './model.js';
 import type { Plan, PlanOverrides } from './plan.js';
 import { type Remains, remainsOf } from './recovery/remains.js';
@@ -120,6 +121,7 @@ function* phases(world: World, clients: Workload, disaster: Disaster): Generator
   startFaults(world);
   yield* world.runUntil(plan.safetyMs);
   disaster.remains = remainsOf(world);
+  if (!plan.beyondBudget) yield* minorityPhase(world, clients);
   heal(world);
   if (plan.beyondBudget) yield* checkBeyondBudget(world, clients);
   else yield* livenessPhase(world, clients);

@@ -1,6 +1,6 @@
 import type { VoteRequest } from '../../contracts/messages.js';
 import { quorumContact } from '../rules/check-quorum.js';
-import { awaitElection } from '../rules/election-backoff.js';
+import { backOff } from '../rules/election-backoff.js';
 import { giveWay } from '../rules/peer-down.js';
 import type { RaftState } from '../state/raft-state.js';
 
@@ -16,7 +16,8 @@ export function handleVoteRequest(replica: RaftState, from: string, message: Vot
   const granted = replica.log.isWhole && logIsComplete && votes(replica, from, message);
   if (granted && !preVote) {
     if (replica.vote !== from) replica.setHardState(replica.term, from);
-    awaitElection(replica);
+    replica.resetElectionDeadline();
+    backOff(replica);
   }
   if (granted && preVote) giveWay(replica, from);
   const term = preVote && granted ? message.term : replica.term;

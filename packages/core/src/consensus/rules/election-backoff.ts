@@ -1,7 +1,9 @@
-import type { RaftState } from '../state/raft-state.js';
+import type { Campaign, RaftState } from '../state/raft-state.js';
 
 /** One split vote is ordinary, so this many elections in a row have the usual timeout. */
 const ordinaryElections = 2;
+/** Candidates that start within one sync of each other split the vote, so the back-off must span several syncs. */
+const maxSyncs = 6;
 
 /** Counts the current term as an election. Call it for a peer's vote or vote request, so that a node that is alone counts none. */
 export function countElection(replica: RaftState): void {
@@ -10,13 +12,26 @@ export function countElection(replica: RaftState): void {
 }
 
 /**
- * Restarts the election timeout after this node has voted, and lengthens it while elections keep failing. For example,
- * a voter whose sync takes 1.9 s keeps a leader in office, but its vote nearly always misses a timeout of 1 to 2 s.
+ * Adds a random time to the election timeout, which grows while elections keep failing. For example, a voter whose sync
+ * takes 1.9 s keeps a leader in office, but its vote nearly always misses a timeout of 1 to 2 s. Call it after this node
+ * has voted or lost.
  */
-export function awaitElection(replica: RaftState): void {
-  const { elections, options, time } = replica;
-  replica.resetElectionDeadline();
-  const most = (2 * options.diskStallTimeoutMs) / options.electionTimeoutMinMs;
-  const extraTimeouts = Math.min(Math.max(0, elections.count - ordinaryElections), most);
-  replica.electionDeadline += extraTimeouts * (replica.electionDeadline - time.now);
+export function backOff(replica: RaftState): void {
+  const { elections, options } = replica;
+  const failures = elections.count - ordinaryElections;
+  if (failures <= 0) return;
+  const mostMs = Math.min(2 * failures * options.electionTimeoutMaxMs, maxSyncs * options.diskStallTimeoutMs);
+  postpone(replica, options.random() * mostMs);
+}
+
+/**
+ * Gives a candidate that has just stored its vote the time of two such syncs more: its own, and then the voters'. At
+ * 1.1 s each, no timeout of 1 to 2 s would be long enough.
+ */
+export function allowForSyncs(replica: RaftState, { votedAt = replica.time.now }: Campaign): void {
+  postpone(replica, 2 * Math.min(replica.time.now - votedAt, replica.options.diskStallTimeoutMs));
+}
+
+function postpone(replica: RaftState, ms: number): void {
+  replica.electionDeadline += ms;
 }

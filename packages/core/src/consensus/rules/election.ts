@@ -1,6 +1,6 @@
 import { electionResult } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';
-import { awaitElection } from './election-backoff.js';
+import { allowForSyncs, backOff } from './election-backoff.js';
 import { precedesOwnData } from './incarnation-check.js';
 import { isJumping } from './index-jump.js';
 import { becomeFollower, becomeLeader } from './roles.js';
@@ -86,7 +86,8 @@ export function startElection(replica: RaftState, transfer: boolean, startedAt: 
   replica.setHardState(replica.term + 1, replica.id);
   replica.setRole('candidate', transfer ? 'asked by the leader' : cause);
   replica.campaign = { preVote: false, transfer, startedAt, votedAt: replica.time.now, votes: new Map() };
-  awaitElection(replica);
+  replica.resetElectionDeadline();
+  backOff(replica);
   const { term } = replica;
   const { lastIndex, lastTerm } = replica.log;
   for (const id of voters(replica)) {
@@ -99,10 +100,7 @@ export function countOwnVote(replica: RaftState): void {
   const { campaign } = replica;
   if (campaign === null || campaign.preVote || !replica.writes.allDurable || campaign.votes.has(replica.id)) return;
   campaign.votes.set(replica.id, true);
-  // An election takes two syncs in a row: the candidate's, and then the voters'. At 1.1 s each, no timeout of 1 to 2 s
-  // would be long enough.
-  const { time, options } = replica;
-  replica.electionDeadline += 2 * Math.min(time.now - (campaign.votedAt ?? time.now), options.diskStallTimeoutMs);
+  allowForSyncs(replica, campaign);
   settleElection(replica);
 }
 
@@ -114,6 +112,7 @@ export function settleElection(replica: RaftState): void {
   if (result === 'lost') {
     if (!campaign.preVote) replica.emit({ type: 'electionFailed', term: replica.term });
     becomeFollower(replica, replica.term, null, 'lost the election');
+    if (!campaign.preVote) backOff(replica);
     return;
   }
   if (campaign.preVote) {

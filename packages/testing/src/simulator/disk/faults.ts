@@ -7,6 +7,8 @@ export interface DiskBehaviour {
   /** Milliseconds that one operation takes, uniformly. */
   minLatencyMs: number;
   maxLatencyMs: number;
+  /** Milliseconds that a sync takes in addition. Default 0. */
+  syncMs?: number;
   /** Independent operations may complete in another order than they were issued. */
   outOfOrder: boolean;
   /** Nothing that is issued completes. */

@@ -87,15 +87,18 @@ export class VirtualStorage implements Storage {
       return this.refuse('RAFT_STORAGE_FAILED', 'EIO: i/o error');
     }
     host.crashPoint('afterWrite');
-    return this.later(() => {
-      host.crashPoint('beforeSync');
-      if (run.dead) return;
-      if (sync) {
-        host.disk.synced(batch);
-        world.trace.line(host.id, () => 'synced');
-      }
-      host.crashPoint('afterSync');
-    });
+    return this.later(
+      () => {
+        host.crashPoint('beforeSync');
+        if (run.dead) return;
+        if (sync) {
+          host.disk.synced(batch);
+          world.trace.line(host.id, () => 'synced');
+        }
+        host.crashPoint('afterSync');
+      },
+      sync ? behaviour.syncMs : 0,
+    );
   }
 
   private read<T>(value: () => T): Promise<T> {
@@ -114,11 +117,11 @@ export class VirtualStorage implements Storage {
   }
 
   /** Completes after the disk's latency, in the order of issue unless the seed says otherwise. */
-  private later<T>(complete: () => T): Promise<T> {
+  private later<T>(complete: () => T, extraMs = 0): Promise<T> {
     const { host, run } = this;
     const { world, behaviour } = host;
     if (run.dead) return never();
-    const delay = latency(behaviour, world.streams.disk);
+    const delay = latency(behaviour, world.streams.disk) + extraMs;
     const at = behaviour.outOfOrder ? world.now + delay : Math.max(this.lastCompletion, world.now + delay);
     this.lastCompletion = Math.max(this.lastCompletion, at);
     run.operations++;

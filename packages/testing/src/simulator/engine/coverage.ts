@@ -83,6 +83,8 @@ export const coverageNames = [
   'jobsAcknowledged',
   'staleAcknowledgements',
   'downHints',
+  'minoritiesLost',
+  'minoritiesExcused',
 ] as const;
 
 export type CoverageName = (typeof coverageNames)[number];

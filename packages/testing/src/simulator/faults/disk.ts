@@ -1,4 +1,6 @@
 import type { DiskFault } from '../disk/faults.js';
+import type { Rng } from '../engine/random.js';
+import type { World } from '../model.js';
 import type { FaultKind } from './kind.js';
 
 export const slowDisks: FaultKind = {
@@ -18,6 +20,29 @@ export const slowDisks: FaultKind = {
     });
   },
 };
+
+/** Disks that become slow towards the end of the faults, and stay so while a minority is gone. */
+export const throttledDisks: FaultKind = {
+  name: 'throttled-disks',
+  chance: 0.3,
+  start({ world, rng, after }) {
+    after(rng.between(0.85, 1) * world.plan.safetyMs, () => {
+      if (world.phase === 'safety') throttle(world, rng);
+    });
+  },
+};
+
+/** Makes the syncs of all disks, or of some, nearly as slow as a leader tolerates. */
+export function throttle(world: World, rng: Rng): void {
+  const { electionTimeoutMaxMs } = world.plan.tuning;
+  const { diskStallTimeoutMs = electionTimeoutMaxMs } = world.plan.tuningOf(0);
+  const syncMs = rng.between(0.5, 0.9) * Math.min(diskStallTimeoutMs, electionTimeoutMaxMs);
+  const share = rng.pick([0.5, 1]);
+  for (const host of world.hosts.filter(() => rng.chance(share))) {
+    world.trace.line(host.id, () => `has a disk whose syncs take ${Math.round(syncMs)} ms`);
+    host.behaviour.syncMs = syncMs;
+  }
+}
 
 export const outOfOrderDisks: FaultKind = {
   name: 'out-of-order-disks',

@@ -26,6 +26,21 @@ export const membership: FaultKind = {
   },
 };
 
+/** Members with `leaveOnStop` stop, alone or together, and rejoin later. It needs the kind `membership`. */
+export const leavers: FaultKind = {
+  name: 'leavers',
+  chance: 0.5,
+  start({ world, rng, every, after, victim }) {
+    const stop = (): void => {
+      const host = world.phase === 'safety' ? victim(0.3) : null;
+      host?.stopCleanly(true, () => host.startLater(rng.scaled(20, 20_000)));
+    };
+    every(rng.scaled(8_000, 60_000), () => {
+      for (let count = rng.pick([1, 1, 2, 3]); count > 0; count--) after(rng.scaled(0.1, 500), stop);
+    });
+  },
+};
+
 /** Repeated leadership transfers. */
 export const transfers: FaultKind = {
   name: 'transfers',
