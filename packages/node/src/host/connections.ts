@@ -52,7 +52,9 @@ export function connectLocally(
       const isStopping = (): boolean => client.holdings.stopping.aborted;
       if (isStopping()) return false;
       await thread.prepare();
-      return !isStopping();
+      if (isStopping()) return false;
+      thread.send({ type: 'appointed' });
+      return true;
     },
   };
   const dial = localDial(

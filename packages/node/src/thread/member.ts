@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { clearTimeout, setTimeout } from 'node:timers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
 import { type ConfiguredNode, createStorage, loadConfig } from '@raft/config';
 import { type LoggerLike, type StopOptions, TimeoutError } from '@raft/core';
@@ -20,6 +21,9 @@ import { type MemberPlan, maxStalledSeconds, sendable, type ThreadData, type ToH
 import { SharedCode } from './shared-code.js';
 import { forwardSpans } from './spans.js';
 
+/** How long after its agreement to take over a stopping process still waits for the member. */
+const takeoverWithinMs = 10_000;
+
 /** Competes for the store's lock, and runs the member while this process holds it. */
 export class Member implements OwnMember {
   readonly #stopping = new AbortController();
@@ -32,6 +36,7 @@ export class Member implements OwnMember {
   readonly #yieldedTo = new Set<string>();
   #contendFrom = 0;
   #isTakeover = false;
+  #takeOverBy = 0;
   #preloaded: Promise<void> | undefined;
   #isSilent = false;
   #hasMissedConfig = false;
@@ -77,6 +82,10 @@ export class Member implements OwnMember {
     return true;
   }
 
+  expectTakeover(): void {
+    this.#takeOverBy = performance.now() + takeoverWithinMs;
+  }
+
   contend(): void {
     if (this.#node !== undefined || this.#stopping.signal.aborted || performance.now() < this.#contendFrom) return;
     this.#contending ??= this.#run()
@@ -110,6 +119,7 @@ export class Member implements OwnMember {
   }
 
   async stop(options: StopOptions): Promise<void> {
+    if (options.graceful !== false && performance.now() < this.#takeOverBy) await this.#takeOverToLeave();
     this.#stopping.abort();
     await this.#startEnded();
     await this.#yielding;
@@ -119,6 +129,24 @@ export class Member implements OwnMember {
       node.stayMember();
     this.#server?.close(node?.state === 'running');
     await node?.stop(options);
+  }
+
+  /**
+   * The previous process did not leave the cluster, because this one had agreed to take over. If a supervisor stops them
+   * in quick succession, this one must still run the member, or neither would leave.
+   */
+  async #takeOverToLeave(): Promise<void> {
+    // Without its configuration, this process cannot run the member.
+    const loaded = await sourcesOf(this.#plan)
+      .then(loadConfig)
+      .catch(() => null);
+    if (loaded?.config.discovery.leave_on_stop !== true) return;
+    while (this.#node === undefined && Math.max(performance.now(), this.#contendFrom) < this.#takeOverBy) {
+      this.contend();
+      await sleep(20);
+    }
+    if (this.#node === undefined)
+      this.#warn('this process has not taken the member over in time, so the member may not leave the cluster');
   }
 
   /**
@@ -150,6 +178,7 @@ export class Member implements OwnMember {
     const { node, profile, sharedCode } = started;
     this.#isSilent = profile.isSilent;
     this.#node = node;
+    this.#takeOverBy = 0;
     forwardSpans(node, this.#data, this.#tell);
     // Leave room for base64, which makes a command a third larger.
     const maxFrameBytes = 2 * Math.max(node.config.raft.max_command_bytes, 1024 * 1024);

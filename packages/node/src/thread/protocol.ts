@@ -55,6 +55,8 @@ export type ToThread =
     }
   | { readonly type: 'scan' }
   | { readonly type: 'forget'; readonly id: string }
+  /** This process has agreed to take the member over. */
+  | { readonly type: 'appointed' }
   | { readonly type: 'hurry' }
   | { readonly type: 'stop'; readonly options: StopOptions };
 

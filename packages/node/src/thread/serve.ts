@@ -63,6 +63,8 @@ export async function serveHost(
         return leases.scanSoon();
       case 'forget':
         return leases.forget(message.id);
+      case 'appointed':
+        return member?.expectTakeover();
       case 'hurry':
         return member?.hurry();
       case 'stop':
