@@ -1,0 +1,3 @@
+import { storeSubject } from '../store.mjs';
+
+export const subject = storeSubject({ type: 'lmdb' });
