@@ -19,8 +19,8 @@ export const application = [
   },
   {
     name: 'snapshots are taken without the application version',
-    file: 'node/apply/applier.ts',
-    find: 'sessions.keepsEvicted, version);',
+    file: 'node/apply/capturer.ts',
+    find: 'sessions.keepsEvicted, runner.version);',
     replace: 'sessions.keepsEvicted);',
     only: deploys,
   },

@@ -34,9 +34,9 @@ export const sessions = [
   {
     name: 'snapshots are taken without the sessions',
     fast: true,
-    file: 'node/apply/applier.ts',
-    find: 'const clients = sessions.pieces();',
-    replace: 'const clients = [\'{"ended":[[],[]],"sessions":[]}\'];\n        void sessions;',
+    file: 'node/apply/capturer.ts',
+    find: 'sessions.pieces()',
+    replace: `['{"ended":[[],[]],"sessions":[]}']`,
     only: ['crashes', 'stops'],
   },
   {

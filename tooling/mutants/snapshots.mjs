@@ -4,6 +4,27 @@ const tuning = { snapshotThreshold: 20, trailingLogs: 0, trailingBytes: 0, snaps
 /** @type {import('./mutant.mjs').Mutant[]} */
 export const snapshots = [
   {
+    name: 'a state machine that is behind its checkpoint starts',
+    file: 'node/runtime/load.ts',
+    find: 'await requireCheckpointedState(storage, kept);',
+    replace: '',
+    only: ['checkpoints', 'crashes', 'snapshot-calls'],
+  },
+  {
+    name: 'a checkpoint whose sync has failed is tried again',
+    file: 'node/apply/applier.ts',
+    find: "this.fail(error);\n      throw new RaftError('RAFT_STOPPED',",
+    replace: "throw new RaftError('RAFT_SNAPSHOT_FAILED',",
+    only: ['checkpoints', 'crashes', 'snapshot-calls'],
+  },
+  {
+    name: 'the log is compacted before the state of a checkpoint is durable',
+    file: 'node/apply/capturer.ts',
+    find: '(await stateMachine.persistThrough!(index))?.bytes;',
+    replace: '0;\n      Promise.resolve(stateMachine.persistThrough!(index)).catch(() => {});',
+    only: ['checkpoints', 'crashes', 'snapshot-calls'],
+  },
+  {
     name: 'a snapshot is acknowledged before it is durable',
     file: 'consensus/rules/install-snapshot.ts',
     find: 'if (installed) replica.writes.afterAll(to, message, snapshotIndex);',
@@ -68,13 +89,13 @@ export const snapshots = [
   {
     name: 'a snapshot has the term of the last entry in the log',
     file: 'node/apply/applier.ts',
-    find: 'const term = log.termAt(index)!;',
-    replace: 'const term = log.lastTerm;',
+    find: 'term: log.termAt(index)!,',
+    replace: 'term: log.lastTerm,',
   },
   {
     name: 'an own snapshot that was overtaken replaces the newer one',
     file: 'node/snapshots/snapshotter.ts',
-    find: 'if (newest !== null && newest.index >= capture.index) {',
+    find: 'if (newest !== null && newest.index > capture.index) {',
     replace: 'if (newest !== null && newest.index === capture.index) {',
   },
   {

@@ -54,6 +54,7 @@ export type {
   ClusterInfo,
   ClusterWarning,
   Consistency,
+  ExternalState,
   MachineInfo,
   NodeInfo,
   NodeState,

@@ -115,7 +115,7 @@ export const tuningOptions = {
   snapshotBytesPerSecond: { key: 'raft.snapshot_rate_limit', type: 'size', default: 0, min: 0, live: true },
   /** Entries kept after a snapshot, so that a slightly lagging follower can catch up from the log. Default 10 000. */
   trailingLogs: { key: 'raft.trailing_logs', type: 'count', default: 10_000, min: 0, live: true },
-  /** Maximum bytes of log kept after a snapshot, even if a live follower needs more. Default 64 MiB. */
+  /** Maximum bytes of log kept after a snapshot, even if a live follower needs more, except with checkpoints. Default 64 MiB. */
   trailingBytes: { key: 'raft.trailing_bytes', type: 'size', default: 64 * MiB, min: 0, live: true },
   /**
    * How often to compact the entries that were kept for a lagging follower. 0 turns off all compaction, so the log

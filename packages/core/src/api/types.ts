@@ -326,4 +326,16 @@ export interface Stats {
 /** A snapshot's metadata and id. */
 export interface SnapshotInfo extends SnapshotMetadata {
   readonly id: string;
+  /** Set if the snapshot is a checkpoint. */
+  readonly externalState?: ExternalState;
+}
+
+/** The state that a checkpoint leaves out, because a state machine with `persistThrough` keeps it. */
+export interface ExternalState {
+  /** The state machine's `lastApplied` must be at least this. */
+  readonly index: number;
+  /** Its size, as the state machine has reported it. */
+  readonly bytes: number;
+  /** The same in words, for an operator. */
+  readonly note: string;
 }

@@ -218,6 +218,14 @@ export class Replica extends RaftState {
     this.wantsLease = isWanted;
   }
 
+  /** `peer` gets a snapshot at `index` instead of the latest. Returns false if it no longer needs one. */
+  snapshotChosen(peer: string, index: number): boolean {
+    const progress = this.leadership?.progress.get(peer);
+    if (progress?.state !== 'snapshot') return false;
+    progress.becomeSnapshot(index);
+    return true;
+  }
+
   /** The snapshot that `peer` needed could not be sent: start over. */
   snapshotFailed(peer: string, time: Time): void {
     this.advance(time);
@@ -244,7 +252,7 @@ export class Replica extends RaftState {
 
   /** A local snapshot is durable, and the entries up to `compactTo` are compactable. */
   snapshotTaken(snapshot: SnapshotMetadata, compactTo: number): void {
-    if (snapshot.index <= (this.log.snapshot?.index ?? 0)) return;
+    if (snapshot.index < (this.log.snapshot?.index ?? 0)) return;
     this.log.snapshotTaken(snapshot);
     this.compact(compactTo);
   }

@@ -19,7 +19,11 @@ export interface AppliedEntry<C>
 export interface SnapshotContext {
   /** The cluster's application version at the snapshot. Every member can read that version's format. */
   readonly version: number;
-  /** The index of the last entry in the snapshot. A node sets it for `restore`. */
+  /**
+   * The index of the last entry in the snapshot. A node sets it for `restore`, and for the `snapshot` of a persistent
+   * state machine. That should store it as its `lastApplied`: `apply` does not see every entry, and a state that seems
+   * older than the snapshot is restored at the next start.
+   */
   readonly index?: number;
   /**
    * Set for every `restore` in a cluster that was made from a backup or by a recovery: the index of its first state.
@@ -50,7 +54,7 @@ export interface Watcher<E = unknown> {
 
 /**
  * The replicated state. Core calls one method at a time, with two exceptions: queries may run concurrently with each
- * other and with `snapshot`, and the stream of `snapshot` is read while later entries are applied.
+ * other, `snapshot` and `persistThrough`, and the stream of `snapshot` is read while later entries are applied.
  *
  * `apply` must be deterministic, depending only on the entry and the state: no clock, no randomness, and no I/O whose
  * result may differ between nodes.
@@ -81,7 +85,8 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
   snapshot(context?: SnapshotContext): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
   /**
    * Replaces the entire state from a snapshot. Chunk boundaries may differ from those written. A persistent state
-   * machine must have made the new state durable when this resolves.
+   * machine must have made the new state durable when this resolves. Core first closes the open stream of its
+   * `snapshot`, and waits up to 30 s for that.
    */
   restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): void | Promise<void>;
   /**
@@ -99,6 +104,12 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * it are not applied again after a restart. Default: the snapshot and the log are replayed.
    */
   lastApplied?(): number | Promise<number>;
+  /**
+   * Makes the state durable with `index` as its `lastApplied`, and returns its approximate size. It needs `lastApplied`,
+   * and a throw stops the node. Periodic snapshots are then checkpoints, which hold no state, and `snapshot` is called
+   * only for another member or a backup. So the state machine has this member's only copy: see docs/guides/database.md.
+   */
+  persistThrough?(index: number): { readonly bytes: number } | Promise<{ readonly bytes: number }>;
   /**
    * Returns the result of `apply` for the entry at `index`, or throws the `CommandRejected` that it threw; undefined if
    * unknown. Used only with `lastApplied`, and only for commands of client sessions: core persists their results after

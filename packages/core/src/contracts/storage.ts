@@ -79,6 +79,8 @@ export interface Storage {
   getRange(start: Uint8Array, end: Uint8Array, options?: RangeOptions): Promise<KeyValue[]>;
   /** Space on the store's disk, for the node's health. `diskSpaceAt(path)` implements it for a directory. */
   diskSpace?(): Promise<DiskSpace>;
+  /** The bytes that the store's files take, including freed space that it will reuse. It shows whether a snapshot fits. */
+  allocatedBytes?(): Promise<number>;
   /** Returns freed space to the file system, blocking other operations. Freed space is reused even without this. */
   compact?(): Promise<void>;
 }

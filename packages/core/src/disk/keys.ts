@@ -80,8 +80,9 @@ export function indexIn(key: Uint8Array): number {
   return readU64(Buffer.from(key.buffer, key.byteOffset, key.byteLength), 1);
 }
 
-/** Whether this node took the snapshot or received it. The two never share a key. */
-export type SnapshotOrigin = 'own' | 'received';
+/** Whether this node took the snapshot, received it, or keeps it as a temporary copy. They never share a key. */
+export type SnapshotOrigin = keyof typeof originBytes;
+const originBytes = { own: 0, received: 1, copy: 2 } as const;
 
 export interface SnapshotKey {
   readonly origin: SnapshotOrigin;
@@ -93,7 +94,7 @@ export interface SnapshotKey {
 export function chunkKey({ origin, index, term }: SnapshotKey, offset: number): Buffer {
   const key = Buffer.allocUnsafe(26);
   key[0] = 0x64;
-  key[1] = origin === 'own' ? 0 : 1;
+  key[1] = originBytes[origin];
   writeU64(key, index, 2);
   writeU64(key, term, 10);
   if (offset === Number.POSITIVE_INFINITY) key.fill(0xff, 18);

@@ -5,6 +5,7 @@ import type { Storage } from '../contracts/storage.js';
 import { RaftLog } from '../log/raft-log.js';
 import { checkRequestVersion } from '../log/session-entry.js';
 import { isAfter, type LogPosition } from '../log/terms.js';
+import { streamEither } from './checkpoint.js';
 import type { DurableLog } from './durable-log.js';
 import type { Identity } from './identity.js';
 import { formationKey, hardStateKey, identityKey, logStartKey, logTailKey, promiseKey, snapshotKey } from './keys.js';
@@ -153,7 +154,7 @@ export class StoredStateReader {
    */
   private async isUsable(snapshot: StoredSnapshot): Promise<boolean> {
     const { index } = snapshot.metadata;
-    const stream = this.parts.snapshots.stream(snapshot);
+    const stream = streamEither(this.parts.snapshots, snapshot);
     try {
       if (this.parts.machineApplied >= index) await splitState(stream);
       else await readThrough(stream);

@@ -6,7 +6,7 @@ import { restoredIndexAt } from '../log/origin.js';
 
 /*
  * The bytes of a snapshot:
- *    0 u8   version
+ *    0 u8   version; 4 is taken by checkpoint.ts
  *    1 u32  little-endian, bytes of the sessions
  *    5 u32  only in version 3: little-endian, the application version
  *           the sessions, as UTF-8 text
@@ -64,7 +64,7 @@ export const begun: typeof startStream = startStream;
  */
 export async function* joinState(
   sessions: Iterable<string>,
-  machine: AsyncIterable<Uint8Array>,
+  machine: AsyncIterable<Uint8Array> | readonly Uint8Array[],
   turn: () => Promise<void> = () => Promise.resolve(),
   keepsEvicted = false,
   applicationVersion = 1,

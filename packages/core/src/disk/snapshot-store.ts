@@ -9,6 +9,8 @@ import { corruptRecord, encodeRecord, frame, unframe } from './record.js';
 export interface StoredSnapshot {
   readonly key: SnapshotKey;
   readonly metadata: SnapshotMetadata;
+  /** Only in a checkpoint (see `checkpoint.ts`): the size of the state that it leaves out. */
+  readonly stateBytes?: number;
 }
 
 /** Bytes of a snapshot removed per batch. */

@@ -10,6 +10,7 @@ import type { RaftError } from '../contracts/errors.js';
 import type { JobFigures } from '../contracts/job-figures.js';
 import type { StateAccess } from '../contracts/state-access.js';
 import type { TransportStats } from '../contracts/transport.js';
+import { externalStateOf } from '../disk/checkpoint.js';
 import type { TlsListener } from './health/checks/certificates.js';
 import { healthStatus } from './health/status.js';
 import type { EventListener } from './loop/emitter.js';
@@ -76,8 +77,11 @@ export abstract class ReportingNode {
 
   /** The latest snapshot's metadata; null without one. */
   get latestSnapshot(): SnapshotInfo | null {
-    const snapshot = this.parts.lifecycle.live?.replica.log.snapshot ?? null;
-    return snapshot === null ? null : { id: `${snapshot.term}-${snapshot.index}`, ...snapshot };
+    const { replica, snapshots } = this.parts.lifecycle.live ?? {};
+    const snapshot = replica?.log.snapshot ?? null;
+    if (snapshot === null) return null;
+    const stored = snapshots?.latest?.metadata === snapshot ? snapshots.latest : null;
+    return { id: `${snapshot.term}-${snapshot.index}`, ...snapshot, ...externalStateOf(stored) };
   }
 
   /**

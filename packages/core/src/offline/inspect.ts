@@ -1,7 +1,9 @@
+import type { ExternalState } from '../api/types.js';
 import type { Configuration } from '../contracts/configuration.js';
 import { EntryType, type LogEntry } from '../contracts/entry-block.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { Storage } from '../contracts/storage.js';
+import { externalStateOf } from '../disk/checkpoint.js';
 import { DurableLog } from '../disk/durable-log.js';
 import { logStartKey, logTailKey, snapshotKey } from '../disk/keys.js';
 import { openStorage } from '../disk/open-storage.js';
@@ -26,6 +28,8 @@ export interface StoredNode {
   /** Where the log ended before it was corrupted; null if it is complete. */
   readonly lostUpTo: number | null;
   readonly snapshot: SnapshotMetadata | null;
+  /** Set if the snapshot is a checkpoint. The state is then elsewhere, and was not checked. */
+  readonly externalState?: ExternalState;
   /** The latest configuration in the log, committed or not, and the index of its entry. */
   readonly configuration: Configuration;
   readonly configurationIndex: number;
@@ -65,6 +69,7 @@ export function inspect(storage: Storage): Promise<StoredNode> {
       lostUpTo: isWhole ? null : (promised?.index ?? null),
       snapshot: snapshot?.metadata ?? null,
       configuration,
+      ...externalStateOf(snapshot),
       configurationIndex,
       damaged,
     };

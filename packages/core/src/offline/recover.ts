@@ -1,7 +1,9 @@
+import type { ExternalState } from '../api/types.js';
 import type { Clock, Random } from '../contracts/clock.js';
 import { RaftError } from '../contracts/errors.js';
 import type { Storage } from '../contracts/storage.js';
 import type { PeerAddress } from '../contracts/transport.js';
+import { externalStateOf } from '../disk/checkpoint.js';
 import { checkIdentity } from '../disk/identity.js';
 import type { StoredState } from '../disk/load.js';
 import { memberOf } from '../log/configuration.js';
@@ -45,6 +47,8 @@ export interface RecoveryReport {
   readonly mayBeLost: readonly string[];
   /** Writes that may never have been acknowledged, and are now committed. */
   readonly mayAppear: readonly string[];
+  /** Set if the snapshot is a checkpoint. The state is then elsewhere, and was not checked. */
+  readonly externalState?: ExternalState;
   /** False for a dry run. */
   readonly recovered: boolean;
 }
@@ -109,5 +113,16 @@ function reportOn(state: StoredState, nodeId: string, clusterId: string, recover
   const sure = snapshot?.metadata.index ?? 0;
   const mayAppear = sure < lastIndex ? [`entries ${sure + 1} to ${lastIndex}: some may never have been committed`] : [];
   const formerMembers = log.configuration.members.map(({ id }) => id);
-  return { nodeId, clusterId, lastIndex, lastTerm, formerMembers, damaged, mayBeLost, mayAppear, recovered };
+  return {
+    nodeId,
+    clusterId,
+    lastIndex,
+    lastTerm,
+    formerMembers,
+    damaged,
+    mayBeLost,
+    mayAppear,
+    recovered,
+    ...externalStateOf(snapshot),
+  };
 }

@@ -2,7 +2,7 @@ import { RaftError } from '../contracts/errors.js';
 import { type Logger, type LoggerLike, toLogger } from '../contracts/logger.js';
 import type { DiskSpace, Storage } from '../contracts/storage.js';
 import { Ballast, type BallastOptions } from './ballast.js';
-import { diskSpaceAt } from './disk-space.js';
+import { allocatedBytesAt, diskSpaceAt } from './disk-space.js';
 import type { StorageEngine } from './engine.js';
 import type { StoreErrors } from './errors.js';
 import { StoreLocation } from './location.js';
@@ -47,6 +47,7 @@ export abstract class BaseStorage<Engine extends StorageEngine>
 {
   readonly sync: boolean;
   readonly diskSpace?: () => Promise<DiskSpace>;
+  readonly allocatedBytes?: () => Promise<number>;
   protected readonly logger: Logger;
   readonly #path: string | undefined;
   readonly #ballast: Ballast | undefined;
@@ -56,6 +57,7 @@ export abstract class BaseStorage<Engine extends StorageEngine>
     super(errors);
     this.#path = path;
     if (path !== undefined) this.diskSpace = () => this.#measure(path);
+    if (path !== undefined) this.allocatedBytes = () => allocatedBytesAt(path);
     if (path !== undefined && ballast !== undefined) this.#ballast = new Ballast(path, ballast);
     this.logger = toLogger(logger);
     this.sync = sync;

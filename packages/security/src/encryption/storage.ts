@@ -46,6 +46,7 @@ export interface EncryptedStorage extends Storage {
 
 class EncryptedStore extends SessionStorage<OpenEncryptedStore> implements EncryptedStorage {
   readonly diskSpace?: () => Promise<DiskSpace>;
+  readonly allocatedBytes?: () => Promise<number>;
   readonly compact?: () => Promise<void>;
   readonly openDamaged?: () => Promise<void>;
   readonly acceptLoss?: () => Promise<void>;
@@ -60,6 +61,7 @@ class EncryptedStore extends SessionStorage<OpenEncryptedStore> implements Encry
     super(new StoreErrors({ store: 'encrypted storage', place }));
     this.#storage = storage;
     if (storage.diskSpace !== undefined) this.diskSpace = () => storage.diskSpace!();
+    if (storage.allocatedBytes !== undefined) this.allocatedBytes = () => storage.allocatedBytes!();
     if (storage.compact !== undefined) this.compact = () => storage.compact!();
     if (storage.openDamaged !== undefined) {
       this.openDamaged = () => this.openSessionWith(() => storage.openDamaged!().then(() => this.#unlock()));

@@ -224,7 +224,10 @@ export class SimulatedHost implements Host {
     run.state = 'failed';
     this.world.coverage.selfStops++;
     this.world.trace.line(this.id, () => `fails: ${error.code} ${error.message}`);
-    const isDisowned = this.harm !== null && ['RAFT_IDENTITY_CONFLICT', 'RAFT_NODE_REMOVED'].includes(error.code);
+    // An old copy of the storage comes without the database that its checkpoint needs.
+    const lacksState = this.harm === 'copied' && error.details.checkpoint !== undefined;
+    const isDisowned =
+      lacksState || (this.harm !== null && ['RAFT_IDENTITY_CONFLICT', 'RAFT_NODE_REMOVED'].includes(error.code));
     // Its intact records may end in a time when it had no peer to be repaired from. It then refuses to start, and is replaced.
     const isRefused = isDisowned || (this.harm === 'damaged' && error.code === 'RAFT_STORAGE_CORRUPT' && this.wasAlone);
     const isDamaged = error.code === 'RAFT_STORAGE_CORRUPT' && (this.harm === 'rotten' || isBeyondBudget(this.world));

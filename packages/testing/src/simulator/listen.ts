@@ -34,8 +34,8 @@ export function listen(host: Host, run: SimulatedProcess): void {
   });
   node.on('snapshot.completed', ({ data }) => {
     if (run.dead) return;
-    coverage.snapshotsTaken++;
-    trace.line(host.id, () => `took a snapshot at ${data.index}, ${data.bytes} bytes`);
+    coverage[data.kind === 'copy' ? 'stateCopies' : 'snapshotsTaken']++;
+    trace.line(host.id, () => `took a ${data.kind ?? 'snapshot'} at ${data.index}, ${data.bytes} bytes`);
   });
   node.on('snapshot.restored', ({ data }) => {
     if (run.dead) return;

@@ -10,6 +10,7 @@ import type { Application, Workload, World } from './model.js';
 import type { Plan, PlanOverrides } from './plan.js';
 import { type Remains, remainsOf } from './recovery/remains.js';
 import { successorOf, successorPhases } from './recovery/successor.js';
+import { CheckpointMachine } from './workload/checkpoint-machine.js';
 import { Clients } from './workload/clients.js';
 import { DurableMachine } from './workload/durable-machine.js';
 import { Machine } from './workload/machine.js';
@@ -30,7 +31,11 @@ export interface SeedOptions {
 }
 
 export const objects: Application = {
-  machine: (host, run) => (host.world.plan.durableMachines ? new DurableMachine(host, run) : new Machine(host, run)),
+  machine(host, run) {
+    const { faults, durableMachines, seed } = host.world.plan;
+    if (faults.includes('checkpoints') && (seed + host.number) % 3 > 0) return CheckpointMachine.open(host, run);
+    return durableMachines ? new DurableMachine(host, run) : new Machine(host, run);
+  },
   workload: (world) => new Clients(world),
 };
 

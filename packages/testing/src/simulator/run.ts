@@ -29,6 +29,8 @@ export class SimulatedProcess {
   readonly appliedOwn = new Map<number, number>();
   /** The indexes of the snapshots that backups have read. */
   readonly exported = new Set<number>();
+  /** Its state machine has opened an empty database instead of the one that its checkpoint needs. */
+  hasWrongPath?: boolean;
   /** Why this run may fail by itself: a fault was injected into it. */
   excused: string | null = null;
 

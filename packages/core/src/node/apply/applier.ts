@@ -3,7 +3,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
 import type { Codec, StateMachine } from '../../contracts/state-machine.js';
 import type { DurableLog } from '../../disk/durable-log.js';
-import { joinState, restoreContext, splitState, startStream } from '../../disk/snapshot-format.js';
+import { restoreContext, splitState } from '../../disk/snapshot-format.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import type { Rejection } from '../../sessions/rejection.js';
@@ -12,6 +12,7 @@ import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../config/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Proposals } from '../writes/proposer.js';
+import { type Capture, Capturer, type Position } from './capturer.js';
 import type { MachineRunner } from './machine-runner.js';
 import type { ReplayGuard } from './replay-guard.js';
 import type { StateHashes } from './state-hashes.js';
@@ -26,17 +27,8 @@ const blockSliceMs = 20;
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
 
-/** The replicated state, taken between two applies so that it can be written as a snapshot. */
-export interface Capture {
-  readonly index: number;
-  readonly term: number;
-  readonly clusterTime: number;
-  readonly stream: AsyncIterable<Uint8Array>;
-  /** Closes the state machine's stream, also when `stream` was never read. */
-  close(): Promise<unknown>;
-}
-
 interface CaptureRequest {
+  readonly isCheckpoint: boolean;
   readonly isWanted: (index: number) => boolean;
   readonly resolve: (capture: Capture | null) => void;
   readonly reject: (error: unknown) => void;
@@ -85,15 +77,16 @@ export class Applier<C, R, Q, A> {
   private stopped = false;
   /** Set by `finish`: entries that are committed from then on are not applied. */
   private isFinishing = false;
-  /** Rejects the pending wait for the state machine's `snapshot()`; null until there has been such a wait. */
-  private abandon: (() => void) | null = null;
+  private readonly capturer: Capturer;
   private yieldsAt = 0;
   private pausesAt = 0;
   /** After waiting for queries, the applier keeps readers out until this time; 0 when it has not waited. */
   private exclusiveUntil = 0;
   private clusterTime = 0;
 
-  constructor(private readonly parts: ApplierParts<C, R, Q, A>) {}
+  constructor(private readonly parts: ApplierParts<C, R, Q, A>) {
+    this.capturer = new Capturer(parts);
+  }
 
   /** Sets the starting point: the applied index, and the state machine's `lastApplied`. */
   startAt(index: number, clusterTime: number, machineApplied: number): void {
@@ -131,7 +124,7 @@ export class Applier<C, R, Q, A> {
 
   /** Fails a capture that waits for the state machine, so that `stop` need not wait for it. */
   abandonCapture(): void {
-    this.abandon?.();
+    this.capturer.abandon?.();
   }
 
   /** A snapshot is about to replace the log; `restoreFrom` follows. */
@@ -148,10 +141,10 @@ export class Applier<C, R, Q, A> {
   }
 
   /** Captures the state between two applies; null if `isWanted` rejects the applied index at that time. */
-  capture(isWanted: (index: number) => boolean): Promise<Capture | null> {
+  capture(isWanted: (index: number) => boolean, isCheckpoint = false): Promise<Capture | null> {
     return new Promise((resolve, reject) => {
       if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
-      this.captures.push({ isWanted, resolve, reject });
+      this.captures.push({ isCheckpoint, isWanted, resolve, reject });
       this.run();
     });
   }
@@ -162,6 +155,7 @@ export class Applier<C, R, Q, A> {
     for (const { reject } of this.captures) reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));
     this.captures = [];
     this.parts.applied.stopWaiting();
+    this.capturer.stopWaiting?.();
     await this.running;
   }
 
@@ -416,6 +410,7 @@ export class Applier<C, R, Q, A> {
 
   private async restoreNow(snapshot: StoredSnapshot): Promise<void> {
     const { stateMachine, sessions, store, applied, proposals, onRestored, runner } = this.parts;
+    await this.capturer.closeStreams();
     const state = await splitState(store.stream(snapshot));
     await applied.holdAfterQueries();
     if (this.stopped) return;
@@ -437,19 +432,18 @@ export class Applier<C, R, Q, A> {
     onRestored(snapshot.metadata);
   }
 
-  private unlessAbandoned<T>(value: T | Promise<T>): T | Promise<T> {
-    if (!isPromiseLike(value)) return value;
-    return new Promise<T>((resolve, reject) => {
-      this.abandon = () => reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));
-      value.then(resolve, reject);
+  private checkpoint(position: Position): Promise<Capture> {
+    return this.capturer.checkpoint(position).catch((error: unknown) => {
+      this.fail(error);
+      throw new RaftError('RAFT_STOPPED', 'the node has failed', { cause: error });
     });
   }
 
   private async captureNow(): Promise<void> {
-    const { stateMachine, sessions, applied, log, clock } = this.parts;
+    const { applied, log } = this.parts;
     const requests = this.captures;
     this.captures = [];
-    for (const { isWanted, resolve, reject } of requests) {
+    for (const { isCheckpoint, isWanted, resolve, reject } of requests) {
       try {
         const index = applied.current;
         if (!isWanted(index)) {
@@ -459,16 +453,9 @@ export class Applier<C, R, Q, A> {
         if (index < this.machineApplied) {
           throw new RaftError('RAFT_SNAPSHOT_FAILED', 'the corrupt log is still being repaired: try again later');
         }
-        const term = log.termAt(index)!;
-        const { clusterTime } = this;
+        const position = { index, term: log.termAt(index)!, clusterTime: this.clusterTime };
         this.replayMs = 0;
-        const clients = sessions.pieces();
-        const turn = (): Promise<void> => new Promise((resolved) => clock.defer(resolved));
-        const { version } = this.parts.runner;
-        const machine = startStream(await this.unlessAbandoned(stateMachine.snapshot({ version })));
-        const close = async (): Promise<unknown> => machine[Symbol.asyncIterator]().return?.();
-        const stream = joinState(clients, machine, turn, sessions.keepsEvicted, version);
-        resolve({ index, term, clusterTime, stream, close });
+        resolve(await (isCheckpoint ? this.checkpoint(position) : this.capturer.snapshot(position)));
       } catch (error) {
         reject(error);
       }

@@ -1,5 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { Storage } from '../../contracts/storage.js';
+import { isCheckpoint } from '../../disk/checkpoint.js';
 import { inheritedEndKey } from '../../disk/keys.js';
 import type { StoredState } from '../../disk/load.js';
 import { readRecord } from '../../disk/record.js';
@@ -19,9 +20,11 @@ export function validLastApplied(
   { snapshot }: Pick<StoredState, 'snapshot'>,
 ): number {
   // The log continues from the snapshot, which replaces the state machine's state.
-  if (snapshot !== null) return 0;
+  if (snapshot !== null && !isCheckpoint(snapshot)) return 0;
   if (last !== null && kept <= last) return kept;
   const what = `the state machine has applied ${kept} entries, but the log has different entries from entry ${(last ?? 0) + 1} on`;
-  const next = "Move the state machine's own data aside and start again: it is rebuilt from the log";
+  const next = isCheckpoint(snapshot)
+    ? 'Keep its database, which is newer than the log. Recover another member, or let a new cluster adopt that database: see docs/guides/database.md'
+    : "Move the state machine's own data aside and start again: it is rebuilt from the log";
   throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}. ${next}`, { details: { kept, last } });
 }

@@ -1,5 +1,6 @@
 import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
+import { streamEither } from '../../disk/checkpoint.js';
 import type { DurableLog } from '../../disk/durable-log.js';
 import type { StoredState } from '../../disk/load.js';
 import { restoreContext, splitState } from '../../disk/snapshot-format.js';
@@ -50,7 +51,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
     throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: their data do not belong together`);
   }
   if (snapshot !== null) {
-    const { sessions: clients, machine, applicationVersion: version } = await splitState(store.stream(snapshot));
+    const { sessions: clients, machine, applicationVersion: version } = await splitState(streamEither(store, snapshot));
     parts.runner.setVersion(version);
     if (machineApplied < snapshotIndex) await stateMachine.restore(machine, restoreContext(snapshot.metadata, version));
     parts.runner.warnOfRestoredState();

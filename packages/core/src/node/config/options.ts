@@ -188,6 +188,9 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
   if ((options.stateMachine?.nextWakeTime === undefined) !== (options.stateMachine?.onWake === undefined)) {
     problems.push('the state machine must have both nextWakeTime and onWake, or neither');
   }
+  if (options.stateMachine?.persistThrough !== undefined && options.stateMachine.lastApplied === undefined) {
+    problems.push('a state machine with persistThrough must have lastApplied');
+  }
   for (const part of ['stateMachine', 'storage', 'transport'] as const) {
     if (typeof options[part] !== 'object' || options[part] === null) problems.push(`${part} is missing`);
   }

@@ -5,7 +5,7 @@ import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { certificatesCheck, type TlsListener } from './checks/certificates.js';
 import { clockCheck } from './checks/clock.js';
-import { diskSpaceCheck } from './checks/disk-space.js';
+import { type DiskSpaceCheckParts, diskSpaceCheck } from './checks/disk-space.js';
 import { eventLoopCheck } from './checks/event-loop.js';
 import { membershipCheck } from './checks/membership.js';
 import { memoryCheck } from './checks/memory.js';
@@ -14,7 +14,7 @@ import { replicationLagCheck } from './checks/replication-lag.js';
 import { storageCheck } from './checks/storage.js';
 import { transportCheck } from './checks/transport.js';
 
-export interface BuiltInChecksParts extends ContextWith<'applied'>, QuorumCheckParts {
+export interface BuiltInChecksParts extends ContextWith<'applied'>, QuorumCheckParts, DiskSpaceCheckParts {
   readonly nodeMonitor: NodeMonitor;
   readonly differingMembers: Pick<DifferingMembers, 'finding'>;
   readonly bootstrapper: Pick<Bootstrapper, 'agreement' | 'registryFailure'>;

@@ -65,6 +65,11 @@ export class DiskReserve {
     return `rejects writes, because the disk of ${this.blocking.join(', ')} is below its free-space reserve: ${next}`;
   }
 
+  /** Whether the log is being compacted because the disk is low. */
+  get isReclaiming(): boolean {
+    return this.reclaiming !== null;
+  }
+
   /** Admits commands of this size, or returns the error for their callers. */
   admit(bytes: number): RaftError | null {
     if (this.space === null && this.blocking.length === 0) return null;

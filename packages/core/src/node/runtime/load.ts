@@ -1,4 +1,5 @@
 import { RaftError } from '../../contracts/errors.js';
+import { requireCheckpointedState } from '../../disk/checkpoint.js';
 import { DurableLog } from '../../disk/durable-log.js';
 import type { Boot, Identity } from '../../disk/identity.js';
 import { divergedKey, inheritedEndKey } from '../../disk/keys.js';
@@ -40,6 +41,7 @@ export async function load<C, R, Q, A>(
   const durable = new DurableLog(storage, options.syncWrites);
   const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)), new ChorePace(clock));
   const kept = (await stateMachine.lastApplied?.()) ?? 0;
+  await requireCheckpointedState(storage, kept);
   const last = await lastBeforeRecovery(storage);
   const reading = {
     durable,

@@ -100,6 +100,7 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
       parts.stickiness.update();
       parts.nodeMonitor.start();
       parts.driver.wake();
+      await parts.snapshots.replaceCheckpoint();
     },
     async stop(why) {
       parts.leaderService.tasks.stop();

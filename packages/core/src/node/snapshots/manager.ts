@@ -1,16 +1,19 @@
 import type { Effects, LogWrite } from '../../consensus/state/effects.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
+import { isCheckpoint } from '../../disk/checkpoint.js';
 import { isCorruption } from '../../disk/record.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Applier } from '../apply/applier.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { compactionTarget, wantsSnapshot } from './policy.js';
+import { Copies } from './copies.js';
+import { catchUpIndex, compactionTarget, wantsSnapshot } from './policy.js';
 import { receivedKey, SnapshotReceiver } from './receiver.js';
 import { SnapshotReaders } from './ref-counts.js';
+import { SnapshotRoom } from './room.js';
 import { SnapshotSender } from './sender.js';
-import { Snapshotter } from './snapshotter.js';
+import { retryAfterMs, Snapshotter } from './snapshotter.js';
 
-export interface SnapshotsParts extends ContextWith<'driver' | 'store' | 'capabilities'> {
+export interface SnapshotsParts extends ContextWith<'driver' | 'store' | 'capabilities' | 'disk'> {
   readonly applier: Pick<
     Applier<unknown, unknown, unknown, unknown>,
     'capture' | 'holdForRestore' | 'restoreFrom' | 'replayMs'
@@ -23,17 +26,18 @@ export interface SnapshotsParts extends ContextWith<'driver' | 'store' | 'capabi
   onStale(): void;
 }
 
-/** The pause after a failed snapshot. An attempt costs as much as a successful one, and the next usually fails too. */
-const retryAfterMs = 10_000;
-
 /** Tracks the latest snapshot, and coordinates taking, sending, receiving and replacing snapshots. */
 export class Snapshots {
   readonly snapshotter: Snapshotter;
   /** The number of snapshots taken or installed since the start. */
   total = 0;
+  latest: StoredSnapshot | null;
+  /** Only for a persistent state machine. */
+  readonly room: SnapshotRoom | undefined;
+  private readonly takesCheckpoints: boolean;
+  private readonly copies: Copies;
   private readonly sender: SnapshotSender;
   private readonly receiver: SnapshotReceiver;
-  private latest: StoredSnapshot | null;
   /** Snapshots superseded by one that is being installed. A restart needs one of them until the install is durable. */
   private replaced: StoredSnapshot[] = [];
   private readonly readers: SnapshotReaders;
@@ -48,6 +52,8 @@ export class Snapshots {
     const { options, logger, replica, driver, clock, emitter } = parts;
     const latest = (): StoredSnapshot | null => this.latest;
     this.latest = parts.latest;
+    this.room = options.stateMachine.lastApplied === undefined ? undefined : new SnapshotRoom(parts);
+    this.takesCheckpoints = options.stateMachine.persistThrough !== undefined;
     // The snapshot's age comes from the wall clock, so that a node that restarts often still takes its periodic
     // snapshot.
     this.lastAt =
@@ -63,7 +69,12 @@ export class Snapshots {
       ...parts,
       readers: this.readers,
       onFailed: (peer) => driver.input(() => replica.snapshotFailed(peer, driver.time())),
-      onCorrupt: (peer) => this.renew(() => driver.input(() => replica.snapshotFailed(peer, driver.time()))),
+      onCorrupt: (peer, snapshot) => {
+        const startOver = (): void => driver.input(() => replica.snapshotFailed(peer, driver.time()));
+        if (snapshot.key.origin !== 'copy') return this.renew(startOver);
+        this.copies.corrupt(snapshot);
+        clock.setTimer(startOver, options.electionTimeoutMaxMs);
+      },
     });
     this.receiver = new SnapshotReceiver({
       ...parts,
@@ -74,6 +85,8 @@ export class Snapshots {
     this.snapshotter = new Snapshotter({
       ...parts,
       latest,
+      room: this.room,
+      takesCheckpoints: this.takesCheckpoints,
       isInUse: (snapshot) => this.readers.has(snapshot),
       onStarted: (index) => emitter.emit('snapshot.started', { index }),
       onCompleted: (snapshot, durationMs) => this.taken(snapshot, durationMs),
@@ -83,6 +96,8 @@ export class Snapshots {
         emitter.emit('snapshot.failed', { error: error.message });
       },
     });
+    const { snapshotter, readers, sender } = this;
+    this.copies = new Copies({ ...parts, snapshotter, readers, sender, removed: () => this.removing });
     // A restart may have interrupted a compaction.
     const soonMs = parts.latest === null ? Number.POSITIVE_INFINITY : 5 * options.electionTimeoutMaxMs;
     this.compactLater(Math.min(options.compactionIntervalMs, soonMs));
@@ -96,6 +111,14 @@ export class Snapshots {
     const { options, driver, replica } = this.parts;
     if (options.code.isReplayed && options.compactionIntervalMs > 0 && this.latest !== null)
       driver.input(() => replica.compact(Number.POSITIVE_INFINITY));
+  }
+
+  /**
+   * Call at the start. If the state machine has given up `persistThrough`, this takes a full snapshot, which earlier
+   * releases can open. The snapshotter reports a failure, and it is retried later.
+   */
+  async replaceCheckpoint(): Promise<void> {
+    if (!this.takesCheckpoints && this.snapshotter.hasWrongKind) await this.snapshotter.take().catch(() => {});
   }
 
   /** Takes a snapshot, and compacts the log up to it. The snapshotter reports a failure. */
@@ -112,7 +135,10 @@ export class Snapshots {
    */
   carryOut({ snapshotResponses, snapshotsWanted, chunks }: Effects): void {
     for (const { from, response } of snapshotResponses) this.sender.answered(from, response);
-    for (const peer of snapshotsWanted) this.sender.start(peer, this.latest!);
+    for (const peer of snapshotsWanted) {
+      if (isCheckpoint(this.latest)) void this.copies.send(peer);
+      else this.sender.start(peer, this.latest!);
+    }
     for (const chunk of chunks) this.receiver.receive(chunk);
     this.receiver.committed(this.parts.replica.commit);
   }
@@ -122,14 +148,24 @@ export class Snapshots {
     index: number,
     encode: (snapshot: SnapshotMetadata, stream: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>,
   ): AsyncGenerator<Uint8Array> {
-    while ((this.latest?.metadata.index ?? 0) < index) await this.snapshotter.take();
-    const snapshot = this.latest!;
-    this.readers.add(snapshot);
+    const needsCopy = this.takesCheckpoints || isCheckpoint(this.latest);
+    const snapshot = await (needsCopy ? this.copies.read(index) : this.read(index));
     try {
       yield* encode(snapshot.metadata, this.parts.store.stream(snapshot));
+    } catch (error) {
+      if (needsCopy && isCorruption(error)) this.copies.corrupt(snapshot);
+      throw error;
     } finally {
       this.readers.leave(snapshot);
     }
+  }
+
+  /** A snapshot that covers `index`. The caller becomes its reader, and must leave it. */
+  private async read(index: number): Promise<StoredSnapshot> {
+    while ((this.latest?.metadata.index ?? 0) < index) await this.snapshotter.take();
+    const snapshot = this.latest!;
+    this.readers.add(snapshot);
+    return snapshot;
   }
 
   /** Verifies the latest snapshot's chunk at `offset`, and returns the bytes read; 0 at its end. */
@@ -206,6 +242,8 @@ export class Snapshots {
    * need it may be required for any further commit.
    */
   considerAgain(applied: number): void {
+    this.copies.poll();
+    if (this.snapshotter.hasWrongKind) this.takeUnlessBusy();
     const isWanted = this.isDue || this.renewing !== null;
     if (isWanted && applied > (this.latest?.metadata.index ?? 0)) this.consider(applied);
   }
@@ -217,13 +255,17 @@ export class Snapshots {
 
   /** Takes a snapshot when the log has grown enough, or when the last one is old enough. */
   consider(applied: number): void {
-    const { options, clock, replica, applier } = this.parts;
+    const { options, replica, applier } = this.parts;
     // A persistent state machine replays nothing.
     const replayMs = options.stateMachine.lastApplied === undefined ? applier.replayMs : 0;
     if (!this.isDue && this.renewing === null && !wantsSnapshot(replica, applied, options, replayMs)) return;
-    if (this.snapshotter.busy || clock.now() < this.retryAt) return;
+    this.takeUnlessBusy();
+  }
+
+  private takeUnlessBusy(): void {
+    if (this.snapshotter.busy || this.parts.clock.now() < this.retryAt) return;
     // A failure was reported by the snapshotter.
-    this.snapshotter.take().catch(() => {});
+    this.snapshotter.take(this.takesCheckpoints ? 0 : this.latest?.metadata.size).catch(() => {});
   }
 
   /** Periodically compacts the entries that were kept for a lagging follower. */
@@ -239,9 +281,13 @@ export class Snapshots {
 
   /** How far the log may be compacted with a snapshot at `index`. */
   private compactableIndex(index: number): number {
-    const { options, clock, replica } = this.parts;
+    const { options, clock, replica, disk } = this.parts;
     if (options.compactionIntervalMs === 0) return 0;
-    return compactionTarget(replica, index, options, clock.now() - options.electionTimeoutMaxMs);
+    const target = compactionTarget(replica, index, options, clock.now() - options.electionTimeoutMaxMs);
+    const stateBytes = this.latest?.stateBytes;
+    return stateBytes === undefined || disk.isLow
+      ? target
+      : Math.min(target, catchUpIndex(replica, stateBytes, clock.now()));
   }
 
   private received(from: string, snapshot: SnapshotMetadata): void {
@@ -260,7 +306,7 @@ export class Snapshots {
   private taken(snapshot: StoredSnapshot, durationMs: number): void {
     const { metadata } = snapshot;
     const { driver, replica, clock, emitter } = this.parts;
-    if (metadata.index <= (this.latest?.metadata.index ?? 0)) {
+    if (metadata.index < (this.latest?.metadata.index ?? 0)) {
       // A newer snapshot was received meanwhile.
       if (replica.installing === null) this.discard(snapshot);
       else this.replaced.push(snapshot);
@@ -272,6 +318,12 @@ export class Snapshots {
     this.total++;
     driver.input(() => replica.snapshotTaken(metadata, this.compactableIndex(metadata.index)));
     const { index, term, size: bytes } = metadata;
-    emitter.emit('snapshot.completed', { index, term, bytes, durationMs });
+    emitter.emit('snapshot.completed', {
+      index,
+      term,
+      bytes,
+      durationMs,
+      ...(isCheckpoint(snapshot) && { kind: 'checkpoint' }),
+    });
   }
 }

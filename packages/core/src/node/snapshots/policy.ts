@@ -1,5 +1,6 @@
 import type { RaftTuning } from '../../api/tuning.js';
 import type { Replica } from '../../consensus/replica.js';
+import { statusOf } from '../loop/failure-detector.js';
 
 type Tuning = Pick<RaftTuning, 'snapshotThreshold' | 'snapshotMinBytes' | 'trailingLogs' | 'trailingBytes'>;
 
@@ -63,4 +64,19 @@ export function compactionTarget(replica: Replica, index: number, tuning: Tuning
   }
   const byBytes = Math.min(index, replica.log.sizes.indexWithin(tuning.trailingBytes));
   return Math.max(replica.log.start.index, target, byBytes);
+}
+
+/**
+ * With checkpoints: the lowest index after which a live follower needs the log, if that is at most twice the size of the
+ * state; otherwise Infinity. Sending a large state takes long, and the follower would otherwise need it again.
+ */
+export function catchUpIndex(replica: Replica, stateBytes: number, now: number): number {
+  const { log, leadership } = replica;
+  let needed = Number.POSITIVE_INFINITY;
+  for (const [id, { state, snapshotIndex, match }] of leadership?.progress ?? []) {
+    const has = state === 'snapshot' ? snapshotIndex : match;
+    if (has < log.start.index || statusOf(replica, id, now) === 'failed') continue;
+    if (log.sizes.bytesAfter(has) <= 2 * stateBytes) needed = Math.min(needed, has);
+  }
+  return needed;
 }

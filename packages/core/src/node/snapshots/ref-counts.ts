@@ -15,8 +15,12 @@ export class SnapshotReaders {
     return this.readers.has(snapshot);
   }
 
+  count(snapshot: StoredSnapshot): number {
+    return this.readers.get(snapshot) ?? 0;
+  }
+
   add(snapshot: StoredSnapshot): void {
-    this.readers.set(snapshot, (this.readers.get(snapshot) ?? 0) + 1);
+    this.readers.set(snapshot, this.count(snapshot) + 1);
   }
 
   leave(snapshot: StoredSnapshot): void {

@@ -44,7 +44,7 @@ export interface SnapshotSenderParts extends ContextWith<'store' | 'capabilities
   /** The send was abandoned; consensus decides what follows. */
   onFailed(peer: string): void;
   /** The snapshot is corrupt, and the peer must wait for a new one. */
-  onCorrupt(peer: string): void;
+  onCorrupt(peer: string, snapshot: StoredSnapshot): void;
 }
 
 /**
@@ -147,7 +147,7 @@ export class SnapshotSender {
           return;
         }
         this.end(send.peer);
-        this.parts.onCorrupt(send.peer);
+        this.parts.onCorrupt(send.peer, send.snapshot);
       })
       .finally(() => {
         send.pumping = false;

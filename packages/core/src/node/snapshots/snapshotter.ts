@@ -2,12 +2,15 @@ import { crc32 } from 'node:zlib';
 import type { SnapshotResult } from '../../api/types.js';
 import { NoLeaderError, RaftError, type RaftErrorCode, TimeoutError } from '../../contracts/errors.js';
 import type { SnapshotMetadata } from '../../contracts/messages.js';
+import { isCheckpoint } from '../../disk/checkpoint.js';
 import type { SnapshotKey } from '../../disk/keys.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { chunksOf } from '../../util/chunks.js';
-import type { Applier, Capture } from '../apply/applier.js';
+import type { Applier } from '../apply/applier.js';
+import type { Capture } from '../apply/capturer.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import type { SnapshotRoom } from './room.js';
 
 /**
  * Errors of a request before there is any state, or during a stop. The caller gets them, but they do not count as a
@@ -21,6 +24,15 @@ const untimely: ReadonlySet<RaftErrorCode> = new Set(['RAFT_NO_LEADER', 'RAFT_ST
  */
 const maxLogGrowth = 0.25;
 
+/** The pause after a failed snapshot. An attempt costs as much as a successful one, and the next usually fails too. */
+export const retryAfterMs = 10_000;
+
+export function noStateYet(): RaftError {
+  return new NoLeaderError(
+    'there is no state to save yet: this node has not applied an entry from a leader; try again later',
+  );
+}
+
 /** A caller that waits for a snapshot. */
 export class SnapshotCall extends Call<SnapshotResult> {
   override timeoutError(): RaftError {
@@ -31,6 +43,10 @@ export class SnapshotCall extends Call<SnapshotResult> {
 
 export interface SnapshotterParts extends ContextWith<'store'> {
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture'>;
+  /** Whether the state machine has `persistThrough`. */
+  readonly takesCheckpoints?: boolean;
+  /** Only for a persistent state machine. */
+  readonly room?: SnapshotRoom | undefined;
   latest(): StoredSnapshot | null;
   /** Whether the bytes of the snapshot are still needed after it was replaced. */
   isInUse(snapshot: StoredSnapshot): boolean;
@@ -42,6 +58,8 @@ export interface SnapshotterParts extends ContextWith<'store'> {
 /** Writes the state machine's state to disk in chunks, while entries continue to be applied. One at a time. */
 export class Snapshotter {
   private running: Promise<SnapshotResult> | null = null;
+  /** The last work of `exclusive`, until it has ended. */
+  private last: Promise<unknown> | null = null;
   private stopped = false;
   /** Ends the wait for the state machine's next chunk, while there is one. */
   private endWait: (() => void) | null = null;
@@ -49,12 +67,31 @@ export class Snapshotter {
   constructor(private readonly parts: SnapshotterParts) {}
 
   get busy(): boolean {
-    return this.running !== null;
+    return this.running !== null || this.last !== null;
   }
 
-  /** Takes a snapshot, or joins the one in progress. Returns the existing one if nothing is new. */
-  take(): Promise<SnapshotResult> {
-    this.running ??= this.write()
+  /** Whether the latest snapshot is a checkpoint although the state machine has no `persistThrough`, or the reverse. */
+  get hasWrongKind(): boolean {
+    const { latest, replica, takesCheckpoints = false } = this.parts;
+    if (latest() === null || isCheckpoint(latest()) === takesCheckpoints) return false;
+    // A restored cluster needs the backup's own snapshot until it has started.
+    return replica.hasCluster && replica.pendingJump === 0 && replica.installing === null;
+  }
+
+  /**
+   * Takes a snapshot, or joins the one in progress. Returns the existing one if nothing is new. It does not begin if
+   * `expectedBytes` are known not to fit.
+   */
+  take(expectedBytes = 0): Promise<SnapshotResult> {
+    this.running ??= this.exclusive(() => this.write(expectedBytes)).finally(() => {
+      this.running = null;
+    });
+    return this.running;
+  }
+
+  /** Runs work that captures the state, after all earlier such work, and reports its failure. */
+  exclusive<T>(work: () => Promise<T>): Promise<T> {
+    const done = (this.last === null ? work() : this.last.then(work, work))
       .catch((error: unknown) => {
         if (error instanceof RaftError && untimely.has(error.code)) throw error;
         const message = `the snapshot failed: ${error instanceof Error ? error.message : String(error)}`;
@@ -63,14 +100,15 @@ export class Snapshotter {
         throw failure;
       })
       .finally(() => {
-        this.running = null;
+        if (this.last === done) this.last = null;
       });
-    return this.running;
+    this.last = done;
+    return done;
   }
 
   async stop(): Promise<void> {
     this.stopped = true;
-    await this.running?.catch(() => {});
+    await this.last?.catch(() => {});
   }
 
   /** Fails the snapshot in progress, without waiting for the state machine. */
@@ -108,30 +146,34 @@ export class Snapshotter {
     return { [Symbol.asyncIterator]: () => ({ next }) };
   }
 
-  private async write(): Promise<SnapshotResult> {
+  private async write(expectedBytes: number): Promise<SnapshotResult> {
     const { applier, store, replica, clock, latest, onStarted, onCompleted, options, isInUse } = this.parts;
     const startedAt = clock.now();
-    const capture = await applier.capture((index) => index > (latest()?.metadata.index ?? 0));
+    const { room, takesCheckpoints } = this.parts;
+    if (room !== undefined && expectedBytes > 0) await room.require(expectedBytes);
+    const isWanted = (index: number): boolean => index > (latest()?.metadata.index ?? 0) || this.hasWrongKind;
+    const capture = await applier.capture(isWanted, takesCheckpoints);
     if (capture === null) {
       const existing = latest();
-      if (existing === null) {
-        throw new NoLeaderError(
-          'there is no state to save yet: this node has not applied an entry from a leader; try again later',
-        );
-      }
+      if (existing === null) throw noStateYet();
       return resultOf(existing.metadata, 0);
     }
     onStarted(capture.index);
-    const key: SnapshotKey = { origin: 'own', index: capture.index, term: capture.term };
+    const key = this.keyFor(capture);
     const { size, checksum } = await this.writeChunks(key, capture);
     const newest = replica.log.snapshot;
-    if (newest !== null && newest.index >= capture.index) {
+    if (newest !== null && newest.index > capture.index) {
       // A newer received snapshot has replaced the log meanwhile, including the configuration at this index.
       await store.remove(key, size);
       return resultOf(newest, 0);
     }
     const previous = latest();
-    const snapshot = { key, metadata: this.metadata(capture, size, checksum) };
+    const { stateBytes } = capture;
+    const snapshot = {
+      key,
+      metadata: this.metadata(capture, size, checksum),
+      ...(stateBytes !== undefined && { stateBytes }),
+    };
     try {
       await store.publish(snapshot, options.syncWrites);
     } catch (error) {
@@ -148,16 +190,30 @@ export class Snapshotter {
     return resultOf(snapshot.metadata, durationMs);
   }
 
+  /**
+   * A snapshot that replaces a checkpoint at the same index, or the reverse, must not overwrite it. The key of a received
+   * one is free then, because a node receives no snapshot of what it has committed.
+   */
+  private keyFor({ index, term }: Capture): SnapshotKey {
+    const used = this.parts.latest()?.key;
+    return { origin: used?.origin === 'own' && used.index === index ? 'received' : 'own', index, term };
+  }
+
   /** Uses the committed configuration at the snapshot's index, not a later one. */
-  private metadata({ index, term, clusterTime }: Capture, size: number, checksum: number): SnapshotMetadata {
+  metadata({ index, term, clusterTime }: Capture, size: number, checksum: number): SnapshotMetadata {
     const { configuration, index: configurationIndex } = this.parts.replica.log.configurationAt(index);
     const created = this.parts.clock.wallNow();
     return { index, term, configuration, configurationIndex, clusterTime, size, checksum, created };
   }
 
   /** Stores the bytes of a capture, without making them the latest snapshot. */
-  async writeChunks(key: SnapshotKey, { stream, close, index }: Capture): Promise<{ size: number; checksum: number }> {
+  async writeChunks(
+    key: SnapshotKey,
+    { stream, close, index, stateBytes }: Capture,
+  ): Promise<{ size: number; checksum: number }> {
     const { store, options, replica } = this.parts;
+    const room = stateBytes === undefined ? this.parts.room : undefined;
+    const checkRoom = room?.watch();
     let size = 0;
     let checksum = 0;
     try {
@@ -165,12 +221,13 @@ export class Snapshotter {
       await store.remove(key, 0);
       for await (const chunk of chunksOf(this.paced(stream, index), options.snapshotChunkBytes)) {
         if (this.stopped) throw new RaftError('RAFT_STOPPED', 'the node is stopping');
-        // A newer snapshot has arrived from the leader, so `write` will discard this one. End it now, because its
+        // A newer snapshot has arrived from the leader, so the caller will discard this one. End it now, because its
         // capture keeps the old state in memory while the new one is restored.
-        if (key.origin === 'own' && (replica.log.snapshot?.index ?? 0) > index) {
+        if ((replica.log.snapshot?.index ?? 0) > key.index) {
           close().catch(() => {});
           break;
         }
+        if (checkRoom !== undefined) await checkRoom(size);
         await store.putChunk(key, size, chunk);
         checksum = crc32(chunk, checksum);
         size += chunk.length;
@@ -181,6 +238,7 @@ export class Snapshotter {
       if (!this.stopped) await store.remove(key, size).catch(() => {});
       throw error;
     }
+    room?.reset();
     return { size, checksum };
   }
 }

@@ -31,7 +31,7 @@ async function bench(capture = {}) {
   const log = { snapshot: metadata, configurationAt: () => ({ index: 1, configuration }) };
   const snapshots = new Snapshots(
     contextWith({
-      options: { compactionIntervalMs: 0, snapshotChunkBytes: 3 },
+      options: { stateMachine: {}, compactionIntervalMs: 0, snapshotChunkBytes: 3 },
       applier: { capture: async () => ({ index: 9, term: 1, clusterTime: 0, stream: stream(), ...capture }) },
       replica: {
         log,

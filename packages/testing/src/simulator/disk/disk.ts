@@ -38,7 +38,7 @@ export class Disk {
   durableLog = new LogImage();
   /** Opened by a running process. */
   locked = false;
-  /** The state of a persistent state machine. Each of its changes is synced at once. */
+  /** The synced state of a persistent state machine. */
   application: unknown = null;
   private durable = DiskImage.empty();
   private pending: PendingBatch[] = [];

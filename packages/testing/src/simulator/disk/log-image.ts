@@ -79,8 +79,7 @@ export class LogImage {
   /** Marks a record, and its content, as corrupt or missing. */
   lose(key: string): void {
     if (key[0] === logPrefix) this.removeBlocks(indexOf(key), indexOf(key) + 1, []);
-    // The key of a snapshot's bytes has their origin before the index.
-    if (key === 's' || (key[0] === 'd' && indexOf(key.slice(1, 10)) === this.snapshot?.index)) this.snapshot = null;
+    if (key === 's' || key.startsWith(this.chunks)) this.snapshot = null;
   }
 
   /** Takes one whole batch. */

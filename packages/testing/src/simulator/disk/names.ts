@@ -15,5 +15,5 @@ export function nameOf(key: string): string {
     return key.length < 9 ? 'log end' : `log ${Buffer.from(key, 'latin1').readUInt32BE(5)}`;
   if (key[0] === 'o') return `answer to ${Buffer.from(key, 'latin1').readUInt32BE(5)}`;
   if (key.length < 10) return 'snapshot data';
-  return `snapshot data ${key.charCodeAt(1) === 0 ? 'own' : 'received'} ${Buffer.from(key, 'latin1').readUInt32BE(6)}`;
+  return `snapshot data ${['own', 'received', 'copy'][key.charCodeAt(1)]} ${Buffer.from(key, 'latin1').readUInt32BE(6)}`;
 }

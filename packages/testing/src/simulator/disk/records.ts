@@ -25,6 +25,7 @@ export interface SnapshotRecord {
   readonly checksum: number;
   /** Index of the configuration entry. */
   readonly configurationIndex: number;
+  readonly isCheckpoint?: boolean;
 }
 
 const headerBytes = 44;
@@ -76,7 +77,8 @@ export function positionOf(record: Uint8Array): { readonly index: number; readon
 }
 
 export function snapshotOf(record: Uint8Array): SnapshotRecord {
-  return (jsonOf(record) as { metadata: SnapshotRecord }).metadata;
+  const { metadata, stateBytes } = jsonOf(record) as { metadata: SnapshotRecord; stateBytes?: number };
+  return stateBytes === undefined ? metadata : { ...metadata, isCheckpoint: true };
 }
 
 /** The key prefix of a snapshot's chunks. */

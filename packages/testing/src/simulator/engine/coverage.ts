@@ -83,6 +83,8 @@ export const coverageNames = [
   'jobsAcknowledged',
   'staleAcknowledgements',
   'downHints',
+  'checkpoints',
+  'stateCopies',
   'minoritiesLost',
   'minoritiesExcused',
 ] as const;

@@ -43,3 +43,6 @@ export const deploys: FaultKind = {
 
 /** Some commands ask for a wake-up; the state machine does that by itself when the plan has this kind. */
 export const timers: FaultKind = { name: 'timers', chance: 0.35, start() {} };
+
+/** Two members in three have a `CheckpointMachine`, which brings its own faults. */
+export const checkpoints: FaultKind = { name: 'checkpoints', chance: 0.35, start() {} };

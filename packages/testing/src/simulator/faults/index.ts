@@ -1,5 +1,5 @@
 import type { World } from '../model.js';
-import { deploys, timers } from './application.js';
+import { checkpoints, deploys, timers } from './application.js';
 import { backups } from './backups.js';
 import { diskErrors, hangs, outOfOrderDisks, slowDisks, throttledDisks } from './disk.js';
 import { contextOf, type FaultKind } from './kind.js';
@@ -69,7 +69,7 @@ export const faultKinds: readonly FaultKind[] = [
 ];
 
 /** Drawn from a stream of their own, so that a seed keeps its other kinds. */
-export const laterKinds: readonly FaultKind[] = [deploys, timers, hints, throttledDisks, leavers];
+export const laterKinds: readonly FaultKind[] = [deploys, timers, hints, throttledDisks, leavers, checkpoints];
 
 /** Starts the kinds that the plan has. */
 export function startFaults(world: World): void {

@@ -25,6 +25,8 @@ export function checkBackup({ id, world }: Host, bytes: Buffer, committed: numbe
 /** Once no backup is being read, the snapshots that were kept for one are removed. */
 export function checkReleased({ id, run, disk, world }: Host): void {
   for (const key of disk.live.range('d', 'e', Number.POSITIVE_INFINITY, false)) {
+    // A copy of a checkpointed state is kept for a minute after its last use.
+    if (key.charCodeAt(1) === 2) continue;
     const index = Number(Buffer.from(key, 'latin1').readBigUInt64BE(2));
     if (index === disk.liveLog.snapshot?.index || !run!.exported.has(index)) continue;
     world.violate('snapshots are released', `${id} still stores the snapshot at ${index}, which a backup has read`);

@@ -172,7 +172,17 @@ export class HostChecker implements HostChecks {
   }
 
   snapshot(record: SnapshotRecord): void {
-    if (!this.host.isFormerMember) this.host.world.ledger.snapshot(this.host.id, record);
+    const { id, disk, world, isFormerMember } = this.host;
+    if (!isFormerMember) world.ledger.snapshot(id, record);
+    if (record.isCheckpoint !== true) return;
+    world.coverage.checkpoints++;
+    // Only a persistent state machine takes checkpoints.
+    const synced = (disk.application as { lastApplied(): number }).lastApplied();
+    if (synced < record.index)
+      world.violate(
+        'checkpoints are durable',
+        `${id} stores a checkpoint at ${record.index} of a state that is synced up to ${synced}`,
+      );
   }
 
   snapshotLost(index: number): void {

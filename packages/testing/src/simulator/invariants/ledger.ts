@@ -41,6 +41,7 @@ export class Ledger {
   /** The committed configurations, by index. */
   readonly configurations = new Map<number, Configuration>();
   private readonly snapshotChecksums = new Map<number, number>();
+  private readonly checkpointChecksums = new Map<number, number>();
   /** The terms of a recovered cluster are too large to share one number with an index. */
   private readonly termNumbers = new Map<number, number>();
 
@@ -193,7 +194,7 @@ export class Ledger {
   }
 
   /** A snapshot's record: of committed entries, and the same bytes for the same index. */
-  snapshot(id: string, { index, term, checksum, configurationIndex }: SnapshotRecord): void {
+  snapshot(id: string, { index, term, checksum, configurationIndex, isCheckpoint }: SnapshotRecord): void {
     if (configurationIndex > index) {
       const what = `${id} keeps a snapshot at ${index} with the configuration of entry ${configurationIndex}`;
       this.world.violate('snapshots are committed', what);
@@ -205,8 +206,9 @@ export class Ledger {
       );
     }
     if (this.world.options.application.snapshotsMayDiffer === true) return;
-    const known = this.snapshotChecksums.get(index);
-    if (known === undefined) this.snapshotChecksums.set(index, checksum);
+    const checksums = isCheckpoint === true ? this.checkpointChecksums : this.snapshotChecksums;
+    const known = checksums.get(index);
+    if (known === undefined) checksums.set(index, checksum);
     else if (known !== checksum && !this.world.hosts.some(({ disk }) => disk.hasLostAnswers)) {
       this.world.violate('snapshots are equal', `the snapshot of ${id} at ${index} differs from another node's`);
     }

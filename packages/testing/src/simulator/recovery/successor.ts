@@ -57,14 +57,15 @@ export function* successorPhases(world: World, clients: Workload, remains: Remai
 function* recoverFrom(host: Host, { disk, machine }: StoredHost): Generator<void, void> {
   host.disk.restore(disk);
   // A node asks the operator to empty a state machine that is ahead of a log without a snapshot.
-  const isRefused = machine !== null && disk.log.snapshot === null && machine.lastIndex > disk.log.lastIndex;
+  const isRefused = machine !== null && disk.log.snapshot === null && machine.lastApplied() > disk.log.lastIndex;
   if (!isRefused) host.disk.application = machine;
   yield* recover(host);
 }
 
 /** Restarts a former member, which must never be admitted. Later the operator empties it and adds it. */
-function comeBack(host: Host, { disk }: StoredHost): void {
+function comeBack(host: Host, { disk, machine }: StoredHost): void {
   host.disk.restore(disk);
+  if (disk.log.snapshot?.isCheckpoint === true) host.disk.application = machine;
   host.isFormerMember = true;
   host.held = false;
   host.startLater(host.rng.scaled(1, 3_000));

@@ -13,6 +13,8 @@ interface Result {
 
 /** A state machine whose every change is a transaction on the disk, its result included. */
 export class DurableMachine extends Machine {
+  /** The last index that it was told to store, which may be of an entry that `apply` never saw. */
+  protected through = 0;
   private readonly results: Map<number, Result>;
 
   constructor(host: Host, run: SimulatedProcess) {
@@ -23,6 +25,7 @@ export class DurableMachine extends Machine {
     if (before !== null) {
       this.objects = before.objects;
       this.lastIndex = before.lastIndex;
+      this.through = before.through;
       this.chain = before.chain;
       this.time = before.time;
       this.wakeTime = before.wakeTime;
@@ -37,7 +40,7 @@ export class DurableMachine extends Machine {
   }
 
   lastApplied(): number {
-    return this.lastIndex;
+    return Math.max(this.lastIndex, this.through);
   }
 
   resultAt(index: number): { readonly value: Value | boolean } | undefined {

@@ -1,16 +1,22 @@
 import type { HealthProbe } from '../../../api/health.js';
 import type { NodeContext } from '../../context/context.js';
 import { reserveOf } from '../../limits/disk-reserve.js';
+import type { Snapshots } from '../../snapshots/manager.js';
+
+export interface DiskSpaceCheckParts extends NodeContext {
+  readonly snapshots?: Pick<Snapshots, 'latest' | 'room'>;
+}
 
 const MiB = 1024 ** 2;
 const GiB = 1024 ** 3;
 const nextStep = 'free disk space, or lower snapshotMinBytes and trailingBytes';
 
 /**
- * Reports `degraded` if less than 10 % of the disk is free. Reports `unhealthy` below 2 %, or below the reserve. For
+ * Reports `degraded` if less than 10 % of the disk is free, or if no copy of a checkpointed state fits.
+ * Reports `unhealthy` below 2 %, or below the reserve. For
  * this check the reserve is at least 64 MiB, but at most a quarter of the disk.
  */
-export function diskSpaceCheck({ storage, options }: NodeContext): HealthProbe {
+export function diskSpaceCheck({ storage, options, snapshots }: DiskSpaceCheckParts): HealthProbe {
   return async () => {
     if (storage.diskSpace === undefined) return null;
     const { freeBytes, totalBytes } = await storage.diskSpace();
@@ -19,6 +25,11 @@ export function diskSpaceCheck({ storage, options }: NodeContext): HealthProbe {
     const message = `${free} are free, ${Math.floor(share * 100)} % of the disk`;
     if (share < 0.02 || freeBytes < reserveOf({ freeBytes, totalBytes }, Math.max(64 * MiB, options.diskReserveBytes)))
       return { level: 'unhealthy', message, nextStep };
+    const stateBytes = snapshots?.latest?.stateBytes;
+    if (stateBytes !== undefined && snapshots?.room !== undefined && stateBytes > (await snapshots.room.estimate(0))) {
+      const problem = `no copy of the state (${Math.ceil(stateBytes / MiB)} MiB) fits, and backups and new members need one`;
+      return { level: 'degraded', message: `${message}: ${problem}`, nextStep: 'free disk space' };
+    }
     return share < 0.1 ? { level: 'degraded', message, nextStep } : { level: 'healthy', message };
   };
 }
