@@ -76,7 +76,11 @@ export async function* backupOfStopped(
       record === undefined
         ? 'does not record its state machine'
         : 'has a state machine that only the application can run';
-    throw invalidArgument(`${dir} ${why}: start the application and repeat the command, or copy the directory`);
+    const { externalState } = await RaftNode.inspect(original);
+    const copy = externalState
+      ? `. A copy of the store is no backup: ${externalState.note}`
+      : ', or copy the directory';
+    throw invalidArgument(`${dir} ${why}: start the application and repeat the command${copy}`);
   }
   const { node_id: nodeId, cluster_id: clusterId } = config;
   const storage = await copyOf(original);

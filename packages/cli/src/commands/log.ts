@@ -80,12 +80,13 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
       act(async ({ config }: WithConfig, command: Command) => {
         using store = await stored(config, io);
         const found = await RaftNode.inspect(store.storage);
-        const { configuration, snapshot, damaged, ...others } = found;
+        const { configuration, snapshot, damaged, externalState, ...others } = found;
         const { voters, learners } = configuration;
         Invocation.of(command, io).print.one('log', {
           ...others,
           snapshotIndex: snapshot?.index ?? null,
           snapshotBytes: snapshot?.size ?? null,
+          ...(externalState && { externalState: externalState.note }),
           voters: voters.join(' '),
           learners: learners.join(' '),
           damaged: damaged.join(', '),
@@ -100,10 +101,13 @@ export function addLogCommands(program: Command, { io, act }: Shell): void {
         using store = await stored(config, io);
         const found = await RaftNode.inspect(store.storage);
         const problems = problemsOf(found);
-        const { firstIndex, lastIndex, snapshot } = found;
+        const { firstIndex, lastIndex, snapshot, externalState } = found;
+        const ofSnapshot = externalState
+          ? `the checkpoint is intact, but the state was not checked: ${externalState.note}`
+          : `the snapshot of entry ${snapshot?.index} is intact`;
         const intact = [
           `entries ${firstIndex} to ${lastIndex} are intact and contiguous`,
-          snapshot === null ? 'there is no snapshot' : `the snapshot of entry ${snapshot.index} is intact`,
+          snapshot === null ? 'there is no snapshot' : ofSnapshot,
         ];
         const pass = problems.length === 0;
         const results = (pass ? intact : problems).map((text) => ({ pass, text: forOperators(text) }));

@@ -99,6 +99,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
           `the log ends at ${found.lastIndex} in term ${found.lastTerm}; the cluster had ${found.formerMembers.join(', ')}`,
         );
         for (const sentence of [...found.mayBeLost, ...found.mayAppear]) io.noteLine(`- ${forOperators(sentence)}`);
+        if (found.externalState) io.noteLine(`${found.externalState.note}. That database was not checked`);
         if (invocation.options.dryRun) {
           invocation.print.data('recovery', { ...found, dryRun: true });
           return ExitCode.degraded;
@@ -108,7 +109,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         invocation.print.one(
           'recovery',
           report,
-          `${config.node_id} is a cluster of one: start it, and add empty nodes`,
+          `${config.node_id} is a cluster of one: start it${report.externalState ? ' with its database' : ''}, and add empty nodes`,
         );
         return ExitCode.healthy;
       }),

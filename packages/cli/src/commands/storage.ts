@@ -95,6 +95,8 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
       return ExitCode.healthy;
     });
     const { storage: store } = await storageOf(path, { env: io.env, existing: true });
-    return [...found, ...problemsOf(await RaftNode.inspect(store))];
+    const node = await RaftNode.inspect(store);
+    if (node.externalState) io.noteLine(`${node.externalState.note}. That database was not checked`);
+    return [...found, ...problemsOf(node)];
   }
 }

@@ -224,10 +224,7 @@ export class SimulatedHost implements Host {
     run.state = 'failed';
     this.world.coverage.selfStops++;
     this.world.trace.line(this.id, () => `fails: ${error.code} ${error.message}`);
-    // An old copy of the storage comes without the database that its checkpoint needs.
-    const lacksState = this.harm === 'copied' && error.details.checkpoint !== undefined;
-    const isDisowned =
-      lacksState || (this.harm !== null && ['RAFT_IDENTITY_CONFLICT', 'RAFT_NODE_REMOVED'].includes(error.code));
+    const isDisowned = this.isDisownedBy(error);
     // Its intact records may end in a time when it had no peer to be repaired from. It then refuses to start, and is replaced.
     const isRefused = isDisowned || (this.harm === 'damaged' && error.code === 'RAFT_STORAGE_CORRUPT' && this.wasAlone);
     const isDamaged = error.code === 'RAFT_STORAGE_CORRUPT' && (this.harm === 'rotten' || isBeyondBudget(this.world));
@@ -262,6 +259,12 @@ export class SimulatedHost implements Host {
           error.code === 'RAFT_NODE_REMOVED' ? this.rng.scaled(1_000, 30_000) : this.rng.scaled(50, 5_000),
         );
     });
+  }
+
+  private isDisownedBy({ code, details }: RaftError): boolean {
+    // An old copy of the storage comes without the database that its checkpoint needs.
+    if (this.harm === 'copied' && details.checkpoint !== undefined) return true;
+    return this.harm !== null && ['RAFT_IDENTITY_CONFLICT', 'RAFT_NODE_REMOVED'].includes(code);
   }
 
   /** Whether it has ever been the only member. */

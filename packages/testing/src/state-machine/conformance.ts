@@ -1,51 +1,21 @@
-import { CommandRejected, jsonCodec, type StateMachine, startStream } from '@raft/core';
+import { jsonCodec, type SnapshotContext, type StateMachine, startStream } from '@raft/core';
 import { canonical } from '../linearizability/index.js';
 import { Rng } from '../simulator/engine/random.js';
 import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
-import { answersOf, difference } from './answers.js';
+import { answersOf } from './answers.js';
+import { persistenceCases } from './persistence.js';
 import { withShiftedClock } from './shifted-clock.js';
+import { collect, mustEqual, outcome, pieces } from './steps.js';
 import type { StateMachineSubject } from './subject.js';
 import { contextOf } from './subject.js';
 
 const commandsPerCase = 200;
 const timeoutMs = 60_000;
 
-/** A command's result, or the reason for its rejection. */
-async function outcome<C, R, Q, A>(machine: StateMachine<C, R, Q, A>, command: C, index: number): Promise<string> {
-  try {
-    return canonical(
-      await machine.apply({
-        index,
-        term: 1,
-        command,
-        clusterTime: index * 10,
-        wallTime: index * 10,
-        ...contextOf(machine),
-      }),
-    );
-  } catch (error) {
-    if (error instanceof CommandRejected) return `refused: ${canonical(error.reason)}`;
-    throw error;
-  }
-}
-
-async function* pieces(bytes: Uint8Array, size: number): AsyncGenerator<Uint8Array> {
-  for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
-}
-
-async function collect(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
-  const parts: Uint8Array[] = [];
-  for await (const part of stream) parts.push(Uint8Array.from(part));
-  return Buffer.concat(parts);
-}
-
-function mustEqual(expected: string, actual: string, what: string): void {
-  if (expected !== actual) throw new Error(`${what}: ${difference(expected, actual)}`);
-}
-
 /**
  * Defines the conformance tests for a `StateMachine`: the same commands give the same results and state, and a snapshot
- * holds the complete state at the time of the call, however it is split into chunks.
+ * holds the complete state at the time of the call, however it is split into chunks. With `reopen`, it also
+ * checks `lastApplied`, `resultAt` and `persistThrough`.
  */
 export function stateMachineConformance<C, R, Q, A>(
   subject: StateMachineSubject<C, R, Q, A>,
@@ -62,6 +32,10 @@ export function stateMachineConformance<C, R, Q, A>(
     for (const [i, command] of commands(seed).entries()) await outcome(machine, command, i + 1);
     return machine;
   };
+  const context = (machine: StateMachine<C, R, Q, A>): SnapshotContext => ({
+    ...contextOf(machine),
+    ...(machine.lastApplied !== undefined && { index: commandsPerCase }),
+  });
 
   describe('state machine', () => {
     it('gives the same results for the same commands', async () => {
@@ -89,10 +63,10 @@ export function stateMachineConformance<C, R, Q, A>(
     it('restores a snapshot from chunks of any size', async () => {
       const machine = await applied(3);
       const expected = await answersOf(machine, subject);
-      const bytes = await collect(await machine.snapshot(contextOf(machine)));
+      const bytes = await collect(await machine.snapshot(context(machine)));
       for (const size of [1, 7, bytes.length + 1]) {
         const copy = subject.create();
-        await copy.restore(pieces(bytes, size), contextOf(copy));
+        await copy.restore(pieces(bytes, size), context(copy));
         mustEqual(expected, await answersOf(copy, subject), `restored from chunks of ${size} bytes`);
       }
     });
@@ -100,18 +74,18 @@ export function stateMachineConformance<C, R, Q, A>(
     it('captures the state at the call, even if commands are applied while the snapshot is read', async () => {
       const machine = await applied(4);
       const expected = await answersOf(machine, subject);
-      const stream = startStream(await machine.snapshot(contextOf(machine)));
+      const stream = startStream(await machine.snapshot(context(machine)));
       for (const [i, command] of commands(5).entries()) await outcome(machine, command, commandsPerCase + i + 1);
       const copy = subject.create();
-      await copy.restore(pieces(await collect(stream), 64), contextOf(copy));
+      await copy.restore(pieces(await collect(stream), 64), context(copy));
       mustEqual(expected, await answersOf(copy, subject), 'later commands show in the snapshot');
     });
 
     it('discards its previous state on restore', async () => {
       const machine = await applied(6);
-      const bytes = await collect(await machine.snapshot(contextOf(machine)));
+      const bytes = await collect(await machine.snapshot(context(machine)));
       const other = await applied(7);
-      await other.restore(pieces(bytes, 64), contextOf(other));
+      await other.restore(pieces(bytes, 64), context(other));
       mustEqual(
         await answersOf(machine, subject),
         await answersOf(other, subject),
@@ -122,7 +96,7 @@ export function stateMachineConformance<C, R, Q, A>(
     it('continues after a restore as if it had applied every command itself', async () => {
       const machine = await applied(8);
       const copy = subject.create();
-      await copy.restore(pieces(await collect(await machine.snapshot(contextOf(machine))), 64), contextOf(copy));
+      await copy.restore(pieces(await collect(await machine.snapshot(context(machine))), 64), context(copy));
       for (const [i, command] of commands(9).entries()) {
         const index = commandsPerCase + i + 1;
         mustEqual(await outcome(machine, command, index), await outcome(copy, command, index), `command ${index}`);
@@ -135,8 +109,10 @@ export function stateMachineConformance<C, R, Q, A>(
       const digestOf = ({ digest }: StateMachine<C, R, Q, A>, self = machine): string => canonical(digest?.call(self));
       mustEqual(digestOf(machine), digestOf(other, other), 'the digests of the same commands');
       const copy = subject.create();
-      await copy.restore(pieces(await collect(await machine.snapshot(contextOf(machine))), 64), contextOf(copy));
+      await copy.restore(pieces(await collect(await machine.snapshot(context(machine))), 64), context(copy));
       mustEqual(digestOf(machine), digestOf(copy, copy), 'the digest after a restore');
     });
+
+    for (const [name, run] of Object.entries(persistenceCases(subject, commands))) it(name, run);
   });
 }

@@ -4,6 +4,12 @@ import type { Codec, SnapshotContext, StateMachine } from '@raft/core';
 export interface StateMachineSubject<C, R, Q, A> {
   /** A new, empty instance. */
   create(): StateMachine<C, R, Q, A>;
+  /**
+   * For a state machine with `lastApplied`: ends `machine`, and returns a new instance over what it has stored. End it as
+   * a crash would, without a last commit, or a `persistThrough` that commits nothing passes. Default: persistence is not
+   * checked.
+   */
+  reopen?(machine: StateMachine<C, R, Q, A>): StateMachine<C, R, Q, A> | Promise<StateMachine<C, R, Q, A>>;
   /** Generates a command; `random` is uniform in [0, 1). Include commands that the state machine rejects. */
   command(random: () => number): C;
   /** Queries whose results together distinguish any two different states. */
