@@ -123,6 +123,21 @@ describe.skipIf((await whyNoService('etcd')) !== undefined)('with leave_on_stop'
     expect(await membersOf(a)).toEqual(['a']);
   });
 
+  it('a process that agreed too late does not wait for a member that a third one runs', async () => {
+    await using a = await firstMember('third');
+    const options = { id: 'b', dir: newFolder(), config: await configOf('third') };
+    const [first, second, late] = [await service(options), await service(options), await service(options)];
+    late.signal('SIGSTOP');
+    await terminate(first);
+    await second.prints(/INFO: started/);
+    late.signal('SIGCONT');
+    late.signal('SIGUSR2');
+    await late.prints(/has written/);
+    expect(await terminate(late)).not.toContain('has not taken the member over');
+    expect(await membersOf(a)).toEqual(['a', 'b']);
+    await terminate(second);
+  });
+
   it('a process that stops just after it has agreed to take the member over still leaves', async () => {
     await using a = await firstMember('both');
     const options = { id: 'b', dir: newFolder(), config: await configOf('both') };

@@ -6,6 +6,7 @@ import { type ConfiguredNode, createStorage, loadConfig } from '@raft/config';
 import { type LoggerLike, type StopOptions, TimeoutError } from '@raft/core';
 import type { MachineCode } from '@raft/core/internal';
 import { type Profile, profileOf } from '../directory/profile.js';
+import { isServed } from '../local/address.js';
 import { headStartMs, type OwnMember } from '../local/dial.js';
 import type { Hello } from '../local/socket.js';
 import { codeOf } from '../machines/code.js';
@@ -119,7 +120,7 @@ export class Member implements OwnMember {
   }
 
   async stop(options: StopOptions): Promise<void> {
-    if (options.graceful !== false && performance.now() < this.#takeOverBy) await this.#takeOverToLeave();
+    if (options.graceful !== false && performance.now() < this.#takeOverBy) await this.#takeOverToLeave(options);
     this.#stopping.abort();
     await this.#startEnded();
     await this.#yielding;
@@ -135,13 +136,17 @@ export class Member implements OwnMember {
    * The previous process did not leave the cluster, because this one had agreed to take over. If a supervisor stops them
    * in quick succession, this one must still run the member, or neither would leave.
    */
-  async #takeOverToLeave(): Promise<void> {
+  async #takeOverToLeave({ timeoutMs = takeoverWithinMs }: StopOptions): Promise<void> {
     // Without its configuration, this process cannot run the member.
     const loaded = await sourcesOf(this.#plan)
       .then(loadConfig)
       .catch(() => null);
     if (loaded?.config.discovery.leave_on_stop !== true) return;
-    while (this.#node === undefined && Math.max(performance.now(), this.#contendFrom) < this.#takeOverBy) {
+    const appointedAt = this.#takeOverBy - takeoverWithinMs;
+    const deadline = Math.min(this.#takeOverBy, performance.now() + timeoutMs);
+    while (this.#node === undefined && Math.max(performance.now(), this.#contendFrom) < deadline) {
+      // The previous process closes its socket at once, so one that is served later is a third process's.
+      if (performance.now() > appointedAt + headStartMs && (await isServed(this.#plan.dir))) return;
       this.contend();
       await sleep(20);
     }

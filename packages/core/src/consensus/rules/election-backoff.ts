@@ -1,3 +1,4 @@
+import { quorumValue } from '../state/quorum.js';
 import type { Campaign, RaftState } from '../state/raft-state.js';
 
 /** One split vote is ordinary, so this many elections in a row have the usual timeout. */
@@ -5,10 +6,18 @@ const ordinaryElections = 2;
 /** Candidates that start within one sync of each other split the vote, so the back-off must span several syncs. */
 const maxSyncs = 6;
 
-/** Counts the current term as an election. Call it for a peer's vote or vote request, so that a node that is alone counts none. */
-export function countElection(replica: RaftState): void {
-  const { elections, term, leader } = replica;
-  if (leader === null && elections.term !== term) replica.elections = { term, count: elections.count + 1 };
+/**
+ * Counts the current term as an election, if a majority takes part: waiting longer cannot help a minority. Call it for a
+ * peer's vote or vote request.
+ */
+export function countElection(replica: RaftState, peer: string): void {
+  const { elections, term, leader, options, configuration } = replica;
+  if (leader !== null || elections.term === term) return;
+  const heard = [...new Set([...elections.heard, peer])];
+  // With pre-vote, no election begins without a majority.
+  const counts =
+    options.preVote || quorumValue(configuration, (id) => Number(id === replica.id || heard.includes(id))) === 1;
+  replica.elections = counts ? { count: elections.count + 1, term, heard: [] } : { ...elections, heard };
 }
 
 /**

@@ -9,6 +9,16 @@ import type { ReplicaOptions, Time } from './options.js';
 import { Outbox } from './outbox.js';
 import { WriteQueue } from './write-queue.js';
 
+/** The elections since a node last knew a leader. */
+interface Elections {
+  readonly count: number;
+  /** The term of the latest, and the peers that have taken part in any since. */
+  readonly term: number;
+  readonly heard: readonly string[];
+}
+
+const noElections: Elections = { count: 0, term: 0, heard: [] };
+
 /**
  * One node's consensus state, and the operations that its rules share. Code outside `consensus/` changes it through the
  * inputs of `Replica`, except that a node sets `admitted` and `repairing`, and tells `clusterClock` the leader's time.
@@ -26,8 +36,7 @@ export class RaftState {
   leaderCommit = 0;
   /** The current election: a pre-vote while still a follower, or a vote as a candidate. */
   campaign: Campaign | null = null;
-  /** The number of elections since this node last knew a leader, and the term of the latest. */
-  elections = { count: 0, term: 0 };
+  elections = noElections;
   leadership: Leadership | null = null;
   /** The snapshot that is replacing the log and the state machine. */
   installing: SnapshotMetadata | null = null;
@@ -162,7 +171,7 @@ export class RaftState {
   setLeader(leader: string | null): void {
     if (leader === this.leader) return;
     this.leader = leader;
-    if (leader !== null) this.elections = { count: 0, term: 0 };
+    if (leader !== null) this.elections = noElections;
     this.emit({ type: 'leader', leader, term: this.term });
   }
 

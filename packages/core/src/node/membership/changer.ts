@@ -61,6 +61,14 @@ export interface MembershipParts extends ContextWith<'driver' | 'conditions' | '
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
 
+/** What has been done for a change already. */
+interface Preparation {
+  /** The leader tasks have ended. */
+  readonly isDrained?: boolean;
+  /** See `checkVotersWrite`. */
+  readonly testIndex?: number | undefined;
+}
+
 /** Membership changes, on the leader. They run one at a time, and are idempotent. */
 export class Membership {
   /** Whether a change is waiting for its new voters to store an entry. It counts as in progress. */
@@ -236,7 +244,7 @@ export class Membership {
     plan: Plan,
     timeoutMs: number,
     options?: MembershipOptions,
-    isDrained = false,
+    { isDrained = false, testIndex }: Preparation = {},
   ): Promise<MembershipResult> {
     const { replica, driver } = this.parts;
     await this.untilReady(timeoutMs, options);
@@ -259,8 +267,9 @@ export class Membership {
       return { index: actual };
     }
     this.isChecking = true;
+    let tested: number | undefined;
     try {
-      if (needsCheck) await checkVotersWrite(this.parts, planned.voters, timeoutMs, options);
+      if (needsCheck) tested = await checkVotersWrite(this.parts, planned.voters, timeoutMs, options, testIndex);
     } finally {
       this.isChecking = false;
     }
@@ -268,7 +277,11 @@ export class Membership {
     const target = plan(replica.configuration) ?? planned;
     if (!isDrained && this.deposesLeader(target)) {
       // The configuration may change during the wait, so everything is checked again.
-      return this.parts.taskDrain.before((leftMs) => this.change(plan, leftMs, options, true), timeoutMs, options);
+      const again = (leftMs: number): Promise<MembershipResult> => {
+        const hasWaited = timeoutMs - leftMs > replica.options.heartbeatIntervalMs;
+        return this.change(plan, leftMs, options, { isDrained: true, testIndex: hasWaited ? undefined : tested });
+      };
+      return this.parts.taskDrain.before(again, timeoutMs, options);
     }
     let rejected: MembershipRejection | null = null;
     let index = 0;

@@ -6,7 +6,7 @@ import { statusOf } from '../loop/failure-detector.js';
 import type { Autopilot } from './autopilot.js';
 import type { Membership } from './changer.js';
 import { newcomersOf, planSwap } from './changes.js';
-import { appendTestEntry, type WriteCheckParts } from './write-check.js';
+import { appendTestEntry, storedIndex, type WriteCheckParts } from './write-check.js';
 
 /** A member's notice to the leader that it is about to stop. */
 export interface DepartureRequest {
@@ -69,13 +69,16 @@ export class Departures {
     const left = (): number => Math.max(1, deadline - clock.now());
     await this.until(() => replica.leadership?.isTransferring === false, left());
     if (this.isMember(request)) this.stopping.set(request.id, this.bootOf(request.id));
-    const hasStored = appendTestEntry(this.parts);
+    const appended = appendTestEntry(this.parts);
+    const hasStored = (id: string): boolean => storedIndex(replica, id) >= appended;
     const waitsUntil = clock.now() + Math.min(options.electionTimeoutMaxMs, left() / 2);
     const isDecided = (): boolean => clock.now() >= waitsUntil || this.decide(request, hasStored).isFinal;
     await this.until(() => this.next === request && membership.isIdle && isDecided(), left());
     const { promote, remove } = this.decide(request, hasStored);
     if (promote.length + remove.length > 0) {
-      await membership.change(planSwap(promote, remove, replica.leadership), left());
+      // After a wait in the queue, the previous change is the more recent entry.
+      const testIndex = Math.max(appended, replica.log.configurationIndex);
+      await membership.change(planSwap(promote, remove, replica.leadership), left(), {}, { testIndex });
       const what = remove.length > 0 ? 'has left the cluster' : 'is stopping, so a learner was promoted early';
       logger.info({ peer: request.id, promoted: promote }, `a member ${what}`);
     }
@@ -86,7 +89,9 @@ export class Departures {
     const { replica, options, autopilot } = this.parts;
     const { configuration, time } = replica;
     const { voters } = configuration;
-    if (!this.isMember(request)) return { promote: [], remove: [], isFinal: true };
+    // A member that was added as a learner stays, because it would rejoin as a future voter.
+    const mayVote = voters.includes(request.id) || newcomersOf(configuration).includes(request.id);
+    if (!this.isMember(request) || !mayVote) return { promote: [], remove: [], isFinal: true };
     const remove = request.leaves ? [request.id] : [];
     if (!voters.includes(request.id)) return { promote: [], remove, isFinal: true };
 

@@ -1,7 +1,7 @@
 import type { CallOptions } from '../../api/types.js';
 import type { Replica } from '../../consensus/replica.js';
 import { majority } from '../../consensus/state/quorum.js';
-import type { RaftError } from '../../contracts/errors.js';
+import { type RaftError, TimeoutError } from '../../contracts/errors.js';
 import { notLeader } from '../loop/error-factories.js';
 import { silenceOf } from '../loop/failure-detector.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -9,32 +9,35 @@ import { stalledVoters, unreachableVoters } from './rejections.js';
 
 export type WriteCheckParts = ContextWith<'driver' | 'conditions'>;
 
-/** Appends a no-op on the leader. Returns a function that tells whether a member has stored it. */
-export function appendTestEntry({ replica, driver }: WriteCheckParts): (id: string) => boolean {
+/** Appends a no-op on the leader, and returns its index. */
+export function appendTestEntry({ replica, driver }: WriteCheckParts): number {
   const index = replica.log.lastIndex + 1;
   driver.input(() => replica.appendNoop(driver.time()));
-  return (id) => storedIndex(replica, id) >= index;
+  return index;
 }
 
 /**
  * Resolves once a majority of `voters` has stored a new entry. Every change of voters begins with this, because a
  * member with a hung disk still responds to heartbeats, and a change that needs it can be neither completed nor undone.
  * For example, if b of a, b and c hangs, the removal of c would stop the two healthy members.
+ *
+ * `testIndex` names an entry that was just appended, which saves a sync. The result is the index that was used.
  */
-export function checkVotersWrite(
+export async function checkVotersWrite(
   parts: WriteCheckParts,
   voters: readonly string[],
   timeoutMs: number,
   call?: CallOptions,
-): Promise<void> {
+  testIndex?: number,
+): Promise<number> {
   const { replica, conditions, options, clock } = parts;
   const { leadership } = replica;
   const mayFail = voters.length - majority(voters.length);
   const silent = (): string[] =>
     voters.filter((id) => (silenceOf(replica, id, clock.now()) ?? 0) > options.electionTimeoutMaxMs);
-  if (silent().length > mayFail) return Promise.reject(unreachableVoters(silent()));
-  const hasStored = appendTestEntry(parts);
-  const lagging = (): string[] => voters.filter((id) => !hasStored(id));
+  if (silent().length > mayFail) throw unreachableVoters(silent());
+  const index = testIndex ?? appendTestEntry(parts);
+  const lagging = (): string[] => voters.filter((id) => storedIndex(replica, id) < index);
   const began = clock.now();
   const stalled = (): RaftError => stalledVoters(lagging(), clock.now() - began);
   // The entry may have to wait for a write that is in flight, so it gets the time of two.
@@ -42,6 +45,8 @@ export function checkVotersWrite(
   let last = { mark: -1, at: began };
   const check = (): boolean => {
     if (leadership === null || replica.leadership !== leadership) throw notLeader(replica);
+    // If the transfer succeeds, the caller repeats its request at the next leader.
+    if (leadership.isTransferring) return false;
     if (lagging().length <= mayFail) return true;
     if (silent().length > mayFail) throw unreachableVoters(silent());
     // A voter that is working through a backlog or a snapshot is waited for.
@@ -51,9 +56,17 @@ export function checkVotersWrite(
     if (clock.now() - last.at >= patienceMs) throw stalled();
     return false;
   };
-  return conditions.until(check, stalled, timeoutMs, call);
+  const late = (): RaftError => {
+    if (lagging().length > mayFail && clock.now() - last.at >= options.diskStallTimeoutMs) return stalled();
+    const awaited =
+      lagging().length > mayFail ? `${lagging().join(', ')} to store an entry` : 'a transfer of leadership';
+    return new TimeoutError(`timed out waiting for ${awaited}; nothing was changed`, { retryable: true });
+  };
+  await conditions.until(check, late, timeoutMs, call);
+  return index;
 }
 
-function storedIndex(replica: Replica, id: string): number {
+/** The end of a member's durable log, as far as the leader knows. */
+export function storedIndex(replica: Replica, id: string): number {
   return id === replica.id ? replica.writes.durableIndex : (replica.leadership?.progress.get(id)?.match ?? 0);
 }

@@ -26,12 +26,14 @@ export async function announceStop<C, R, Q, A>(
   leaves: boolean,
   timeoutMs: number,
 ): Promise<void> {
-  const { logger } = parts;
+  const { logger, replica } = parts;
   if (leaves) parts.bootstrapper.rejoining?.stop();
   try {
     const { isRemoved } = await ask(parts, leaves, timeoutMs);
     if (!leaves) return;
-    const stays = 'this node stays a voter, because fewer than minQuorum voters would remain';
+    const stays = replica.isVoter(replica.id)
+      ? 'this node stays a voter, because fewer than minQuorum voters would remain'
+      : 'this node stays a member, because it was added as a learner';
     logger.info({}, isRemoved ? 'this node has left the cluster' : stays);
   } catch (error) {
     const reason = RaftError.from(error).message;

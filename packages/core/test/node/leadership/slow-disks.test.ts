@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { clock } from '../support/clock.js';
+import { after, clock } from '../support/clock.js';
 import { Fleet } from '../support/fleet.js';
 
 it.each([
@@ -17,4 +17,11 @@ it.each([
   const began = clock.now();
   await fleet.leader();
   expect(clock.now() - began).toBeLessThan(withinMs);
+});
+
+it('a minority without pre-vote does not back off, which would prolong the outage', async () => {
+  await using fleet = await Fleet.of(4, { preVote: false });
+  await fleet.crash('i1', 'i2');
+  await after(40_000);
+  expect(fleet.node('i3').term).toBeGreaterThan(20);
 });

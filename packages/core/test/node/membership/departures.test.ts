@@ -24,6 +24,24 @@ describe('a member with leaveOnStop', () => {
     expect(fleet.slowestStopMs).toBeLessThan(1_000);
   });
 
+  it('leaves together with all other voters although a sync takes 500 ms', async () => {
+    await using fleet = await Fleet.of(3, leaving);
+    const added = await fleet.add(3);
+    fleet.syncMs = () => 500;
+    await fleet.stop('i1', 'i2', 'i3');
+    await fleet.write();
+    expect(fleet.configuration.voters).toEqual(added);
+  });
+
+  it('stays a learner through a restart, if it was made one', async () => {
+    await using fleet = await Fleet.of(4, { ...leaving, stabilizationTimeMs: 0 });
+    await fleet.node('i1').demoteNode('i4');
+    await fleet.stop('i4');
+    await fleet.up('i4');
+    await after(1_000);
+    expect(fleet.configuration.learners).toEqual(['i4']);
+  });
+
   it('passes no vote to a newcomer whose disk hangs', async () => {
     await using fleet = await Fleet.of(3, leaving);
     await fleet.add(2);

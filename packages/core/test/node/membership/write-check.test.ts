@@ -21,6 +21,20 @@ describe('a change of voters', () => {
     await fleet.node('i1').removeNode('i2');
   });
 
+  it('times out, and is not called unsafe, if the caller allows less than one sync', async () => {
+    await using fleet = await Fleet.of(3);
+    fleet.syncMs = () => 1_200;
+    const outcome = { code: 'RAFT_TIMEOUT', indeterminate: false };
+    await expect(fleet.node('i1').removeNode('i3', { timeoutMs: 1_000 })).rejects.toMatchObject(outcome);
+  });
+
+  it('goes to the next leader if this one stops during the check', async () => {
+    await using fleet = await Fleet.of(5, { autoRejoin: false });
+    fleet.syncMs = () => 20;
+    await Promise.all([fleet.node('i3').removeNode('i5'), after(5).then(() => fleet.stop('i1'))]);
+    expect(fleet.configuration.voters).not.toContain('i5');
+  });
+
   it('names the members that are down', async () => {
     await using fleet = await Fleet.of(3);
     await fleet.crash('i2');
