@@ -73,6 +73,7 @@ export const metrics = {
     'The size of the state, as its quota counts it. Only for a state machine with a quota, such as the map.',
   ),
   quota_bytes: gauge('The size above which the state does not grow.'),
+  disk_used_ratio: gauge("The share of the store's disk that is in use, from 0 to 1. Not for PostgreSQL."),
   proposals_rejected_total: counter('Apply requests that failed.', 'reason'),
   reads_total: { ...counter('Successful reads.'), ...byConsistency },
   read_duration_seconds: { ...timed('Latency of reads.'), ...byConsistency },

@@ -57,6 +57,7 @@ const readings = {
   uncommitted_bytes: (_, { uncommittedBytes }) => one(uncommittedBytes),
   state_bytes: (_, { stateBytes = null }) => one(stateBytes),
   quota_bytes: (_, { quotaBytes = null }) => one(quotaBytes),
+  disk_used_ratio: (_, { diskUsedRatio = null }) => one(diskUsedRatio),
   transport_messages_total: (node) => traffic(node, ({ messages }) => messages),
   transport_bytes_total: (node) => traffic(node, ({ bytes }) => bytes),
   transport_reconnects_total: (node) => {

@@ -97,6 +97,8 @@ export function truthOf({ status, checks, snapshotBytes, done }: NodeTruth): Rec
     cron_failures_total: [exactly(0)],
     state_bytes: [exactly(stats.stateBytes)],
     quota_bytes: [exactly(stats.quotaBytes)],
+    // Other programs write to the same disk.
+    disk_used_ratio: [between(stats.diskUsedRatio - 0.05, stats.diskUsedRatio + 0.05)],
     proposals_rejected_total: done.refused === 0 ? [] : [exactly(done.refused, { reason: 'RAFT_COMMAND_REJECTED' })],
     reads_total: [
       exactly(done.linearizable, { consistency: 'linearizable' }),

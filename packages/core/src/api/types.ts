@@ -318,6 +318,8 @@ export interface Stats {
   /** The size of the state, and the size above which it does not grow. Absent unless the state machine has `quotaUsage`. */
   readonly stateBytes?: number;
   readonly quotaBytes?: number;
+  /** The share of the store's disk that is in use, from 0 to 1. Absent unless the store has `diskSpace`. */
+  readonly diskUsedRatio?: number;
   readonly uptimeMs: number;
   /** Wall-clock milliseconds; 0 before the start. */
   readonly startedAt: number;

@@ -1,9 +1,11 @@
 import type { NodeStatus, Stats } from '../../api/types.js';
+import type { DiskSpace } from '../../contracts/storage.js';
 import type { Described } from './cluster-info.js';
 import { clusterInfo } from './cluster-info.js';
 
 interface AnyRuntime extends Described {
   readonly elections: { readonly won: number; readonly failed: number };
+  readonly disk: { readonly space: DiskSpace | null };
   readonly snapshots: { readonly total: number };
   readonly proposals: { readonly pending: number };
   readonly sessions: { readonly size: number };
@@ -17,6 +19,7 @@ export function statsOf(lifecycle: Lifecycle, runtime: AnyRuntime | null): Stats
   const live = liveOnly(lifecycle, runtime);
   const { clusterSize, healthyNodes, hasQuorum, leader } = clusterInfo(lifecycle.clusterId, live);
   const usage = runtime?.nodeMonitor.quota.usage;
+  const space = runtime?.disk.space;
   return {
     ...lifecycle,
     status: statusOf(lifecycle, hasQuorum),
@@ -29,6 +32,7 @@ export function statsOf(lifecycle: Lifecycle, runtime: AnyRuntime | null): Stats
     ...operationStats(runtime),
     ...latencyStats(runtime),
     ...(usage && { stateBytes: usage.bytes, quotaBytes: usage.quotaBytes }),
+    ...(space && space.totalBytes > 0 && { diskUsedRatio: 1 - space.freeBytes / space.totalBytes }),
   };
 }
 
