@@ -298,6 +298,37 @@ importers:
         specifier: ^1.19.0
         version: 1.19.0
 
+  examples/sqlite:
+    dependencies:
+      '@raft/admin-http':
+        specifier: workspace:*
+        version: link:../../packages/admin-http
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@raft/storage-sqlite':
+        specifier: workspace:*
+        version: link:../../packages/storage-sqlite
+      '@raft/transport-tcp':
+        specifier: workspace:*
+        version: link:../../packages/transport-tcp
+      better-sqlite3:
+        specifier: ^12.11.1
+        version: 12.11.1
+      express:
+        specifier: ^5.3.0
+        version: 5.3.0(supports-color@7.2.0)
+      zod:
+        specifier: ^4.6.0
+        version: 4.6.7
+    devDependencies:
+      '@raft/testing':
+        specifier: workspace:*
+        version: link:../../packages/testing
+      '@types/express':
+        specifier: ^5.0.6
+        version: 5.0.6
+
   packages/adapters:
     devDependencies:
       '@keyv/test-suite':

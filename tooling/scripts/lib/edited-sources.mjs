@@ -13,7 +13,10 @@ const inputs = /^(src|scripts|tsconfig|tsconfig\.json|package\.json|.*\.proto)$/
 export function rejectEditedSources() {
   if (process.env.RAFT_BUILD_STARTED === undefined) return;
   const started = Number(process.env.RAFT_BUILD_STARTED);
-  const members = [...entriesOf(join(root, 'packages')), ...entriesOf(join(root, 'apps')), join(root, 'tooling')];
+  const members = [
+    ...['packages', 'apps', 'examples'].flatMap((name) => entriesOf(join(root, name))),
+    join(root, 'tooling'),
+  ];
   for (const member of members) {
     for (const path of entriesOf(member)) if (inputs.test(relative(member, path))) rejectIfEdited(path, started);
   }

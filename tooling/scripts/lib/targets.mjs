@@ -23,6 +23,7 @@ export const targets = {
   start: { ...script('apps/cluster/dist/start.js'), drivers: (args) => (opensSqliteData(args) ? oneDriver : []) },
   demo: script('apps/cluster/dist/demo.js'),
   example: { ...script('examples/service/start.mjs'), drivers: oneDriver },
+  'example:sqlite': { ...script('examples/sqlite/start.mjs'), drivers: oneDriver },
   observe: script('examples/observability/start.mjs'),
   sim: script('packages/testing/dist/simulator/cli.js'),
   'sim:mutants': { ...script('tooling/mutants/run.mjs'), drivers: oneDriver },

@@ -7,7 +7,7 @@ import { root } from './workspace.mjs';
 const inFolder = (folder) => readdirSync(join(root, folder)).map((name) => `${folder}/${name}`);
 
 /** The members of the workspace that have tests, relative to its root. */
-export const testedFolders = [...inFolder('packages'), ...inFolder('apps'), 'tooling'].filter((folder) =>
+export const testedFolders = [...['packages', 'apps', 'examples'].flatMap(inFolder), 'tooling'].filter((folder) =>
   existsSync(join(root, folder, 'vitest.config.ts')),
 );
 
