@@ -413,6 +413,15 @@ importers:
 
   packages/cli:
     dependencies:
+      '@grpc/proto-loader':
+        specifier: '*'
+        version: 0.8.1
+      '@grpc/reflection':
+        specifier: '*'
+        version: 1.0.4(@grpc/grpc-js@1.14.7)
+      '@nxtedition/rocksdb':
+        specifier: '*'
+        version: 12.2.12
       '@opentelemetry/api':
         specifier: ^1.9.0
         version: 1.10.0
@@ -431,9 +440,18 @@ importers:
       '@raft/core':
         specifier: workspace:~
         version: link:../core
+      '@raft/discovery-consul':
+        specifier: workspace:>=0.2.0
+        version: link:../discovery-consul
+      '@raft/discovery-dns':
+        specifier: workspace:>=0.2.0
+        version: link:../discovery-dns
       '@raft/discovery-etcd':
         specifier: workspace:~
         version: link:../discovery-etcd
+      '@raft/discovery-k8s':
+        specifier: workspace:>=0.2.0
+        version: link:../discovery-k8s
       '@raft/etcd-api':
         specifier: workspace:~
         version: link:../etcd-api
@@ -449,12 +467,21 @@ importers:
       '@raft/observability':
         specifier: workspace:~
         version: link:../observability
+      '@raft/resilience':
+        specifier: workspace:>=0.2.0
+        version: link:../resilience
       '@raft/security':
         specifier: workspace:~
         version: link:../security
       '@raft/storage-level':
         specifier: workspace:~
         version: link:../storage-level
+      '@raft/storage-lmdb':
+        specifier: workspace:>=0.2.0
+        version: link:../storage-lmdb
+      '@raft/storage-postgres':
+        specifier: workspace:>=0.2.0
+        version: link:../storage-postgres
       '@raft/storage-sqlite':
         specifier: workspace:~
         version: link:../storage-sqlite
@@ -473,6 +500,9 @@ importers:
       etcd3:
         specifier: ^1.1.2
         version: 1.1.2
+      sqlite3:
+        specifier: '*'
+        version: 6.0.1
       undici:
         specifier: ^6.29.1
         version: 6.29.1
@@ -871,6 +901,12 @@ importers:
 
   packages/node:
     dependencies:
+      '@grpc/proto-loader':
+        specifier: '*'
+        version: 0.8.1
+      '@grpc/reflection':
+        specifier: '*'
+        version: 1.0.4(@grpc/grpc-js@1.14.7)
       '@opentelemetry/api':
         specifier: ~1.9.0
         version: 1.9.1
@@ -889,24 +925,57 @@ importers:
       '@raft/core':
         specifier: workspace:~
         version: link:../core
+      '@raft/discovery-consul':
+        specifier: workspace:>=0.2.0
+        version: link:../discovery-consul
+      '@raft/discovery-dns':
+        specifier: workspace:>=0.2.0
+        version: link:../discovery-dns
+      '@raft/discovery-etcd':
+        specifier: workspace:>=0.2.0
+        version: link:../discovery-etcd
+      '@raft/discovery-k8s':
+        specifier: workspace:>=0.2.0
+        version: link:../discovery-k8s
+      '@raft/etcd-api':
+        specifier: workspace:>=0.3.0
+        version: link:../etcd-api
       '@raft/kv':
         specifier: workspace:~
         version: link:../kv
       '@raft/observability':
         specifier: workspace:~
         version: link:../observability
+      '@raft/resilience':
+        specifier: workspace:>=0.2.0
+        version: link:../resilience
       '@raft/security':
         specifier: workspace:~
         version: link:../security
+      '@raft/storage-level':
+        specifier: workspace:>=0.2.0
+        version: link:../storage-level
+      '@raft/storage-lmdb':
+        specifier: workspace:>=0.2.0
+        version: link:../storage-lmdb
+      '@raft/storage-postgres':
+        specifier: workspace:>=0.2.0
+        version: link:../storage-postgres
       '@raft/storage-sqlite':
         specifier: workspace:~
         version: link:../storage-sqlite
       '@raft/transport-grpc':
         specifier: workspace:~
         version: link:../transport-grpc
+      '@raft/transport-tcp':
+        specifier: workspace:>=0.2.0
+        version: link:../transport-tcp
       '@raft/wire':
         specifier: workspace:~
         version: link:../wire
+      sqlite3:
+        specifier: '*'
+        version: 6.0.1
     devDependencies:
       '@raft/coordination':
         specifier: workspace:*

@@ -47,6 +47,12 @@ describe.each(packages)('%s', (folder) => {
     expect(Object.values(manifest.peerDependencies ?? {})).not.toContain('workspace:~');
   });
 
+  test("passes on the peers of its dependencies, which Yarn's Plug'n'Play would otherwise not provide", () => {
+    const { dependencies = {}, peerDependencies = {} } = manifest;
+    const peers = foldersOf(dependencies).flatMap((inner) => Object.keys(manifestOf(inner).peerDependencies ?? {}));
+    expect(peers.filter((name) => !(name in dependencies || name in peerDependencies))).toEqual([]);
+  });
+
   test('takes the engine as a peer, or else only patches of all our packages that it depends on', () => {
     const ours = Object.entries(manifest.dependencies ?? {}).filter(([name]) => name.startsWith('@raft/'));
     if (manifest.dependencies?.['@raft/core']) expect(ours.filter(([, range]) => range !== 'workspace:~')).toEqual([]);
@@ -62,7 +68,11 @@ describe.each([...packages, ...apps])('%s', (folder) => {
 
   test('refers in its tsconfig.json to the packages that it depends on', () => {
     const { dependencies, peerDependencies, devDependencies } = manifestOf(folder);
-    const used = foldersOf({ ...dependencies, ...peerDependencies });
+    // A peer that is only passed on is not imported, and so is no development dependency.
+    const imported = foldersOf(peerDependencies ?? {}).filter((peer) =>
+      foldersOf(devDependencies ?? {}).includes(peer),
+    );
+    const used = [...foldersOf(dependencies ?? {}), ...imported];
     const allowed = foldersOf({ ...dependencies, ...peerDependencies, ...devDependencies });
     const built = referencesOf(`${folder}/tsconfig.json`);
     expect(built).toEqual(expect.arrayContaining(used));

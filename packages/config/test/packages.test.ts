@@ -24,8 +24,8 @@ async function project(): Promise<string> {
 }
 
 /** The output of creating a node in that project. */
-async function rejectionOf(config: Config, create = 'createNode'): Promise<string> {
-  const directory = await project();
+async function rejectionOf(config: Config, create = 'createNode', given?: string): Promise<string> {
+  const directory = given ?? (await project());
   const program = `
     import { ${create} } from '@raft/config';
     try {
@@ -61,4 +61,14 @@ it('the README names, and the CLI depends on, the packages that the defaults nee
 
 it('a tool that opens the storage gets the same report', async () => {
   expect(await rejectionOf({ node_id: 'a' }, 'createStorage')).toContain('to install @raft/storage-sqlite\n');
+});
+
+it("a package that Yarn's Plug'n'Play does not provide gets the same report", async () => {
+  const directory = await project();
+  const name = '@raft/storage-lmdb';
+  const ofYarn = `@raft/config tried to access ${name} (a peer dependency) but it isn't provided by your application`;
+  await mkdir(join(directory, 'node_modules', name));
+  await writeFile(join(directory, 'node_modules', name, 'index.js'), `throw new Error("${ofYarn}");`);
+  const report = await rejectionOf({ node_id: 'a', storage: { type: 'lmdb' } }, 'createStorage', directory);
+  expect(report).toMatch(/^RAFT_INVALID_CONFIG .* needs @raft\/storage-lmdb/);
 });

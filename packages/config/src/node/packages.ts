@@ -145,11 +145,12 @@ function notInstalled(missing: readonly PackageName[]): RaftError {
 }
 
 /** A missing dependency of the package is a different error. */
-const isMissing = (name: PackageName, error: unknown): boolean =>
-  isNativeError(error) &&
-  'code' in error &&
-  error.code === 'ERR_MODULE_NOT_FOUND' &&
-  error.message.includes(`'${name}'`);
+function isMissing(name: PackageName, error: unknown): boolean {
+  if (!isNativeError(error)) return false;
+  // The error of Yarn's Plug'n'Play has no code.
+  if (error.message.includes(`/config tried to access ${name} (a peer dependency)`)) return true;
+  return 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND' && error.message.includes(`'${name}'`);
+}
 
 async function isInstalled(name: PackageName): Promise<boolean> {
   try {
