@@ -30,6 +30,8 @@ export interface LoadOptions {
   readonly sections?: SectionTypes;
   /** Check that certificate files can be read, and report those that cannot as notes or as errors. Default: no check. */
   readonly checkFiles?: 'note' | 'error';
+  /** The node gets its `discovery` in code, so the keys that need a registry need no `discovery.type`. Default false. */
+  readonly hasOwnDiscovery?: boolean;
 }
 
 export interface LoadedConfig {
@@ -72,7 +74,7 @@ export async function readConfig(
   const { given, ...read } = await readSources(isList(source) ? source : [source], options, (one) =>
     findings.push(one),
   );
-  const { config, ...checked } = validate(given, findings.filter(isError));
+  const { config, ...checked } = validate(given, findings.filter(isError), options.hasOwnDiscovery);
   for (const found of maskedSecrets(config, given)) findings.push({ ...found, severity: masked });
   if (options.checkFiles !== undefined) {
     for (const found of await unreadableFiles(config, given)) findings.push({ ...found, severity: options.checkFiles });
@@ -88,7 +90,7 @@ export async function readConfig(
 
 async function readSources(
   list: readonly ConfigSource[],
-  { env = process.env, sections = {} }: LoadOptions,
+  { env = process.env, sections = {}, hasOwnDiscovery = false }: LoadOptions,
   report: Report,
 ) {
   const names = Object.keys(sections);
@@ -107,7 +109,8 @@ async function readSources(
   );
   const sectionValues = readSections(sources, sections, context);
   reportNearMisses(env, context.usedVariables, report);
-  const given = await withSecretFiles(withIpv6Default(withMetricsPrefix(withPeerIds(merged(layers), report))), report);
+  const named = withMetricsPrefix(withPeerIds(merged(layers), report));
+  const given = await withSecretFiles(withIpv6Default(named, hasOwnDiscovery), report);
   return {
     given,
     files: found.flatMap(({ file }) => file ?? []),

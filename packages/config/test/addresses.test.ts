@@ -32,3 +32,8 @@ it.each([
   const { config } = await loadConfig({ node_id: 'a', ...source }, { env: {} });
   expect(transportOptions(config).host).toBe(host);
 });
+
+it("a node with a discovery of one's own listens on IPv6 if it advertises such an address", async () => {
+  const { config } = await loadConfig({ node_id: 'a', advertise_addr: 'fd00::1' }, { env: {}, hasOwnDiscovery: true });
+  expect(config.bind_addr).toBe('::');
+});

@@ -10,7 +10,7 @@ import {
 } from '@raft/core';
 import { withDerived } from '../derived.js';
 import { invalidConfig, type LoadedConfig, missingFile } from '../load.js';
-import { brokenIn, rules } from '../rules/validate.js';
+import { brokenIn, rulesFor } from '../rules/validate.js';
 import { isLive } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Sections } from '../sources/sections.js';
@@ -37,6 +37,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   /** The values of the option `sections`, as read when the node was created. */
   readonly sections: Sections;
   readonly #logger: Logger;
+  readonly #hasRegistry: boolean;
   readonly #companions: readonly Companion[];
   readonly #observation: Observation;
   readonly #load: () => Promise<LoadedConfig>;
@@ -61,6 +62,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     this.sections = loaded.sections ?? {};
     this.#secretFiles = loaded.secretFiles ?? [];
     this.#logger = options.logger;
+    this.#hasRegistry = options.discovery !== undefined;
     this.#companions = companions;
     this.#observation = observation;
     this.#load = load;
@@ -170,6 +172,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     const applied = changed.filter(isLive);
     const restart = changed.filter((key) => !isLive(key));
     const next = withValuesOf(this.#config, wanted, applied);
+    const rules = rulesFor(this.#hasRegistry);
     const problems = brokenIn(next, rules, { originOf: () => ({ source: 'until a restart', line: null }) });
     if (problems.length > 0) throw invalidConfig(problems);
     return { next, applied, restart, missing, warnings };

@@ -13,7 +13,7 @@ import { scheduledBackups } from './scheduled-backups.js';
 
 /** How the configuration is read, and the parts of a node that only code can supply. */
 export interface CreateNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown>
-  extends LoadOptions,
+  extends Omit<LoadOptions, 'hasOwnDiscovery'>,
     FromCode<C, R, Q, A> {
   /** Where to write the log if there is no `logger`, such as `process.stderr`. Default: nowhere. */
   readonly logTo?: LineSink;
@@ -31,6 +31,7 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   { env, requireConfig, sections, checkFiles, logTo, ...fromCode }: CreateNodeOptions<C, R, Q, A>,
 ): Promise<ConfiguredNode<C, R, Q, A>> {
   const reading = {
+    hasOwnDiscovery: fromCode.discovery !== undefined,
     ...(env && { env }),
     ...(requireConfig !== undefined && { requireConfig }),
     ...(sections && { sections }),

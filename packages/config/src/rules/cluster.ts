@@ -4,7 +4,7 @@ import type { Rule } from './rule.js';
 
 type Discovery = ResolvedConfig['discovery'];
 type OptionalKey = { [K in keyof Discovery]-?: undefined extends Discovery[K] ? K : never }[keyof Discovery];
-type OwnKey = Exclude<OptionalKey, 'namespace' | 'token_file' | 'password_file'>;
+type OwnKey = Exclude<OptionalKey, 'namespace' | 'token_file' | 'password_file' | 'remove_unlisted_after'>;
 
 /** The keys of `discovery` that apply to some types only. */
 const ownKeys: Readonly<Record<OwnKey, readonly Discovery['type'][]>> = {
@@ -20,7 +20,6 @@ const ownKeys: Readonly<Record<OwnKey, readonly Discovery['type'][]>> = {
   ca_file: ['consul', 'etcd'],
   cert_file: ['consul', 'etcd'],
   key_file: ['consul', 'etcd'],
-  remove_unlisted_after: ['dns', 'consul', 'etcd', 'kubernetes'],
 };
 
 /** Rules for the initial members and for discovery. */
@@ -49,6 +48,13 @@ export const clusterRules: readonly Rule[] = [
     key: 'bootstrap_expect',
     must: 'be left out when `discovery.type` is static, which has no registry',
     holds: ({ discovery, bootstrap_expect }) => bootstrap_expect === undefined || discovery.type !== 'static',
+    needsRegistry: true,
+  },
+  {
+    key: 'discovery.remove_unlisted_after',
+    must: 'be left out unless `discovery.type` is dns or consul or etcd or kubernetes',
+    holds: ({ discovery }) => discovery.remove_unlisted_after === undefined || discovery.type !== 'static',
+    needsRegistry: true,
   },
   {
     key: 'advertise_addr',
@@ -80,8 +86,14 @@ export const clusterRules: readonly Rule[] = [
   },
   {
     key: 'discovery.auto_rejoin',
-    must: 'be false when `discovery.type` is static or `discovery.auto_join` is false',
-    holds: ({ discovery: { type, auto_join, auto_rejoin } }) => !auto_rejoin || (auto_join && type !== 'static'),
+    must: 'be false when `discovery.type` is static',
+    holds: ({ discovery }) => !discovery.auto_rejoin || discovery.type !== 'static',
+    needsRegistry: true,
+  },
+  {
+    key: 'discovery.auto_rejoin',
+    must: 'be false when `discovery.auto_join` is false',
+    holds: ({ discovery }) => !discovery.auto_rejoin || discovery.auto_join,
   },
   {
     key: 'discovery.leave_on_stop',

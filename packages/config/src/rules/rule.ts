@@ -7,6 +7,8 @@ export interface Rule {
   /** Completes "must …", or "should …" for advice. Messages add the value of each key named in backquotes. */
   readonly must: string;
   readonly holds: (config: ResolvedConfig) => boolean;
+  /** It only asks for a registry, so a discovery that is given in code satisfies it. */
+  readonly needsRegistry?: true;
   /** For advice that needs no action. */
   readonly severity?: 'note';
 }

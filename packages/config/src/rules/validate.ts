@@ -13,6 +13,10 @@ import { keysIn, type Rule } from './rule.js';
 /** The rules between keys. */
 export const rules: readonly Rule[] = [...clusterRules, ...raftRules, ...protectionRules];
 
+/** The rules that are left to check, given whether the node is known to have a registry. */
+export const rulesFor = (hasRegistry: boolean): readonly Rule[] =>
+  rules.filter(({ needsRegistry }) => !(needsRegistry && hasRegistry));
+
 /** A configuration is parsed too rarely to repay the code that zod would generate for it. */
 const once = { jitless: true };
 
@@ -24,7 +28,7 @@ export interface Validation {
 }
 
 /** Finds all problems at once, except those that only follow from the `earlier` ones. */
-export function validate(given: Layer, earlier: readonly Finding[]): Validation {
+export function validate(given: Layer, earlier: readonly Finding[], hasOwnDiscovery = false): Validation {
   const result = configSchema.safeParse(given.values, once);
   const earlierKeys = new Set(earlier.map(({ path }) => pathText(keyOf(path))));
   const all = faultsIn(result.error?.issues ?? []);
@@ -38,7 +42,7 @@ export function validate(given: Layer, earlier: readonly Finding[]): Validation 
     config,
     problems: [
       ...faults.slice(0, maxProblems + 1).map((fault) => described(fault, given)),
-      ...brokenIn(config, rules.filter(isReliable), given),
+      ...brokenIn(config, rulesFor(hasOwnDiscovery).filter(isReliable), given),
     ],
     warnings: brokenIn(config, advice.filter(isReliable), given, 'should'),
   };

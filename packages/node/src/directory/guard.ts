@@ -1,7 +1,7 @@
-import { type ConfiguredNode, createStorage } from '@raft/config';
+import type { ConfiguredNode } from '@raft/config';
 import { RaftError, RaftNode } from '@raft/core';
 import { storeTypesIn } from '@raft/core/storage';
-import { type MemberSettings, sourcesOf } from '../member/sources.js';
+import { type MemberSettings, storageOf } from '../member/sources.js';
 import { conflictWithRecord, isAlone, needsPeers } from './conflicts.js';
 import { type Profile, profileOf, serverProfileOf } from './profile.js';
 import { checkMachines, readRecord, recordFileOf, rejection, writeRecord } from './record.js';
@@ -85,7 +85,7 @@ export class DirectoryGuard {
 }
 
 async function storedMembers(settings: MemberSettings): Promise<number> {
-  const { storage } = await createStorage(await sourcesOf(settings));
+  const { storage } = await storageOf(settings);
   try {
     return (await RaftNode.inspect(storage)).configuration.members.length;
   } catch (error) {

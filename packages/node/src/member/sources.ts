@@ -1,4 +1,12 @@
-import { type Config, type ConfigSource, loadConfig } from '@raft/config';
+import {
+  type Config,
+  type ConfigSource,
+  type ConfiguredStorage,
+  createStorage,
+  type LoadOptions,
+  loadConfig,
+  type ResolvedConfig,
+} from '@raft/config';
 import { type PeerAddress, RaftError } from '@raft/core';
 
 /** The member's settings from `startNode` or `joinCluster`. They can be sent to another thread. */
@@ -35,7 +43,7 @@ const briefLockWait: Partial<Config> = { storage: { postgres: { lock_timeout: 50
 export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[]> {
   const { id, peers, config } = settings;
   const sources = config === undefined ? [baseOf(settings)] : [baseOf(settings), config as ConfigSource];
-  const { config: read } = await loadConfig(sources, { requireConfig: true });
+  const { config: read } = await loadConfig(sources, { requireConfig: true, ...loadOptionsOf(settings) });
   const { node_id } = read;
   if (settings.isContending && read.storage.type === 'postgres') sources.unshift(briefLockWait as ConfigSource);
   if (
@@ -56,6 +64,18 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
     ? [{ node_id, bind_addr: own.address }, ...sources]
     : sources;
 }
+
+/** The configuration that the member would run with. */
+export async function configOf(settings: MemberSettings): Promise<ResolvedConfig> {
+  return (await loadConfig(await sourcesOf(settings), loadOptionsOf(settings))).config;
+}
+
+/** The member's configured storage, not yet opened. */
+export async function storageOf(settings: MemberSettings): Promise<ConfiguredStorage> {
+  return createStorage(await sourcesOf(settings), loadOptionsOf(settings));
+}
+
+const loadOptionsOf = ({ hasOwn }: MemberSettings): LoadOptions => ({ hasOwnDiscovery: hasOwn?.discovery === true });
 
 function baseOf(settings: MemberSettings): Config {
   const { id = loneId, peers, discovery, bootstrapExpect, dir, secret, adminPort, hasLogger } = settings;

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { clearTimeout, setTimeout } from 'node:timers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MessageChannel, type MessagePort } from 'node:worker_threads';
-import { type ConfiguredNode, createStorage, loadConfig } from '@raft/config';
+import type { ConfiguredNode } from '@raft/config';
 import { type LoggerLike, type StopOptions, TimeoutError } from '@raft/core';
 import type { MachineCode } from '@raft/core/internal';
 import { type Profile, profileOf } from '../directory/profile.js';
@@ -11,7 +11,7 @@ import { headStartMs, type OwnMember } from '../local/dial.js';
 import type { Hello } from '../local/socket.js';
 import { codeOf } from '../machines/code.js';
 import { allOf, isInstance } from '../machines/source.js';
-import { type MemberSettings, sourcesOf } from '../member/sources.js';
+import { configOf, type MemberSettings, storageOf } from '../member/sources.js';
 import { type MemberParts, type StartedMember, startMember } from '../member/start.js';
 import { contend } from './contention.js';
 import { checkHost } from './host-check.js';
@@ -71,7 +71,7 @@ export class Member implements OwnMember {
   }
 
   async describe(): Promise<Profile> {
-    return profileOf(this.#plan, (await loadConfig(await sourcesOf(this.#plan))).config);
+    return profileOf(this.#plan, await configOf(this.#plan));
   }
 
   /** Loads the modules that a takeover needs, so that this process can take the member over at any later time. */
@@ -138,10 +138,8 @@ export class Member implements OwnMember {
    */
   async #takeOverToLeave({ timeoutMs = takeoverWithinMs }: StopOptions): Promise<void> {
     // Without its configuration, this process cannot run the member.
-    const loaded = await sourcesOf(this.#plan)
-      .then(loadConfig)
-      .catch(() => null);
-    if (loaded?.config.discovery.leave_on_stop !== true) return;
+    const config = await configOf(this.#plan).catch(() => null);
+    if (config?.discovery.leave_on_stop !== true) return;
     const appointedAt = this.#takeOverBy - takeoverWithinMs;
     const deadline = Math.min(this.#takeOverBy, performance.now() + timeoutMs);
     while (this.#node === undefined && Math.max(performance.now(), this.#contendFrom) < deadline) {
@@ -176,7 +174,7 @@ export class Member implements OwnMember {
       signal,
       isTakeover: this.#isTakeover,
       start: () => this.#start(),
-      storage: async () => this.#parts.storage ?? (await createStorage(await sourcesOf(plan))).storage,
+      storage: async () => this.#parts.storage ?? (await storageOf(plan)).storage,
       report: (why) => this.#warn(why),
     });
     if (started === null) return;
