@@ -111,7 +111,7 @@ function watchStatus(stream: ClientHttp2Stream, onError: (error: Error) => void,
     if (code !== undefined && code !== '0') onError(new Error(`gRPC status ${code}: ${unescapeMessage(`${message}`)}`));
   };
   const end = (): void => {
-    if (!hasStatus) onError(new Error('the connection was closed'));
+    if (!hasStatus) onError(Object.assign(new Error('the connection was closed'), { code: 'ECONNRESET' }));
     onEnd();
   };
   stream.on('response', (headers) => {

@@ -53,7 +53,7 @@ export class FrameReader implements FrameSource {
     const length = bytes.readUInt32LE(0);
     const kind = bytes[4]!;
     const flags = bytes[5]!;
-    if (kind === 0 || kind > highestKind) throw broken(`its kind is ${kind}`);
+    if (kind === 0 || kind > highestKind) throw broken(unknownKind(bytes));
     if (flags !== 0 && (flags !== deflatedFlag || kind !== FrameKind.message)) throw broken(`its flags are ${flags}`);
     if (bytes.readUInt16LE(6) !== 0) throw broken('its reserved bytes are not 0');
     if (length > this.maxPayloadBytes) throw broken(`it has ${length} bytes, more than ${this.maxPayloadBytes}`);
@@ -106,6 +106,12 @@ export class FrameReader implements FrameSource {
       this.offset = 0;
     }
   }
+}
+
+function unknownKind(header: Buffer): string {
+  // The start of the connection preface: RFC 9113, 3.4.
+  if (header.toString('latin1') !== 'PRI * HTTP/2') return `its kind is ${header[4]}`;
+  return 'it is HTTP/2, so the sender may use the gRPC transport; all members need the same transport.type';
 }
 
 function broken(what: string): RaftError {

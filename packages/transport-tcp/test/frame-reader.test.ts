@@ -102,3 +102,9 @@ describe('FrameReader', () => {
     expect(() => reader.next()).toThrow(malformed);
   });
 });
+
+it('names the gRPC transport when it reads the preface of HTTP/2', () => {
+  const reader = new FrameReader(1_024);
+  reader.push(Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n'));
+  expect(() => reader.next()).toThrow(/gRPC.*transport\.type/);
+});

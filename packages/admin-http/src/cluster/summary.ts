@@ -68,12 +68,16 @@ function noQuorum({ members, nodeId, availableVoters, voters, quorumSize }: Fact
   };
 }
 
-function absence(member: MemberView, { leader }: Facts): ClusterProblem[] {
+function absence(member: MemberView, { leader, members, nodeId }: Facts): ClusterProblem[] {
   const { id, state, reason, lastContactMs, isAvailable } = member;
   const problem = (message: string, nextStep: string, runbook = memberDown) => [{ message, nextStep, runbook }];
   if (state === 'unreachable') {
     const since = lastContactMs === null ? '' : ` for ${duration(lastContactMs)}`;
     const message = `${id} has been unreachable${since}: ${reason}`;
+    const links = members.find((one) => one.id === nodeId)?.report?.links;
+    const cause = links?.find((link) => link.id === id)?.addressProblem;
+    if (cause !== undefined)
+      return problem(message.includes(cause.message) ? message : `${message}; ${cause.message}`, cause.nextStep);
     // Without a leader nothing can be replaced, and the first problem has the next step.
     if (leader === null) return [{ message, nextStep: null, runbook: null }];
     return problem(message, 'start it, or replace it if its data are lost');

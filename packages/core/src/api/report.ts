@@ -1,4 +1,5 @@
 import type { Configuration } from '../contracts/configuration.js';
+import type { AddressProblem } from '../contracts/transport.js';
 import type { HealthStatus } from './health.js';
 import type { CallOptions, ClusterInfo, Stats } from './types.js';
 
@@ -10,6 +11,8 @@ export interface MemberLink {
   /** As in `PeerTransportStats`; null if the transport collects no metrics. */
   readonly reconnects: number | null;
   readonly queuedBytes: number | null;
+  /** As in `PeerTransportStats`. */
+  readonly addressProblem?: AddressProblem;
 }
 
 /** What a member reports about itself. */

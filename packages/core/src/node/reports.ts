@@ -84,8 +84,13 @@ export class Reports {
     const connections = transport.stats?.().peers;
     const links = replica.others().map((id) => {
       const loss = nodeMonitor.peers.lossOf(id);
-      const { reconnects = null, queuedBytes = null } = connections?.find((peer) => peer.id === id) ?? {};
-      return { id, lost: loss && { reason: loss.reason, forMs: now - loss.since }, reconnects, queuedBytes };
+      const {
+        reconnects = null,
+        queuedBytes = null,
+        addressProblem,
+      } = connections?.find((peer) => peer.id === id) ?? {};
+      const lost = loss && { reason: loss.reason, forMs: now - loss.since };
+      return { id, lost, reconnects, queuedBytes, ...(addressProblem && { addressProblem }) };
     });
     return {
       at: clock.wallNow(),

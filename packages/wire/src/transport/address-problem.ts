@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net';
-import type { AddressProblem } from '@raft/core';
+import { type AddressProblem, RaftError } from '@raft/core';
 import type { Environment } from './environment.js';
 
 /** The look-up of the name `host` has failed or is slow. */
@@ -18,4 +18,29 @@ export function familyProblem(host: string, { names, settings }: Environment): A
     message: `${host} needs IPv6, but this node listens only on IPv4`,
     nextStep: "set bind_addr (the transport's host) to '::' on every member",
   };
+}
+
+/** Whether a connection was accepted, and then closed or answered in another protocol. `cause` is what ended it. */
+export function isBrokenOff(cause: NodeJS.ErrnoException): boolean {
+  if (cause instanceof RaftError) return cause.details.malformed === true;
+  return /^(ECONNRESET|EPIPE|ERR_HTTP2_\w+|ERR_SSL_(WRONG_VERSION_NUMBER|PACKET_LENGTH_TOO_LONG))$/.test(
+    cause.code ?? '',
+  );
+}
+
+const sameSettings =
+  'check that all members are running, with the same transport.type, cluster secret and TLS settings';
+
+/**
+ * The port of the peer `id` accepts connections, but the handshake fails with `reason`. A peer that stops can break off
+ * one handshake, so that counts only if the `previous` one ended alike.
+ */
+export function handshakeProblem(id: string, reason: RaftError, previous?: RaftError): AddressProblem | undefined {
+  if (reason.code === 'RAFT_UNAUTHENTICATED') {
+    const message = `authentication with ${id} fails, so the cluster secrets may differ, or a certificate may be wrong`;
+    return { message, nextStep: sameSettings };
+  }
+  if (reason.details.isBrokenOff !== true || previous?.details.isBrokenOff !== true) return undefined;
+  const message = `${id} breaks off the handshake, so it may have another transport or other TLS settings, or be down behind a proxy`;
+  return { message, nextStep: sameSettings };
 }

@@ -1,6 +1,6 @@
-import type { Message, PeerAddress, RaftError, Timer } from '@raft/core';
+import type { AddressProblem, Message, PeerAddress, RaftError, Timer } from '@raft/core';
 import { Backoff, type CircuitBreaker } from '@raft/resilience';
-import { familyProblem } from './address-problem.js';
+import { familyProblem, handshakeProblem } from './address-problem.js';
 import type { Connection } from './carrier.js';
 import { type Dialled, dialThrough } from './dial.js';
 import type { Environment } from './environment.js';
@@ -18,6 +18,8 @@ export interface LinkEvents {
    * rejected handshake does not count.
    */
   onClosed(wasUp: boolean): void;
+  /** A connection or a dial has failed; with a `problem` if the settings of the two nodes may differ. */
+  onFailed(problem: AddressProblem | undefined): void;
   /** Messages were or may have been dropped. */
   onLoss(reason: string): void;
 }
@@ -70,6 +72,7 @@ export class Link {
    */
   private isRenewalDue = false;
   private lastFailure: string | undefined;
+  private lastReason: RaftError | undefined;
   private firstFailedAt: number | undefined;
   private readonly outbox: Outbox;
   private readonly backoff: Backoff;
@@ -279,6 +282,7 @@ export class Link {
     // A pending second dial stays the replacement, because the peer treats the newer connection as current.
     this.enter(dialled, hasOvertaken ? undefined : replacement);
     this.lastFailure = undefined;
+    this.lastReason = undefined;
     this.firstFailedAt = undefined;
     this.log(this.flaps > loggedFlaps ? 'debug' : 'info', 'connected');
     this.outbox.attach(connection, agreement);
@@ -324,12 +328,15 @@ export class Link {
 
   private onDown(reason: RaftError): void {
     const { state, replacement } = this;
+    const problem = handshakeProblem(this.peer.id, reason, this.lastReason);
+    this.lastReason = reason;
+    this.events.onFailed(problem);
     this.failures++;
     this.outbox.clear();
     const wasStable = state.name === 'up' && this.now() - state.since >= stableMs;
     if (state.name === 'up') this.flaps = wasStable ? 0 : this.flaps + 1;
     if (state.name === 'up' && this.flaps > loggedFlaps) this.log('debug', reason.message);
-    else this.logFailure(reason);
+    else this.logFailure(reason, problem);
     if (replacement !== undefined) {
       this.state = { name: 'dialling', connection: replacement };
     } else if (wasStable) {
@@ -375,7 +382,7 @@ export class Link {
   }
 
   /** Logs a peer that is down once, not at every attempt. */
-  private logFailure(reason: RaftError): void {
+  private logFailure(reason: RaftError, mismatch: AddressProblem | undefined): void {
     this.firstFailedAt ??= this.now();
     // A peer that restarts closes its connections once, and is then not listening for a while.
     const waitedMs = this.now() - this.firstFailedAt;
@@ -385,11 +392,14 @@ export class Link {
       this.log(this.failures === 1 ? 'info' : 'debug', reason.message);
       return;
     }
-    const isNews = reason.message !== this.lastFailure && reason.details.retryAfterMs === undefined;
-    if (isNews) this.lastFailure = reason.message;
-    const problem = this.connections === 0 ? familyProblem(this.peer.address, this.environment) : undefined;
-    const advice = problem === undefined ? '' : `; ${problem.message}: ${problem.nextStep}`;
-    this.log(isNews ? 'warn' : 'debug', reason.message + advice);
+    const problem =
+      mismatch ?? (this.connections === 0 ? familyProblem(this.peer.address, this.environment) : undefined);
+    const message = reason.message + (problem === undefined ? '' : `; ${problem.message}: ${problem.nextStep}`);
+    // A handshake is broken off by a close or a reset at random, which is no news.
+    const failure = mismatch !== undefined && reason.details.isBrokenOff === true ? mismatch.message : reason.message;
+    const isNews = failure !== this.lastFailure && reason.details.retryAfterMs === undefined;
+    if (isNews) this.lastFailure = failure;
+    this.log(isNews ? 'warn' : 'debug', message);
   }
 
   private log(level: 'debug' | 'info' | 'warn' | 'error', message: string): void {

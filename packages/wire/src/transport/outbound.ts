@@ -6,6 +6,7 @@ import { checkReply, refusalError } from '../handshake/rules.js';
 import { wireLimits } from '../limits.js';
 import type { NamedDial } from '../names/names.js';
 import { hostAndPort } from './address.js';
+import { isBrokenOff } from './address-problem.js';
 import { Backlog } from './backlog.js';
 import { type Connection, type DialEvents, type Frame, FrameKind, frameOf } from './carrier.js';
 import type { Environment } from './environment.js';
@@ -138,7 +139,7 @@ export class Outbound implements DialEvents {
 
   onClosed(cause: Error | undefined): void {
     if (cause === undefined) this.onHangUp();
-    else this.fail('RAFT_CONNECTION_FAILED', this.withNameProblem(messageOf(cause)), { cause });
+    else this.onError(cause);
   }
 
   private read({ kind, payload }: Frame): void {
@@ -256,11 +257,17 @@ export class Outbound implements DialEvents {
     this.events.onIdle();
   }
 
+  private onError(cause: Error): void {
+    const details = { isBrokenOff: this.agreement === undefined && isBrokenOff(cause) };
+    this.fail('RAFT_CONNECTION_FAILED', this.withNameProblem(messageOf(cause)), { cause, details });
+  }
+
   /** A peer that rejects the certificate sends no reason: the connection just closes. */
   private onHangUp(): void {
     const isRefused = this.agreement === undefined && this.environment.settings.tls !== undefined;
-    const what = `the peer closed the connection${isRefused ? '; check its log for a rejected certificate' : ''}`;
-    this.fail('RAFT_CONNECTION_FAILED', what, { details: { mayBeRestart: !isRefused } });
+    const what = `the peer closed the connection${isRefused ? '; check its log for a rejected certificate or another transport' : ''}`;
+    const details = { mayBeRestart: !isRefused, isBrokenOff: this.agreement === undefined };
+    this.fail('RAFT_CONNECTION_FAILED', what, { details });
   }
 
   private fail(code: RaftErrorCode, what: string, options?: RaftErrorOptions): void {

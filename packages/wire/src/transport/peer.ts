@@ -24,6 +24,8 @@ export class Peer {
   /** A control link whose connection has closed, until the peer is connected again or reported as down. */
   private closedLink: Link | undefined;
   private wasEverUp = false;
+  /** From the latest dial of the control lane. The other lanes may not be dialled again for long. */
+  private handshakeProblem: AddressProblem | undefined;
 
   constructor(
     private address: PeerAddress,
@@ -83,6 +85,7 @@ export class Peer {
   redirect(address: PeerAddress): void {
     if (address.address === this.address.address && address.port === this.address.port) return;
     this.address = address;
+    this.handshakeProblem = undefined;
     // The node applies a reason to the peer's current address. A late "c is at this address" would teach discovery
     // that c is at the new one, and this peer might never be dialled there again.
     this.losses.replaceReason('its address has changed');
@@ -129,6 +132,9 @@ export class Peer {
       onClosed: (wasUp) => {
         if (lane === 'control') this.onControlClosed(link, wasUp);
       },
+      onFailed: (problem) => {
+        if (lane === 'control') this.handshakeProblem = problem;
+      },
       onLoss: (reason) => this.losses.add(reason),
     });
     this.links.set(key, { lane, link });
@@ -138,7 +144,9 @@ export class Peer {
   private get addressProblem(): AddressProblem | undefined {
     const { address, environment, wasEverUp } = this;
     return (
-      nameProblem(address.address, environment) ?? (wasEverUp ? undefined : familyProblem(address.address, environment))
+      nameProblem(address.address, environment) ??
+      this.handshakeProblem ??
+      (wasEverUp ? undefined : familyProblem(address.address, environment))
     );
   }
 
@@ -164,6 +172,7 @@ export class Peer {
   private onUp(lane: Lane): void {
     this.closedLink = undefined;
     this.wasEverUp = true;
+    this.handshakeProblem = undefined;
     // The control lane works again, so the other lanes should too.
     if (lane === 'control') this.circuit.reset();
     // Earlier losses are no longer relevant.

@@ -6,7 +6,7 @@ export interface AddressProblemParts {
 }
 
 /**
- * What keeps this node from finding the peers `ids`: a registry that does not respond, or a name that does not resolve.
+ * What keeps this node from reaching the peers `ids`: a failure of the registry, of a name, or of the handshake.
  * The peers may then be running with all their data, so an explanation names this instead of advising a recovery.
  */
 export function addressProblemOf(parts: AddressProblemParts, ids: readonly string[]): AddressProblem | null {
