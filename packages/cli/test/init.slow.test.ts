@@ -6,7 +6,7 @@ import { loadConfig } from '@raft/config';
 import { inspectCertificates } from '@raft/security';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
-import { freeBaseFor } from '../src/launcher/index.js';
+import { freePortFlags, variablesOf } from './support/init.js';
 import { raft } from './support/shell.js';
 
 const folder = mkdtempSync(join(tmpdir(), "raft init's-"));
@@ -18,26 +18,11 @@ const filesIn = (dir: string) =>
     .filter((path) => statSync(path).isFile());
 
 it('the cluster of `raft init` starts without a warning, and is closed to anybody without its files', async () => {
-  const layout = (_: number, base: number) =>
-    [0, 1, 2].map((i) => ({
-      id: `n${i}`,
-      host: '127.0.0.1',
-      adminPort: base + i,
-      raftPort: base + 10 + i,
-      httpPort: base + 20 + i,
-    }));
-  const base = await freeBaseFor(layout, 3);
   const dir = join(folder, 'local');
-  const ports = ['--admin-port', base, '--peer-port', base + 10, '--etcd', base + 20].map(String);
+  const ports = await freePortFlags();
   const { nodes, env: file } = JSON.parse((await raft(['init', '--dir', dir, '-o', 'json', ...ports])).out).data;
   expect(filesIn(dir).filter((path) => statSync(path).mode & 0o077)).toEqual([]);
-  const lines = execFileSync('sh', ['-c', '. "$0" && env | grep ^RAFT_', file], { encoding: 'utf8', env: {} });
-  const env = Object.fromEntries(
-    lines
-      .trim()
-      .split('\n')
-      .map((line) => line.split('=')),
-  );
+  const env = variablesOf(file);
 
   const stop = new AbortController();
   for (const { config } of nodes)

@@ -1,8 +1,9 @@
-import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { freePortFlags, variablesOf } from './support/init.js';
 import { raft } from './support/shell.js';
 
 const runbook = readFileSync(new URL('../../../docs/guides/operations.md', import.meta.url), 'utf8');
@@ -16,6 +17,7 @@ const notRun = new Set(commands);
 const folder = mkdtempSync(join(tmpdir(), 'raft-runbook-'));
 const nodes = new Map();
 const patiently = { timeout: 30_000, interval: 100 };
+const certifying = { n2: 'raft certs renew n2 10.0.0.4', n4: 'raft certs issue n4 10.0.0.4' };
 let movedAside = 0;
 
 afterAll(async () => {
@@ -140,7 +142,7 @@ it('the procedures of the runbook work as they are printed', async () => {
 
   moveAside('n4');
   start('n4');
-  await run('raft member replace n2 n4 10.0.0.4:7000');
+  await run('raft member replace n2 n4 10.0.0.4:7000 --wait');
   await stop('n2');
   await expectCluster('n1', 'n3', 'n4');
   // Back to the three members that the other procedures name.
@@ -153,7 +155,7 @@ it('the procedures of the runbook work as they are printed', async () => {
 
   await stop('n2');
   moveAside('n2');
-  await run('raft member replace n2 n2 10.0.0.2:7000');
+  await run('raft member replace n2 n2 10.0.0.4:7000');
   start('n2');
   await expectCluster(...three);
 
@@ -207,10 +209,76 @@ it('the procedures of the runbook work as they are printed', async () => {
   await expect.poll(async () => (await run('raft why')).out, patiently).toContain('raft recover');
   await run('raft backup last.backup --stale');
   await stop('n1');
-  await run('raft recover -c n1.yaml --dry-run', 'n1', 2);
+  const { notes } = await run('raft recover -c n1.yaml --dry-run', 'n1', 2);
+  expect(notes).toMatch(/may lose these writes.*:\n- any entries/);
   await run('raft recover -c n1.yaml');
   start('n1');
   await expectCluster('n1');
-  // Without their arguments, these name a command, and are no step.
-  expect([...notRun]).toEqual(['raft start', 'raft cron run']);
+  // Without their arguments, the first three name a command, and are no step. The next test runs the others.
+  expect(notRun).toEqual(new Set(['raft start', 'raft init', 'raft cron run', ...Object.values(certifying)]));
 }, 180_000);
+
+// Other systems have only one loopback address.
+it.runIf(process.platform === 'linux').each([
+  ['address', 'n2'],
+  ['id', 'n4'],
+])('a node of `raft init` is replaced by one with a new %s', { timeout: 180_000 }, async (what, id) => {
+  const at = (...names) => join(folder, what, ...names);
+  const flags = await freePortFlags();
+  const port = Number(flags[flags.indexOf('--peer-port') + 1]) + 1;
+  await raft(['init', '127.0.0.1', '127.0.0.2', '127.0.0.3', '--dir', at(), ...flags]);
+  let env = variablesOf(at('admin.env'));
+  const launch = (name) => {
+    const controller = new AbortController();
+    const ended = raft(
+      ['start', '-c', at(name, 'node.yaml')],
+      { RAFT_AUTOPILOT__STABILIZATION_TIME: '100ms' },
+      [],
+      controller.signal,
+    );
+    const end = async () => void (await Promise.all([controller.abort(), ended]));
+    onTestFinished(end);
+    return end;
+  };
+  const step = async (command, ...more) => {
+    expect(commands).toContain(command);
+    const words = command.replace('10.0.0.4', '127.0.0.4').replace(':7000', `:${port}`).split(' ').slice(1);
+    const { code, notes } = await raft([...words, ...more, '--yes'], env);
+    expect(code, `${command}: ${notes}`).toBe(0);
+  };
+  const [stopFirst, stopOld] = ['n1', 'n2', 'n3'].map(launch);
+  await step('raft wait');
+  expect(await raft(['kv', 'put', 'kept', 'before'], env)).toMatchObject({ code: 0 });
+  const taken = await raft(['certs', 'issue', 'n2', '127.0.0.4', '--dir', at('certs')]);
+  expect(taken.notes).toContain(`raft certs renew n2 127.0.0.4 --dir ${at('certs')}`);
+
+  await stopOld();
+  renameSync(at('data/n2'), at('data/aside'));
+  await step(certifying[id], '--dir', at('certs'));
+  renameSync(at('n2'), at(id));
+  for (const file of [`${id}.crt`, `${id}.key`]) copyFileSync(at('certs', file), at(id, file));
+  for (const file of [at('admin.env'), ...['n1', id, 'n3'].map((name) => at(name, 'node.yaml'))])
+    writeFileSync(
+      file,
+      readFileSync(file, 'utf8')
+        .replaceAll('127.0.0.2', '127.0.0.4')
+        .replace(/\bn2\b/g, id),
+    );
+  env = variablesOf(at('admin.env'));
+  if (id === 'n2') await step('raft member replace n2 n2 10.0.0.4:7000');
+  launch(id);
+  if (id === 'n4') await step('raft member replace n2 n4 10.0.0.4:7000 --wait');
+  await step('raft wait');
+  const { out, notes } = await raft(['status', '-o', 'json'], env);
+  expect(
+    JSON.parse(out)
+      .data.map((one) => one.id)
+      .sort(),
+  ).toEqual(['n1', id, 'n3'].sort());
+  expect(notes).not.toContain('warning');
+
+  // The read needs the new node's vote, and its certificate.
+  await stopFirst();
+  const read = () => raft(['kv', 'get', 'kept', '--endpoint', env.RAFT_ENDPOINT.split(',')[1]], env);
+  await expect.poll(read, patiently).toMatchObject({ out: 'before\n' });
+});

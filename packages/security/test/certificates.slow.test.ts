@@ -214,6 +214,16 @@ describe('renewing', () => {
     expect(renewed.key).not.toBe(old.key);
   });
 
+  it("replaces a node's hosts by valid ones, and gives none to a client", async () => {
+    const authority = await sharedAuthority();
+    const { cert } = await issueCertificate({ authority, nodeId: 'a', hosts: ['10.0.0.1'] });
+    const moved = await renewCertificate({ authority, cert, hosts: ['10.0.0.2'] });
+    expect(inspectCertificates(moved.cert)).toMatchObject([{ nodeId: 'a', hosts: ['a', '10.0.0.2'] }]);
+    await expect(renewCertificate({ authority, cert, hosts: ['10.0.0.2:7000'] })).rejects.toThrow('hosts');
+    const client = await issueClientCertificate({ authority, name: 'alice', role: 'admin' });
+    await expect(renewCertificate({ authority, cert: client.cert, hosts: ['a'] })).rejects.toThrow('Leave them out');
+  });
+
   it('keeps the role of a client', async () => {
     const authority = await sharedAuthority();
     const client = await issueClientCertificate({ authority, name: 'alice', role: 'admin' });

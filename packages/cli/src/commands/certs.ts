@@ -17,6 +17,7 @@ import { type Command, Option } from 'commander';
 import { readKeyPair } from '../connection/tls.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
+import { quoted } from '../init/files.js';
 import { Invocation } from '../invocation.js';
 import type { Io } from '../io.js';
 import { regularFile } from '../pipes.js';
@@ -40,12 +41,13 @@ function readAuthority(dir: string, env: Io['env']): CertificateAndKey {
   throw invalidArgument(`${files.certFile} does not exist: run \`raft certs init\`, or pass --dir`);
 }
 
-async function checkNew(dir: string, name: string): Promise<void> {
+async function checkNew(dir: string, name: string, hosts: readonly string[] = []): Promise<void> {
   const present = Object.values(fileNames(dir, name)).find((path) => existsSync(path));
-  if (present !== undefined)
-    throw invalidArgument(
-      `nothing was written: ${present} already exists; choose another --dir${name === 'ca' ? '' : ', or use `raft certs renew`'}`,
-    );
+  if (present !== undefined) {
+    const renew = ['raft certs renew', ...[name, ...hosts, '--dir', dir].map(quoted)].join(' ');
+    const next = name === 'ca' ? 'choose another --dir' : `choose another name, or replace it with \`${renew}\``;
+    throw invalidArgument(`nothing was written: ${present} already exists; ${next}`);
+  }
   await checkWritable(dir, { mayCreate: true });
 }
 
@@ -88,7 +90,7 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
         const issued = await (role === undefined
           ? issueCertificate({ authority, nodeId: name, hosts })
           : issueClientCertificate({ authority, name, role }));
-        await checkNew(dir, name);
+        await checkNew(dir, name, hosts);
         if (invocation.isDry(`issue the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
         await writeCertificateFiles(files, issued);
         const details = { ...files, ...inspectCertificates(issued.cert)[0] };
@@ -98,13 +100,15 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
     );
   withDir(certs.command('renew'))
     .argument('<name>', 'the id of a node, or the name of a client')
+    .argument('[hosts...]', 'host names and IP addresses that replace those of the node')
     .description('renew the certificate of a node or client; a running node reloads it')
     .action(
-      act(async (name: string, { dir }: Folder, command: Command) => {
+      act(async (name: string, hosts: string[], { dir }: Folder, command: Command) => {
         const invocation = Invocation.of(command, io);
         const files = fileNames(dir, name);
         const authority = readAuthority(dir, io.env);
-        const renewed = await renewCertificate({ authority, cert: await readCertificateFile(files.certFile) });
+        const cert = await readCertificateFile(files.certFile);
+        const renewed = await renewCertificate({ authority, cert, ...(hosts.length > 0 && { hosts }) });
         await checkWritable(dir);
         if (invocation.isDry(`renew the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
         await writeCertificateFiles(files, renewed, { replace: true });

@@ -98,7 +98,8 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         io.noteLine(
           `the log ends at ${found.lastIndex} in term ${found.lastTerm}; the cluster had ${found.formerMembers.join(', ')}`,
         );
-        for (const sentence of [...found.mayBeLost, ...found.mayAppear]) io.noteLine(`- ${forOperators(sentence)}`);
+        noteList(invocation, 'a recovery may lose these writes, even if they were acknowledged', found.mayBeLost);
+        noteList(invocation, 'a recovery keeps these writes, even if they were never acknowledged', found.mayAppear);
         if (found.externalState) io.noteLine(`${found.externalState.note}. That database was not checked`);
         if (invocation.options.dryRun) {
           invocation.print.data('recovery', { ...found, dryRun: true });
@@ -114,6 +115,11 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         return ExitCode.healthy;
       }),
     );
+}
+
+function noteList({ io }: Invocation, heading: string, sentences: readonly string[]): void {
+  if (sentences.length > 0) io.noteLine(`${heading}:`);
+  for (const sentence of sentences) io.noteLine(`- ${forOperators(sentence)}`);
 }
 
 function dirOf({ options: { dir } }: Invocation): string {

@@ -68,7 +68,7 @@ const hints: readonly (readonly [RegExp, string])[] = [
   [/self.signed|unable to (verify|get)/i, 'pass the certificate of its authority with --cacert'],
   [
     /altnames|cert's CN/i,
-    "use a name in the node's certificate, or issue one with this host: `raft certs issue ID HOST`",
+    "use a name in the node's certificate, or renew it with all its hosts and this one: `raft certs renew ID HOST...`",
   ],
   [/wrong version number|packet length too long/i, 'the node does not use TLS: write the endpoint with http://'],
   [

@@ -4,6 +4,7 @@ import { keyProblems } from './authority.js';
 import { inspectCertificates } from './inspect.js';
 import { type IssueOptions, issueTo } from './issue.js';
 import { certificatesIn } from './pem.js';
+import { nameProblems } from './subject.js';
 import { validityProblems } from './validity.js';
 
 const serverAuth = '1.3.6.1.5.5.7.3.1';
@@ -11,6 +12,8 @@ const serverAuth = '1.3.6.1.5.5.7.3.1';
 export interface RenewOptions extends IssueOptions {
   /** The certificate to replace, as PEM. It may have expired. */
   readonly cert: string;
+  /** For a node that has moved: the DNS names and IP addresses that replace those of `cert`. Its id stays. Default: no change. */
+  readonly hosts?: readonly string[];
 }
 
 /**
@@ -30,7 +33,13 @@ export async function renewCertificate(options: RenewOptions): Promise<TlsCreden
   if (old === undefined || problems.length > 0) throw configError('renewCertificate', problems);
   const role = old.isMonitor ? 'monitor' : old.user === undefined ? old.role : 'user';
   const isNode = old.nodeId !== undefined && role === undefined;
-  const hosts = isNode ? [...new Set([old.nodeId, ...old.hosts])] : old.hosts;
+  if (options.hosts !== undefined) {
+    const wrong = isNode
+      ? [...nameProblems('nodeId', old.nodeId, options.hosts)]
+      : ["hosts: only a certificate whose common name is a node's id can get new ones. Leave them out"];
+    if (wrong.length > 0) throw configError('renewCertificate', wrong);
+  }
+  const hosts = isNode ? [...new Set([old.nodeId, ...(options.hosts ?? old.hosts)])] : old.hosts;
   // A node may be named by a URI alone. A client with a URI must not become a server.
   const isServer = old.uris !== undefined && (certificatesIn(options.cert)[0]?.keyUsage?.includes(serverAuth) ?? true);
   return issueTo({ ...old, role, hosts, isServer }, options);
