@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createStorage } from '@raft/config';
@@ -86,4 +86,14 @@ it('completion scripts list the commands', async () => {
 
 it('an unknown command is an error that says so', async () => {
   expect(await raft(['statsu'])).toMatchObject({ code: 1, notes: expect.stringContaining('status') });
+});
+
+it('certs init keeps the keys of a new directory out of git, and init accepts its own leftover .gitignore', async () => {
+  const [certs, cluster] = [join(folder, 'new-certs'), mkdtempSync(join(folder, 'cluster-'))];
+  await raft(['certs', 'init', '--dir', certs]);
+  expect(readFileSync(join(certs, '.gitignore'), 'utf8')).toBe('*.key\n');
+  writeFileSync(join(cluster, '.gitignore'), 'mine');
+  expect((await raft(['init', '--dir', cluster, 'a=127.0.0.1'])).notes).toContain('is not empty');
+  writeFileSync(join(cluster, '.gitignore'), '# Keys and tokens of a cluster.\n*\n');
+  expect(await raft(['init', '--dir', cluster, 'a=127.0.0.1'])).toMatchObject({ code: 0 });
 });

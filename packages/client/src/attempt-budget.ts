@@ -1,6 +1,7 @@
 import { stopwatch } from '@raft/wire/client';
 
 const burst = 6;
+const spacingMs = 1_250;
 const refillMs = 30_000;
 
 /**
@@ -11,10 +12,17 @@ export class AttemptBudget {
   #left = burst;
   #sinceTakenMs = stopwatch();
 
-  /** False if no attempt is left. */
+  readonly #isSpread: boolean;
+
+  /** `isSpread` spaces the attempts after the first two, so that they last about as long as the client's locks do. */
+  constructor(isSpread: boolean) {
+    this.#isSpread = isSpread;
+  }
+
+  /** False if no attempt is left, or the next is not due. */
   take(): boolean {
     const left = Math.min(burst, this.#left + this.#sinceTakenMs() / refillMs);
-    if (left < 1) return false;
+    if (left < 1 || (this.#isSpread && left < burst - 1 && this.#sinceTakenMs() < spacingMs)) return false;
     this.#left = left - 1;
     this.#sinceTakenMs = stopwatch();
     return true;

@@ -234,7 +234,7 @@ export class Router implements LinkListener {
   }
 
   #budgetOf(url: string): AttemptBudget {
-    const budget = this.#budgets.get(url) ?? new AttemptBudget();
+    const budget = this.#budgets.get(url) ?? new AttemptBudget(this.knowsCluster);
     this.#budgets.set(url, budget);
     return budget;
   }

@@ -98,13 +98,15 @@ describe('attempts that get no response', () => {
     expect(extra()).toBe(8);
   });
 
-  it('are joined by six again when a member hangs after an outage', () => {
+  it('are joined by six again, spread over a longer time, when a member hangs after an outage', () => {
     const { attempts, open } = routerTo([balancer]);
     vi.advanceTimersByTime(8_000);
     open()[0].answer();
     attempts.length = 0;
     vi.advanceTimersByTime(5_000);
-    expect(attempts).toHaveLength(7);
+    expect(attempts.length).toBeLessThan(7);
+    vi.advanceTimersByTime(10_000);
+    expect(attempts.filter(({ isExtra }) => isExtra).length).toBeGreaterThanOrEqual(6);
   });
 
   it('let a member that accepts 50 connections a second serve 60 clients again after a pause', () => {

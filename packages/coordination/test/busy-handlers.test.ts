@@ -44,23 +44,31 @@ it.each([
   },
 );
 
-it('cron jobs of the same tick do not add up to one stall', async () => {
-  await using one = await alone();
-  const { kv, compute, stalls } = busyClient(one);
-  // As in Node, the timers of one moment fire in one iteration.
-  const due = new Map();
-  kv.clock.setTimer = (callback, delayMs) => {
-    const at = clock.now() + delayMs;
-    if (delayMs <= 0) return clock.setTimer(callback, 0);
-    if (!due.has(at)) clock.setTimer(() => [...due.get(at)].map((fire) => fire()), delayMs);
-    due.set(at, (due.get(at) ?? new Set()).add(callback));
-    return { cancel: () => due.get(at).delete(callback) };
-  };
-  times(3, (i) => cron(kv, `c${i}`, '* * * * *', () => compute(200), quiet));
-  await until(() => stalls.length > 0);
-  await after(1_000);
-  expect(stalls).toEqual([200, 200, 200]);
-});
+it.each([false, true])(
+  'cron jobs of the same tick all run, and do not add up to one stall; stopped meanwhile: %s',
+  async (stops) => {
+    await using one = await alone();
+    const { kv, compute, stalls } = busyClient(one);
+    // As in Node, the timers of one moment fire in one iteration.
+    const due = new Map();
+    kv.clock.setTimer = (callback, delayMs) => {
+      const at = clock.now() + delayMs;
+      if (delayMs <= 0) return clock.setTimer(callback, 0);
+      if (!due.has(at)) clock.setTimer(() => [...due.get(at)].map((fire) => fire()), delayMs);
+      due.set(at, (due.get(at) ?? new Set()).add(callback));
+      return { cancel: () => due.get(at).delete(callback) };
+    };
+    const job = ({ signal }) => {
+      signal.throwIfAborted();
+      compute(200);
+      if (stops) clock.defer(() => schedules.map((schedule) => schedule.stop()));
+    };
+    const schedules = times(3, (i) => cron(kv, `c${i}`, '* * * * *', job, quiet));
+    await until(() => stalls.length > 0);
+    await after(1_000);
+    expect(stalls).toEqual([200, 200, 200]);
+  },
+);
 
 it.each(['stop', 'pause'])('%s() gives back the jobs that wait for their start', async (method) => {
   await using one = await alone();

@@ -120,3 +120,16 @@ it('notices that an application has replaced dns.lookup', () => {
   dns.lookup = (...args) => lookup(...args);
   expect(isLookupOfNode()).toBe(false);
 });
+
+it('look-ups that wait for a silent search domain run one at a time', async () => {
+  const { result, system, lookUp, stop } = resolving('b', { 'b.lan.test': 'ETIMEOUT', b: '10.0.0.2' });
+  await result;
+  const ends = [];
+  lookUp.mockImplementation(() => new Promise((resolve) => ends.push(resolve)));
+  for (const _ of [1, 2]) void resolveName({ host: 'b', options: {}, isGuarded: true, signal: stop.signal }, system);
+  await expect.poll(() => system.newResolver.mock.calls.length).toBe(6);
+  await new Promise(setImmediate);
+  expect(ends).toHaveLength(1);
+  ends[0]([]);
+  await expect.poll(() => ends).toHaveLength(2);
+});

@@ -1,6 +1,8 @@
 import { existsSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { invalidArgument } from '@raft/core/internal';
+import { makeDirectoryDurably } from '@raft/core/storage';
 import {
   type CertificateAndKey,
   createAuthority,
@@ -63,6 +65,9 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
         await checkNew(dir, 'ca');
         if (invocation.isDry(`create a certificate authority in ${dir}`)) return ExitCode.healthy;
         const files = fileNames(dir, 'ca');
+        // A directory that exists has its owner's own rules.
+        if ((await makeDirectoryDurably(dir)) !== undefined)
+          await writeFile(join(dir, '.gitignore'), '*.key\n', { flush: true });
         await writeCertificateFiles(files, await createAuthority());
         const text = `${dir}/ca.crt and ${dir}/ca.key: copy ca.crt to every node, and keep ca.key secret`;
         invocation.print.one('authority', files, text);

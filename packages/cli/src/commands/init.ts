@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readdir, rm, writeFile } from 'node:fs/promises';
+import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { invalidArgument } from '@raft/core/internal';
 import { makeDirectoryDurably, syncNames } from '@raft/core/storage';
@@ -7,7 +7,7 @@ import type { Command } from 'commander';
 import { wholeNumber } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
-import { type Files, filesOf, quoted } from '../init/files.js';
+import { type Files, filesOf, gitignore, quoted } from '../init/files.js';
 import { adminUrlOf, fileOf, type InitOptions, type PlannedNode, planNodes, runsHere } from '../init/plan.js';
 import { Invocation } from '../invocation.js';
 import type { Shell } from '../shell.js';
@@ -31,7 +31,7 @@ export function addInitCommand(program: Command, { io, act }: Shell): void {
         if (!/^\w[\w.-]*$/.test(clusterId))
           throw invalidArgument('nothing was written: --cluster-id must consist of A-Z a-z 0-9 . _ -');
         await checkWritable(dir, { mayCreate: true });
-        if (existsSync(dir) && (await readdir(dir)).length > 0)
+        if (!(await isUnused(dir)))
           throw invalidArgument(`nothing was written: ${dir} is not empty; choose another --dir`);
         if (nodes.length % 2 === 0)
           io.noteLine(`${nodes.length} nodes tolerate no more failures than ${nodes.length - 1}: prefer an odd number`);
@@ -57,7 +57,7 @@ async function writeAll(dir: string, files: Files): Promise<void> {
       const path = join(dir, name);
       const folder = await makeDirectoryDurably(dirname(path), 0o700);
       if (folder !== undefined) created.push(folder);
-      await writeFile(path, text, { flag: 'wx', mode: 0o600, flush: true });
+      await writeFile(path, text, { flag: name === '.gitignore' ? 'w' : 'wx', mode: 0o600, flush: true });
       created.push(path);
       await syncNames(dirname(path));
     }
@@ -81,4 +81,11 @@ function nextSteps(dir: string, nodes: readonly PlannedNode[]): string[] {
     `  . ${quoted(resolve(dir, 'admin.env'))} && raft status`,
     `Keep a copy of ${dir} in a safe place: without its keys, the data and the backups cannot be read.`,
   ];
+}
+
+/** `rm -r DIR/*` leaves the hidden file of an earlier run. */
+async function isUnused(dir: string): Promise<boolean> {
+  const names = existsSync(dir) ? await readdir(dir) : [];
+  if (names.join() === '.gitignore') return (await readFile(join(dir, '.gitignore'), 'utf8')) === gitignore;
+  return names.length === 0;
 }

@@ -35,7 +35,7 @@ export async function filesOf(nodes: readonly PlannedNode[], options: InitOption
   });
   return Object.assign(
     // First, so that git never sees a key.
-    { '.gitignore': '# Keys and tokens of a cluster.\n*\n' },
+    { '.gitignore': gitignore },
     { 'backup-key': backupKey, 'admin.env': environmentOf(nodes, adminToken.trim(), options) },
     pairOf('certs/ca', authority),
     pairOf('certs/admin', await issueClientCertificate({ authority, name: 'admin', role: 'admin' })),
@@ -84,3 +84,5 @@ function environmentOf(nodes: readonly PlannedNode[], token: string, { dir }: In
 /** One word of a POSIX shell. */
 export const quoted = (text: string): string =>
   /^[\w./:,@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+
+export const gitignore = '# Keys and tokens of a cluster.\n*\n';

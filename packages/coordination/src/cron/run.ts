@@ -51,10 +51,13 @@ export async function perform(
 ): Promise<Outcome> {
   const { kv, reporter, timeoutMs, ttlMs } = setup;
   const slice = TimeSlice.of(kv);
+  const wasStopping = stopping.aborted;
   while (!slice.admits()) await slice.over;
+  // The tick is claimed, and no other process makes it up. So a stop during that wait is signalled only after the job's start.
+  const stopsLate = stopping.aborted && !wasStopping;
   /** Aborts when the run loses its lease or times out. */
   using expired = new Scope(leased);
-  using told = new Scope(stopping, expired.signal);
+  using told = stopsLate ? new Scope(expired.signal) : new Scope(stopping, expired.signal);
   // Cancel the timers when the node stops. The stop has its own timeout, and no timer may outlive it.
   using timers = new Scope(kv.holdings.stopping);
   const late = new RaftError('RAFT_TIMEOUT', `the run did not end within its timeoutMs of ${timeoutMs}`);
@@ -79,6 +82,7 @@ export async function perform(
       () => ({ name: `cron ${setup.name}`, kind: 'INTERNAL', attributes }),
       async () => {
         const ended = current.run(self, async () => void (await job({ tick: new Date(tick), token, signal })));
+        if (stopsLate) told.abort(stopping.reason);
         const failure = await Promise.race([ended.catch((error: unknown) => ({ error })), leftBehind]);
         if (expired.signal.reason === late) throw late;
         if (failure !== undefined) throw failure.error;

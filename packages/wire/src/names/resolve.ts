@@ -38,6 +38,9 @@ export function isLookupOfNode(): boolean {
 /** A name server that takes longer than this to fail would hold the system's resolver as a silent one does. */
 const promptMs = 500;
 
+/** The last look-up that has to wait for a silent search domain. They run one at a time, which leaves the application a thread. */
+const slowLookUps = new WeakMap<System, Promise<unknown>>();
+
 /**
  * Resolves a name with `dns.lookup`, which cannot be cancelled, and of which Node runs only two at a time. Two that hang
  * block every look-up of the application, and one delays the exit of the process. So a guarded look-up first queries
@@ -47,13 +50,22 @@ export async function resolveName(lookUp: LookUp, system: System = thisSystem): 
   const { host, options, isGuarded, signal } = lookUp;
   const files = isGuarded ? await system.readFiles() : null;
   const queries = files && queriesFor(host, files);
-  if (queries !== null) await checkNameServers(queries, system, signal);
-  signal.throwIfAborted();
-  return system.lookUp(host, options);
+  const isSlow = queries !== null && (await checkNameServers(queries, system, signal));
+  const run = (): Promise<readonly LookupAddress[]> => {
+    signal.throwIfAborted();
+    return system.lookUp(host, options);
+  };
+  if (!isSlow) return run();
+  const result = (slowLookUps.get(system) ?? Promise.resolve()).then(run, run);
+  slowLookUps.set(system, result);
+  return result;
 }
 
-/** Queries each name in turn, until one exists. If none does, rejects if a query was unanswered, or slow to fail. */
-async function checkNameServers(names: readonly string[], system: System, signal: AbortSignal): Promise<void> {
+/**
+ * Queries each name in turn, until one exists, and returns whether an earlier one was unanswered. If none exists, rejects if
+ * a query was unanswered, or slow to fail.
+ */
+async function checkNameServers(names: readonly string[], system: System, signal: AbortSignal): Promise<boolean> {
   let resolver: NameServers | undefined;
   const cancel = (): void => resolver?.cancel();
   const began = performance.now();
@@ -69,13 +81,14 @@ async function checkNameServers(names: readonly string[], system: System, signal
         () => undefined,
         (error: NodeJS.ErrnoException) => error.code,
       );
-      if (code === undefined || code === dns.NODATA) return;
+      if (code === undefined || code === dns.NODATA) return hasTimedOut;
       if (code === dns.TIMEOUT) hasTimedOut = true;
       else if (code === dns.SERVFAIL) hasFailed = true;
-      else if (code !== dns.NOTFOUND && !hasTimedOut) return;
+      else if (code !== dns.NOTFOUND && !hasTimedOut) return false;
     }
     if (hasTimedOut) throw unanswered('no name server responds');
     if (hasFailed && performance.now() - began > promptMs) throw unanswered('the name server fails (SERVFAIL)');
+    return false;
   } finally {
     signal.removeEventListener('abort', cancel);
   }

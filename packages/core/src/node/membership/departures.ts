@@ -73,11 +73,18 @@ export class Departures {
     const hasStored = (id: string): boolean => storedIndex(replica, id) >= appended;
     const waitsUntil = clock.now() + Math.min(options.electionTimeoutMaxMs, left() / 2);
     const isDecided = (): boolean => clock.now() >= waitsUntil || this.decide(request, hasStored).isFinal;
-    await this.until(() => this.next === request && membership.isIdle && isDecided(), left());
+    // After a wait in the queue, the previous change is the more recent entry.
+    const latest = (): number => Math.max(appended, replica.log.configurationIndex);
+    let committed = { index: 0, at: 0 };
+    await this.until(() => {
+      if (committed.index < latest() && replica.commit >= latest()) committed = { index: latest(), at: clock.now() };
+      return this.next === request && membership.isIdle && isDecided();
+    }, left());
     const { promote, remove } = this.decide(request, hasStored);
     if (promote.length + remove.length > 0) {
-      // After a wait in the queue, the previous change is the more recent entry.
-      const testIndex = Math.max(appended, replica.log.configurationIndex);
+      // Reusing that entry saves a sync. But a voter may have died since, during the wait for a newcomer.
+      const isStale = committed.index === latest() && clock.now() - committed.at > options.heartbeatIntervalMs;
+      const testIndex = isStale ? undefined : latest();
       await membership.change(planSwap(promote, remove, replica.leadership), left(), {}, { testIndex });
       const what = remove.length > 0 ? 'has left the cluster' : 'is stopping, so a learner was promoted early';
       logger.info({ peer: request.id, promoted: promote }, `a member ${what}`);

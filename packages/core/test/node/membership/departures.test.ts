@@ -42,6 +42,14 @@ describe('a member with leaveOnStop', () => {
     expect(fleet.configuration.learners).toEqual(['i4']);
   });
 
+  it('stays if a voter that its removal needs dies while the leader waits for a newcomer', async () => {
+    await using fleet = await Fleet.of(3, { ...leaving, minQuorum: 2 });
+    await fleet.crash(...(await fleet.add()));
+    await Promise.all([fleet.stop('i2'), after(400).then(() => fleet.crash('i3'))]);
+    await fleet.up('i2');
+    await fleet.write();
+  });
+
   it('passes no vote to a newcomer whose disk hangs', async () => {
     await using fleet = await Fleet.of(3, leaving);
     await fleet.add(2);
