@@ -16,6 +16,7 @@ import { formatTable } from './report/table.mjs';
  * @property {number[] | undefined} clients from the command line; otherwise the suite decides
  * @property {number[] | undefined} bytes of a command, likewise
  * @property {number[] | undefined} keys in the state, likewise
+ * @property {number[] | undefined} megabytes of a database, likewise
  * @property {import('./subjects/cluster.mjs').Conditions} conditions those from the command line
  * @property {boolean} quick a smoke test
  * @property {number} rounds
@@ -38,6 +39,7 @@ npm run bench -- --suite cluster                 runs one and prints a table; se
   --transport tcp  --storage sqlite              other parts, several separated by commas
   --nodes 5  --sync-ms 5  --network-ms 2         more nodes, slower syncs, longer round trips
   --keys 1000000                                 the sizes of the state in large-state and pauses
+  --megabytes 100,1000                           the sizes of the state in database
   --data /mnt/disk                               where the members keep their data: the disk to measure
   --against ../other                             the build of another checkout beside this one
   --costs                                        for each process: CPU time, instructions, system calls, switches and bytes
@@ -61,12 +63,13 @@ const { values } = readArguments(usage, {
     'sync-ms': { type: 'string' },
     'network-ms': { type: 'string' },
     keys: { type: 'string' },
+    megabytes: { type: 'string' },
     data: { type: 'string' },
     against: { type: 'string', multiple: true, default: [] },
   },
 });
-const { clients, bytes, keys, nodes, rounds, seconds } = values;
-checkArguments({ clients, bytes, keys }, forms.integers, usage);
+const { clients, bytes, keys, megabytes, nodes, rounds, seconds } = values;
+checkArguments({ clients, bytes, keys, megabytes }, forms.integers, usage);
 checkArguments({ nodes, rounds }, forms.count, usage);
 checkArguments({ 'sync-ms': values['sync-ms'], 'network-ms': values['network-ms'] }, forms.integer, usage);
 checkArguments({ seconds }, forms.positive, usage);
@@ -141,6 +144,7 @@ async function contextOf(folder) {
     clients: numbers(values.clients),
     bytes: numbers(values.bytes),
     keys: numbers(values.keys),
+    megabytes: numbers(values.megabytes),
     conditions,
     quick: values.quick,
     rounds: Number(values.rounds ?? (values.quick ? 1 : 5)),

@@ -226,6 +226,8 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
       }
       exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA journal_size_limit = 8388608');
       if (names.length === 0) exec(`BEGIN; ${resetBookkeeping} ${this.#application.migrations[0]}\n; COMMIT`);
+      // After a kill or a failed sync, the WAL may be only in the system's cache. This writes its pages again.
+      exec('PRAGMA wal_checkpoint(TRUNCATE)');
       const { version } = this.#stored();
       if (version > this.version) throw new Error(`its schema has version ${version}. Deploy code that has it`);
       this.#file = fs.openSync(this.#path, 'r');

@@ -48,7 +48,8 @@ export async function runLoad({ clients, perSecond, durationMs }, operation) {
         failure ??= String(error);
       }
       if (from !== 0) nanos.record(Math.max(1, Math.round(1e6 * (performance.now() - from))));
-      if (perSecond !== undefined) await sleep(started + (1_000 * (turn - client + 1)) / perSecond - performance.now());
+      if (perSecond !== undefined)
+        await sleep(Math.max(1, started + (1_000 * (turn - client + 1)) / perSecond - performance.now()));
     }
   };
   const started = performance.now();
