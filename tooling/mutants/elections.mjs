@@ -5,7 +5,7 @@ export const elections = [
     file: 'consensus/rules/election-backoff.ts',
     find: 'replica.electionDeadline += ms;',
     replace: 'replica.electionDeadline += 0 * ms;',
-    only: ['throttled-disks'],
+    only: ['throttled-disks', 'lost-minority'],
   },
   {
     name: 'a vote leaves before it is durable',

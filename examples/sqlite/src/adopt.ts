@@ -51,6 +51,12 @@ function prepare({ migrations }: Application, path: string): void {
     const missing = columnsOf(model.sql).filter((column) => !columns.includes(column));
     if (missing.length > 0)
       throw new Error(`it lacks ${missing.join(', ')}. Make the first migration match its schema`);
+    const triggers = "SELECT name FROM sqlite_schema WHERE type = 'trigger'";
+    const unknown = sql(triggers).find(({ name }) => model.sql(`${triggers} AND name = ?`, String(name)).length === 0);
+    if (unknown) throw new Error(`no migration has its trigger ${unknown.name}. Add it to the first one, or drop it`);
+    const [dangling] = sql(`SELECT t.name FROM sqlite_schema t, pragma_foreign_key_list(t.name) k
+      WHERE lower(k."table") NOT IN (SELECT lower(name) FROM sqlite_schema)`);
+    if (dangling) throw new Error(`${dangling.name} has a foreign key to a missing table. Create that table first`);
     const [deferred] = sql("SELECT name FROM sqlite_schema WHERE sql LIKE '%DEFERRABLE%INITIALLY%DEFERRED%'");
     if (deferred) throw new Error(`${deferred.name} has a deferred foreign key. Make it an immediate one`);
   } finally {

@@ -216,6 +216,12 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
   }
 
   #open(): void {
+    // SQLite would create a database and delete that WAL, which may hold the latest data of a file that was moved.
+    const sizeOf = (path: string): number => fs.statSync(path, { throwIfNoEntry: false })?.size ?? 0;
+    if (sizeOf(this.#path) === 0 && sizeOf(`${this.#path}-wal`) > 0)
+      throw new Error(
+        `${this.#path} is missing, but its -wal file is there. Put the database back, or move that file with it`,
+      );
     this.#db = connect(this.#path);
     const { sql, exec, close } = this.#db;
     try {

@@ -56,6 +56,8 @@ it.each([
   ['ALTER TABLE orders DROP COLUMN placed_at', /lacks orders.placed_at/],
   ['ALTER TABLE orders ADD COLUMN cancelled_at', /duplicate column/],
   ['CREATE TABLE notes (sku REFERENCES products DEFERRABLE INITIALLY DEFERRED)', /notes has a deferred/],
+  ['CREATE TABLE notes (author REFERENCES users)', /notes has a foreign key to a missing table/],
+  ['CREATE TRIGGER audit AFTER INSERT ON orders BEGIN SELECT notify(); END', /no migration has its trigger audit/],
 ])('adopts nothing after %s', async (change, message) => {
   const [a] = settingsOf('a');
   await expect(adopt(shop, plainDatabase(change), a)).rejects.toThrow(message);

@@ -1,4 +1,4 @@
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { CommandRejected } from '@raft/core';
 import { stateMachineConformance } from '@raft/testing/state-machine';
@@ -124,4 +124,14 @@ it('refuses a database that was not adopted, and leaves it unchanged', () => {
 it('refuses a database that is in use', () => {
   const machine = reopen(open());
   expect(() => open(folders.get(machine))).toThrow(/locked/);
+});
+
+it('keeps a WAL whose database was moved away', () => {
+  const [machine, folder] = [open(), newFolder()];
+  machine.persistThrough(5);
+  cpSync(folders.get(machine), folder, { recursive: true });
+  renameSync(join(folder, 'app.db'), join(folder, 'moved'));
+  expect(() => open(folder)).toThrow('Put the database back');
+  renameSync(join(folder, 'moved'), join(folder, 'app.db'));
+  expect(open(folder).lastApplied()).toBe(5);
 });

@@ -62,8 +62,6 @@ export interface RaftEvents {
     readonly term: number;
     readonly bytes: number;
     readonly durationMs: number;
-    /** Only with `persistThrough`: a checkpoint without the state, or a temporary copy for a member or a backup. */
-    readonly kind?: 'checkpoint' | 'copy';
   };
   'snapshot.failed': { readonly error: string };
   'snapshot.restored': { readonly index: number; readonly term: number };

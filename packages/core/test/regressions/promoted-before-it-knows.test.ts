@@ -32,3 +32,19 @@ it('a learner is not promoted before it has the entry that added it', async () =
   await until(() => restarted.configuration().configuration.voters.includes('b'));
   expect((await b.apply({ add: 1 })).value).toBe(31);
 });
+
+it('nor if the other voters are a majority without it', async () => {
+  await using cluster = await TestCluster.start(['a', 'b'], { maxAppendEntries: 8, stabilizationTimeMs: 10 });
+  const leader = await cluster.leader();
+  for (let i = 0; i < 30; i++) await leader.apply({ add: 1 });
+  const transport = memoryTransport({ network: cluster.network, port: addressOf('c').port });
+  const { start } = transport;
+  const isLate = ({ type, blocks }) => type === 'appendRequest' && blocks.some(({ lastIndex }) => lastIndex >= 20);
+  transport.start = (context) =>
+    start({ ...context, onMessage: (from, message) => isLate(message) || context.onMessage(from, message) });
+  const c = await cluster.start('c', { peers: [], transport });
+  await expect(leader.addNode(...placeOf('c'), { timeoutMs: 2_000 })).rejects.toMatchObject({
+    code: 'RAFT_CATCH_UP_TIMEOUT',
+  });
+  expect(c.stats().lastLogIndex).toBeGreaterThan(0);
+});

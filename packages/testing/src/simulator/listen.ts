@@ -34,8 +34,9 @@ export function listen(host: Host, run: SimulatedProcess): void {
   });
   node.on('snapshot.completed', ({ data }) => {
     if (run.dead) return;
-    coverage[data.kind === 'copy' ? 'stateCopies' : 'snapshotsTaken']++;
-    trace.line(host.id, () => `took a ${data.kind ?? 'snapshot'} at ${data.index}, ${data.bytes} bytes`);
+    const isCopy = run.machine.persistThrough !== undefined && node.latestSnapshot?.size !== data.bytes;
+    coverage[isCopy ? 'stateCopies' : 'snapshotsTaken']++;
+    trace.line(host.id, () => `took a ${isCopy ? 'copy' : 'snapshot'} at ${data.index}, ${data.bytes} bytes`);
   });
   node.on('snapshot.restored', ({ data }) => {
     if (run.dead) return;

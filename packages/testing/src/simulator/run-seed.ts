@@ -126,7 +126,7 @@ function* phases(world: World, clients: Workload, disaster: Disaster): Generator
   startFaults(world);
   yield* world.runUntil(plan.safetyMs);
   disaster.remains = remainsOf(world);
-  if (!plan.beyondBudget) yield* minorityPhase(world, clients);
+  if (!plan.beyondBudget && plan.faults.includes('lost-minority')) yield* minorityPhase(world, clients);
   heal(world);
   if (plan.beyondBudget) yield* checkBeyondBudget(world, clients);
   else yield* livenessPhase(world, clients);

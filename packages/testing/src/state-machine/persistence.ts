@@ -42,6 +42,13 @@ class Restarts<C, R, Q, A> {
     this.index = last;
   }
 
+  /** Makes a state machine that groups its commits store something, as a node's snapshot would. */
+  async commit(): Promise<void> {
+    const { machine, index } = this;
+    if (machine.persistThrough !== undefined) await machine.persistThrough(index);
+    else await collect(await machine.snapshot({ ...contextOf(machine), index }));
+  }
+
   /** Checks that the state is that of its `lastApplied`, which may lag, and returns that index. */
   async restart(): Promise<number> {
     this.machine = await this.subject.reopen!(this.machine);
@@ -81,6 +88,7 @@ export function persistenceCases<C, R, Q, A>(
       const run = await prepare(12);
       for (const index of [0, 3, 6, 9, 30, 33, 100, 250, 400, 600]) {
         await run.applyThrough(index);
+        if (index === 250) await run.commit();
         await run.restart();
       }
     },
@@ -88,9 +96,10 @@ export function persistenceCases<C, R, Q, A>(
       const run = await prepare(13);
       if (run.machine.resultAt === undefined) return;
       await run.applyThrough(300);
-      await run.machine.persistThrough?.(300);
+      await run.commit();
       await run.applyThrough(600);
-      await run.restart();
+      if ((await run.restart()) === 0)
+        throw new Error('reopen has kept no entry, even after a snapshot, so resultAt cannot be checked');
       await run.checkResults();
     },
     'keeps a restored state through a restart': async () => {

@@ -60,6 +60,7 @@ it.each([
   ['lastApplied', 'counts commands', ({ state }) => state.count, 'the state is not that of this entry'],
   ['resultAt', 'gives the latest result', ({ state }) => ({ value: state.balance }), 'resultAt('],
   ['resultAt', 'returns rejections', ({ state }, index) => ({ value: state.results[index] }), 'refused'],
+  ['commit', 'stores nothing', () => {}, 'resultAt cannot be checked'],
   ['resultAt', 'knows nothing', () => undefined, 'has forgotten'],
   ['persistThrough', 'ignores the index', (self) => self.commit() ?? { bytes: 1 }, 'after persistThrough(2):'],
   [

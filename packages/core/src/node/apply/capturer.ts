@@ -69,7 +69,7 @@ export class Capturer {
       return { ...position, stream: markCheckpoint(this.withSessions([])), stateBytes, close: async () => {} };
     } catch (cause) {
       const what = `persistThrough(${index}) of the state machine failed: ${RaftError.from(cause).message}`;
-      const next = 'The node has stopped and kept its log; check the disk and the state machine, and start it again';
+      const next = 'The node has stopped and kept its log: see docs/guides/database.md#a-sync-has-failed';
       throw new RaftError('RAFT_STATE_MACHINE_FAILED', `${what}. ${next}`, { cause, details: { index } });
     }
   }

@@ -11,8 +11,8 @@ export interface CopiesParts extends ContextWith<'driver' | 'store'> {
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture'>;
   readonly readers: SnapshotReaders;
   readonly sender: Pick<SnapshotSender, 'start'>;
-  /** Resolves when the snapshots without a reader have been removed. */
-  removed(): Promise<void>;
+  /** Resolves when the snapshots without a reader have been removed. Rejects if a copy is known not to fit. */
+  makeRoom(): Promise<void>;
 }
 
 /** How long a copy without a reader is kept, for a send that resumes and for further members. */
@@ -37,7 +37,7 @@ export class Copies {
     const { snapshotter, readers, clock } = this.parts;
     while (this.current === null || this.current.metadata.index < index) {
       this.making ??= snapshotter
-        .exclusive(() => this.make())
+        .exclusive(() => this.make(), 'copy')
         .finally(() => {
           this.making = null;
         });
@@ -85,10 +85,10 @@ export class Copies {
   }
 
   private async make(): Promise<void> {
-    const { applier, snapshotter, store, replica, readers, emitter, clock, removed } = this.parts;
+    const { applier, snapshotter, store, replica, readers, emitter, clock, makeRoom } = this.parts;
     // The new copy reuses the space of the old one.
     this.drop();
-    await removed();
+    await makeRoom();
     const startedAt = clock.now();
     const capture = await applier.capture((applied) => applied > 0);
     if (capture === null) throw noStateYet();
@@ -105,6 +105,6 @@ export class Copies {
     this.current = { key, metadata: snapshotter.metadata(capture, size, checksum) };
     this.usedAt = clock.now();
     readers.add(this.current);
-    emitter.emit('snapshot.completed', { index, term, bytes: size, durationMs: this.usedAt - startedAt, kind: 'copy' });
+    emitter.emit('snapshot.completed', { index, term, bytes: size, durationMs: this.usedAt - startedAt });
   }
 }

@@ -90,14 +90,19 @@ export class Snapshots {
       isInUse: (snapshot) => this.readers.has(snapshot),
       onStarted: (index) => emitter.emit('snapshot.started', { index }),
       onCompleted: (snapshot, durationMs) => this.taken(snapshot, durationMs),
-      onFailed: (error) => {
+      onFailed: (error, kind) => {
         logger.error({ err: error }, 'a snapshot failed');
-        this.retryAt = clock.now() + retryAfterMs;
+        // Copies that keep failing must not hold up the checkpoints.
+        if (kind === 'snapshot') this.retryAt = clock.now() + retryAfterMs;
         emitter.emit('snapshot.failed', { error: error.message });
       },
     });
     const { snapshotter, readers, sender } = this;
-    this.copies = new Copies({ ...parts, snapshotter, readers, sender, removed: () => this.removing });
+    const makeRoom = async (): Promise<void> => {
+      await this.removing;
+      await this.room?.require(this.latest?.stateBytes ?? 0);
+    };
+    this.copies = new Copies({ ...parts, snapshotter, readers, sender, makeRoom });
     // A restart may have interrupted a compaction.
     const soonMs = parts.latest === null ? Number.POSITIVE_INFINITY : 5 * options.electionTimeoutMaxMs;
     this.compactLater(Math.min(options.compactionIntervalMs, soonMs));
@@ -318,12 +323,6 @@ export class Snapshots {
     this.total++;
     driver.input(() => replica.snapshotTaken(metadata, this.compactableIndex(metadata.index)));
     const { index, term, size: bytes } = metadata;
-    emitter.emit('snapshot.completed', {
-      index,
-      term,
-      bytes,
-      durationMs,
-      ...(isCheckpoint(snapshot) && { kind: 'checkpoint' }),
-    });
+    emitter.emit('snapshot.completed', { index, term, bytes, durationMs });
   }
 }

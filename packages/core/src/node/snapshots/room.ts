@@ -2,8 +2,6 @@ import type { DiskSpace } from '../../contracts/storage.js';
 import { reserveOf } from '../limits/disk-reserve.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
-const MiB = 1024 * 1024;
-
 /**
  * Keeps the snapshots of a persistent state machine out of the disk's reserve. They can be as large as the disk, and a
  * store keeps the space that it has once taken, so writes would be rejected for good.
@@ -27,7 +25,7 @@ export class SnapshotRoom {
 
   /** Throws if a snapshot of about `bytes` is known not to fit. */
   async require(bytes: number): Promise<void> {
-    if (bytes > (await this.estimate(Number.POSITIVE_INFINITY))) throw noRoom(bytes);
+    if (bytes > (await this.estimate(Number.POSITIVE_INFINITY))) throw noRoom();
   }
 
   /** Returns the check to call before each chunk. A low disk alone does not fail it, since the store may be reusing space. */
@@ -40,7 +38,7 @@ export class SnapshotRoom {
       const noise = this.noiseOf(space);
       if (space.freeBytes >= this.floorOf(space) || written <= noise) return;
       if (freeAtStart - space.freeBytes > noise) this.fitted = written - 2 * noise;
-      if (written > this.fitted) throw noRoom(written);
+      if (written > this.fitted) throw noRoom();
     };
   }
 
@@ -51,8 +49,10 @@ export class SnapshotRoom {
 
   /** The free space to leave. The reserve is there for the compaction of a low disk, so that may use most of it. */
   private floorOf(space: DiskSpace): number {
-    const { options, disk } = this.parts;
-    return (disk.isReclaiming ? 0.25 : 1.5) * reserveOf(space, options.diskReserveBytes);
+    const { options, disk, replica } = this.parts;
+    // The compaction has judged by the last snapshot that this one fits. A failed one may have shown a much larger state.
+    const hasOutgrown = Number.isFinite(this.fitted) && this.fitted > 2 * (replica.log.snapshot?.size ?? 0);
+    return (disk.isReclaiming && !hasOutgrown ? 0.25 : 1.125) * reserveOf(space, options.diskReserveBytes);
   }
 
   /** The free space varies by this much with other writes. */
@@ -70,7 +70,7 @@ export class SnapshotRoom {
   }
 }
 
-function noRoom(bytes: number): Error {
-  const what = `the disk has no room for a copy of the state (${Math.ceil(bytes / MiB)} MiB or more) beside its reserve`;
+function noRoom(): Error {
+  const what = `the disk has no room for another copy of the state beside its reserve`;
   return new Error(`${what}: free disk space, or shrink the state and request a snapshot`);
 }

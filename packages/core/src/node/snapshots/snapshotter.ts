@@ -52,7 +52,7 @@ export interface SnapshotterParts extends ContextWith<'store'> {
   isInUse(snapshot: StoredSnapshot): boolean;
   onStarted(index: number): void;
   onCompleted(snapshot: StoredSnapshot, durationMs: number): void;
-  onFailed(error: RaftError): void;
+  onFailed(error: RaftError, kind: 'snapshot' | 'copy'): void;
 }
 
 /** Writes the state machine's state to disk in chunks, while entries continue to be applied. One at a time. */
@@ -83,20 +83,20 @@ export class Snapshotter {
    * `expectedBytes` are known not to fit.
    */
   take(expectedBytes = 0): Promise<SnapshotResult> {
-    this.running ??= this.exclusive(() => this.write(expectedBytes)).finally(() => {
+    this.running ??= this.exclusive(() => this.write(expectedBytes), 'snapshot').finally(() => {
       this.running = null;
     });
     return this.running;
   }
 
   /** Runs work that captures the state, after all earlier such work, and reports its failure. */
-  exclusive<T>(work: () => Promise<T>): Promise<T> {
+  exclusive<T>(work: () => Promise<T>, kind: 'snapshot' | 'copy'): Promise<T> {
     const done = (this.last === null ? work() : this.last.then(work, work))
       .catch((error: unknown) => {
         if (error instanceof RaftError && untimely.has(error.code)) throw error;
         const message = `the snapshot failed: ${error instanceof Error ? error.message : String(error)}`;
         const failure = new RaftError('RAFT_SNAPSHOT_FAILED', `${message}; nothing was lost`, { cause: error });
-        this.parts.onFailed(failure);
+        this.parts.onFailed(failure, kind);
         throw failure;
       })
       .finally(() => {

@@ -130,10 +130,24 @@ describe('a copy of a checkpointed state', () => {
       cluster.node('a').on(type, ({ data }) => events.push(data));
     await cluster.start('c');
     expect(await cluster.total('c')).toBe(8);
-    expect(events).toMatchObject([{ index: 4 }, { index: 4, kind: 'copy' }]);
+    expect(events).toMatchObject([{ index: 4 }, { index: 4, bytes: expect.toSatisfy((bytes) => bytes > 1_000) }]);
     await after(61_000);
     expect(await copiesIn(cluster.storages.get('a'))).toEqual([]);
     expect(cluster.node('c').latestSnapshot.externalState).toBeDefined();
+  });
+
+  it('is not begun if it cannot fit, and checkpoints go on while a member waits for it', async () => {
+    const storage = Object.assign(withSpace({ freeBytes: 600 * MiB }), { allocatedBytes: async () => 0 });
+    await using cluster = await DatabaseCluster.of('a', CheckpointedDatabase, { storage, snapshotIntervalMs: 1_000 });
+    const node = cluster.node('a');
+    cluster.database('a').bytes = 500 * MiB;
+    await cluster.addAndSnapshot(1);
+    await cluster.start('b', { peers: [], storage: memoryStorage() });
+    await node.addNode(...placeOf('b'), { learner: true });
+    await expect(buffer(node.backup())).rejects.toThrow('the disk has no room');
+    const { index } = await node.apply({ add: 1 });
+    await after(2_000);
+    expect([node.latestSnapshot.index, cluster.database('a').snapshots]).toEqual([index, 0]);
   });
 
   it('is a current backup that any state machine restores', async () => {

@@ -40,6 +40,12 @@ describe('the snapshot of a persistent state machine', () => {
     await cluster.addAndSnapshot(1);
   });
 
+  it('may come close to the reserve', async () => {
+    await using cluster = await memberWith(storeOnDiskOf(480_000), 200_000);
+    await cluster.addAndSnapshot(1);
+    expect(cluster.database('a').snapshots).toBe(3);
+  });
+
   it('is not begun periodically if it cannot fit', async () => {
     await using cluster = await memberWith(storeOnDiskOf(350_000), 200_000);
     const node = cluster.node('a');
@@ -53,7 +59,7 @@ describe('the snapshot of a persistent state machine', () => {
     const storage = storeOnDiskOf(600_000);
     await using cluster = await memberWith(storage, 200_000);
     await cluster.addAndSnapshot(1);
-    storage.disk.otherBytes = 115_000;
+    storage.disk.otherBytes = 132_000;
     await cluster.addAndSnapshot(1);
     storage.diskSpace = () => Promise.reject(new Error('ENOSYS'));
     await cluster.addAndSnapshot(1);

@@ -18,7 +18,16 @@ import {
   resets,
 } from './network.js';
 import { retimings } from './options.js';
-import { boundaryCrashes, crashes, pauses, powerLoss, recoveryCrashes, slowNodes, stops } from './process.js';
+import {
+  boundaryCrashes,
+  crashes,
+  lostMinority,
+  pauses,
+  powerLoss,
+  recoveryCrashes,
+  slowNodes,
+  stops,
+} from './process.js';
 import { damage, lostLogs, oldCopies, rot, wipes } from './storage.js';
 import { clocks, lateTimers, slowApplies, slowQueries, slowSnapshots, snapshotCalls } from './surroundings.js';
 
@@ -69,7 +78,15 @@ export const faultKinds: readonly FaultKind[] = [
 ];
 
 /** Drawn from a stream of their own, so that a seed keeps its other kinds. */
-export const laterKinds: readonly FaultKind[] = [deploys, timers, hints, throttledDisks, leavers, checkpoints];
+export const laterKinds: readonly FaultKind[] = [
+  deploys,
+  timers,
+  hints,
+  throttledDisks,
+  leavers,
+  checkpoints,
+  lostMinority,
+];
 
 /** Starts the kinds that the plan has. */
 export function startFaults(world: World): void {

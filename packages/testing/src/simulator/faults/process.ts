@@ -96,3 +96,6 @@ export const slowNodes: FaultKind = {
     for (const host of world.hosts) if (rng.chance(0.4)) host.turnMs = rng.scaled(0.1, 20);
   },
 };
+
+/** The minority phase. Not every seed has it, because its crashes could hide a node that is stuck from the liveness phase. */
+export const lostMinority: FaultKind = { name: 'lost-minority', chance: 0.5, start() {} };
