@@ -53,7 +53,8 @@ export function testPeerNames(make) {
     resolver.answer = 'silent';
     await b.stop();
     await expect.poll(() => a.hints).toEqual(['b']);
-    expect(problemOf(a).message).toBe('the name localhost is still being resolved');
+    // The hint does not wait until the look-up counts as overdue.
+    await expect.poll(() => problemOf(a)?.message).toBe('the name localhost is still being resolved');
   });
 
   test('hints that a peer has ended if its name fails and its address is silent', async () => {
