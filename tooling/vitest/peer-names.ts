@@ -3,6 +3,7 @@ import { connect, createServer, type Socket } from 'node:net';
 import { heartbeat, RecordingLogger, TestNode } from '@raft/testing/transport';
 import { expect, onTestFinished, test } from 'vitest';
 import { hostName, replaceResolver } from './host-names.ts';
+import { OpensslFiles } from './openssl.ts';
 import { needs } from './platform.ts';
 
 /** Defines the tests of peers with host names, for the transport that `make` creates. */
@@ -19,9 +20,12 @@ export function testPeerNames(make) {
   }
 
   /** `a` knows `b` by name. Its dials for entries never time out. */
-  async function connected() {
+  async function connected(optionsOf = (_id) => ({})) {
     const resolver = replaceResolver('127.0.0.1');
-    const [a, b] = await Promise.all([start('a', { connectionTimeoutMs: 600_000 }), start('b')]);
+    const [a, b] = await Promise.all([
+      start('a', { connectionTimeoutMs: 600_000, ...optionsOf('a') }),
+      start('b', optionsOf('b')),
+    ]);
     const { port } = b.transport.address();
     a.knows(b, { address: hostName, port });
     await a.sendUntilReceived(b, heartbeat(1));
@@ -45,6 +49,20 @@ export function testPeerNames(make) {
     resolver.answer = answer;
     await b.stop();
     await a.sendUntilReceived(await start('b', { port }), heartbeat(2));
+    expect(problemOf(a)).toBeUndefined();
+  });
+
+  test('reaches a restarted peer over TLS while DNS is silent', async () => {
+    const pki = new OpensslFiles();
+    onTestFinished(() => pki.remove());
+    for (const id of ['a', 'b']) pki.issue(id, { names: `DNS:${id},DNS:${hostName}` });
+    const optionsOf = (id) => ({
+      tls: { credentials: { cert: pki.text(`${id}.crt`), key: pki.text(`${id}.key`), ca: pki.text('root.crt') } },
+    });
+    const { resolver, a, b, port } = await connected(optionsOf);
+    resolver.answer = 'silent';
+    await b.stop();
+    await a.sendUntilReceived(await start('b', { port, ...optionsOf('b') }), heartbeat(2));
     expect(problemOf(a)).toBeUndefined();
   });
 

@@ -92,3 +92,12 @@ describe('the target of a transfer', () => {
     expect(receiversOf('voteRequest', solo.answer('b', timeoutNow))).toEqual([]);
   });
 });
+
+it('forgets a TimeoutNow that waits for the disk when a later term begins', () => {
+  const solo = new Solo();
+  solo.receive('b', heartbeat({ term: 2 }));
+  solo.receive('b', timeoutNow);
+  solo.receive('c', heartbeat({ term: 3 }));
+  solo.syncAll();
+  expect(solo.replica).toMatchObject({ role: 'follower', term: 3, leader: 'c' });
+});
