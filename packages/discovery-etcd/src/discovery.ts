@@ -19,7 +19,7 @@ export interface EtcdDiscoveryOptions {
   readonly cert?: string;
   /** The private key of `cert`, as PEM text. */
   readonly key?: string;
-  /** How long a registration outlives its node, in whole seconds. Default 60,000. */
+  /** How long a registration outlives its node, in milliseconds. It is rounded to whole seconds. Default 60,000. */
   readonly ttlMs?: number;
   /** Request timeout. Default 10,000. */
   readonly timeoutMs?: number;
