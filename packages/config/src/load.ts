@@ -90,7 +90,7 @@ export async function readConfig(
 
 async function readSources(
   list: readonly ConfigSource[],
-  { env = process.env, sections = {}, hasOwnDiscovery = false }: LoadOptions,
+  { env = process.env, sections = {} }: LoadOptions,
   report: Report,
 ) {
   const names = Object.keys(sections);
@@ -110,7 +110,7 @@ async function readSources(
   const sectionValues = readSections(sources, sections, context);
   reportNearMisses(env, context.usedVariables, report);
   const named = withMetricsPrefix(withPeerIds(merged(layers), report));
-  const given = await withSecretFiles(withIpv6Default(named, hasOwnDiscovery), report);
+  const given = await withSecretFiles(withIpv6Default(named), report);
   return {
     given,
     files: found.flatMap(({ file }) => file ?? []),

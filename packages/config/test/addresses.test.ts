@@ -33,7 +33,7 @@ it.each([
   expect(transportOptions(config).host).toBe(host);
 });
 
-it("a node with a discovery of one's own listens on IPv6 if it advertises such an address", async () => {
+it("a node with a discovery of one's own stays on IPv4, where a proxy may lead its IPv6 address", async () => {
   const { config } = await loadConfig({ node_id: 'a', advertise_addr: 'fd00::1' }, { env: {}, hasOwnDiscovery: true });
-  expect(config.bind_addr).toBe('::');
+  expect(config.bind_addr).toBe('0.0.0.0');
 });

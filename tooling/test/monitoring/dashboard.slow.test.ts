@@ -114,6 +114,15 @@ describe.skipIf(missing !== undefined)('the first screen of the dashboard', () =
         { expr: `sum(${queries.get('Members that may still fail')})`, samples: [[{}, mayFail]] },
       ]),
     );
+
+    it('claims no loss of the leader if only its scrape fails', () => {
+      const series = seriesOf('abc', (node, at) => (node === 'a' && at >= 74 ? null : metricsOf(node, at, 'abc')));
+      const titles = ['Leader', 'Members that may still fail'];
+      return expectSamples(
+        setUp(series),
+        titles.map((title) => ({ expr: queries.get(title), samples: [] })),
+      );
+    });
   });
 
   it('shows neither an old value nor green without data, and the rest is collapsed', () => {

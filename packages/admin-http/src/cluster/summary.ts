@@ -76,8 +76,11 @@ function absence(member: MemberView, { leader, members, nodeId }: Facts): Cluste
     const message = `${id} has been unreachable${since}: ${reason}`;
     const links = members.find((one) => one.id === nodeId)?.report?.links;
     const cause = links?.find((link) => link.id === id)?.addressProblem;
-    if (cause !== undefined)
-      return problem(message.includes(cause.message) ? message : `${message}; ${cause.message}`, cause.nextStep);
+    if (cause !== undefined) {
+      // A member that is gone for good may also have no name, or a proxy that breaks off.
+      const next = leader === null ? cause.nextStep : `${cause.nextStep}; if it is gone for good, follow the runbook`;
+      return problem(message.includes(cause.message) ? message : `${message}; ${cause.message}`, next);
+    }
     // Without a leader nothing can be replaced, and the first problem has the next step.
     if (leader === null) return [{ message, nextStep: null, runbook: null }];
     return problem(message, 'start it, or replace it if its data are lost');

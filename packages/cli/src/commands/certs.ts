@@ -43,17 +43,26 @@ function readAuthority(dir: string, env: Io['env']): CertificateAndKey {
   throw invalidArgument(`${files.certFile} does not exist: run \`raft certs init\`, or pass --dir`);
 }
 
-async function checkNew(dir: string, name: string, hosts: readonly string[] = []): Promise<void> {
+async function checkNew(dir: string, name: string, hosts?: readonly string[]): Promise<void> {
   const present = Object.values(fileNames(dir, name)).find((path) => existsSync(path));
   if (present !== undefined) {
-    const renew = ['raft certs renew', ...[name, ...hosts, '--dir', dir].map(quoted)].join(' ');
-    const next = name === 'ca' ? 'choose another --dir' : `choose another name, or replace it with \`${renew}\``;
+    const renew = ['raft certs renew', ...[name, ...(hosts ?? []), '--dir', dir].map(quoted)].join(' ');
+    const effect = hosts === undefined ? 'extend it in its present role' : 'replace it';
+    const next = name === 'ca' ? 'choose another --dir' : `choose another name, or ${effect} with \`${renew}\``;
     throw invalidArgument(`nothing was written: ${present} already exists; ${next}`);
   }
   await checkWritable(dir, { mayCreate: true });
 }
 
 /** Commands for certificate files. They need no cluster. */
+/** A certificate that names another member could act as that member. */
+function checkHosts(dir: string, name: string, hosts: readonly string[]): void {
+  const other = hosts.find((host) => host !== name && existsSync(join(dir, `${host}.crt`)));
+  if (other === undefined) return;
+  const problem = `${other} has a certificate of its own, so it cannot be a host of ${name}`;
+  throw invalidArgument(`nothing was written: ${problem}; renew one certificate at a time`);
+}
+
 export function addCertificateCommands(program: Command, { io, act }: Shell): void {
   const certs = program.command('certs').description('certificates for nodes and clients');
   const withDir = (command: Command): Command => command.option('--dir <folder>', 'the certificate directory', 'certs');
@@ -95,7 +104,7 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
         const issued = await (role === undefined
           ? issueCertificate({ authority, nodeId: name, hosts })
           : issueClientCertificate({ authority, name, role }));
-        await checkNew(dir, name, hosts);
+        await checkNew(dir, name, role === undefined ? hosts : undefined);
         if (invocation.isDry(`issue the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
         await writeCertificateFiles(files, issued);
         const details = { ...files, ...inspectCertificates(issued.cert)[0] };
@@ -113,12 +122,15 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
         const files = fileNames(dir, name);
         const authority = readAuthority(dir, io.env);
         const cert = await readCertificateFile(files.certFile);
+        checkHosts(dir, name, hosts);
         const renewed = await renewCertificate({ authority, cert, ...(hosts.length > 0 && { hosts }) });
         await checkWritable(dir);
         if (invocation.isDry(`renew the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
         await writeCertificateFiles(files, renewed, { replace: true });
         const details = { ...files, ...inspectCertificates(renewed.cert)[0] };
-        invocation.print.one('certificate', details, `${dir}/${name}.crt was renewed`);
+        const [before, after] = [cert, renewed.cert].map((pem) => inspectCertificates(pem)[0]?.hosts.join(', '));
+        const change = hosts.length === 0 ? '' : ` for ${after}, in place of ${before}`;
+        invocation.print.one('certificate', details, `${dir}/${name}.crt was renewed${change}`);
         return ExitCode.healthy;
       }),
     );

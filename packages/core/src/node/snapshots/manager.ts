@@ -52,8 +52,9 @@ export class Snapshots {
     const { options, logger, replica, driver, clock, emitter } = parts;
     const latest = (): StoredSnapshot | null => this.latest;
     this.latest = parts.latest;
-    this.room = options.stateMachine.lastApplied === undefined ? undefined : new SnapshotRoom(parts);
     this.takesCheckpoints = options.stateMachine.persistThrough !== undefined;
+    this.room =
+      options.stateMachine.lastApplied === undefined ? undefined : new SnapshotRoom(parts, this.takesCheckpoints);
     // The snapshot's age comes from the wall clock, so that a node that restarts often still takes its periodic
     // snapshot.
     this.lastAt =

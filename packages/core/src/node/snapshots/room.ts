@@ -10,7 +10,10 @@ export class SnapshotRoom {
   /** What the last failed snapshot wrote before the store had to grow. Without it, each retry would take a little more. */
   private fitted = Number.POSITIVE_INFINITY;
 
-  constructor(private readonly parts: ContextWith<'disk'>) {}
+  constructor(
+    private readonly parts: ContextWith<'disk'>,
+    private readonly takesCheckpoints: boolean,
+  ) {}
 
   /** Estimates the largest snapshot that fits. Without `Storage.allocatedBytes`, the store is taken to reuse `otherwise`. */
   async estimate(otherwise: number): Promise<number> {
@@ -25,7 +28,7 @@ export class SnapshotRoom {
 
   /** Throws if a snapshot of about `bytes` is known not to fit. */
   async require(bytes: number): Promise<void> {
-    if (bytes > (await this.estimate(Number.POSITIVE_INFINITY))) throw noRoom();
+    if (bytes > (await this.estimate(Number.POSITIVE_INFINITY))) throw noRoom(bytes);
   }
 
   /** Returns the check to call before each chunk. A low disk alone does not fail it, since the store may be reusing space. */
@@ -52,7 +55,9 @@ export class SnapshotRoom {
     const { options, disk, replica } = this.parts;
     // The compaction has judged by the last snapshot that this one fits. A failed one may have shown a much larger state.
     const hasOutgrown = Number.isFinite(this.fitted) && this.fitted > 2 * (replica.log.snapshot?.size ?? 0);
-    return (disk.isReclaiming && !hasOutgrown ? 0.25 : 1.125) * reserveOf(space, options.diskReserveBytes);
+    // With checkpoints, the log is compacted without a copy, so a copy leaves more room for writes.
+    const reserves = this.takesCheckpoints ? 1.5 : 1.125;
+    return (disk.isReclaiming && !hasOutgrown ? 0.25 : reserves) * reserveOf(space, options.diskReserveBytes);
   }
 
   /** The free space varies by this much with other writes. */
@@ -70,7 +75,8 @@ export class SnapshotRoom {
   }
 }
 
-function noRoom(): Error {
-  const what = `the disk has no room for another copy of the state beside its reserve`;
+function noRoom(bytes?: number): Error {
+  const size = bytes === undefined ? '' : ` (${Math.ceil(bytes / 1024 ** 2)} MiB at the last snapshot)`;
+  const what = `the disk has no room for another copy of the state${size} beside its reserve`;
   return new Error(`${what}: free disk space, or shrink the state and request a snapshot`);
 }

@@ -136,6 +136,21 @@ describe('a copy of a checkpointed state', () => {
     expect(cluster.node('c').latestSnapshot.externalState).toBeDefined();
   });
 
+  it('leaves room for writes above the reserve, and is removed early if the disk runs low', async () => {
+    const space = { freeBytes: 230 * MiB };
+    const storage = Object.assign(withSpace(space), { allocatedBytes: async () => 0 });
+    await using cluster = await DatabaseCluster.of('a', CheckpointedDatabase, { storage, diskReserveBytes: 100 * MiB });
+    cluster.database('a').bytes = 100 * MiB;
+    await cluster.addAndSnapshot(1);
+    await expect(buffer(cluster.node('a').backup())).rejects.toThrow('100 MiB at the last snapshot');
+    space.freeBytes = 260 * MiB;
+    await buffer(cluster.node('a').backup());
+    expect(await copiesIn(storage)).not.toEqual([]);
+    space.freeBytes = 90 * MiB;
+    await after(15_000);
+    expect(await copiesIn(storage)).toEqual([]);
+  });
+
   it('is not begun if it cannot fit, and checkpoints go on while a member waits for it', async () => {
     const storage = Object.assign(withSpace({ freeBytes: 600 * MiB }), { allocatedBytes: async () => 0 });
     await using cluster = await DatabaseCluster.of('a', CheckpointedDatabase, { storage, snapshotIntervalMs: 1_000 });
