@@ -54,15 +54,16 @@ async function checkNew(dir: string, name: string, hosts?: readonly string[]): P
   await checkWritable(dir, { mayCreate: true });
 }
 
-/** Commands for certificate files. They need no cluster. */
 /** A certificate that names another member could act as that member. */
-function checkHosts(dir: string, name: string, hosts: readonly string[]): void {
-  const other = hosts.find((host) => host !== name && existsSync(join(dir, `${host}.crt`)));
+function checkHosts(dir: string, name: string, cert: string, hosts: readonly string[]): void {
+  const present = [name, ...(inspectCertificates(cert)[0]?.hosts ?? [])];
+  const other = hosts.find((host) => !present.includes(host) && existsSync(join(dir, `${host}.crt`)));
   if (other === undefined) return;
   const problem = `${other} has a certificate of its own, so it cannot be a host of ${name}`;
   throw invalidArgument(`nothing was written: ${problem}; renew one certificate at a time`);
 }
 
+/** Commands for certificate files. They need no cluster. */
 export function addCertificateCommands(program: Command, { io, act }: Shell): void {
   const certs = program.command('certs').description('certificates for nodes and clients');
   const withDir = (command: Command): Command => command.option('--dir <folder>', 'the certificate directory', 'certs');
@@ -122,7 +123,7 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
         const files = fileNames(dir, name);
         const authority = readAuthority(dir, io.env);
         const cert = await readCertificateFile(files.certFile);
-        checkHosts(dir, name, hosts);
+        checkHosts(dir, name, cert, hosts);
         const renewed = await renewCertificate({ authority, cert, ...(hosts.length > 0 && { hosts }) });
         await checkWritable(dir);
         if (invocation.isDry(`renew the certificate of ${name} in ${dir}`)) return ExitCode.healthy;

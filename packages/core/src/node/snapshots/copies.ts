@@ -6,7 +6,7 @@ import type { SnapshotReaders } from './ref-counts.js';
 import type { SnapshotSender } from './sender.js';
 import { noStateYet, retryAfterMs, type Snapshotter } from './snapshotter.js';
 
-export interface CopiesParts extends ContextWith<'disk' | 'driver' | 'store'> {
+export interface CopiesParts extends ContextWith<'driver' | 'store'> {
   readonly snapshotter: Pick<Snapshotter, 'exclusive' | 'writeChunks' | 'metadata'>;
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture'>;
   readonly readers: SnapshotReaders;
@@ -71,12 +71,12 @@ export class Copies {
     if (copy === this.current) this.drop();
   }
 
-  /** Removes a copy that is no longer used, at once if the disk is low. Call it on every tick. */
+  /** Removes a copy that is no longer used. Call it on every tick. */
   poll(): void {
-    const { readers, clock, disk } = this.parts;
+    const { readers, clock } = this.parts;
     if (this.current === null) return;
     if (readers.count(this.current) > 1) this.usedAt = clock.now();
-    else if (disk.isLow || clock.now() - this.usedAt >= keepMs) this.drop();
+    else if (clock.now() - this.usedAt >= keepMs) this.drop();
   }
 
   private drop(): void {

@@ -136,7 +136,7 @@ describe('a copy of a checkpointed state', () => {
     expect(cluster.node('c').latestSnapshot.externalState).toBeDefined();
   });
 
-  it('leaves room for writes above the reserve, and is removed early if the disk runs low', async () => {
+  it('leaves room for writes above the reserve', async () => {
     const space = { freeBytes: 230 * MiB };
     const storage = Object.assign(withSpace(space), { allocatedBytes: async () => 0 });
     await using cluster = await DatabaseCluster.of('a', CheckpointedDatabase, { storage, diskReserveBytes: 100 * MiB });
@@ -146,9 +146,6 @@ describe('a copy of a checkpointed state', () => {
     space.freeBytes = 260 * MiB;
     await buffer(cluster.node('a').backup());
     expect(await copiesIn(storage)).not.toEqual([]);
-    space.freeBytes = 90 * MiB;
-    await after(15_000);
-    expect(await copiesIn(storage)).toEqual([]);
   });
 
   it('is not begun if it cannot fit, and checkpoints go on while a member waits for it', async () => {
