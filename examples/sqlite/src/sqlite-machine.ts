@@ -124,7 +124,9 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
     return this.#application.commands[type]?.since ?? 1;
   }
 
-  apply(entry: Entry): unknown {
+  apply(applied: AppliedEntry<Call>): unknown {
+    // A node always sets the optional fields.
+    const entry = applied as Entry;
     const outcome = this.#write(() => this.#attempt(entry));
     this.#group.push({ entry, outcome });
     this.#timer ??= setTimeout(() => {

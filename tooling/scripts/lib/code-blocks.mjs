@@ -24,6 +24,7 @@ export function readPage(root, path) {
 
 /**
  * Returns the type errors. Each block is a module. It imports what the package of its page has, and then what any other has.
+ * A relative path may start at the root of the checkout.
  * @param {string} root
  * @param {{ path: string, place: string, code: string, context: string }[]} blocks
  */
@@ -51,7 +52,7 @@ export function compileBlocks(root, blocks) {
     return block === undefined ? readFile(name) : `${block.code}\n${block.context}\nexport {};`;
   };
   const cache = ts.createModuleResolutionCache(root, (name) => name, options);
-  const folders = ['tooling', ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}`)];
+  const folders = ['tooling', ...readdirSync(join(root, 'packages')).map((name) => `packages/${name}`), '.'];
   const fallbacks = folders.map((folder) => join(root, folder, 'block.mts'));
   host.resolveModuleNameLiterals = (literals, from, _redirect, _options, source) =>
     literals.map((literal) => {
