@@ -126,7 +126,7 @@ const corrected = {
 };
 
 const neverPromised = {
-  '0.6.0': {
+  '0.7.0': {
     'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
   },
   '0.4.0': {
