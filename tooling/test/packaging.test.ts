@@ -61,7 +61,7 @@ test('every page installs with the lines of docs/guides/install.md, which `verif
   const lines = blocksIn('sh').flatMap(
     ({ code }) => code.match(/^(npm install|pnpm add) (.*\\\n)*.*(raft-|git\+).*$/gm) ?? [],
   );
-  expect(lines.length).toBeGreaterThanOrEqual(10);
+  expect(lines.length).toBeGreaterThanOrEqual(3);
   expect(lines.filter((line) => !tested.includes(`${line}\n`))).toEqual([]);
 });
 

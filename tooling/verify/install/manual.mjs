@@ -15,6 +15,27 @@ export function printedLines(name, pageName = 'install.md', mark = 'install') {
   return lines;
 }
 
+/** What "Installing tarballs by hand" says in words: the tarballs in place of the printed ones, and pnpm's install scripts. */
+const tarballSets = {
+  map: { names: undefined, builds: ['protobufjs'] },
+  minimal: { names: ['core-*', 'transport-tcp-*', 'storage-sqlite-*'], builds: [] },
+  cli: { names: ['core-*', 'cli-*'], builds: ['protobufjs', 'classic-level'] },
+  all: { names: ['*'], builds: ['protobufjs', 'classic-level', 'lmdb', 'msgpackr-extract'] },
+};
+
+/**
+ * The printed line that installs tarballs by hand, adapted as the page says.
+ * @param {keyof typeof tarballSets} set
+ * @param {'npm' | 'pnpm'} manager
+ */
+export function tarballLine(set, manager) {
+  const { names, builds } = tarballSets[set];
+  const files = names?.map((name) => `./vendor/raft-${name}.tgz`).join(' ');
+  const line = printedLines('by hand').replace(/\.\/vendor.*/, (printed) => files ?? printed);
+  const pnpm = ['pnpm add', ...builds.map((name) => `--allow-build=${name}`)].join(' ');
+  return manager === 'npm' ? line : line.replace('npm install', pnpm);
+}
+
 /** The program of docs/guides/composing.md. */
 export function gettingStartedProgram() {
   const program = /```ts\n(\/\/ node\.mts.*?)```/s.exec(page('composing.md'))?.[1];

@@ -7,7 +7,7 @@ import { checkBundles, programText } from './bundles.mjs';
 import { runFailover } from './failover.mjs';
 import { runGettingStarted } from './getting-started.mjs';
 import { runLoaders } from './loaders.mjs';
-import { printedLines } from './manual.mjs';
+import { printedLines, tarballLine } from './manual.mjs';
 import { Project } from './project.mjs';
 import { runQuickStart } from './quick-start.mjs';
 import { runServer } from './server.mjs';
@@ -37,8 +37,8 @@ export function projectWithTarballs({ site, node, manager }, name) {
  */
 export async function minimalSet(route) {
   const project = projectWithTarballs(route, 'minimal');
-  await project.run(printedLines(`minimal ${route.manager}`));
-  await project.run(printedLines(`cli ${route.manager}`));
+  await project.run(tarballLine('minimal', route.manager));
+  await project.run(tarballLine('cli', route.manager));
   await checkDev(project, route.manager);
   await project.run(`${add(route.manager)} ./vendor/raft-config-*.tgz ./vendor/raft-kv-*.tgz`);
   if (route.node.major === 20) await project.run(printedLines(`driver ${route.manager}`));
@@ -52,7 +52,7 @@ export async function minimalSet(route) {
  */
 export async function serverSet(route) {
   const project = projectWithTarballs(route, 'server');
-  await project.run(printedLines(`cli ${route.manager}`));
+  await project.run(tarballLine('cli', route.manager));
   if (route.node.major === 20) {
     await runServer(project, 'CURRENT');
     linkDriver(project);
@@ -80,7 +80,7 @@ export async function mapSet(route) {
  */
 export async function testRunners(route) {
   const project = projectWithTarballs(route, 'testing');
-  await project.run(printedLines(`map ${route.manager}`));
+  await project.run(tarballLine('map', route.manager));
   await project.run(`${add(route.manager)} --ignore-scripts vitest@4 jest@30 @jest/globals@30 @swc/jest @swc/core`);
   await runTestingExamples(project);
 }
@@ -91,7 +91,7 @@ export async function testRunners(route) {
  */
 export async function loaders(route) {
   const project = projectWithTarballs(route, 'loaders');
-  await project.run(printedLines(`map ${route.manager}`));
+  await project.run(tarballLine('map', route.manager));
   const tools = `vitest@4 jest@30 @swc/jest @swc/core tsx@4 typescript@5 @types/node@${route.node.major}`;
   await project.run(`${add(route.manager)} --ignore-scripts ./vendor/raft-state-machine-*.tgz ${tools}`);
   if (route.node.major === 20) linkDriver(project);
@@ -104,7 +104,7 @@ export async function loaders(route) {
  */
 export async function allTarballs(route) {
   const built = projectWithTarballs(route, 'built');
-  await built.run(`${printedLines(`all ${route.manager}`)}${add(route.manager)} @types/node@${route.node.major}`);
+  await built.run(`${tarballLine('all', route.manager)}${add(route.manager)} @types/node@${route.node.major}`);
   rmSync(join(built.folder, 'node_modules'), { recursive: true });
   const project = new Project(route.site, `deployed-${route.manager}`, route.node);
   cpSync(built.folder, project.folder, { recursive: true });
@@ -152,9 +152,9 @@ export async function alone({ site, node, manager }, source) {
  */
 export async function otherRuntimes(route) {
   const project = projectWithTarballs(route, 'runtimes');
-  await project.run(printedLines(`minimal ${route.manager}`));
+  await project.run(tarballLine('minimal', route.manager));
   const service = projectWithTarballs(route, 'runtimes-map');
-  await service.run(printedLines(`map ${route.manager}`));
+  await service.run(tarballLine('map', route.manager));
   for (const runtime of ['bun', 'deno run -A']) {
     await runGettingStarted(project, { runtime });
     await runFailover(service, runtime);

@@ -64,7 +64,7 @@ export async function stockNest(site, { version, type, major }) {
   cpSync(join(project.folder, 'app'), project.folder, { recursive: true });
   rmSync(join(project.folder, 'app'), { recursive: true });
   const compilers = version < 12 ? '@swc/jest @swc/core' : '';
-  await project.run(`${printedLines('map npm').trim()} ./vendor/raft-nestjs-*.tgz ${compilers}`);
+  await project.run(`${printedLines('by hand').trim()} ./vendor/raft-nestjs-*.tgz ${compilers}`);
   if (major === 20) linkDriver(project);
   addRaft(project, type === 'esm' ? '.js' : '');
   if (version < 12) addJestSettings(project);
@@ -126,7 +126,7 @@ async function serving(project, command, use) {
 /** @param {Site} site @param {number} major */
 export async function stockTypeScript(site, major) {
   const project = projectWithTarballs({ site, manager: 'npm', node: await nodeOf(major) }, 'tsc');
-  await project.run(`${printedLines('map npm').trim()} typescript tsx@4 @types/node@${major}`);
+  await project.run(`${printedLines('by hand').trim()} typescript tsx@4 @types/node@${major}`);
   await project.run('npm pkg set type=module && npx --no tsc -- --init');
   edit(project, 'tsconfig.json', (text) => text.replace('"types": []', '"types": ["node"]'));
   if (major === 20) linkDriver(project);

@@ -36,7 +36,7 @@ export async function run({ args, log }) {
   if (unknown.length > 0) return { passed: false, unknown, checks: Object.keys(checks) };
   const site = await openSite(['esbuild@0.28']);
   const project = projectWithTarballs({ site, manager: 'npm', node: thisNode }, 'service');
-  await project.run(printedLines('map npm'));
+  await project.run(printedLines('by hand'));
   /** @type {Record<string, unknown>} */
   const figures = {};
   const failed = [];
