@@ -17,8 +17,16 @@ import { ServiceChaos, serviceFaults } from './service.mjs';
 import { Folders } from './stores.mjs';
 
 const allFaults = Object.keys({ ...catalog, ...serviceFaults });
-const USAGE = `usage: npm run chaos -- --seconds N [--seed S] [--nodes 3|5] [--storage sqlite|level|rocksdb|lmdb|postgres]
-         [--json] [--transport grpc|tcp] [--faults NAME,...] [--allow-cpu-wait]
+const USAGE = `usage: npm run chaos -- --seconds N [options]
+  --seconds N        how long to inject faults
+  --seed S           fixes the order of the faults (default: random)
+  --nodes N          3 (default) or 5
+  --storage NAME     sqlite (default), level, rocksdb, lmdb or postgres
+  --transport NAME   grpc (default) or tcp
+  --faults A,B       only these; each runs at least once, even after the time is up.
+                     Without this option, the summary lists the faults that were not reached
+  --allow-cpu-wait   extends the time limit after a heal by the time that a process waited for a CPU
+  --json             prints the summary as JSON
 faults: ${allFaults.join(', ')}`;
 const HEAL_LIMIT_MS = 2 * ELECTION_TIMEOUT_MAX_MS;
 /** A stage that takes longer is stuck. */

@@ -1,12 +1,4 @@
-/**
- * Pins a release: its own code writes the golden files that the tests of every later version must read.
- *
- *   npm run pin -- COMMIT    builds the commit, and writes tooling/compat/releases/VERSION
- *   npm run pin -- DIR       takes a built clone
- *
- * The version is that of `@raft/core`, unless `--name` gives another.
- * `--without-stores` is for a release that changed no store's format.
- */
+/** Pins a release: its own code writes the golden files that the tests of every later version must read. */
 import { spawnSync } from 'node:child_process';
 import {
   cpSync,
@@ -23,8 +15,8 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
 import ts from 'typescript';
+import { readArguments } from '../scripts/lib/arguments.mjs';
 import { runPostgresTool, startService } from '../services/index.mjs';
 import { readDeclarations } from './api/declarations.mjs';
 import {
@@ -45,6 +37,15 @@ import { pack, releasesFolder } from './releases.mjs';
 import { storeKinds } from './stores.mjs';
 import { workloadsAt } from './workloads/index.mjs';
 
+const usage = `usage: npm run pin -- COMMIT|DIR [options]
+Builds the commit, or takes the built clone, and writes tooling/compat/releases/VERSION.
+  --name VERSION     the folder's name (default: the version of @raft/core)
+  --without-stores   for a release that changed no store's format`;
+const { values, positionals } = readArguments(usage, {
+  allowPositionals: true,
+  options: { name: { type: 'string' }, 'without-stores': { type: 'boolean' } },
+});
+
 const log = (/** @type {string} */ line) => void process.stdout.write(`${line}\n`);
 const scratch = mkdtempSync(join(tmpdir(), 'raft-pin-'));
 try {
@@ -57,12 +58,8 @@ try {
 }
 
 async function pin() {
-  const { values, positionals } = parseArgs({
-    allowPositionals: true,
-    options: { name: { type: 'string' }, 'without-stores': { type: 'boolean' } },
-  });
   const [release] = positionals;
-  if (release === undefined) throw new Error('usage: npm run pin -- COMMIT|DIR [--name VERSION] [--without-stores]');
+  if (release === undefined) throw new Error(usage);
   const commit = await findCommit(release);
   const built = await builtCheckout(release, log);
   const name = values.name ?? versionIn(built, 'core');

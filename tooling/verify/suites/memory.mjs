@@ -11,7 +11,12 @@ import { createEnvironment } from '../../services/conda.mjs';
 import { kinds } from '../memory/kinds.mjs';
 import { checkKind } from '../memory/scenario.mjs';
 
-const usage = `usage: npm run verify -- memory [--node 20,22,24] [--jobs N] [--heap MIB] [--kinds ${Object.keys(kinds)}]`;
+const usage = `usage: npm run verify -- memory [options]
+  --kinds A,B   only these kinds of content
+  --node A,B    major versions of Node, which micromamba installs, or paths (default: 20,22,24)
+  --heap MIB    the heap of each member (default and minimum: 256)
+  --jobs N      runs at once (default: one per core, at most 4)
+kinds: ${Object.keys(kinds).join(', ')}`;
 
 /** @param {{ args: string[], log: (line: string) => void }} ctx */
 export async function run({ args, log }) {

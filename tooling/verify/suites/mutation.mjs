@@ -33,8 +33,16 @@ const targets = {
     tests: /^(kv\/test\/(queue|quota|confinement)|coordination\/test\/(?!cron|lock|rate-limit|read-write|semaphore))/,
   },
 };
-const usage = `npm run verify -- mutation [${Object.keys(targets).join('|')}] [--sample N] [--seed S] [--seconds S]
-  [--mutant-ms MS] [--sources REGEXP] [--tests REGEXP] [--resume]`;
+const usage = `usage: npm run verify -- mutation [TARGET…] [options]
+  --sample N         stops after N mutants of each target. Their order is random, so the sample is fair
+  --seconds S        stops after this time for each target
+  --seed S           chooses the order; a file that changes gets a new one (default: 1)
+  --mutant-ms MS     leaves out the tests that do not fit into this time for one mutant,
+                     which can only lower the score (default: 60000)
+  --sources REGEXP   mutates only the files whose path matches
+  --tests REGEXP     runs only the test files whose path matches
+  --resume           keeps the kills of the last run in the files that have not changed
+targets: ${Object.keys(targets).join(', ')}`;
 const [text, flag] = /** @type {const} */ ([{ type: 'string' }, { type: 'boolean' }]);
 const options = {
   sample: text,

@@ -1,12 +1,4 @@
-/**
- * Checks this checkout against earlier releases. Without `--release`, every pinned release is built from the git history.
- *
- *   cluster   a rolling upgrade under writes; `--store` selects one store
- *   operator  the guide's steps on the last release's programs and chart values, with a nearly full map
- *   jobs      the release's workers share a queue with today's
- *   manual    the release's examples compile
- *   tests     the release's tests of its public API pass; `--files` selects some by a pattern
- */
+/** Checks this checkout against earlier releases. */
 import { existsSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -23,7 +15,20 @@ import { upgradeCluster, variants } from '../upgrade/rolling.mjs';
 import { shareQueue } from '../upgrade/shared-queue.mjs';
 
 const allParts = ['cluster', 'operator', 'jobs', 'manual', 'tests'];
-const usage = `usage: npm run verify -- upgrade [--release VERSION|COMMIT|DIR] [--parts ${allParts}] [--store NAME] [--files PATTERN]`;
+const usage = `usage: npm run verify -- upgrade [options]
+  --release R       a pinned version, a commit or a built checkout (default: every pinned release, built from git)
+  --parts A,B       only these parts
+  --store NAME      one store for the part "cluster": sqlite, leveldb, rocksdb, lmdb or postgres
+  --files PATTERN   only these files of the part "tests"
+parts:
+  cluster    a rolling upgrade under writes
+  operator   the steps of docs/guides/upgrading.md on the programs of the last release's manual, with a map at 90 %
+             of its quota, a backlog, and a rollback halfway. No call may be rejected. The values of the release's
+             chart must give the pods no less memory; that needs helm
+  jobs       the release's producers and workers share a queue with today's, on a member of either
+  manual     the examples in the release's manual compile against today's declarations
+  tests      the release's tests that import only public names, including the quick starts of its READMEs,
+             pass against today's build`;
 
 /** @param {{ args: string[], log: (line: string) => void }} ctx */
 export async function run({ args, log }) {
