@@ -1,41 +1,16 @@
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { run } from '@raft/cli';
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { Program } from '../../../tooling/processes/program.mjs';
+import { beforeEach, expect, onTestFinished, test } from 'vitest';
+import { newFolder } from '../../../tooling/vitest/folders.ts';
+import { raft, startDev } from './support/dev.js';
 
-/** As it is built, because it starts its nodes from files; `npm test` builds first. */
-const program = fileURLToPath(new URL('../dist/cli.js', import.meta.url));
 let data: string;
 
 beforeEach(() => {
-  data = mkdtempSync(join(tmpdir(), 'raft-dev-test-'));
+  data = newFolder();
 });
-afterEach(() => rmSync(data, { recursive: true, force: true }));
-
-function startDev(args: string[], env: NodeJS.ProcessEnv = {}) {
-  const dev = new Program(process.execPath, [program, 'dev', ...args], { env: { ...process.env, ...env } });
-  onTestFinished(() => dev.signal('SIGKILL'));
-  return {
-    dev,
-    ended: dev.exited.then(({ code }) => ({ code, output: dev.output })),
-    serving: () => dev.prints(/Ctrl-C stops/),
-  };
-}
-
-/** A command that starts no node, in this process. */
-async function raft(...args: string[]) {
-  let output = '';
-  const print = (text: string) => {
-    output += text;
-  };
-  const io = { out: print, note: print, progress() {}, isTerminal: false, env: {}, ask: async () => '' };
-  return { code: await run(args, { ...io, signal: new AbortController().signal }), output };
-}
 
 test('--check writes through one node, reads through another and leaves nothing, whatever RAFT_ variables say', async () => {
   const { code, output } = await startDev(['--check'], { TMPDIR: data, RAFT_NODE_ID: 'other' }).ended;

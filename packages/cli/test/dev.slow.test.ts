@@ -1,43 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { run } from '@raft/cli';
 import { busyPorts, freeBaseFor } from '@raft/cli/launcher';
-import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
-import { Program } from '../../../tooling/processes/program.mjs';
+import { expect, test } from 'vitest';
+import { newFolder } from '../../../tooling/vitest/folders.ts';
 import { devCluster } from '../src/dev/cluster.js';
-
-/** As it is built, because it starts its nodes from files; `npm test` builds first. */
-const program = fileURLToPath(new URL('../dist/cli.js', import.meta.url));
-let data: string;
-
-beforeEach(() => {
-  data = mkdtempSync(join(tmpdir(), 'raft-dev-test-'));
-});
-afterEach(() => rmSync(data, { recursive: true, force: true }));
-
-function startDev(args: string[], env: NodeJS.ProcessEnv = {}) {
-  const dev = new Program(process.execPath, [program, 'dev', ...args], { env: { ...process.env, ...env } });
-  onTestFinished(() => dev.signal('SIGKILL'));
-  return {
-    dev,
-    ended: dev.exited.then(({ code }) => ({ code, output: dev.output })),
-    serving: () => dev.prints(/Ctrl-C stops/),
-  };
-}
-
-/** A command that starts no node, in this process. */
-async function raft(...args: string[]) {
-  let output = '';
-  const print = (text: string) => {
-    output += text;
-  };
-  const io = { out: print, note: print, progress() {}, isTerminal: false, env: {}, ask: async () => '' };
-  return { code: await run(args, { ...io, signal: new AbortController().signal }), output };
-}
+import { raft, startDev } from './support/dev.js';
 
 test('serves until Ctrl-C, and keeps data and ports between runs with --data', async () => {
+  const data = newFolder();
   const base = await freeBaseFor(devCluster.layout, 1);
   const endpoint = ['-e', `http://127.0.0.1:${base}/consensus`];
   const first = startDev(['--nodes', '1', '--port', String(base), '--data', data]);
