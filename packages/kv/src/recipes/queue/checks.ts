@@ -22,7 +22,7 @@ import {
   nameProblem,
   optionNamesAt,
   ownIdProblem,
-  scheduledOptionNames,
+  scheduledOptionNamesAt,
 } from './job-options.js';
 import { scheduleRuleProblem } from './schedule-rule.js';
 import { isJobId, pushVersionOf, queueVersionOf } from './version.js';
@@ -49,9 +49,13 @@ export function pushProblem(step: Fields): Problem {
   );
 }
 
-export function scheduleProblem({ rule, job }: Fields): Problem {
+export function scheduleProblem({ rule, job }: Fields, version: number): Problem {
   if (!isObject(job)) return 'job must be an object';
-  return scheduleRuleProblem(rule) ?? unknownFieldProblem('job', job, scheduledOptionNames) ?? jobOptionsProblem(job);
+  return (
+    scheduleRuleProblem(rule) ??
+    unknownFieldProblem('job', job, scheduledOptionNamesAt(version)) ??
+    jobOptionsProblem(job)
+  );
 }
 
 export function retentionProblem(retention: Fields): Problem {
@@ -116,7 +120,7 @@ export function queueStepProblem(step: Fields): Problem {
       return (
         only('id', 'rule', 'job', 'value', 'encoding') ??
         ownIdProblem(step.id) ??
-        scheduleProblem(step) ??
+        scheduleProblem(step, version) ??
         wireValueProblem(step)
       );
     case 'retain':

@@ -7,7 +7,7 @@ import {
   type Problem,
   unknownFieldProblem,
 } from '../../checks/fields.js';
-import { since } from '../../versions.js';
+import { latestVersion, since } from '../../versions.js';
 import type { KvJobOptions } from './types.js';
 
 export const maxPriority = 1_000_000_000;
@@ -91,9 +91,9 @@ export type WithOptionsOf<P extends Place, Except extends Name = never> = Fields
 
 const rows = Object.entries(jobOptions) as readonly (readonly [Name, JobOption])[];
 
-export const scheduledOptionNames: readonly Name[] = rows.flatMap(([name, { places }]) =>
-  places.includes('schedule') ? name : [],
-);
+/** The options that a schedule can give to its jobs at a version of the map. */
+export const scheduledOptionNamesAt = (known: number): Name[] =>
+  rows.flatMap(([name, { version, places }]) => (version <= known && places.includes('schedule') ? name : []));
 
 /** The options that a version of the map knows. */
 export const optionNamesAt = (known: number): Name[] =>
@@ -123,8 +123,14 @@ export function optionsVersionOf(options: Fields): number {
 
 /** @internal */
 export function jobOptionsProblem(options: Fields): Problem {
+  return optionsProblemAt(latestVersion, options);
+}
+
+/** Checks the options that a version of the map knows, and ignores all other fields. */
+export function optionsProblemAt(known: number, options: Fields): Problem {
   for (const [name, option] of rows) {
-    const problem = options[name] === undefined ? undefined : option.problem(options[name], options);
+    if (option.version > known || options[name] === undefined) continue;
+    const problem = option.problem(options[name], options);
     if (problem !== undefined) return problem;
   }
   return undefined;

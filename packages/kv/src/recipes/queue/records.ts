@@ -6,8 +6,9 @@
 import { type Fields, isObject, valueProblem } from '../../checks/fields.js';
 import type { JsonValue } from '../../json.js';
 import type { KvRecord } from '../../store/record.js';
+import { since as versions } from '../../versions.js';
 import { queueSettingsProblem, retentionProblem, scheduleProblem } from './checks.js';
-import { jobOptionsProblem } from './job-options.js';
+import { optionsProblemAt } from './job-options.js';
 import type { KvEvictions, KvJobOptions, KvQueueLimits, KvRetention, KvScheduleRule } from './types.js';
 
 export interface Meta extends Omit<KvJobOptions, 'delayMs' | 'runAt'> {
@@ -97,6 +98,11 @@ export const noSettings: Settings = Object.freeze({ paused: false, concurrency: 
 
 /** Longer values are not parsed, because this work is not metered. The queue itself never writes that much. */
 const maxParsedLength = 32 * 1024;
+/**
+ * Stored options are checked as this version does, whichever the map has. Indexes keep what they have read across an
+ * upgrade, so a value must be valid at all versions or at none. Check a later option where it is used, like `stopsOf`.
+ */
+const checkedVersion = versions.jobControls;
 const counts = [
   ...['due', 'dueAt', 'since', 'failures', 'failedAt', 'ended', 'stalls', 'nacks', 'diedAt', 'tick'],
   ...['interruptions', 'behind'],
@@ -122,7 +128,7 @@ export function metaOf(record: KvRecord | undefined): Meta {
   if (record === undefined) return noMeta;
   const fields = fieldsOf(record);
   const isValid =
-    jobOptionsProblem(fields) === undefined &&
+    optionsProblemAt(checkedVersion, fields) === undefined &&
     counts.every((name) => fields[name] === undefined || isCount(fields[name])) &&
     (fields.error === undefined || typeof fields.error === 'string') &&
     // Reject nested objects. Unknown fields are written back with the others, and serializing a deep one could exhaust
@@ -155,7 +161,7 @@ export function retentionOf(record: KvRecord | undefined): Retention {
 export function scheduleOf(record: KvRecord | undefined): StoredSchedule | undefined {
   const { due, tick, ranAt = 0, rule, job } = fieldsOf(record);
   const schedule = { due, tick, ranAt, rule, job };
-  const isValid = [due, tick, ranAt].every(isCount) && scheduleProblem(schedule) === undefined;
+  const isValid = [due, tick, ranAt].every(isCount) && scheduleProblem(schedule, checkedVersion) === undefined;
   return isValid ? (schedule as StoredSchedule) : undefined;
 }
 
