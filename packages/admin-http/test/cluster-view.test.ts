@@ -43,6 +43,9 @@ describe('the view from a follower', () => {
     await eventually((view) => {
       expect(view).toMatchObject({ leader: leader.node.nodeId, level: 'degraded', availableVoters: 3 });
       expect(entryOf(view, leader)).toMatchObject({ state: 'unknown', role: 'leader', checks: [] });
+      // The CLI of 0.7.0 knows such a member only by these words.
+      const reason = expect.stringContaining('older release');
+      expect(entryOf(view, leader)).toMatchObject({ makesNoReports: true, reason });
       expect(entryOf(view, other).lag).toBeNull();
     });
   });

@@ -1,4 +1,4 @@
-import type { AdminClient, ClusterView, MemberView, NodeStatus } from '@raft/admin-http';
+import type { AdminClient, ClusterProblem, ClusterView, MemberView, NodeStatus } from '@raft/admin-http';
 import { type NodeInfo, RaftError } from '@raft/core';
 import type { Invocation } from './invocation.js';
 
@@ -24,6 +24,10 @@ export interface Survey
   readonly availableVoters: number | null;
   readonly applicationVersion: number;
   readonly rows: readonly MemberRow[];
+  /** The ids of the members that respond, but whose release makes no reports. */
+  readonly withoutReports: readonly string[];
+  /** Those of `problems` that sum up a member's warnings about the membership. */
+  readonly membershipProblems: readonly ClusterProblem[];
 }
 
 /** Null from a node whose release has no view of the cluster, or that is not running. */
@@ -40,14 +44,34 @@ export async function survey(invocation: Invocation): Promise<Survey & { readonl
   const view = await viewFrom(client);
   if (view === null) return { ...(await surveyByUrls(invocation, status)), client };
   const rows = view.members.map(async (member): Promise<MemberRow> => {
-    const { report, checks: _, role, ...known } = member;
+    const { report, checks: _, makesNoReports: _isOld, role, ...known } = member;
     // A member of an older release makes no report, but may have an admin API.
     const asked = member.state === 'unknown' ? await invocation.statusOf(member) : null;
     const own = member.state === 'up' && report !== null ? statusIn(report) : asked;
     const held = view.machines?.filter(({ heldBackBy }) => heldBackBy.includes(member.id)).map(({ name }) => name);
     return { ...known, ...(held && { holdsBack: held }), role: role ?? own?.node.role ?? 'unknown', own };
   });
-  return { ...view, rows: await Promise.all(rows), client };
+  const withoutReports = view.members.filter(makesNoReports).map(({ id }) => id);
+  return {
+    ...view,
+    rows: await Promise.all(rows),
+    withoutReports,
+    membershipProblems: membershipProblemsOf(view),
+    client,
+  };
+}
+
+/** Views from releases 0.1.0 to 0.7.0 lack the field. Only this text, which they all have, tells such a member from a silent one. */
+function makesNoReports(member: MemberView): boolean {
+  return member.makesNoReports ?? member.reason === 'it runs an older release, which makes no reports';
+}
+
+/** A problem quotes the check that it comes from. */
+function membershipProblemsOf({ members, problems }: ClusterView): ClusterProblem[] {
+  const checks = members.flatMap((member) => member.checks).filter(({ name }) => name === 'membership');
+  return problems.filter(({ message, nextStep }) =>
+    checks.some((check) => check.nextStep === nextStep && message.includes(check.message)),
+  );
 }
 
 function statusIn({ stats, cluster }: NonNullable<MemberView['report']>): NodeStatus {
@@ -69,6 +93,8 @@ async function surveyByUrls(invocation: Invocation, status: NodeStatus): Promise
     availableVoters: cluster.healthyNodes,
     applicationVersion: cluster.applicationVersion ?? 1,
     problems: [],
+    membershipProblems: [],
+    withoutReports: [],
     rows: await Promise.all(rows),
   };
 }

@@ -90,7 +90,7 @@ function memberOf(info: NodeInfo, answer: Answer | undefined, evidence: Evidence
   const { own, leading, leader } = evidence;
   const { id } = info;
   const { report = null, ageMs: reportAgeMs = null } = answer ?? {};
-  const { state, reason } = stateOf(id, answer, evidence);
+  const { state, ...why } = stateOf(id, answer, evidence);
   const measured = infoOf(leading, id);
   const described = infoOf(report, id) ?? info;
   const isAvailable = leading === undefined ? state !== 'unreachable' : hasContact(leading, id);
@@ -100,7 +100,7 @@ function memberOf(info: NodeInfo, answer: Answer | undefined, evidence: Evidence
   return {
     ...info,
     state,
-    reason,
+    ...why,
     // A member that calls itself leader without a quorum is about to step down.
     role: id === leader ? 'leader' : state === 'up' && report?.stats.role !== 'leader' ? report!.stats.role : null,
     isAvailable,
@@ -130,13 +130,13 @@ function stateOf(
   id: string,
   answer: Answer | undefined,
   { own, current }: Evidence,
-): Pick<MemberView, 'state' | 'reason'> {
+): Pick<MemberView, 'state' | 'reason' | 'makesNoReports'> {
   const { nodeId } = own.stats;
   if (answer === undefined) return { state: 'unknown', reason: `${nodeId} does not know this member yet` };
   const { error } = answer;
   if (error === null) return { state: 'up', reason: null };
   if (error.code === 'RAFT_UNSUPPORTED_VERSION')
-    return { state: 'unknown', reason: 'it runs an older release, which makes no reports' };
+    return { state: 'unknown', reason: 'it runs an older release, which makes no reports', makesNoReports: true };
   const loss = lossOf(own, id);
   const silence = loss === null ? 'no response within a second' : plainCause(loss.reason);
   const cause = error.code === 'RAFT_CLUSTER_MISMATCH' ? "it runs, but does not have this cluster's data" : silence;

@@ -100,13 +100,13 @@ function lineOf({ message, nextStep, runbook }: ClusterProblem): string {
 }
 
 /** The problems, then each member's warnings about the membership, one by one. */
-function notesOf({ problems, rows }: Survey): readonly string[] {
+function notesOf({ problems, membershipProblems, rows }: Survey): readonly string[] {
   const warnings = rows.flatMap(({ id, own }) =>
     (own?.cluster.warnings ?? []).map(({ level, message, nextStep }) => {
       return `${level === 'degraded' ? 'warning' : 'notice'} from ${id}: ${forOperators(`${message}: ${nextStep}`)}`;
     }),
   );
-  return [...problems.filter(({ message }) => !message.includes(', membership: ')).map(lineOf), ...warnings];
+  return [...problems.filter((problem) => !membershipProblems.includes(problem)).map(lineOf), ...warnings];
 }
 
 /** Commands that show the view of the whole cluster. */
