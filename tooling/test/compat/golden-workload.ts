@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
 import { systemClock } from '@raft/core';
 import { afterAll, beforeAll, onTestFinished } from 'vitest';
 import { loaderOf } from '../../compat/checkout.mjs';
@@ -39,11 +40,12 @@ export function goldenWorkloads(release: string) {
   /** Starts today's code on the store. `skip` lets time pass at once. */
   async function start(name: string, { storage, expected } = copy(name), time = systemClock) {
     let skipped = 0;
+    let waited = 0;
     // The date continues from the last entry, so that the age of the archive does not count as downtime.
     const ageMs = time.wallNow() - expected.calls.at(-1)!.entry.wallTime;
     const clock = {
       ...systemClock,
-      now: () => time.now() + skipped,
+      now: () => time.now() + waited + skipped,
       wallNow: () => time.wallNow() - ageMs + skipped,
     };
     const machine = await workloads[name]!.machine(load);
@@ -52,6 +54,12 @@ export function goldenWorkloads(release: string) {
     const node = await goldenNode(load, await storage(), { ...machine, ...patient, clock });
     onTestFinished(() => node.stop());
     await node.start();
+    // A node whose first write is still pending campaigns a heartbeat later, so a stopped `time` must move until then.
+    // The cluster's time does not advance without a leader.
+    while (node.state === 'running' && node.role === 'follower') {
+      waited += 10;
+      await setTimeout(1);
+    }
     await node.barrier();
     const skip = async (ms: number): Promise<void> => {
       skipped += ms;

@@ -1,5 +1,6 @@
 import { createReadStream, truncateSync } from 'node:fs';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { counter, lock, queue } from '@raft/coordination';
 import { EntryType, memoryStorage, RaftNode, systemClock } from '@raft/core';
 import { KvClient, KvStateMachine } from '@raft/kv';
@@ -11,6 +12,12 @@ import { goldenWorkloads, load, workloadsOf } from './golden-workload.js';
 
 /** The recorded answers hold only until a stored delay or lease ends, which can be within milliseconds. */
 const stoppedTime = { ...systemClock, now: () => 0, wallNow: () => 0 };
+
+async function expectAnswers(node, { answers }) {
+  for (const { query, answer } of answers) {
+    expect({ query, answer: tagged((await node.read(query)).value) }).toMatchObject({ query, answer });
+  }
+}
 
 describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (release) => {
   const { copy, start } = goldenWorkloads(release);
@@ -45,9 +52,21 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
     const { node, calls, expected } = await start(name, copy(name), stoppedTime);
     const replayed = calls.filter(({ entry }) => entry.index <= expected.lastIndex);
     expect(replayed).toMatchObject(expected.calls.filter(({ entry }) => entry.index > expected.snapshotIndex));
-    for (const { query, answer } of expected.answers) {
-      expect({ query, answer: tagged((await node.read(query as never)).value) }).toMatchObject({ query, answer });
+    await expectAnswers(node, expected);
+  });
+
+  test('the stopped time also gives the recorded answers on a slow disk', async () => {
+    const golden = copy('map');
+    const storage = await golden.storage();
+    for (const method of ['set', 'batch']) {
+      const write = storage[method].bind(storage);
+      storage[method] = async (...args) => {
+        for (let turn = 0; turn < 10; turn++) await setImmediate();
+        return write(...args);
+      };
     }
+    const { node } = await start('map', { ...golden, storage: async () => storage }, stoppedTime);
+    await expectAnswers(node, golden.expected);
   });
 
   test.each(names)("%s has the same answers after today's snapshot and a restart", async (name) => {
@@ -56,9 +75,7 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
     await first.node.snapshot();
     await first.node.stop();
     const { node } = await start(name, golden, stoppedTime);
-    for (const { query, answer } of golden.expected.answers) {
-      expect({ query, answer: tagged((await node.read(query as never)).value) }).toMatchObject({ query, answer });
-    }
+    await expectAnswers(node, golden.expected);
   });
 
   test.each(names.filter((name) => ['map', 'jobs', 'schedules', 'suspects', 'stops', 'freeStops'].includes(name)))(
