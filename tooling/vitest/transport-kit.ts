@@ -1,6 +1,9 @@
 import * as security from '@raft/security';
 import { type TransportMatrix, transportMatrix } from '@raft/testing/transport';
-import { describe, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { bytesInUse } from '../../packages/testing/src/transport/memory.ts';
+import { snapshotChunk } from '../../packages/testing/src/transport/messages.ts';
+import { TestCluster } from '../../packages/testing/src/transport/test-cluster.ts';
 
 /** The groups of the kit that flood a connection. */
 const floods = ['pressure', 'hostile bytes'];
@@ -15,5 +18,19 @@ export function transportKit(name: string, create: TransportMatrix['create'], pa
     transportMatrix({ name, create, security, effort, all: effort > 1 }, runner);
   };
   run(true, (title) => floods.includes(title) === (part === 'slow'));
-  if (part === 'slow') run(false, () => true);
+  if (part === 'quick') return;
+  run(false, () => true);
+
+  it(`${name} frees the unsent data of a lost connection`, async () => {
+    const cluster = new TestCluster({ create }, {});
+    onTestFinished(() => cluster.close());
+    const { a, b, proxy } = await cluster.pairWithProxy();
+    await a.sendUntilReceived(b, snapshotChunk(0, 10));
+    proxy.stall();
+    const before = bytesInUse();
+    for (let round = 1; round <= 40; round++) a.transport.send('b', snapshotChunk(round, 1e6));
+    expect(bytesInUse() - before).toBeGreaterThan(20e6);
+    proxy.cut();
+    await expect.poll(() => bytesInUse() - before).toBeLessThan(10e6);
+  });
 }

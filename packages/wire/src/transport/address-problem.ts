@@ -33,14 +33,14 @@ const sameSettings =
 
 /**
  * The port of the peer `id` accepts connections, but the handshake fails with `reason`. A peer that stops can break off
- * one handshake, so that counts only if the `previous` one ended alike.
+ * one handshake, so that counts only if the previous one `wasBrokenOff` too.
  */
-export function handshakeProblem(id: string, reason: RaftError, previous?: RaftError): AddressProblem | undefined {
+export function handshakeProblem(id: string, reason: RaftError, wasBrokenOff: boolean): AddressProblem | undefined {
   if (reason.code === 'RAFT_UNAUTHENTICATED') {
     const message = `authentication with ${id} fails, so the cluster secrets may differ, or a certificate may be wrong`;
     return { message, nextStep: sameSettings };
   }
-  if (reason.details.isBrokenOff !== true || previous?.details.isBrokenOff !== true) return undefined;
+  if (reason.details.isBrokenOff !== true || !wasBrokenOff) return undefined;
   const message = `${id} breaks off the handshake, so it may have another transport or other TLS settings, or be down behind a proxy`;
   return { message, nextStep: sameSettings };
 }

@@ -72,7 +72,8 @@ export class Link {
    */
   private isRenewalDue = false;
   private lastFailure: string | undefined;
-  private lastReason: RaftError | undefined;
+  /** Of the last failure. Keeping its error would keep the connection and its unsent data, through the stack trace. */
+  private wasBrokenOff = false;
   private firstFailedAt: number | undefined;
   private readonly outbox: Outbox;
   private readonly backoff: Backoff;
@@ -282,7 +283,7 @@ export class Link {
     // A pending second dial stays the replacement, because the peer treats the newer connection as current.
     this.enter(dialled, hasOvertaken ? undefined : replacement);
     this.lastFailure = undefined;
-    this.lastReason = undefined;
+    this.wasBrokenOff = false;
     this.firstFailedAt = undefined;
     this.log(this.flaps > loggedFlaps ? 'debug' : 'info', 'connected');
     this.outbox.attach(connection, agreement);
@@ -328,8 +329,8 @@ export class Link {
 
   private onDown(reason: RaftError): void {
     const { state, replacement } = this;
-    const problem = handshakeProblem(this.peer.id, reason, this.lastReason);
-    this.lastReason = reason;
+    const problem = handshakeProblem(this.peer.id, reason, this.wasBrokenOff);
+    this.wasBrokenOff = reason.details.isBrokenOff === true;
     this.events.onFailed(problem);
     this.failures++;
     this.outbox.clear();
