@@ -1,5 +1,5 @@
 /**
- * Runs the quick or the slow tests, and writes their report to `.cache/test-SET.json`. Slow tests wait for real processes, so a
+ * Runs the quick or the slow tests, and writes their report to `.cache/test-NAME.json`. Slow tests wait for real processes, so a
  * busy machine can fail them: their failed files run once more, one at a time, and what passes then is reported as flaky.
  */
 import { rmSync, writeFileSync } from 'node:fs';
@@ -9,8 +9,9 @@ import { vitest } from './lib/targets.mjs';
 import { testFiles } from './lib/test-files.mjs';
 import { readReport, reportFileOf, totalsOf, withRerun } from './lib/test-totals.mjs';
 
-const [set] = process.argv.slice(2);
-if (set !== 'quick' && set !== 'slow') throw new Error('usage: node tooling/scripts/ci-tests.mjs quick|slow');
+const [set, name] = process.argv.slice(2);
+if (set !== 'quick' && set !== 'slow') throw new Error('usage: node tooling/scripts/ci-tests.mjs quick|slow [NAME]');
+const reportFile = reportFileOf(name ?? set);
 /** More failed files than this are not the fault of a busy machine. */
 const maxReruns = 12;
 /** Its tests of proxies are skipped on Node 20, which cannot use one. */
@@ -19,11 +20,11 @@ const needsNewerNode = 'tooling/test/secrets.slow.test.ts';
 const slowFiles = testFiles.filter((file) => file.endsWith('.slow.test.ts'));
 let report = await (set === 'quick' ? run(npmRun('test', [])) : runSlow(slowFiles, []));
 // The first report stays in place during the rerun, in case that is killed.
-writeFileSync(reportFileOf(set), JSON.stringify(report));
+writeFileSync(reportFile, JSON.stringify(report));
 const failed = new Set(report.tests.filter(({ status }) => status === 'failed').map(({ file }) => file));
 if (set === 'slow' && failed.size > 0 && failed.size <= maxReruns) {
   report = withRerun(report, await runSlow([...failed], ['--maxWorkers=1']));
-  writeFileSync(reportFileOf(set), JSON.stringify(report));
+  writeFileSync(reportFile, JSON.stringify(report));
 }
 process.exitCode = totalsOf(report).failed === 0 ? 0 : 1;
 

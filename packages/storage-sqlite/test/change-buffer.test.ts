@@ -1,7 +1,7 @@
 import { copyFileSync, statSync } from 'node:fs';
 import type { BatchOp } from '@raft/core';
-import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
+import { Database } from '../../../tooling/vitest/sqlite.ts';
 import { crashImage, newPath, openStore, text } from './support/place.js';
 import { sqliteError, watchedDriver } from './support/watched-driver.js';
 
@@ -83,6 +83,6 @@ describe('the change buffer', () => {
     await store.open();
     await store.batch([set('b', '2')]);
     expect(await store.getRange(text('a'), text('c'))).toHaveLength(2);
-    expect(withFile(crashImage(store), (file) => file.pragma('user_version', { simple: true }))).toBe(2);
+    expect(withFile(crashImage(store), (file) => file.prepare('PRAGMA user_version').get().user_version)).toBe(2);
   });
 });

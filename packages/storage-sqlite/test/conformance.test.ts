@@ -1,4 +1,5 @@
+import { usualDriver } from '../../../tooling/vitest/sqlite.ts';
 import { storeKit } from '../../../tooling/vitest/store-kit.ts';
 import { sqliteSubject } from './support/subject.js';
 
-storeKit(sqliteSubject('better-sqlite3'), 'quick');
+storeKit(sqliteSubject(usualDriver), 'quick');

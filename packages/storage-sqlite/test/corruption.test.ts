@@ -1,7 +1,7 @@
 import { MemoryNetwork, memoryTransport, type PeerAddress, RaftNode } from '@raft/core';
 import { sqliteStorage } from '@raft/storage-sqlite';
-import Database from 'better-sqlite3';
 import { expect, it, onTestFinished } from 'vitest';
+import { Database } from '../../../tooling/vitest/sqlite.ts';
 import { newPath } from './support/place.js';
 
 const machine = { apply: () => 0, query: () => 0, async *snapshot() {}, restore: async () => {} };

@@ -1,12 +1,13 @@
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { describe, expect, it } from 'vitest';
+import { usualDriver } from '../../../tooling/vitest/sqlite.ts';
 import { driverCases } from './support/driver-cases.js';
 import { newPath, openStore, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 
 const hasNodeSqlite = process.getBuiltinModule('node:sqlite') !== undefined;
 
-driverCases('better-sqlite3');
+driverCases(usualDriver);
 
 describe('the driver', () => {
   it('is picked when none is named', async () => {

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { sqliteStorage } from '@raft/storage-sqlite';
-import Database from 'better-sqlite3';
 import { describe, expect, it } from 'vitest';
 import { expectMode, needs } from '../../../tooling/vitest/platform.ts';
+import { Database } from '../../../tooling/vitest/sqlite.ts';
 import { newPath, openStore, temporaryDirectory, text } from './support/place.js';
 import { watchedDriver } from './support/watched-driver.js';
 
@@ -42,7 +42,7 @@ describe('the file', () => {
     foreign.exec('CREATE TABLE accounts (id INTEGER); PRAGMA application_id = 7');
     foreign.close();
     const before = readFileSync(path);
-    await expect(sqliteStorage({ path, driver: 'better-sqlite3' }).open()).rejects.toMatchObject({
+    await expect(sqliteStorage({ path }).open()).rejects.toMatchObject({
       code: 'RAFT_INVALID_CONFIG',
       message: expect.stringContaining('another application'),
     });
@@ -54,7 +54,7 @@ describe('the file', () => {
     const store = await openStore();
     await store.close();
     const database = new Database(store.path);
-    database.pragma('user_version = 3');
+    database.exec('PRAGMA user_version = 3');
     database.close();
     await expect(store.open()).rejects.toMatchObject({
       code: 'RAFT_UNSUPPORTED_VERSION',
@@ -64,7 +64,7 @@ describe('the file', () => {
 
   it('that is a directory is rejected', async () => {
     const path = temporaryDirectory();
-    await expect(sqliteStorage({ path, driver: 'better-sqlite3' }).open()).rejects.toMatchObject({
+    await expect(sqliteStorage({ path }).open()).rejects.toMatchObject({
       code: 'RAFT_STORAGE_UNAVAILABLE',
     });
   });
@@ -72,7 +72,7 @@ describe('the file', () => {
   it('can be opened after an attempt that failed', async () => {
     const path = newPath();
     writeFileSync(path, 'not a database, but long enough to be looked at as one. '.repeat(100));
-    const store = sqliteStorage({ path, driver: 'better-sqlite3' });
+    const store = sqliteStorage({ path });
     await expect(store.open()).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
     writeFileSync(path, '');
     await store.open();

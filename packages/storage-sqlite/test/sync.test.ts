@@ -1,6 +1,7 @@
 import { fdatasyncSync } from 'node:fs';
 import { type Logger, silentLogger } from '@raft/core';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
+import { usualDriver } from '../../../tooling/vitest/sqlite.ts';
 import { openStore, text } from './support/place.js';
 import { setQuick, syncCases } from './support/sync-cases.js';
 import { watchedDriver } from './support/watched-driver.js';
@@ -17,8 +18,8 @@ beforeEach(() => {
 
 const value = text('1');
 
-syncCases('better-sqlite3', 'fast');
-syncCases('better-sqlite3', 'slow');
+syncCases(usualDriver, 'fast');
+syncCases(usualDriver, 'slow');
 
 describe('sync', () => {
   it('comes after the commit', async () => {

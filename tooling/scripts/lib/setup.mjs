@@ -34,7 +34,8 @@ export async function setUp({ force = false, drivers, optimization, afterInstall
     }
     const [installed, ...built] = existsSync(stampFile) ? readFileSync(stampFile, 'utf8').split('\n') : [];
     const missing = drivers.filter((name) => !built.includes(name));
-    if (force || installed !== fingerprint() || missing.length > 0) await install(drivers, optimization !== 'skipped');
+    const optimizes = optimization !== 'skipped' || drivers.length === 0;
+    if (force || installed !== fingerprint() || missing.length > 0) await install(drivers, optimizes);
     await afterInstall?.();
   };
   await withLock(root, work, () => process.stderr.write('waiting for another process to finish its set-up\n'));

@@ -17,13 +17,15 @@ import { root } from './workspace.mjs';
 
 const oneDriver = ['better-sqlite3'];
 const allDrivers = [...oneDriver, 'sqlite3'];
+/** From Node 24 on, the quick tests and the examples need only `node:sqlite`. */
+const ifOldNode = Number.parseInt(process.versions.node, 10) >= 24 ? [] : oneDriver;
 
 /** What run.mjs can run. @type {Record<string, Target>} */
 export const targets = {
   start: { ...script('apps/cluster/dist/start.js'), drivers: (args) => (opensSqliteData(args) ? oneDriver : []) },
   demo: script('apps/cluster/dist/demo.js'),
-  example: { ...script('examples/service/start.mjs'), drivers: oneDriver },
-  'example:sqlite': { ...script('examples/sqlite/start.mjs'), drivers: oneDriver },
+  example: { ...script('examples/service/start.mjs'), drivers: ifOldNode },
+  'example:sqlite': { ...script('examples/sqlite/start.mjs'), drivers: ifOldNode },
   observe: script('examples/observability/start.mjs'),
   sim: script('packages/testing/dist/simulator/cli.js'),
   'sim:mutants': { ...script('tooling/mutants/run.mjs'), drivers: oneDriver },
@@ -31,10 +33,10 @@ export const targets = {
   bench: { ...script('tooling/bench/run.mjs'), drivers: allDrivers, optimization: 'required' },
   verify: { ...script('tooling/verify/run.mjs'), drivers: allDrivers },
   pin: { ...script('tooling/compat/pin.mjs'), needsBuild: false, drivers: allDrivers },
-  test: { needsBuild: true, drivers: oneDriver, optimization: 'skipped', command: (args) => vitest('quick', args) },
+  test: { needsBuild: true, drivers: ifOldNode, optimization: 'skipped', command: (args) => vitest('quick', args) },
   'test:package': {
     needsBuild: true,
-    drivers: oneDriver,
+    drivers: ifOldNode,
     optimization: 'skipped',
     command: (args) => ({ ...vitest('quick', args), cwd: process.cwd() }),
   },

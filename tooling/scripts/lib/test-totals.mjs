@@ -50,6 +50,18 @@ export function withRerun(first, second) {
   return { tests, errors: [...first.errors, ...second.errors], flaky };
 }
 
+/**
+ * Adds the failures of the same tests on another Node. What passes there is not counted a second time.
+ * @param {Report} report
+ * @param {Report} other
+ * @param {string} node
+ * @returns {Report}
+ */
+export function withOtherNode(report, other, node) {
+  const failures = [...other.tests.filter(({ status }) => status === 'failed').map(lineOf), ...other.errors];
+  return { ...report, errors: [...report.errors, ...failures.map((failure) => `on ${node}: ${failure}`)] };
+}
+
 /** @param {Report} report */
 export function totalsOf({ tests, errors }) {
   const count = (/** @type {TestResult['status']} */ wanted) => tests.filter(({ status }) => status === wanted).length;

@@ -1,6 +1,6 @@
 import type { StorageConfig } from '@raft/config';
-import Database from 'better-sqlite3';
 import { expect, vi } from 'vitest';
+import { Database } from '../../../../tooling/vitest/sqlite.ts';
 import { Cluster } from '../support/cluster.js';
 import { filesOf } from '../support/storage-files.js';
 import { WatchedStorage } from '../support/watched-storage.js';
@@ -13,7 +13,7 @@ const pragma = (sqlite: StorageConfig['sqlite'], statement: string): Observation
   `SQLite is told "${statement}"`,
   async () => {
     const exec = vi.spyOn(Database.prototype, 'exec');
-    await filesOf({ sqlite: { driver: 'better-sqlite3', worker_thread: 'never', ...sqlite } });
+    await filesOf({ sqlite: { worker_thread: 'never', ...sqlite } });
     expect(exec.mock.calls.join()).toContain(statement);
   },
 ];

@@ -41,8 +41,7 @@ it('a node serves during a rekey, restarts with only the new key, and stores no 
   const directory = temporaryDirectory();
   const path = join(directory, 'raft.db');
   const [first, second] = ['01'.repeat(32), '02'.repeat(32)];
-  const open = (key: string): EncryptedStorage =>
-    encryptedStorage(sqliteStorage({ path, driver: 'better-sqlite3' }), { key });
+  const open = (key: string): EncryptedStorage => encryptedStorage(sqliteStorage({ path }), { key });
   const storage = open(first);
   const node = await startNode(storage);
   for (let n = 0; n < 200; n++) await node.apply('x'.repeat(2000));

@@ -16,7 +16,7 @@ const key = '0f'.repeat(32);
 describe('the files of an encrypted store', () => {
   it('contain no plaintext value, while open or after closing', async () => {
     const directory = temporaryDirectory();
-    const storage = sqliteStorage({ path: join(directory, 'raft.db'), driver: 'better-sqlite3' });
+    const storage = sqliteStorage({ path: join(directory, 'raft.db') });
     const store = encryptedStorage(storage, { key });
     await store.open();
     const secret = 'the secret of node one';

@@ -16,7 +16,7 @@ export const newPath = (): string => join(temporaryDirectory(), 'raft.db');
 
 /** An open store that the test closes, at the latest when it is finished. */
 export async function openStore(options: Partial<SqliteStorageOptions> = {}): Promise<SqliteStorage> {
-  const store = sqliteStorage({ path: newPath(), driver: 'better-sqlite3', workerThread: 'never', ...options });
+  const store = sqliteStorage({ path: newPath(), workerThread: 'never', ...options });
   await store.open();
   onTestFinished(() => store.close());
   return store;

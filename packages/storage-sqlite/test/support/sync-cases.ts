@@ -10,8 +10,8 @@ export const setQuick = (isQuick: boolean): void =>
 const value = text('1');
 
 /** For a test file in which `fdatasync` and `fdatasyncSync` are mocks. */
-export function syncCases(driver: 'better-sqlite3' | 'sqlite3', disk: 'fast' | 'slow'): void {
-  const blocks = driver === 'better-sqlite3' && disk === 'fast';
+export function syncCases(driver: string, disk: 'fast' | 'slow'): void {
+  const blocks = driver !== 'sqlite3' && disk === 'fast';
   const [used, unused] = blocks ? [vi.mocked(fdatasyncSync), fdatasync] : [vi.mocked(fdatasync), fdatasyncSync];
   describe(`sync with ${driver} on a ${disk} disk`, () => {
     beforeEach(() => {

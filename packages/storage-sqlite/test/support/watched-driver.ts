@@ -1,5 +1,5 @@
 import type { SqliteConnection, SqliteDriver, SqliteStatement } from '@raft/storage-sqlite';
-import { loadBetterSqlite3 } from '../../src/drivers/better-sqlite3.js';
+import { pickDriver } from '../../src/drivers/pick.js';
 
 /** A driver whose statements a test sees, and makes fail. */
 export interface WatchedDriver extends SqliteDriver {
@@ -16,9 +16,9 @@ export function sqliteError(code: string): Error {
   return Object.assign(new Error(`injected ${code}`), { code });
 }
 
-/** better-sqlite3, watched. */
+/** The default driver, watched. */
 export async function watchedDriver(): Promise<WatchedDriver> {
-  const { driver: real } = await loadBetterSqlite3();
+  const { driver: real } = await pickDriver(undefined);
   const watched: WatchedDriver = {
     name: 'watched',
     log: [],
@@ -38,7 +38,7 @@ export async function watchedDriver(): Promise<WatchedDriver> {
   const watch = (connection: SqliteConnection): SqliteConnection => ({
     exec: (sql) => around(sql, () => connection.exec(sql)),
     prepare(sql) {
-      const statement = connection.prepare(sql) as SqliteStatement; // better-sqlite3 is synchronous
+      const statement = connection.prepare(sql) as SqliteStatement; // The driver is synchronous
       return {
         run: (params) => around(sql, () => statement.run(params)),
         all: (params) => around(sql, () => statement.all(params)),
