@@ -34,7 +34,7 @@ describe('the change buffer', () => {
     await store.set(text('a'), value);
     value.fill(0);
     (await store.get(text('a')))!.fill(0);
-    expect(await store.get(text('a'))).toEqual(Buffer.from('kept'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('kept'));
   });
 
   it('is empty in a file that was closed', async () => {
@@ -61,10 +61,10 @@ describe('the change buffer', () => {
       if (sql.startsWith('INSERT')) throw sqliteError('SQLITE_FULL');
     };
     await expect(store.batch([set('a', 'refused')])).rejects.toThrow('the disk is full');
-    expect(await store.get(text('a'))).toEqual(Buffer.from('kept'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('kept'));
     await store.close();
     await store.open();
-    expect(await store.get(text('a'))).toEqual(Buffer.from('kept'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('kept'));
   });
 
   it.each(['zeroblob(length(batch))', 'substr(batch, 2)', "x''"])('is rejected with %s for a batch', async (damage) => {

@@ -29,7 +29,7 @@ describe('the driver', () => {
     const store = await openStore({ driver: await watchedDriver() });
     await store.set(text('a'), text('1'), { sync: true });
     expect(store.driver).toBe('watched');
-    expect(await store.get(text('a'))).toEqual(Buffer.from('1'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('1'));
   });
 
   it('that is synchronous has written when the call returns, and settles in the same event-loop iteration', async () => {

@@ -31,9 +31,9 @@ describe('a write that finds the disk full', () => {
       code: 'RAFT_STORAGE_UNAVAILABLE',
       retryable: true,
     });
-    expect(await store.get(text('a'))).toEqual(Buffer.from('old'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('old'));
     await store.batch(twoStatements, { sync: true });
-    expect(await store.get(text('a'))).toEqual(Buffer.from('new'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('new'));
   });
 
   it('is recognized by the error number of node:sqlite', async () => {
@@ -49,7 +49,7 @@ describe('a write that finds the disk full', () => {
     failNext(driver, 'after', 'ROLLBACK', sqliteError('SQLITE_ERROR'));
     await expect(store.batch(twoStatements)).rejects.toMatchObject({ code: 'RAFT_STORAGE_UNAVAILABLE' });
     await store.batch(twoStatements, { sync: true });
-    expect(await store.get(text('a'))).toEqual(Buffer.from('new'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('new'));
   });
 
   it('poisons the store when the transaction cannot be rolled back', async () => {
@@ -126,6 +126,6 @@ describe('a read that fails', () => {
     failNext(driver, 'before', 'SELECT', sqliteError('SQLITE_IOERR_READ'));
     await expect(store.get(text('b'))).rejects.toMatchObject({ code: 'RAFT_STORAGE_FAILED' });
     await store.set(text('a'), text('new'));
-    expect(await store.get(text('a'))).toEqual(Buffer.from('new'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('new'));
   });
 });

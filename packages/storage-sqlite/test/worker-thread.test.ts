@@ -44,7 +44,7 @@ describe('the worker thread', () => {
     await expect(store.set(text('c'), text('1'))).rejects.toMatchObject({ code: 'RAFT_STORAGE_FAILED' });
     await expect(store.close()).rejects.toThrow('the worker thread has ended');
     await store.open();
-    expect(await store.get(text('a'))).toEqual(Buffer.from('1'));
+    expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('1'));
   });
 
   it('passes on warnings with their cause', async () => {
@@ -75,6 +75,7 @@ describe('the worker thread', () => {
     await store.acceptLoss?.();
     await store.close();
     await store.open();
-    expect(await store.getRange(text('a'), text('z'))).toEqual([{ key: Buffer.from('a'), value: Buffer.from('1') }]);
+    const records = await store.getRange(text('a'), text('z'));
+    expect(records.map(({ key, value }) => `${Buffer.from(key)}=${Buffer.from(value)}`)).toEqual(['a=1']);
   });
 });

@@ -50,7 +50,7 @@ describe('the write-ahead log', () => {
     await nextTurn();
     expect(warnings).toEqual([expect.objectContaining({ code: 'RAFT_STORAGE_UNAVAILABLE' })]);
     await store.set(text('b'), text('1'), { sync: true });
-    expect(await store.get(text('b'))).toEqual(Buffer.from('1'));
+    expect(Buffer.from(await store.get(text('b')))).toEqual(Buffer.from('1'));
   });
 
   it('poisons the store when a checkpoint fails for another reason', async () => {

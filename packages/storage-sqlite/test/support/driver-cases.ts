@@ -80,7 +80,7 @@ export function driverCases(driver: SqliteDriverName): void {
         code: 'RAFT_STORAGE_CORRUPT',
         details: { store: store.path, record: '62' },
       });
-      expect(await store.get(text('a'))).toEqual(Buffer.from('sound'));
+      expect(Buffer.from(await store.get(text('a')))).toEqual(Buffer.from('sound'));
     });
 
     it('reports an interruption, not corruption, when the store is closed', async () => {
@@ -111,7 +111,7 @@ export function driverCases(driver: SqliteDriverName): void {
       await store.batch([{ type: 'deleteRange', start: text('k'), end: text('l') }], { sync: true });
       await store.compact();
       expect(statSync(store.path).size).toBeLessThan(64 * 1024);
-      expect(await store.get(text('left'))).toEqual(Buffer.from('over'));
+      expect(Buffer.from(await store.get(text('left')))).toEqual(Buffer.from('over'));
       await store.close();
       await store.open();
       expect(await store.check()).toEqual([]);
