@@ -104,10 +104,12 @@ export class GrpcCarrier implements Carrier {
       this.server.forceShutdown();
       for (const socket of this.sockets.values()) socket.destroy();
     }, graceMs);
-    // Sends GOAWAY and waits for the streams to end.
-    await new Promise<void>((resolve) => this.server.tryShutdown(() => resolve()));
-    clearTimeout(force);
+    const closed = [...this.sockets.values()].map((socket) => new Promise((resolve) => socket.once('close', resolve)));
+    // Sends GOAWAY. On Node 24 its callback does not wait for the streams to end, so wait for the sockets.
+    this.server.tryShutdown(() => {});
+    await Promise.all(closed);
     await Promise.all([this.entrance?.close(), ...this.dialled]);
+    clearTimeout(force);
   }
 
   private remember(socket: Socket): void {
