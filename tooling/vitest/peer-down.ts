@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { heartbeat, TestNode } from '@raft/testing/transport';
 import { expect, onTestFinished, test } from 'vitest';
+import { steadyClock } from './steady-clock.ts';
 
 const host = '127.0.0.1';
 
@@ -10,7 +11,7 @@ async function start(make, nodeId) {
   const transport = make({ host, port: 0 });
   const hints: string[] = [];
   const listen = transport.start.bind(transport);
-  transport.start = (context) => listen({ ...context, onPeerDown: (id) => hints.push(id) });
+  transport.start = (context) => listen({ ...context, clock: steadyClock(), onPeerDown: (id) => hints.push(id) });
   const node = new TestNode({ clusterId: 'c', nodeId, incarnation: nodeId }, transport);
   await node.start();
   const { port } = transport.address();

@@ -2,9 +2,11 @@ import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { heartbeat, RecordingLogger, TestNode } from '@raft/testing/transport';
 import { expect, onTestFinished, test } from 'vitest';
+import { freePorts } from '../processes/ports.mjs';
 import { hostName, replaceResolver } from './host-names.ts';
 import { OpensslFiles } from './openssl.ts';
 import { needs } from './platform.ts';
+import { steadyClock } from './steady-clock.ts';
 
 /** Defines the tests of peers with host names, for the transport that `make` creates. */
 export function testPeerNames(make) {
@@ -12,7 +14,7 @@ export function testPeerNames(make) {
     const transport = make({ host: '127.0.0.1', port: 0, ...options });
     const [hints, logger] = [[], new RecordingLogger()];
     const listen = transport.start.bind(transport);
-    transport.start = (context) => listen({ ...context, onPeerDown: (id) => hints.push(id) });
+    transport.start = (context) => listen({ ...context, clock: steadyClock(), onPeerDown: (id) => hints.push(id) });
     const node = new TestNode({ clusterId: 'c', nodeId, incarnation: nodeId }, transport, { logger });
     onTestFinished(() => node.stop());
     await node.start();
@@ -22,11 +24,11 @@ export function testPeerNames(make) {
   /** `a` knows `b` by name. Its dials for entries never time out. */
   async function connected(optionsOf = (_id) => ({})) {
     const resolver = replaceResolver('127.0.0.1');
+    const [port] = await freePorts(1);
     const [a, b] = await Promise.all([
       start('a', { connectionTimeoutMs: 600_000, ...optionsOf('a') }),
-      start('b', optionsOf('b')),
+      start('b', { port, ...optionsOf('b') }),
     ]);
-    const { port } = b.transport.address();
     a.knows(b, { address: hostName, port });
     await a.sendUntilReceived(b, heartbeat(1));
     return { resolver, a, b, port };

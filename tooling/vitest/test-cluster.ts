@@ -1,5 +1,6 @@
 import { Readable } from 'node:stream';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, type RaftNodeOptions } from '@raft/core';
+import { steadyClock } from './steady-clock.ts';
 
 /** The options that place a node in the cluster. A package adds its state machine. */
 export type Place = Omit<RaftNodeOptions, 'stateMachine'>;
@@ -13,12 +14,15 @@ export const peersOf = (ids: readonly string[]) => ids.map((id, i) => ({ id, add
 export class TestCluster<Member extends { readonly node: RaftNode; close?(): unknown }> {
   readonly members: Member[] = [];
   readonly network = new MemoryNetwork();
+  #timing: Pick<Place, 'clock'> = {};
 
   constructor(readonly createMember: (place: Place) => Member | Promise<Member>) {}
 
   /** Starts the first members, from the backup if there is one. It does not wait for an election. */
   async launch(ids: readonly string[], backup?: readonly Uint8Array[]): Promise<this> {
     const peers = peersOf(ids);
+    // A single node has no leader to lose.
+    if (ids.length > 1) this.#timing = { clock: steadyClock() };
     for (const { id, port } of peers) await this.add(id, port, peers, backup);
     await Promise.all(this.members.map(({ node }) => node.start()));
     return this;
@@ -36,7 +40,7 @@ export class TestCluster<Member extends { readonly node: RaftNode; close?(): unk
     const storage = memoryStorage();
     if (backup) await RaftNode.restore(Readable.from(backup), storage, { nodeId, address: 'memory', port });
     const transport = memoryTransport({ network: this.network, port });
-    const member = await this.createMember({ nodeId, peers, storage, transport, ...patience });
+    const member = await this.createMember({ nodeId, peers, storage, transport, ...patience, ...this.#timing });
     this.members.push(member);
     return member;
   }

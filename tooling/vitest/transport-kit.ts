@@ -1,23 +1,32 @@
+import { systemClock } from '@raft/core';
 import * as security from '@raft/security';
 import { type TransportMatrix, transportMatrix } from '@raft/testing/transport';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { bytesInUse } from '../../packages/testing/src/transport/memory.ts';
 import { snapshotChunk } from '../../packages/testing/src/transport/messages.ts';
 import { TestCluster } from '../../packages/testing/src/transport/test-cluster.ts';
+import { steadyClock } from './steady-clock.ts';
 
-/** The groups of the kit that flood a connection. */
-const floods = ['pressure', 'hostile bytes'];
+/** The groups of the kit that flood a connection, or that set a limit in real time. */
+const slowGroups = ['pressure', 'hostile bytes', 'dead connections'];
 
-/** The transport kit over a plain wire, which includes the cases of TLS and secrets; or its floods and the other wires. */
+function ignoringStalls(transport) {
+  const start = transport.start.bind(transport);
+  transport.start = (context) => start(context.clock === systemClock ? { ...context, clock: steadyClock() } : context);
+  return transport;
+}
+
+/** The transport kit over a plain wire, which includes the cases of TLS and secrets; or its slow groups and the other wires. */
 export function transportKit(name: string, create: TransportMatrix['create'], part: 'quick' | 'slow'): void {
   const effort = Number(process.env.RAFT_TRANSPORT_EFFORT ?? 1);
+  const make = part === 'quick' ? (settings) => ignoringStalls(create(settings)) : create;
   const run = (isPlain: boolean, hasGroup: (title: string) => boolean) => {
     const isWanted = (title: string) =>
       title.startsWith(`${name} `) ? title.startsWith(`${name} plain conforms`) === isPlain : hasGroup(title);
     const runner = { it, describe: (title: string, define: () => void) => isWanted(title) && describe(title, define) };
-    transportMatrix({ name, create, security, effort, all: effort > 1 }, runner);
+    transportMatrix({ name, create: make, security, effort, all: effort > 1 }, runner);
   };
-  run(true, (title) => floods.includes(title) === (part === 'slow'));
+  run(true, (title) => slowGroups.includes(title) === (part === 'slow'));
   if (part === 'quick') return;
   run(false, () => true);
 

@@ -2,15 +2,18 @@ import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/c
 import { requireLeader } from '@raft/middleware';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { steadyClock } from '../../../tooling/vitest/steady-clock.ts';
 import { adminServer } from '../src/index.js';
 
 async function redirectBy({ hasAdminUrl, hasAdminServer, hasAppUrl }) {
   const network = new MemoryNetwork();
+  const clock = steadyClock();
   const peers = (await freePorts(2)).map((port, n) => ({ id: `n${n}`, address: 'memory', port }));
   const nodes = [];
   for (const { id, port } of peers) {
     const node = new RaftNode({
       nodeId: id,
+      clock,
       peers,
       adminUrl: hasAdminUrl ? `http://localhost:${port}/consensus` : undefined,
       appUrl: hasAppUrl ? `http://app.test:${port}/` : undefined,

@@ -41,8 +41,8 @@ describe('status routes', () => {
     '/openapi.json',
     '/metrics?format=json',
   ])('GET %s answers on every node', async (path) => {
-    await expect.poll(async () => (await ask('GET', path)).status, { timeout: 20_000 }).toBe(200);
-    expect((await ask('GET', path, undefined, cluster.leader)).status).toBe(200);
+    for (const member of [cluster.follower, cluster.leader])
+      await expect.poll(async () => (await ask('GET', path, undefined, member)).status).toBe(200);
   });
 
   it('the probes list their checks when asked, and leave some out', async () => {

@@ -90,6 +90,8 @@ describe('changing', () => {
   });
 
   it('--dry-run changes nothing, whatever the command', async () => {
+    // The previous test has moved the leader.
+    await Promise.all(cluster.members.map(({ node }) => node.barrier()));
     const { lastLogIndex, snapshotIndex } = cluster.leader.node.stats();
     const told = await Promise.all([
       raft(['apply', 'set', '{"key":"dry","value":1}', '--dry-run'], env),
@@ -129,11 +131,11 @@ it('the exit code reflects the state of the cluster, also without a leader', asy
   await gone!.server.stop({ timeoutMs: 100 });
   await gone!.node.stop({ graceful: false });
   const here = { RAFT_ENDPOINT: leader.server.url };
-  await expect.poll(async () => (await raft(['status'], here)).code, { timeout: 30_000 }).toBe(2);
-  expect((await raft(['status'], here)).notes).toContain('2 of 3 voters reachable, 0 more may fail');
+  const shows = (code, note) =>
+    expect.poll(() => raft(['status'], here)).toMatchObject({ code, notes: expect.stringContaining(note) });
+  await shows(2, '2 of 3 voters reachable, 0 more may fail');
   await Promise.all(others.map(({ node }) => node.stop({ graceful: false })));
-  await expect.poll(async () => (await raft(['status'], here)).code, { timeout: 30_000 }).toBe(3);
-  expect((await raft(['status'], here)).notes).toContain('may be stale');
+  await shows(3, 'may be stale');
   expect((await raft(['status'], { RAFT_ENDPOINT: 'http://127.0.0.1:1/consensus' })).code).toBe(4);
 });
 

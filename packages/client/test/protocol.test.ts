@@ -1,9 +1,11 @@
 /** What the client sends, to which node, and what it makes of each response. */
+
 import { getEventListeners, once } from 'node:events';
 import { createServer } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { RaftError } from '@raft/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { settingsOf } from '../src/options.js';
 import { range, until } from './support/cluster.js';
 import { connectTo, ScriptedNode } from './support/scripted-node.js';
@@ -228,10 +230,15 @@ describe('what is in flight', () => {
 describe('a pending call', () => {
   it('ends at its own deadline, with the reason', async () => {
     const { remote } = await start();
+    holdTimeouts();
     const codes = [];
-    const calls = [{ timeoutMs: 60_000 }, { timeoutMs: 60 }, { timeoutMs: 5, consistency: 'bounded' }].map((options) =>
-      remote.read(0, options).catch(({ code, retryable }) => codes.push([code, retryable])),
+    const calls = [{ timeoutMs: 600_000 }, { timeoutMs: 120_000 }, { timeoutMs: 60_000, consistency: 'bounded' }].map(
+      (options) => remote.read(0, options).catch(({ code, retryable }) => codes.push([code, retryable])),
     );
+    vi.advanceTimersByTime(60_000);
+    await calls[2];
+    expect(codes).toHaveLength(1);
+    vi.advanceTimersByTime(60_000);
     await calls[1];
     expect(codes).toEqual([
       ['RAFT_STALE_READ', true],

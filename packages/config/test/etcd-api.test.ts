@@ -50,7 +50,7 @@ it("etcd's protocol is served only when enabled, at the configured address and w
   await vi.waitFor(async () => {
     expect(responses.length).toBeGreaterThan(1);
     expect((await client.cluster.memberList({})).members[0].clientURLs).toEqual(['http://a.example:1']);
-  });
+  }, 30_000);
   watch.cancel();
 });
 

@@ -1,7 +1,8 @@
 import { createSocket, type Socket } from 'node:dgram';
 import { decode, encode } from 'dns-packet';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
+import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { dnsDiscovery } from '../src/index.js';
 import { candidatesFor, parseResolvConf } from '../src/search-list.js';
 
@@ -148,6 +149,8 @@ it.each([
   const servers = [silent, server].map((one) => `127.0.0.1:${one.address().port}`);
   const search = ['a', 'b', 'c', 'd', 'e', 'f'].map((label) => `${label}.test`);
   const discovery = dnsDiscovery({ name: 'raft', recordType: 'A', servers, search, timeoutMs: 1_500 });
+  holdTimeouts();
+  silent.once('message', () => vi.advanceTimersByTime(750));
   await discovery.start();
   expect(await discovery.getNodes()).toMatchObject([{ address: '10.0.0.1' }]);
   expect([...asked]).toEqual(['raft.a.test']);

@@ -1,10 +1,12 @@
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer as createHttpServer } from 'node:http';
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Discovery, DiscoveryChange } from '@raft/core';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { type K8sDiscoveryOptions, k8sDiscovery } from '../src/index.js';
 
 function changesOf(discovery: Discovery): () => Promise<DiscoveryChange | undefined> {
@@ -39,6 +41,8 @@ it('disconnects from a server that does not respond', async () => {
   const sockets: Socket[] = [];
   const silent = createServer((socket) => sockets.push(socket.on('error', () => {}).resume()));
   const discovery = await discoveryAt(silent, { timeoutMs: 300 });
+  holdTimeouts();
+  void once(silent, 'connection').then(() => vi.advanceTimersByTime(300));
   await expect(discovery.start()).rejects.toMatchObject({ code: 'RAFT_DISCOVERY_UNAVAILABLE' });
   await expect.poll(() => sockets.map(({ closed }) => closed)).toEqual([true]);
 });

@@ -1,21 +1,13 @@
 import { mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { RaftNode } from '@raft/core';
 import { afterAll, expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { startNode } from '../src/index.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-node-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-async function freePorts(count) {
-  const servers = Array.from({ length: count }, () => createServer());
-  await Promise.all(servers.map((server) => new Promise((resolve) => server.listen(0, '127.0.0.1', resolve))));
-  const ports = servers.map((server) => server.address().port);
-  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
-  return ports;
-}
 
 const quiet = { observability: { logging: { level: 'silent' } } };
 

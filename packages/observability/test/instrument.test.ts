@@ -18,6 +18,7 @@ import {
 import pino from 'pino';
 import { Counter, Gauge, Registry } from 'prom-client';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { steadyClock } from '../../../tooling/vitest/steady-clock.ts';
 import { CommandTraces, type Instrumentation, instrument, metrics, traceparent } from '../src/index.js';
 import { pageOf } from '../src/page.js';
 
@@ -41,10 +42,11 @@ type Node = RaftNode<Command, number, null, unknown>;
 
 async function start(logger?: Logger): Promise<Node[]> {
   const network = new MemoryNetwork();
+  const clock = steadyClock();
   const peers = ['a', 'b', 'c'].map((id, i) => ({ id, address: 'memory', port: i + 1 }));
   const nodes = peers.map(({ id: nodeId, port }) => {
     const parts = { stateMachine: new Last(), storage: memoryStorage(), transport: memoryTransport({ network, port }) };
-    return new RaftNode({ nodeId, peers, ...parts, ...(logger && { logger }) });
+    return new RaftNode({ nodeId, peers, clock, ...parts, ...(logger && { logger }) });
   });
   return nodes;
 }
@@ -203,7 +205,7 @@ it("a command's steps on all nodes are in its caller's trace", async () => {
       .filter((one) => one.spanContext().traceId === traceId && one.parentSpanContext?.spanId === spanId)
       .map((one) => `${one.name} ${one.attributes['raft.node']}`);
   await expect.poll(() => steps().filter((step) => step.startsWith('raft apply')).length, { timeout: 20_000 }).toBe(3);
-  expect(steps().filter((step) => step.startsWith('raft append'))).toHaveLength(3);
+  await expect.poll(() => steps().filter((step) => step.startsWith('raft append'))).toHaveLength(3);
   await expect
     .poll(() => steps().filter((step) => step.startsWith('raft replicate')).length, { timeout: 20_000 })
     .toBe(2);

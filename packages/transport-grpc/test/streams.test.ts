@@ -5,6 +5,7 @@ import { PassThrough } from 'node:stream';
 import { compressionAlgorithms } from '@grpc/grpc-js';
 import { resolveOptions } from '@raft/wire/transport';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { dialStream } from '../src/client.js';
 import { MessageStream } from '../src/message-stream.js';
 import { caller, ForeignClient } from './support/foreign-client.js';
@@ -92,6 +93,7 @@ describe('the server', () => {
   });
 
   it('does not take a connection with an open stream for idle', async () => {
+    holdTimeouts();
     const connectionTimeoutMs = 500;
     const { transport } = await startNode({ connectionTimeoutMs });
     const client = new ForeignClient(transport.address());
@@ -101,6 +103,8 @@ describe('the server', () => {
     await once(stream, 'data');
     // Another connection, opened later and without a stream, shows when the time has passed.
     const idle = connect(`http://127.0.0.1:${transport.address().port}`).on('error', () => {});
+    await once(idle, 'remoteSettings');
+    vi.advanceTimersByTime(connectionTimeoutMs);
     await new Promise((resolve) => idle.once('close', resolve));
     expect(client.isConnected).toBe(true);
     stream.cancel();

@@ -2,6 +2,7 @@ import { heartbeat, sampleMessages } from '@raft/testing/transport';
 import { decodeMessage } from '@raft/wire';
 import { FrameKind } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { startListener, startNode } from './support/bench.js';
 
 describe('multiplexing', () => {
@@ -45,9 +46,7 @@ describe('the circuit to a peer', () => {
 
   it('pauses entries and snapshots but never votes and heartbeats, closes when those get through, and logs it', async () => {
     const { node, logger } = await startNode(options, { maxReconnectDelayMs: 1 });
-    const listener = await startListener();
-    const { port } = listener.address;
-    await listener.close();
+    const [port] = await freePorts(1);
     node.transport.addPeer({ id: 'b', address: '127.0.0.1', port });
     const circuit = () => node.transport.stats?.().peers[0]?.circuit;
     while (circuit() !== 'open') {

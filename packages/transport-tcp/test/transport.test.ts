@@ -6,6 +6,7 @@ import { silentLogger, systemClock, type TransportContext } from '@raft/core';
 import { createAuthority, issueCertificate } from '@raft/security';
 import { heartbeat, snapshotChunk } from '@raft/testing/transport';
 import { describe, expect, it, vi } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { type TcpTransportOptions, tcpTransport } from '../src/index.js';
 import { startListener, startNode } from './support/bench.js';
 import { RawSocket } from './support/raw-socket.js';
@@ -48,9 +49,8 @@ describe('options', () => {
 describe('start', () => {
   it('names host and port when another process listens there, and can be repeated later', async () => {
     const other = createServer();
-    const port = await new Promise<number>((resolve) => {
-      other.listen(0, '127.0.0.1', () => resolve((other.address() as { port: number }).port));
-    });
+    const [port] = await freePorts(1);
+    await new Promise<void>((resolve) => other.listen(port, '127.0.0.1', resolve));
     const transport = tcpTransport({ host: '127.0.0.1', port });
     const refused = coded('RAFT_TRANSPORT_UNAVAILABLE', new RegExp(`127.0.0.1:${port}: another process`));
     await expect(transport.start(context)).rejects.toThrow(refused);

@@ -1,19 +1,24 @@
 import { describe, expect, it } from 'vitest';
-import { memoryStorage, type Storage, systemClock } from '../../../src/index.js';
-import { after } from '../support/clock.js';
+import { memoryStorage, type Storage } from '../../../src/index.js';
+import { after, clock as virtualClock } from '../support/clock.js';
 import { TestCluster, until } from '../support/cluster.js';
 
-/** Blocks the event loop for `ms`. */
-function block(ms: number): void {
-  const end = performance.now() + ms;
-  while (performance.now() < end) {
-    // Busy wait.
-  }
+/** Virtual time, in which `block` lets time pass without running a timer. */
+function blockable() {
+  let blockedMs = 0;
+  const clock = {
+    now: () => virtualClock.now() + blockedMs,
+    wallNow: () => virtualClock.wallNow() + blockedMs,
+    setTimer: virtualClock.setTimer.bind(virtualClock),
+    defer: virtualClock.defer.bind(virtualClock),
+  };
+  return { clock, block: (ms) => (blockedMs += ms) };
 }
 
 describe('event loop blocked for three election timeouts', () => {
   it('makes the leader step down before it answers a leased read', async () => {
-    const options = { clock: systemClock, loopStallTimeoutMs: 300, enableLeasedReads: true };
+    const { clock, block } = blockable();
+    const options = { clock, loopStallTimeoutMs: 300, enableLeasedReads: true };
     await using cluster = await TestCluster.start(['a'], options);
     const node = cluster.node('a');
     await until(() => node.isLeader);
@@ -31,7 +36,8 @@ describe('event loop blocked for three election timeouts', () => {
   });
 
   it('is reported by a follower too', async () => {
-    const node = await new TestCluster(['a', 'b'], { clock: systemClock, loopStallTimeoutMs: 100 }).start('a');
+    const { clock, block } = blockable();
+    const node = await new TestCluster(['a', 'b'], { clock, loopStallTimeoutMs: 100 }).start('a');
     const stalled = new Promise((resolve) => node.once('loop.stalled', resolve));
     block(200);
     await stalled;
