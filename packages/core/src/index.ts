@@ -187,8 +187,8 @@ export {
 export { MemoryRegistry, memoryDiscovery } from './memory/discovery.js';
 export { memoryStorage } from './memory/storage.js';
 export { MemoryNetwork, memoryTransport } from './memory/transport.js';
-export { jsonCodec, rawCodec } from './node/config/codecs.js';
 export type { RaftNodeOptions } from './node/config/options.js';
+export { jsonCodec, rawCodec } from './node/encoding/codecs.js';
 export { ClusterManager } from './node/helpers/cluster-manager.js';
 export { LeadershipChecker } from './node/helpers/leadership-checker.js';
 export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.js';

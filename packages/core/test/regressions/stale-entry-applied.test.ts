@@ -5,7 +5,7 @@ import { type AppliedEntry, EntryBlock, EntryType, type StateMachine, systemCloc
 import { RaftLog } from '../../src/log/raft-log.js';
 import { Applier } from '../../src/node/apply/applier.js';
 import { StateHashes } from '../../src/node/apply/state-hashes.js';
-import { jsonCodec, rawCodec } from '../../src/node/config/codecs.js';
+import { jsonCodec, rawCodec } from '../../src/node/encoding/codecs.js';
 import { AppliedIndex } from '../../src/node/loop/applied-index.js';
 import type { Instrumentation } from '../../src/node/telemetry/instrumentation.js';
 import type { Proposals } from '../../src/node/writes/proposer.js';

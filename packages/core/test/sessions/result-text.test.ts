@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { jsonCodec, resultCodecOf } from '../../src/node/config/codecs.js';
+import { jsonCodec, resultCodecOf } from '../../src/node/encoding/codecs.js';
 import { resultFromText, resultToText } from '../../src/sessions/result-text.js';
 
 const codec = resultCodecOf(jsonCodec(), undefined);

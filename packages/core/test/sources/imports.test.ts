@@ -15,7 +15,7 @@ const layers = [
   ['disk'],
   ['sessions'],
   ['offline'],
-  ['node/loop'],
+  ['node/loop', 'node/encoding'],
   ['node/config'],
   ['node/context'],
   ['node/limits', 'node/telemetry'],

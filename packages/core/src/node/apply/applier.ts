@@ -9,7 +9,7 @@ import type { RaftLog } from '../../log/raft-log.js';
 import type { Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import { sharesMemory } from '../config/codecs.js';
+import { sharesMemory } from '../encoding/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Proposals } from '../writes/proposer.js';
 import { type Capture, Capturer, type Position } from './capturer.js';

@@ -7,9 +7,9 @@ import type { LogPosition } from '../../log/terms.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
-import { sharesMemory } from '../config/codecs.js';
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
 import type { NodeOptions } from '../context/context.js';
+import { sharesMemory } from '../encoding/codecs.js';
 import { Outcomes } from './outcomes.js';
 import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from './own-calls.js';
 

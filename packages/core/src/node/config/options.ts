@@ -14,9 +14,9 @@ import { isAddress, isNodeId } from '../../log/member-checks.js';
 import { messageOverheadBytes } from '../../log/message-limit.js';
 import { boundedLogger } from '../../util/bounded-logger.js';
 import { systemClock, systemRandom } from '../../util/system-clock.js';
+import { jsonCodec, resultCodecOf } from '../encoding/codecs.js';
 import { Observers } from '../loop/observers.js';
 import { applicationVersionOf } from './application-version.js';
-import { jsonCodec, resultCodecOf } from './codecs.js';
 import { NodeCode } from './machine-code.js';
 
 /** The options of a `RaftNode`. */

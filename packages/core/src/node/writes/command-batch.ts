@@ -1,5 +1,5 @@
 import type { ApplyOptions, ApplyResult, SessionCommand } from '../../api/types.js';
-import type { ReceivedCommand } from '../config/log-form.js';
+import type { ReceivedCommand } from '../encoding/log-form.js';
 
 /**
  * Commands of one client that share their options, and have consecutive sequence numbers. Each has its own entry and

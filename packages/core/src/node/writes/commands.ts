@@ -4,10 +4,10 @@ import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { nameAndCodeOf } from '../../sessions/rejection.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import { isBytes, sharesMemory } from '../config/codecs.js';
-import { isLogForm, isPlain, type ReceivedCommand, toLogForm } from '../config/log-form.js';
 import { commandTypeOf, lacksCommand, type NodeCode, wholeMachine } from '../config/machine-code.js';
 import type { NodeContext } from '../context/context.js';
+import { isBytes, sharesMemory } from '../encoding/codecs.js';
+import { isLogForm, isPlain, type ReceivedCommand, toLogForm } from '../encoding/log-form.js';
 import { tooLarge } from '../loop/error-factories.js';
 
 type CommandOptions<C> = NodeContext<C>['options'];

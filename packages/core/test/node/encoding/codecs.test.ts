@@ -2,7 +2,7 @@ import { deserialize, serialize } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it } from 'vitest';
 import { type Codec, jsonCodec, rawCodec } from '../../../src/index.js';
-import { resultCodecOf } from '../../../src/node/config/codecs.js';
+import { resultCodecOf } from '../../../src/node/encoding/codecs.js';
 import { TestCluster } from '../support/cluster.js';
 import type { Add } from '../support/counter.js';
 
