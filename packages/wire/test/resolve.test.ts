@@ -1,5 +1,7 @@
 import dns from 'node:dns';
+import { systemClock } from '@raft/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { Name } from '../src/names/name.js';
 import { isLookupOfNode, resolveName } from '../src/names/resolve.js';
 import { queriesFor } from '../src/names/system-files.js';
 
@@ -107,6 +109,23 @@ describe('a guarded look-up', () => {
     expect(pending).toEqual([]);
     expect(lookUp).not.toHaveBeenCalled();
   });
+});
+
+it.each([
+  ['the same address takes no thread of the system', '10.0.0.2', 0],
+  ['a new address is looked up', '10.0.0.3', 1],
+])('behind a silent search domain, a name with %s', async (_, address, lookUps) => {
+  const { result, system, lookUp } = resolving('b', { 'b.lan.test': 'ETIMEOUT', b: address });
+  await result;
+  const resolve = (request) => resolveName(request, system);
+  const name = new Name('b', {}, { clock: systemClock, retryMs: 250, resolve });
+  onTestFinished(() => name.close());
+  const ask = () => new Promise((onResult) => name.ask({ onResult, onFailed() {}, onMoved() {} }));
+  lookUp.mockResolvedValue([{ address: '10.0.0.2' }]);
+  await ask();
+  lookUp.mockClear().mockResolvedValue([{ address }]);
+  expect(await ask()).toEqual([{ address }]);
+  expect(lookUp).toHaveBeenCalledTimes(lookUps);
 });
 
 it('a look-up that is not guarded does not wait for the name server', async () => {

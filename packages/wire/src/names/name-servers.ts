@@ -1,7 +1,7 @@
 import dns from 'node:dns';
 
 /** Queries the name servers directly, without a thread. */
-export type NameServers = Pick<dns.promises.Resolver, 'cancel'> & { resolve4(name: string): Promise<unknown> };
+export type NameServers = Pick<dns.promises.Resolver, 'cancel'> & { resolve4(name: string): Promise<string[]> };
 
 /** The next server is asked too after this time, so that a dead one does not delay the check. */
 const headStartMs = 100;
@@ -26,8 +26,8 @@ export function nameServers(servers?: readonly string[]): NameServers {
     // No query is pending if the servers that were asked so far have failed.
     abandon(Object.assign(new Error('the query was cancelled'), { code: dns.CANCELLED }));
   };
-  const resolve4 = (name: string): Promise<unknown> =>
-    new Promise((resolve, reject) => {
+  const resolve4 = (name: string): Promise<string[]> =>
+    new Promise<string[]>((resolve, reject) => {
       abandon = reject;
       const failures: NodeJS.ErrnoException[] = [];
       const onError = (error: NodeJS.ErrnoException): void => {

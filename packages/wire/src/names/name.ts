@@ -120,7 +120,7 @@ export class Name {
       else this.#failed(result as Error);
     };
     const lookUp = { host: this.#host, options: this.#options, isGuarded: this.#isGuarded, signal: cancel.signal };
-    this.#parts.resolve(lookUp).then(end, end);
+    this.#parts.resolve({ known: this.addresses, ...lookUp }).then(end, end);
   }
 
   #found(addresses: readonly LookupAddress[]): void {

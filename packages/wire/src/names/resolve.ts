@@ -7,6 +7,8 @@ export interface LookUp {
   readonly options: LookupOptions;
   /** Check first that a name server responds. */
   readonly isGuarded: boolean;
+  /** The addresses that an earlier look-up has found. */
+  readonly known?: readonly string[] | undefined;
   /** After it has aborted, the result is not used. */
   readonly signal: AbortSignal;
 }
@@ -50,7 +52,7 @@ export async function resolveName(lookUp: LookUp, system: System = thisSystem): 
   const { host, options, isGuarded, signal } = lookUp;
   const files = isGuarded ? await system.readFiles() : null;
   const queries = files && queriesFor(host, files);
-  const isSlow = queries !== null && (await checkNameServers(queries, system, signal));
+  const isSlow = queries !== null && (await checkNameServers(queries, system, lookUp));
   const run = (): Promise<readonly LookupAddress[]> => {
     signal.throwIfAborted();
     return system.lookUp(host, options);
@@ -62,10 +64,10 @@ export async function resolveName(lookUp: LookUp, system: System = thisSystem): 
 }
 
 /**
- * Queries each name in turn, until one exists, and returns whether an earlier one was unanswered. If none exists, rejects if
- * a query was unanswered, or slow to fail.
+ * Queries each name in turn, until one exists, and returns whether an earlier one was unanswered. Rejects if the
+ * system's resolver would wait for a silent or failing server, and then find no new address.
  */
-async function checkNameServers(names: readonly string[], system: System, signal: AbortSignal): Promise<boolean> {
+async function checkNameServers(names: readonly string[], system: System, { known, signal }: LookUp): Promise<boolean> {
   let resolver: NameServers | undefined;
   const cancel = (): void => resolver?.cancel();
   const began = performance.now();
@@ -77,10 +79,11 @@ async function checkNameServers(names: readonly string[], system: System, signal
       signal.throwIfAborted();
       // After three quick responses, c-ares shortens a resolver's timeout, and would miss a slower search domain.
       resolver = system.newResolver();
-      const code = await resolver.resolve4(name).then(
-        () => undefined,
-        (error: NodeJS.ErrnoException) => error.code,
+      const { code, isKnown } = await resolver.resolve4(name).then(
+        (found) => ({ code: undefined, isKnown: found.every((address) => known?.includes(address)) }),
+        (error: NodeJS.ErrnoException) => ({ code: error.code, isKnown: false }),
       );
+      if (hasTimedOut && isKnown) throw unanswered('a search domain does not respond');
       if (code === undefined || code === dns.NODATA) return hasTimedOut;
       if (code === dns.TIMEOUT) hasTimedOut = true;
       else if (code === dns.SERVFAIL) hasFailed = true;
