@@ -1,34 +1,7 @@
-import { connect } from 'node:net';
-import { text } from 'node:stream/consumers';
-import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode, rawCodec } from '@raft/core';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { adminClient, adminServer } from '../src/index.js';
-
-/** A node that returns each command and query. */
-async function echo(options = {}, nodeOptions = {}) {
-  const shown = (value) => (value instanceof Uint8Array ? { bytes: [...value] } : value);
-  const node = new RaftNode({
-    nodeId: 'a',
-    peers: [{ id: 'a', address: 'memory', port: 1 }],
-    stateMachine: { apply: ({ command }) => shown(command), query: shown, async *snapshot() {}, async restore() {} },
-    storage: memoryStorage(),
-    transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
-    ...nodeOptions,
-  });
-  await node.start();
-  const server = adminServer(node, { port: 0, ...options });
-  await server.start();
-  onTestFinished(() => server.stop({ timeoutMs: 0 }).then(() => node.stop()));
-  const post = async (path, body) => {
-    const response = await fetch(server.url + path, { method: 'POST', body });
-    return { status: response.status, ...(await response.json()) };
-  };
-  const raw = (bytes) => {
-    const socket = connect(Number(new URL(server.url).port), '127.0.0.1', () => socket.write(bytes));
-    return text(socket);
-  };
-  return { node, server, post, raw, client: adminClient({ url: server.url }) };
-}
+import { rawCodec } from '@raft/core';
+import { describe, expect, it } from 'vitest';
+import { adminClient } from '../src/index.js';
+import { echo } from './support/echo.js';
 
 describe('commands and queries', () => {
   it('can be any JSON value', async () => {
@@ -91,17 +64,6 @@ describe('limits', () => {
   ])('a client that sends %s gets 408 with the limits', async (_, bytes) => {
     const { raw } = await echo({ headersTimeoutMs: 50, requestTimeoutMs: 100 });
     expect(await raw(bytes)).toMatch(/^HTTP\/1.1 408 .*headers within 50 ms, and all of it within 100 ms/s);
-  });
-
-  it('an event stream outlasts the request timeout', async () => {
-    const { raw, server, node } = await echo({ requestTimeoutMs: 200, maxEventStreams: 1 });
-    const { body } = await fetch(`${server.url}/events`);
-    expect(await raw('')).toContain('408');
-    const second = await fetch(`${server.url}/events`);
-    expect([second.status, second.headers.get('retry-after')]).toEqual([429, '5']);
-    await node.apply(1);
-    await node.stop();
-    expect(await text(body)).toContain('event: log.');
   });
 
   it('a body of 2 MiB is accepted, and one byte more is not', async () => {
