@@ -1,6 +1,7 @@
 import type { HardState } from '../consensus/state/effects.js';
 import type { Configuration, Member } from '../contracts/configuration.js';
 import { type EntryBlock, EntryType } from '../contracts/entry-block.js';
+import { RaftError } from '../contracts/errors.js';
 import type { Storage } from '../contracts/storage.js';
 import { RaftLog } from '../log/raft-log.js';
 import { checkRequestVersion } from '../log/session-entry.js';
@@ -156,8 +157,13 @@ export class StoredStateReader {
     const { index } = snapshot.metadata;
     const stream = streamEither(this.parts.snapshots, snapshot);
     try {
-      if (this.parts.machineApplied >= index) await splitState(stream);
-      else await readThrough(stream);
+      const reading = this.parts.machineApplied >= index ? splitState(stream) : readThrough(stream);
+      await reading.catch(async (error: unknown) => {
+        // A format version counts only if the checksum is right. For example, a crash in a repair can leave the first
+        // chunks of the leader's snapshot under the key of a corrupt checkpoint.
+        if (RaftError.from(error).code === 'RAFT_UNSUPPORTED_VERSION') await this.parts.snapshots.verify(snapshot);
+        throw error;
+      });
       return true;
     } catch (error) {
       if (!isCorruption(error)) throw error;

@@ -64,6 +64,11 @@ export class SnapshotStore {
     if (crc !== checksum) throw corruptRecord(this.storage, `snapshot ${index}`);
   }
 
+  /** Rejects if the snapshot is corrupt, whatever its format. */
+  async verify(snapshot: StoredSnapshot): Promise<void> {
+    for await (const _chunk of this.stream(snapshot));
+  }
+
   /** Makes `snapshot` the latest one, durably. The previous one's chunks stay until `remove`, or the next start. */
   async publish(snapshot: StoredSnapshot, sync: boolean): Promise<void> {
     await this.storage.set(snapshotKey, encodeRecord(snapshot), { sync });
