@@ -14,7 +14,10 @@ const pattern = /^[\x21-\x7e]{0,126}$/;
  * Encodes a trace context and a request id as a log entry's trace field. The request id, if there is one, follows after
  * a space.
  */
-export function traceField({ trace = '', requestId = '' }: Partial<CommandContext> = {}): string {
+export function traceField(context: Partial<CommandContext> = {}): string {
+  // These often come from headers, which can be null or arrays. Anything but a string would fail in the main loop.
+  const trace = String(context.trace ?? '');
+  const requestId = String(context.requestId ?? '');
   if (trace === '' && requestId === '') return '';
   if (!pattern.test(trace)) throw fieldError('trace');
   if (!pattern.test(requestId)) throw fieldError('requestId');
