@@ -41,6 +41,7 @@ export class GrpcCarrier implements Carrier {
   /** Dialled streams that have not ended. */
   private readonly dialled = new Set<Promise<void>>();
   private entrance: Entrance | undefined;
+  private isClosing = false;
   private endHealthService = (): void => {};
 
   constructor(
@@ -85,6 +86,8 @@ export class GrpcCarrier implements Carrier {
       server.createConnectionInjector(ServerCredentials.createInsecure()),
     );
     const onSocket = (socket: Socket) => {
+      // A connection that comes after the GOAWAY could keep the stop waiting forever.
+      if (this.isClosing) return void socket.destroy();
       this.remember(socket);
       injector.injectConnection(socket);
     };
@@ -98,6 +101,7 @@ export class GrpcCarrier implements Carrier {
   }
 
   async close(): Promise<void> {
+    this.isClosing = true;
     this.unaryCalls.close();
     this.endHealthService();
     const force = setTimeout(() => {

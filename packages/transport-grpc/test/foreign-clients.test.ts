@@ -4,7 +4,8 @@ import { connect, constants } from 'node:http2';
 import { Client, credentials, status } from '@grpc/grpc-js';
 import type { LocalIdentity } from '@raft/core';
 import { heartbeat, RecordingLogger, TestNode } from '@raft/testing/transport';
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { holdTimeouts } from '../../../tooling/vitest/timeouts.ts';
 import { type GrpcTransportOptions, grpcTransport } from '../src/index.js';
 import { caller, ForeignClient, questions } from './support/foreign-client.js';
 
@@ -134,6 +135,28 @@ describe('a client generated from raft.proto', () => {
     const [reply] = await once(stream, 'data');
     expect(reply).toMatchObject({ handshake_reply: { refusal: { reason: 'REFUSAL_REASON_CLUSTER' } } });
   });
+});
+
+it('a node that is stopping serves no new connection', async () => {
+  const { node } = await start();
+  const open = () => connect(`http://127.0.0.1:${port}`).on('error', () => {});
+  const { port } = node.transport.address();
+  holdTimeouts();
+  // A request that never ends keeps the stop waiting.
+  const early = open();
+  await once(early, 'remoteSettings');
+  const check = { ':method': 'POST', ':path': '/grpc.health.v1.Health/Check', 'content-type': 'application/grpc' };
+  early.request(check).on('error', () => {});
+  for (const _ of [1, 2]) await new Promise((resolve) => early.ping(resolve));
+  const stopped = node.stop();
+  await once(early, 'goaway');
+  const late = open();
+  const isServed = await new Promise((resolve) =>
+    late.on('remoteSettings', () => resolve(true)).on('close', () => resolve(false)),
+  );
+  vi.advanceTimersByTime(500);
+  await stopped;
+  expect(isServed).toBe(false);
 });
 
 it('the health service reports known services, and notifies watchers when the node stops', async () => {
