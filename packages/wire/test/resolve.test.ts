@@ -53,11 +53,13 @@ function resolving(host, zone, { tookMs = 0, isGuarded = true } = {}) {
       time = tookMs;
       if (response === 'silent') pending.push(reject);
       else if (response.startsWith('E')) reject({ code: response });
+      else if (response.includes(':')) reject({ code: 'ENODATA' });
       else resolve([response]);
     });
+  const resolve6 = async (name) => (zone[name].includes(':') ? [zone[name]] : Promise.reject({ code: 'ENODATA' }));
   const cancel = () => pending.splice(0).map((reject) => reject({ code: 'ECANCELLED' }));
   const lookUp = vi.fn(async () => 'from the system');
-  const system = { readFiles: async () => files, newResolver: vi.fn(() => ({ resolve4, cancel })), lookUp };
+  const system = { readFiles: async () => files, newResolver: vi.fn(() => ({ resolve4, resolve6, cancel })), lookUp };
   const stop = new AbortController();
   const result = resolveName({ host, options: {}, isGuarded, signal: stop.signal }, system).catch(
     ({ message }) => message,
@@ -114,6 +116,8 @@ describe('a guarded look-up', () => {
 it.each([
   ['the same address takes no thread of the system', '10.0.0.2', 0],
   ['a new address is looked up', '10.0.0.3', 1],
+  ['the same IPv6 address takes no thread', 'fd00::2', 0],
+  ['a new IPv6 address is looked up', 'fd00::3', 1],
 ])('behind a silent search domain, a name with %s', async (_, address, lookUps) => {
   const { result, system, lookUp } = resolving('b', { 'b.lan.test': 'ETIMEOUT', b: address });
   await result;
@@ -121,10 +125,10 @@ it.each([
   const name = new Name('b', {}, { clock: systemClock, retryMs: 250, resolve });
   onTestFinished(() => name.close());
   const ask = () => new Promise((onResult) => name.ask({ onResult, onFailed() {}, onMoved() {} }));
-  lookUp.mockResolvedValue([{ address: '10.0.0.2' }]);
+  lookUp.mockResolvedValue([{ address: '10.0.0.2' }, { address: 'fd00::2' }]);
   await ask();
   lookUp.mockClear().mockResolvedValue([{ address }]);
-  expect(await ask()).toEqual([{ address }]);
+  expect(await ask()).toContainEqual({ address });
   expect(lookUp).toHaveBeenCalledTimes(lookUps);
 });
 

@@ -1,7 +1,8 @@
 import dns from 'node:dns';
 
 /** Queries the name servers directly, without a thread. */
-export type NameServers = Pick<dns.promises.Resolver, 'cancel'> & { resolve4(name: string): Promise<string[]> };
+export type NameServers = Pick<dns.promises.Resolver, 'cancel'> & Record<Query, (name: string) => Promise<string[]>>;
+type Query = 'resolve4' | 'resolve6';
 
 /** The next server is asked too after this time, so that a dead one does not delay the check. */
 const headStartMs = 100;
@@ -26,7 +27,7 @@ export function nameServers(servers?: readonly string[]): NameServers {
     // No query is pending if the servers that were asked so far have failed.
     abandon(Object.assign(new Error('the query was cancelled'), { code: dns.CANCELLED }));
   };
-  const resolve4 = (name: string): Promise<string[]> =>
+  const send = (query: Query, name: string): Promise<string[]> =>
     new Promise<string[]>((resolve, reject) => {
       abandon = reject;
       const failures: NodeJS.ErrnoException[] = [];
@@ -35,12 +36,12 @@ export function nameServers(servers?: readonly string[]): NameServers {
         else if (failures.push(error) === resolvers.length) reject(failures.at(-1));
       };
       const ask = (i: number): void => {
-        resolvers[i]!.resolve4(name).then(resolve, onError);
+        resolvers[i]![query](name).then(resolve, onError);
         if (i + 1 < resolvers.length) timer = setTimeout(ask, headStartMs, i + 1);
       };
       ask(0);
     }).finally(cancel);
-  return { resolve4, cancel };
+  return { resolve4: (name) => send('resolve4', name), resolve6: (name) => send('resolve6', name), cancel };
 }
 
 /** After these, another server may still respond. */

@@ -79,10 +79,10 @@ async function checkNameServers(names: readonly string[], system: System, { know
       signal.throwIfAborted();
       // After three quick responses, c-ares shortens a resolver's timeout, and would miss a slower search domain.
       resolver = system.newResolver();
-      const { code, isKnown } = await resolver.resolve4(name).then(
-        (found) => ({ code: undefined, isKnown: found.every((address) => known?.includes(address)) }),
-        (error: NodeJS.ErrnoException) => ({ code: error.code, isKnown: false }),
-      );
+      const { code, addresses } = await outcomeOf(resolver.resolve4(name));
+      const found =
+        hasTimedOut && code === dns.NODATA ? (await outcomeOf(resolver.resolve6(name))).addresses : addresses;
+      const isKnown = found?.every((address) => known?.includes(address));
       if (hasTimedOut && isKnown) throw unanswered('a search domain does not respond');
       if (code === undefined || code === dns.NODATA) return hasTimedOut;
       if (code === dns.TIMEOUT) hasTimedOut = true;
@@ -95,6 +95,13 @@ async function checkNameServers(names: readonly string[], system: System, { know
   } finally {
     signal.removeEventListener('abort', cancel);
   }
+}
+
+function outcomeOf(query: Promise<string[]>): Promise<{ code?: string | undefined; addresses?: string[] }> {
+  return query.then(
+    (addresses) => ({ addresses }),
+    ({ code }: NodeJS.ErrnoException) => ({ code }),
+  );
 }
 
 /** It has the code that the system's resolver would give. */
