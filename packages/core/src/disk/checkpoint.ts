@@ -36,6 +36,15 @@ async function* withoutMarker(checkpoint: AsyncIterable<Uint8Array>): AsyncGener
   }
 }
 
+/**
+ * Reports corruption if a snapshot begins in a known format, but fails its checksum. A crash in a repair can leave the
+ * leader's snapshot under the key of a corrupt checkpoint, and that must not pass for a newer format of checkpoints.
+ */
+export async function checkNotOverwritten(store: SnapshotStore, snapshot: StoredSnapshot): Promise<void> {
+  const [version] = await store.readFrom(snapshot, 0);
+  if (version! <= marker) await store.verify(snapshot);
+}
+
 /** The field by which a report says that the state is elsewhere; nothing for an ordinary snapshot. */
 export function externalStateOf(snapshot: StoredSnapshot | null | undefined): {
   readonly externalState?: ExternalState;

@@ -6,7 +6,7 @@ import type { Storage } from '../contracts/storage.js';
 import { RaftLog } from '../log/raft-log.js';
 import { checkRequestVersion } from '../log/session-entry.js';
 import { isAfter, type LogPosition } from '../log/terms.js';
-import { streamEither } from './checkpoint.js';
+import { checkNotOverwritten, streamEither } from './checkpoint.js';
 import type { DurableLog } from './durable-log.js';
 import type { Identity } from './identity.js';
 import { formationKey, hardStateKey, identityKey, logStartKey, logTailKey, promiseKey, snapshotKey } from './keys.js';
@@ -159,9 +159,8 @@ export class StoredStateReader {
     try {
       const reading = this.parts.machineApplied >= index ? splitState(stream) : readThrough(stream);
       await reading.catch(async (error: unknown) => {
-        // A format version counts only if the checksum is right. For example, a crash in a repair can leave the first
-        // chunks of the leader's snapshot under the key of a corrupt checkpoint.
-        if (RaftError.from(error).code === 'RAFT_UNSUPPORTED_VERSION') await this.parts.snapshots.verify(snapshot);
+        if (RaftError.from(error).code === 'RAFT_UNSUPPORTED_VERSION')
+          await checkNotOverwritten(this.parts.snapshots, snapshot);
         throw error;
       });
       return true;
