@@ -47,12 +47,14 @@ function resolving(host, zone, { tookMs = 0, isGuarded = true } = {}) {
   const now = vi.spyOn(performance, 'now').mockImplementation(() => time);
   onTestFinished(() => now.mockRestore());
   const pending = [];
+  // An address in fd00:a:: is behind an alias.
   const resolve4 = (name) =>
     new Promise((resolve, reject) => {
       const response = zone[name] ?? 'ENOTFOUND';
       time = tookMs;
       if (response === 'silent') pending.push(reject);
       else if (response.startsWith('E')) reject({ code: response });
+      else if (response.startsWith('fd00:a')) resolve([]);
       else if (response.includes(':')) reject({ code: 'ENODATA' });
       else resolve([response]);
     });
@@ -118,6 +120,7 @@ it.each([
   ['a new address is looked up', '10.0.0.3', 1],
   ['the same IPv6 address takes no thread', 'fd00::2', 0],
   ['a new IPv6 address is looked up', 'fd00::3', 1],
+  ['an alias for a new IPv6 address is looked up', 'fd00:a::3', 1],
 ])('behind a silent search domain, a name with %s', async (_, address, lookUps) => {
   const { result, system, lookUp } = resolving('b', { 'b.lan.test': 'ETIMEOUT', b: address });
   await result;

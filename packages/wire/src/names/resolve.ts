@@ -99,7 +99,8 @@ async function checkNameServers(names: readonly string[], system: System, { know
 
 function outcomeOf(query: Promise<string[]>): Promise<{ code?: string | undefined; addresses?: string[] }> {
   return query.then(
-    (addresses) => ({ addresses }),
+    // An alias of a name without such addresses gives an empty list.
+    (addresses) => (addresses.length > 0 ? { addresses } : { code: dns.NODATA }),
     ({ code }: NodeJS.ErrnoException) => ({ code }),
   );
 }
