@@ -1186,7 +1186,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/wire':
-        specifier: workspace:>=0.6.0
+        specifier: workspace:>=0.6.1
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1

@@ -86,7 +86,7 @@ export class GrpcCarrier implements Carrier {
       server.createConnectionInjector(ServerCredentials.createInsecure()),
     );
     const onSocket = (socket: Socket) => {
-      // A connection that comes after the GOAWAY could keep the stop waiting forever.
+      // A connection whose TLS handshake ends after the GOAWAY could keep the stop waiting forever.
       if (this.isClosing) return void socket.destroy();
       this.remember(socket);
       injector.injectConnection(socket);
@@ -111,8 +111,7 @@ export class GrpcCarrier implements Carrier {
     const closed = [...this.sockets.values()].map((socket) => new Promise((resolve) => socket.once('close', resolve)));
     // Sends GOAWAY. On Node 24 its callback does not wait for the streams to end, so wait for the sockets.
     this.server.tryShutdown(() => {});
-    await Promise.all(closed);
-    await Promise.all([this.entrance?.close(), ...this.dialled]);
+    await Promise.all([this.entrance?.close(Promise.all(closed)), ...this.dialled]);
     clearTimeout(force);
   }
 

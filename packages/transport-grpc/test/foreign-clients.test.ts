@@ -137,7 +137,7 @@ describe('a client generated from raft.proto', () => {
   });
 });
 
-it('a node that is stopping serves no new connection', async () => {
+it('a node that is stopping refuses new connections', async () => {
   const { node } = await start();
   const open = () => connect(`http://127.0.0.1:${port}`).on('error', () => {});
   const { port } = node.transport.address();
@@ -151,12 +151,11 @@ it('a node that is stopping serves no new connection', async () => {
   const stopped = node.stop();
   await once(early, 'goaway');
   const late = open();
-  const isServed = await new Promise((resolve) =>
-    late.on('remoteSettings', () => resolve(true)).on('close', () => resolve(false)),
-  );
+  // To a peer, a connection that is accepted and then cut off looks like a mismatch of settings.
+  const outcome = await once(late, 'connect').catch(({ code }) => code);
   vi.advanceTimersByTime(500);
   await stopped;
-  expect(isServed).toBe(false);
+  expect(outcome).toBe('ECONNREFUSED');
 });
 
 it('the health service reports known services, and notifies watchers when the node stops', async () => {

@@ -98,12 +98,13 @@ export class Entrance {
     this.unidentified.delete(remoteOf(socket));
   }
 
-  /** Stops accepting and resolves once every connection is closed. */
-  async close(): Promise<void> {
+  /** Stops accepting and resolves once every connection is closed. Unidentified ones are closed after `grace`. */
+  async close(grace?: Promise<unknown>): Promise<void> {
     this.stopListening();
     this.watch?.cancel();
-    for (const socket of this.unidentified.values()) socket.destroySoon();
     const stopped = new Promise<void>((resolve) => this.server.close(() => resolve()));
+    if (grace !== undefined) await grace;
+    for (const socket of this.unidentified.values()) socket.destroySoon();
     await Promise.all([stopped, this.sockets.closed()]);
   }
 
