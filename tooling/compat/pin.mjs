@@ -93,6 +93,10 @@ async function pin() {
     writeServices(checkout, join(scratch, 'services'));
     await pack(join(scratch, 'services'), join(draft, 'services.tar.gz'));
   }
+  if (existsSync(join(checkout, 'packages/core/src/disk/checkpoint.ts'))) {
+    writeCheckpoint(checkout, join(scratch, 'checkpoint'));
+    await pack(join(scratch, 'checkpoint'), join(draft, 'checkpoint.tar.gz'));
+  }
   if ('divergedKey' in (await load('core/disk/keys')))
     write(join(draft, 'records.json'), json(await writeRecords(load)));
   cpSync(draft, target, { recursive: true });
@@ -179,6 +183,19 @@ function writeServices(checkout, folder) {
     // An archive cannot hold the socket that a killed member leaves.
     rmSync(socketOf(join(folder, end)), { force: true });
   }
+  trim(folder);
+}
+
+/**
+ * @param {string} checkout
+ * @param {string} folder
+ */
+function writeCheckpoint(checkout, folder) {
+  log('writing the checkpoint');
+  mkdirSync(folder);
+  const writer = fileURLToPath(new URL('./write-checkpoint.mjs', import.meta.url));
+  const child = spawnSync(process.execPath, [writer, checkout, folder], { encoding: 'utf8', timeout: 60_000 });
+  if (child.signal !== 'SIGKILL') throw new Error(`the checkpoint failed:\n${child.stderr}`);
   trim(folder);
 }
 
