@@ -1365,6 +1365,9 @@ importers:
       etcd3:
         specifier: ^1.1.2
         version: 1.1.2
+      fast-check:
+        specifier: ^4.10.2
+        version: 4.10.2
       jest:
         specifier: ^30.5.2
         version: 30.5.2(@types/node@26.6.6)(supports-color@8.1.1)
