@@ -81,6 +81,7 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    * Captures the state at the time of the call, before the first await, and streams it. Entries applied while the
    * stream is read must not appear in it. A generator is started at the call, so it can capture the state before its
    * first `await` or `yield`. Each chunk is copied before the next is requested, so the stream may reuse its buffer.
+   * If capturing needs an `await`, use an `async` method that returns the stream: no entry is applied until it resolves.
    */
   snapshot(context?: SnapshotContext): AsyncIterable<Uint8Array> | Promise<AsyncIterable<Uint8Array>>;
   /**

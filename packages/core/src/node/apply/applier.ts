@@ -13,6 +13,7 @@ import { sharesMemory } from '../encoding/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Proposals } from '../writes/proposer.js';
 import { type Capture, Capturer, type Position } from './capturer.js';
+import { withDiskAdvice } from './disk-advice.js';
 import type { MachineRunner } from './machine-runner.js';
 import type { ReplayGuard } from './replay-guard.js';
 import type { StateHashes } from './state-hashes.js';
@@ -190,7 +191,7 @@ export class Applier<C, R, Q, A> {
 
   private fail(error: unknown): void {
     this.stopped = true;
-    this.parts.onFailure(RaftError.from(error, 'RAFT_STATE_MACHINE_FAILED'));
+    this.parts.onFailure(RaftError.from(withDiskAdvice(error), 'RAFT_STATE_MACHINE_FAILED'));
   }
 
   /**

@@ -10,12 +10,13 @@ import { checkApplicationVersion, checkPartVersions } from '../config/applicatio
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
 import type { NodeOptions } from '../context/context.js';
 import { sharesMemory } from '../encoding/codecs.js';
+import { diskAdvice } from './disk-advice.js';
 import { Outcomes } from './outcomes.js';
 import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from './own-calls.js';
 
 function failure({ index, term }: LogEntry, error: unknown, next: string): RaftError {
   const what = `the state machine failed on entry ${index}: ${error instanceof Error ? error.message : String(error)}`;
-  const message = `${what}. The node has stopped without skipping the entry; ${next}`;
+  const message = `${what}. The node has stopped without skipping the entry; ${diskAdvice(error) ?? next}`;
   return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error, details: { index, term } });
 }
 

@@ -7,7 +7,7 @@ import type { Snapshotter } from './snapshotter.js';
 
 export interface IndexJumpParts extends ContextWith<'driver' | 'applied' | 'capabilities'> {
   readonly applier: Pick<Applier<unknown, unknown, unknown, unknown>, 'capture' | 'holdForRestore'>;
-  readonly snapshotter: Pick<Snapshotter, 'busy' | 'writeChunks'>;
+  readonly snapshotter: Pick<Snapshotter, 'busy' | 'exclusive' | 'writeChunks'>;
 }
 
 /**
@@ -31,7 +31,9 @@ export class IndexJump {
     if (this.running !== null || this.stopped || !replica.admitted || replica.pendingJump === 0) return;
     if (replica.commit < replica.log.lastIndex) driver.input(() => replica.commitInherited());
     else if (applied.current === replica.commit && !snapshotter.busy) {
-      this.running = this.jump(replica.pendingJump).catch((error: unknown) => this.fail(error));
+      const jump = (): Promise<void> => this.jump(replica.pendingJump).catch((error: unknown) => this.fail(error));
+      // A backup must wait, because a state machine need not serve two snapshots at once.
+      this.running = snapshotter.exclusive(jump, 'snapshot');
     }
   }
 

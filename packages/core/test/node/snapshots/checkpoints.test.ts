@@ -118,6 +118,34 @@ describe('a checkpoint', () => {
   });
 });
 
+describe('an error of the disk', () => {
+  const failing = (fields) => () => {
+    throw new Error('no room', { cause: fields });
+  };
+
+  it.each([
+    [{ code: 'ENOSPC' }, true],
+    [{ code: 'SQLITE_IOERR_WRITE' }, true],
+    [{ code: 'ERR_SQLITE_ERROR', errcode: 13 }, true],
+    [{ code: 'ERR_SQLITE_ERROR', errcode: 1 }, false],
+  ])('in apply gives advice about the disk, and none to skip the entry: %o, %s', async (fields, isDisk) => {
+    await using cluster = await DatabaseCluster.of('a');
+    const closed = cluster.node('a').closed.catch((error) => error.message);
+    cluster.database('a').apply = failing(fields);
+    await expect(cluster.node('a').apply({ add: 1 })).rejects.toThrow();
+    expect([/Free some space/.test(await closed), /skipEntries/.test(await closed)]).toEqual([isDisk, !isDisk]);
+  });
+
+  it('in restore gives that advice too', async () => {
+    await using cluster = await DatabaseCluster.of('a');
+    await cluster.start('b', { peers: [] });
+    const closed = expect(cluster.node('b').closed).rejects.toThrow(/no room.*Free some space/);
+    cluster.database('b').restore = failing({ code: 'ENOSPC' });
+    await cluster.node('a').addNode(...placeOf('b'), { learner: true });
+    await closed;
+  });
+});
+
 describe('a copy of a checkpointed state', () => {
   it('reaches a member without which nothing commits, and is removed on both sides', async () => {
     await using cluster = await DatabaseCluster.of('abc');
@@ -174,6 +202,26 @@ describe('a copy of a checkpointed state', () => {
       await restored.start('a', { storage });
       expect(await restored.total('a')).toBe(8);
     }
+  });
+
+  it('waits for the first snapshot after a recovery', async () => {
+    await using cluster = await DatabaseCluster.of('a');
+    await cluster.node('a').stop();
+    await RaftNode.recoverCluster({ storage: cluster.storages.get('a'), nodeId: 'a', clock });
+    const open = [];
+    let count = 0;
+    cluster.kind = class extends CheckpointedDatabase {
+      async *snapshot(context) {
+        open.push(++count);
+        yield* super.snapshot(context);
+        await new Promise((resolve) => clock.setTimer(resolve, 1_000));
+        count--;
+      }
+    };
+    await cluster.start('a');
+    await until(() => count === 1);
+    await RaftNode.verifyBackup(cluster.node('a').backup({ consistency: 'local' }));
+    expect([open, await cluster.total('a')]).toEqual([[1, 1], 7]);
   });
 
   it.each(['backup', 'member'])('is not used again once a %s has found it corrupt', async (reader) => {
