@@ -5,6 +5,7 @@ import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
 import { answersOf } from './answers.js';
 import { persistenceCases } from './persistence.js';
 import { withShiftedClock } from './shifted-clock.js';
+import { startSlowly } from './slow-start.js';
 import { collect, mustEqual, outcome, pieces } from './steps.js';
 import type { StateMachineSubject } from './subject.js';
 import { contextOf } from './subject.js';
@@ -79,6 +80,18 @@ export function stateMachineConformance<C, R, Q, A>(
       const copy = subject.create();
       await copy.restore(pieces(await collect(stream), 64), context(copy));
       mustEqual(expected, await answersOf(copy, subject), 'later commands show in the snapshot');
+    });
+
+    it('captures the state at the call, even if the first step of the stream is slow', async () => {
+      const machine = await applied(4);
+      const expected = await answersOf(machine, subject);
+      const stream = await startSlowly(await machine.snapshot(context(machine)), async () => {
+        for (const [i, command] of commands(5).entries()) await outcome(machine, command, commandsPerCase + i + 1);
+      });
+      const copy = subject.create();
+      await copy.restore(pieces(await collect(stream), 64), context(copy));
+      const what = 'the stream captures after an await. Capture in an async snapshot(), and then return the stream';
+      mustEqual(expected, await answersOf(copy, subject), what);
     });
 
     it('discards its previous state on restore', async () => {

@@ -1,3 +1,5 @@
+import { Readable } from 'node:stream';
+import { setImmediate as turn } from 'node:timers/promises';
 import type { AppliedEntry } from '@raft/core';
 import { describe, expect, it } from 'vitest';
 import { stateMachineConformance, type TestRunner } from '../../src/state-machine/index.js';
@@ -101,5 +103,70 @@ describe('the kit finds', () => {
       }
     }
     expect(await failures(() => new Summed())).toEqual(['gives equal digests for equal states, if it has digest()']);
+  });
+});
+
+describe('on an asynchronous database, the kit', () => {
+  /** A command takes longer than the store of the snapshot's index. */
+  class Remote extends Tally {
+    async apply(entry) {
+      await turn();
+      await turn();
+      return super.apply(entry);
+    }
+  }
+
+  it('finds a capture after an await, although it is faster than a command', async () => {
+    class Late extends Remote {
+      async *snapshot() {
+        await turn();
+        yield* super.snapshot();
+      }
+    }
+    expect(await failures(() => new Late())).toEqual([
+      'captures the state at the call, even if the first step of the stream is slow',
+    ]);
+  });
+
+  class ReturnsStream extends Remote {
+    async snapshot() {
+      await turn();
+      return Readable.from([Buffer.from(this.captured())]);
+    }
+  }
+  class CapturesFirst extends Remote {
+    async *snapshot() {
+      const text = this.captured();
+      await turn();
+      yield Buffer.from(text);
+    }
+  }
+  class Queued extends Tally {
+    last = Promise.resolve();
+    enqueue(work) {
+      const done = this.last.then(() => turn()).then(work);
+      this.last = done.catch(() => {});
+      return done;
+    }
+    apply(entry) {
+      return this.enqueue(() => super.apply(entry));
+    }
+    async *snapshot() {
+      yield Buffer.from(await this.enqueue(() => this.captured()));
+    }
+  }
+  class AwaitsOpen extends Tally {
+    async open() {}
+    async apply(entry) {
+      await this.open();
+      return super.apply(entry);
+    }
+    async *snapshot() {
+      await this.open();
+      yield Buffer.from(this.captured());
+    }
+  }
+  it.each(Object.entries({ ReturnsStream, CapturesFirst, Queued, AwaitsOpen }))('passes %s', async (_, Right) => {
+    expect(await failures(() => new Right())).toEqual([]);
   });
 });

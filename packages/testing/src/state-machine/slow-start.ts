@@ -1,0 +1,50 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { promiseHooks } from 'node:v8';
+import { startStream } from '@raft/core';
+
+/** A state machine may make its commands wait for its capture, so the delay must end by itself. */
+const maxDelayMs = 250;
+
+/**
+ * Starts a stream as a node does, and runs `meanwhile` before the stream gets the result of the I/O that it has begun.
+ * A generator that captures after an `await` is usually faster than the next command, and only fails on a slow disk.
+ *
+ * It delays only the promises that are made during the start, and that need the event loop to settle. A right state
+ * machine cannot tell that from slow I/O.
+ */
+export async function startSlowly(
+  stream: AsyncIterable<Uint8Array>,
+  meanwhile: () => Promise<void>,
+): Promise<AsyncIterable<Uint8Array>> {
+  let delay: Promise<unknown> | undefined;
+  const later = <T>(step: () => T): T | Promise<T> => (delay === undefined ? step() : delay.then(step));
+  function then(this: Promise<unknown>, ...handlers: Parameters<Promise<unknown>['then']>): Promise<unknown> {
+    const delayed = Promise.prototype.then.call(
+      this,
+      (value) => later(() => value),
+      (error) => later(() => Promise.reject(error)),
+    );
+    return Promise.prototype.then.apply(delayed, handlers);
+  }
+  // `await` calls the `then` of a promise only if its `constructor` is not `Promise`.
+  const stopHook = promiseHooks.onInit((promise) => {
+    // A subclass may need its own methods.
+    if (Object.getPrototypeOf(promise) === Promise.prototype) Object.assign(promise, { constructor: undefined, then });
+  });
+  let started: AsyncIterable<Uint8Array>;
+  try {
+    started = startStream(stream);
+  } finally {
+    stopHook();
+  }
+  // This resumes once no promise can settle without the event loop.
+  await new Promise((resolve) => process.nextTick(resolve));
+  const timer = new AbortController();
+  delay = sleep(maxDelayMs, undefined, { signal: timer.signal }).catch(() => {});
+  try {
+    await meanwhile();
+  } finally {
+    timer.abort();
+  }
+  return started;
+}
