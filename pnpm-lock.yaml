@@ -300,12 +300,18 @@ importers:
 
   examples/sqlite:
     dependencies:
+      '@opentelemetry/api':
+        specifier: ~1.9.0
+        version: 1.9.1
       '@raft/admin-http':
         specifier: workspace:*
         version: link:../../packages/admin-http
       '@raft/core':
         specifier: workspace:*
         version: link:../../packages/core
+      '@raft/observability':
+        specifier: workspace:*
+        version: link:../../packages/observability
       '@raft/storage-sqlite':
         specifier: workspace:*
         version: link:../../packages/storage-sqlite

@@ -20,6 +20,7 @@ export async function adopt(application: Application, file: string, settings: Se
     copy(file, databaseIn(draft));
     prepare(application, databaseIn(draft));
     await bootstrap(application, { ...settings, dir: draft });
+    checkDeterminism(databaseIn(draft), settings);
   } catch (cause) {
     rmSync(draft, { recursive: true });
     throw new Error(`cannot adopt ${file}, which is unchanged: ${(cause as Error).message}`, { cause });
@@ -40,13 +41,19 @@ function copy(from: string, to: string): void {
   sync(to);
 }
 
-/** Refuses a schema with which a command would stop every member. */
+/** Refuses a schema that does not suit the migrations, or with which commands would stop every member or be slow. */
 function prepare({ migrations }: Application, path: string): void {
   const [{ sql, exec, close }, model] = [connect(path), connect(':memory:')];
   try {
     exec(`BEGIN; ${resetBookkeeping} COMMIT`);
     const version = Number(sql('SELECT version FROM _raft')[0]?.version);
-    for (const script of migrations.slice(0, version)) model.exec(script);
+    try {
+      for (const script of migrations.slice(0, version)) model.exec(script);
+    } catch (cause) {
+      const next =
+        'Leave out the tables that SQLite makes itself, such as sqlite_sequence and those of a full-text index';
+      throw new Error(`a migration fails on an empty database: ${(cause as Error).message}. ${next}`, { cause });
+    }
     const columns = columnsOf(sql);
     const missing = columnsOf(model.sql).filter((column) => !columns.includes(column));
     if (missing.length > 0)
@@ -68,6 +75,48 @@ function prepare({ migrations }: Application, path: string): void {
 function columnsOf(sql: Sql): unknown[] {
   const text = "SELECT lower(t.name || '.' || c.name) AS name FROM sqlite_schema t, pragma_table_info(t.name) c";
   return sql(text).map(({ name }) => name);
+}
+
+const dateCall = String.raw`\b(date|time|datetime|julianday|unixepoch|strftime|timediff)\W?\s*\(\s*`;
+/** The ways in which SQL reads the clock, the time zone or a random value. A date function without a date means now. */
+const varying = new RegExp(
+  [
+    String.raw`\bcurrent_(timestamp|date|time)\b`,
+    String.raw`\b(random|randomblob|total_changes)\W?\s*\(`,
+    String.raw`${dateCall}(\)|'subsec|[^;]*['"](now|localtime|utc)['"])`,
+    String.raw`\bstrftime\W?\s*\(\s*'[^']*'\s*(\)|,\s*'subsec)`,
+  ].join('|'),
+  'i',
+);
+const varies = (text: string) => varying.test(text) || varying.test(text.replace(/--[^\n]*|\/\*.*?\*\//gs, ' '));
+
+/** A command can avoid a default or a view that differs between members, but no trigger. */
+function checkDeterminism(path: string, { options }: Settings): void {
+  const { sql, close } = connect(path);
+  const found: string[] = [];
+  try {
+    type Row = { type: string; name: string; text: string };
+    for (const { type, name, text } of sql<Row>(
+      'SELECT type, name, sql AS text FROM sqlite_schema WHERE sql NOT NULL',
+    )) {
+      if (!varies(text)) continue;
+      if (type === 'trigger') {
+        const next = 'Drop it in a migration, and let the commands set those values';
+        throw new Error(`its trigger ${name} uses the clock or random values, so members would differ. ${next}`);
+      }
+      const columns = 'SELECT name, dflt_value AS text FROM pragma_table_info(?) WHERE dflt_value NOT NULL';
+      const defaults = type === 'table' ? sql<Row>(columns, name).filter((column) => varies(column.text)) : [];
+      found.push(...defaults.map((column) => `the default of ${name}.${column.name}`));
+      if (varies(defaults.reduce((rest, column) => rest.replace(column.text, ''), text)))
+        found.push(`the ${type} ${name}`);
+    }
+  } finally {
+    close();
+  }
+  if (found.length === 0) return;
+  const message = `the clock or random values are used by ${found.join(', ')}. Members differ if a command relies on that, except for CURRENT_TIMESTAMP, CURRENT_DATE and CURRENT_TIME: let the commands set those values`;
+  if (options?.logger) options.logger.warn({}, message);
+  else console.warn(message);
 }
 
 async function bootstrap(application: Application, { dir, self, options }: Settings): Promise<void> {

@@ -3,6 +3,7 @@ import { createServer } from 'node:http';
 import { inspect, parseArgs } from 'node:util';
 import { adminServer } from '@raft/admin-http';
 import type { PeerAddress } from '@raft/core';
+import { instrument } from '@raft/observability';
 import { adopt } from './adopt.js';
 import { httpApi } from './http.js';
 import { restore, type Settings, startMember } from './member.js';
@@ -11,7 +12,8 @@ import { shop } from './shop.js';
 const usage = `usage: node main.js COMMAND --id ID --peers ID=HOST:PORT,… --dir DIR
   serve [--port 8000] [--admin-port 8080]   runs a member
   adopt FILE                                makes a cluster of this member from a copy of a database
-  restore FILE                              makes this member's directory from a backup`;
+  restore FILE                              makes this member's directory from a backup
+CLUSTER_SECRET in the environment, the same on all members, keeps other peers out.`;
 
 async function main(): Promise<void> {
   const text = { type: 'string' } as const;
@@ -22,7 +24,7 @@ async function main(): Promise<void> {
   const peers = values.peers.split(',').map(parsePeer);
   const self = peers.find(({ id }) => id === values.id);
   if (self === undefined) throw new Error(`--peers must include ${values.id}`);
-  const settings = { dir: values.dir, self, peers };
+  const settings = { dir: values.dir, self, peers, secret: process.env.CLUSTER_SECRET };
 
   if (command === 'serve' && !file) {
     return serve(
@@ -56,7 +58,7 @@ async function serve(settings: Settings, port: number, adminPort: number): Promi
   for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void node.stop());
   // Neither server asks for credentials, so both stay on loopback.
   const host = '127.0.0.1';
-  const admin = adminServer(node, { host, port: adminPort });
+  const admin = adminServer(node, { host, port: adminPort, metrics: instrument(node).metrics });
   const server = createServer(httpApi(shop, node));
   try {
     await admin.start();

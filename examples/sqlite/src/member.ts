@@ -13,6 +13,8 @@ export interface Settings {
   readonly self: PeerAddress;
   /** The initial members, or those of the cluster to join. It includes `self`. */
   readonly peers: readonly PeerAddress[];
+  /** The same on all members, which then accept no other peer. It encrypts nothing. */
+  readonly secret?: string | undefined;
   readonly options?: Partial<RaftNodeOptions<Call, unknown, Call, unknown>>;
 }
 
@@ -28,10 +30,14 @@ export async function startMember(application: Application, settings: Settings) 
   return startNode(application, settings);
 }
 
-export async function startNode(application: Application, { dir, self, peers, options }: Settings) {
+export async function startNode(application: Application, { dir, self, peers, secret, options }: Settings) {
   const stateMachine = new SqliteMachine(databaseIn(dir), application);
   try {
-    const transport = tcpTransport({ host: self.address, port: self.port });
+    const transport = tcpTransport({
+      host: self.address,
+      port: self.port,
+      ...(secret !== undefined && { clusterSecret: secret }),
+    });
     const node: Node = new RaftNode({
       nodeId: self.id,
       peers,

@@ -25,12 +25,15 @@ export interface Operation<Input = unknown> {
 }
 
 export interface Command<Input = unknown> extends Operation<Input> {
-  /** Must be synchronous and deterministic, and return JSON. `CommandRejected` or a violated constraint undoes its writes. */
+  /**
+   * Must be synchronous and deterministic, and return JSON. `CommandRejected`, or an error that SQLite finds in the data,
+   * rejects the command and undoes its writes. Any other error stops the member.
+   */
   run(sql: Sql, input: Input, entry: EntryContext): unknown;
 }
 
 export interface Query<Input = unknown> extends Operation<Input> {
-  /** Must not write. */
+  /** Its `sql` only reads. */
   run(sql: Sql, input: Input): unknown;
 }
 
@@ -47,31 +50,55 @@ export interface Call {
 }
 
 interface Statement {
-  all(...parameters: Value[]): unknown[];
+  all(...parameters: Value[]): object[];
   run(...parameters: Value[]): unknown;
 }
 
-/** Hides the differences between `node:sqlite` and better-sqlite3, which a Node before 24 needs. */
-export function connect(path: string, { readOnly = false } = {}) {
+/** The errors that running a statement gives on every member, such as a violated constraint or malformed JSON. */
+const dataErrors = new WeakSet<object>();
+
+/**
+ * Hides the differences between `node:sqlite` and better-sqlite3, which a Node before 24 needs. Both enforce foreign keys.
+ * `now` replaces the clock of `CURRENT_TIMESTAMP`, `CURRENT_DATE` and `CURRENT_TIME`.
+ */
+export function connect(path: string, { readOnly = false, now }: { readOnly?: boolean; now?: () => number } = {}) {
   const require = createRequire(import.meta.url);
   const database =
     Number.parseInt(process.versions.node, 10) >= 24
       ? new (require('node:sqlite').DatabaseSync)(path, { readOnly })
       : new (require('better-sqlite3'))(path, { readonly: readOnly, timeout: 0 });
+  if (now !== undefined) {
+    const timestamp = () => new Date(now()).toISOString().replace('T', ' ').slice(0, 19);
+    database.function('current_timestamp', timestamp);
+    database.function('current_date', () => timestamp().slice(0, 10));
+    database.function('current_time', () => timestamp().slice(11));
+  }
   const prepared = new Map<string, { statement: Statement; hasRows: boolean }>();
+  const prepare = (text: string) => {
+    const statement = database.prepare(text);
+    // node:sqlite would ignore the rest.
+    if (verbOf(text.slice(statement.sourceSQL?.length ?? text.length)))
+      throw new Error(`more than one statement: ${text}`);
+    (statement.safeIntegers ?? statement.setReadBigInts).call(statement, true);
+    prepared.set(text, { statement, hasRows: statement.reader ?? statement.columns().length > 0 });
+    return prepared.get(text)!;
+  };
   const sql: Sql = <Row>(text: string, ...parameters: Value[]) => {
-    if (!prepared.has(text)) {
-      const statement = database.prepare(text);
-      prepared.set(text, { statement, hasRows: statement.reader ?? statement.columns().length > 0 });
+    const { statement, hasRows } = prepared.get(text) ?? prepare(text);
+    try {
+      if (hasRows) return statement.all(...parameters).map(withNumbers) as Row[];
+      statement.run(...parameters);
+      return [];
+    } catch (error) {
+      if (originOf(error) === 'statement') dataErrors.add(error as Error);
+      throw error;
     }
-    const { statement, hasRows } = prepared.get(text)!;
-    if (hasRows) return statement.all(...parameters).map((row) => ({ ...(row as Row) }));
-    statement.run(...parameters);
-    return [];
   };
   return {
     sql,
     exec: (script: string): void => database.exec(script),
+    /** After a change of the schema, a prepared statement may have the wrong columns, or fail only when it runs. */
+    forgetStatements: (): void => prepared.clear(),
     inTransaction: (): boolean => database.inTransaction ?? database.isTransaction,
     close: (): void => database.close(),
   };
@@ -88,20 +115,46 @@ export const resetBookkeeping = `
 const groupMs = 10;
 /** As many as `StateMachine.resultAt` asks for. */
 const keptResults = 10_000;
+const chunkBytes = 1024 * 1024;
+
+/** The statements that an application may run. Others could end the group's transaction, or change only this member. */
+const queryVerbs = /^(SELECT|WITH|VALUES)$/;
+const commandVerbs = /^(SELECT|WITH|VALUES|INSERT|REPLACE|UPDATE|DELETE|SAVEPOINT|RELEASE)$/;
+const schemaVerbs = /^(CREATE|ALTER|DROP|ANALYZE|REINDEX)$/;
+/** Also allowed: the undoing of a command's own savepoint, and a limit on the size, which acts as a full disk does. */
+const otherCommands = /^\s*(ROLLBACK\s+(TRANSACTION\s+)?TO|PRAGMA\s+max_page_count)\b/i;
+/** With one of these words, a script may act differently inside a transaction, or leave something on the connection. */
+const needsCopy = /\b(PRAGMA|BEGIN|COMMIT|END|ROLLBACK|SAVEPOINT|RELEASE|VACUUM|ATTACH|TEMP|TEMPORARY|DEFERRED)\b/i;
+/** Gives `last_insert_rowid()` and `changes()` values that do not depend on where a group began. No entry has index 0. */
+const resetCounters = "REPLACE INTO _raft_results VALUES (0, '')";
 
 type Entry = AppliedEntry<Call> & EntryContext;
 type Outcome = { value: unknown } | { rejected: string; reason?: unknown };
+type Step = { text: string; parameters: Value[]; time: number | undefined; hasFailed: boolean };
 
 export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown> {
   readonly version: number;
   readonly commandTypes: string[];
   readonly #path: string;
+  /** Where a restore or a migration prepares the next database. */
+  readonly #draft: string;
   readonly #application: Application;
   #db!: ReturnType<typeof connect>;
   /** For snapshots. It stays open, because closing any descriptor of the file would release SQLite's lock. */
   #file: number | undefined;
-  /** The entries of the open transaction. */
-  readonly #group: { entry: Entry; outcome: Outcome }[] = [];
+  /** The statements of the open transaction. */
+  #group: Step[] = [];
+  /** Its outcomes as JSON, by index. */
+  readonly #results = new Map<number, string>();
+  #applied = 0;
+  #schemaVersion = 0;
+  /** SQLite checks a deferred foreign key only at the commit, so each command then needs its own. */
+  #hasDeferredKeys = false;
+  /** The statements that have passed the checks for queries, or those for commands. */
+  readonly #checked = { reads: new Set<string>(), writes: new Set<string>() };
+  /** The time of the entry, while one is applied. */
+  #time: number | undefined;
+  readonly #now = (): number => this.#time ?? Date.now();
   #timer: NodeJS.Timeout | undefined;
   /** Identifies the snapshot for which the file is kept unchanged. */
   #reader: symbol | undefined;
@@ -109,11 +162,19 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
 
   constructor(path: string, application: Application) {
     this.#path = path;
+    this.#draft = `${path}.restoring`;
     this.#application = application;
     this.version = application.migrations.length;
     this.commandTypes = Object.keys(application.commands);
     this.#open();
-    fs.rmSync(`${path}.restoring`, { force: true });
+    try {
+      this.#removeDraft();
+      // No entry makes the first version, so it has no time.
+      if (this.#schemaVersion === 0) this.onVersionChange({ index: 0, version: 1, wallTime: 0 });
+    } catch (error) {
+      this.close();
+      throw error;
+    }
   }
 
   validate({ type, input }: Call): void {
@@ -127,8 +188,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
   apply(applied: AppliedEntry<Call>): unknown {
     // A node always sets the optional fields.
     const entry = applied as Entry;
-    const outcome = this.#write(() => this.#attempt(entry));
-    this.#group.push({ entry, outcome });
+    const outcome = this.#write(() => this.#attempt(entry), entry.wallTime);
     this.#timer ??= setTimeout(() => {
       try {
         this.#commit();
@@ -139,34 +199,46 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
     return unwrap(outcome).value;
   }
 
-  /** All members migrate at this entry. An adopted database may have the version already. */
-  onVersionChange({ index, version }: EntryContext): void {
+  /**
+   * All members migrate at this entry, completely or not at all. An adopted database may have the version already.
+   * Each script has the effect that it would have on a new connection, outside any transaction.
+   */
+  onVersionChange({ index, version, wallTime }: Pick<EntryContext, 'index' | 'version' | 'wallTime'>): void {
+    const scripts = this.#application.migrations.slice(this.#schemaVersion, version);
+    const record = `UPDATE _raft SET applied = ${index}, version = max(version, ${version})`;
+    this.#commit();
     this.#write(() => {
-      for (const script of this.#application.migrations.slice(this.#stored().version, version)) this.#db.exec(script);
-      this.#db.sql('UPDATE _raft SET version = max(version, ?)', version);
-    });
-    this.#commit(index);
+      try {
+        if (scripts.some((script) => this.#hasDeferredKeys || needsCopy.test(script)))
+          this.#migrateCopy(scripts, record);
+        else for (const script of [...scripts, `${record}; COMMIT`]) this.#db.exec(`${resetCounters}; ${script}`);
+      } catch (cause) {
+        throw new Error(`the migration to version ${version} failed: ${(cause as Error).message}`, { cause });
+      }
+      this.#load();
+    }, wallTime);
   }
 
   query({ type, input }: Call): unknown {
+    this.#checkFailure();
     const query = find(this.#application.queries, type);
-    if ((query.since ?? 1) > this.#stored().version)
+    if ((query.since ?? 1) > this.#schemaVersion)
       throw new Error(`${type} needs version ${query.since} on all members`);
-    return query.run(this.#db.sql, query.input.parse(input));
+    return query.run(this.#read, query.input.parse(input));
   }
 
   lastApplied(): number {
-    return this.#stored().applied;
+    return this.#read<{ applied: number }>('SELECT applied FROM _raft')[0]!.applied;
   }
 
   resultAt(index: number): { value: unknown } | undefined {
-    const [row] = this.#db.sql<{ outcome: string }>('SELECT outcome FROM _raft_results WHERE entry = ?', index);
+    const [row] = this.#read<{ outcome: string }>('SELECT outcome FROM _raft_results WHERE entry = ?', index);
     return row && unwrap(JSON.parse(row.outcome));
   }
 
   persistThrough(index: number): { bytes: number } {
     this.#persist(index);
-    const [size] = this.#db.sql('SELECT page_count * page_size AS bytes FROM pragma_page_count, pragma_page_size');
+    const [size] = this.#read('SELECT page_count * page_size AS bytes FROM pragma_page_count, pragma_page_size');
     return { bytes: Number(size?.bytes) };
   }
 
@@ -177,31 +249,27 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
     this.#reader = reader;
     try {
       this.#db.exec('PRAGMA wal_checkpoint(TRUNCATE); PRAGMA wal_autocheckpoint = 0');
-      const buffer = Buffer.allocUnsafe(1024 * 1024);
+      const buffer = Buffer.allocUnsafe(chunkBytes);
       for (let position = 0; this.#reader === reader; ) {
         const { bytesRead } = await promisify(fs.read)(this.#file!, buffer, 0, buffer.length, position);
         if (bytesRead === 0 && this.#reader === reader) return;
         position += bytesRead;
         yield buffer.subarray(0, bytesRead);
       }
-      throw new Error('the database was closed, restored or captured again during the snapshot');
+      throw new Error('the database was closed, replaced or captured again during the snapshot');
     } finally {
       if (this.#reader === reader) this.#db.exec('PRAGMA wal_autocheckpoint = 1000');
     }
   }
 
-  /** A crash leaves the old database or the new one. */
   async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
-    const draft = `${this.#path}.restoring`;
-    await pipeline(snapshot, fs.createWriteStream(draft, { flush: true }));
-    // The old WAL must be gone for good before the rename: SQLite would apply it to the new file.
-    this.#commit();
-    this.#db.exec('PRAGMA journal_mode = DELETE');
-    this.close();
-    sync(dirname(this.#path));
-    fs.renameSync(draft, this.#path);
-    sync(dirname(this.#path));
-    this.#open();
+    try {
+      await pipeline(snapshot, fs.createWriteStream(this.#draft));
+      this.#commit();
+      this.#replaceByDraft();
+    } finally {
+      this.#removeDraft();
+    }
     this.#persist(context?.index);
   }
 
@@ -209,8 +277,9 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
   close(): void {
     if (this.#file === undefined) return;
     try {
-      if (this.#failure === undefined) this.#commit();
+      if (this.#failure === undefined && this.#group.length > 0) this.#commit();
     } finally {
+      clearTimeout(this.#timer);
       this.#db.close();
       fs.closeSync(this.#file);
       this.#file = this.#reader = undefined;
@@ -224,7 +293,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
       throw new Error(
         `${this.#path} is missing, but its -wal file is there. Put the database back, or move that file with it`,
       );
-    this.#db = connect(this.#path);
+    this.#db = connect(this.#path, { now: this.#now });
     const { sql, exec, close } = this.#db;
     try {
       exec('PRAGMA locking_mode = EXCLUSIVE');
@@ -233,10 +302,11 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
         throw new Error('it has data that the other members would never get. Move it elsewhere, and adopt it');
       }
       exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA journal_size_limit = 8388608');
-      if (names.length === 0) exec(`BEGIN; ${resetBookkeeping} ${this.#application.migrations[0]}\n; COMMIT`);
+      if (names.length === 0) exec(`BEGIN; ${resetBookkeeping} UPDATE _raft SET version = 0; COMMIT`);
       // After a kill or a failed sync, the WAL may be only in the system's cache. This writes its pages again.
       exec('PRAGMA wal_checkpoint(TRUNCATE)');
-      const { version } = this.#stored();
+      this.#load();
+      const version = this.#schemaVersion;
       if (version > this.version) throw new Error(`its schema has version ${version}. Deploy code that has it`);
       this.#file = fs.openSync(this.#path, 'r');
     } catch (cause) {
@@ -245,58 +315,203 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
     }
   }
 
-  #stored(): { applied: number; version: number } {
-    if (this.#failure !== undefined) throw this.#failure;
-    return this.#db.sql<{ applied: number; version: number }>('SELECT applied, version FROM _raft')[0]!;
+  #load(): void {
+    const [stored] = this.#db.sql<{ applied: number; version: number }>('SELECT applied, version FROM _raft');
+    ({ applied: this.#applied, version: this.#schemaVersion } = stored!);
+    this.#noteSchema();
   }
 
-  /** Runs `work` in the open transaction. A failure may have undone earlier entries, so nothing is read or written after it. */
-  #write<T>(work: () => T): T {
+  #noteSchema(): void {
+    this.#db.forgetStatements();
+    this.#hasDeferredKeys =
+      this.#db.sql("SELECT 1 FROM sqlite_schema WHERE sql LIKE '%DEFERRABLE%DEFERRED%'").length > 0;
+  }
+
+  #checkFailure(): void {
     if (this.#failure !== undefined) throw this.#failure;
+  }
+
+  /** The `sql` of queries. It is safe at any time, also after an `await`. */
+  readonly #read: Sql = <Row>(text: string, ...parameters: Value[]) => {
+    this.#checkFailure();
+    if (this.#time !== undefined) throw new Error('a command must use its own sql');
+    // A read that fails, as a sort does on a full disk, can undo the open transaction.
+    if (this.#group.length > 0) this.#commit();
+    if (this.#checked.reads.has(text)) return this.#db.sql<Row>(text, ...parameters);
+    if (!queryVerbs.test(verbOf(text))) throw new Error(`a query can only SELECT, also from pragma_NAME(): ${text}`);
+    // This setting is slow to change. One run with it is enough, except for `optimize`, which writes only sometimes.
+    this.#db.exec('PRAGMA query_only = ON');
     try {
-      if (!this.#db.inTransaction()) this.#db.sql('BEGIN');
+      const rows = this.#db.sql<Row>(text, ...parameters);
+      if (!/optimize/i.test(text)) this.#checked.reads.add(text);
+      return rows;
+    } finally {
+      this.#db.exec('PRAGMA query_only = OFF');
+    }
+  };
+
+  /** Runs `work` in the open transaction. A failure may have undone earlier entries, so nothing is read or written after it. */
+  #write<T>(work: () => T, time?: number): T {
+    this.#checkFailure();
+    try {
+      this.#time = time;
+      if (!this.#db.inTransaction()) {
+        if (this.#group.length > 0) throw new Error('SQLite has undone entries that were applied');
+        this.#db.sql('BEGIN');
+      }
       return work();
     } catch (error) {
-      this.#failure = error;
-      throw error;
+      this.#failure ??= error ?? new Error('a command has thrown no error');
+      throw this.#failure;
+    } finally {
+      this.#time = undefined;
+    }
+  }
+
+  /** Runs a statement of the group, and keeps it for `#redo`. */
+  #step<Row>(text: string, ...parameters: Value[]): Row[] {
+    const step = { text, parameters, time: this.#time, hasFailed: true };
+    this.#group.push(step);
+    const rows = this.#db.sql<Row>(text, ...parameters);
+    step.hasFailed = false;
+    return rows;
+  }
+
+  /** `OR ROLLBACK` undoes the whole group, which is another on each member. This brings the earlier entries back. */
+  #redo(): void {
+    this.#db.sql('BEGIN');
+    for (const { text, parameters, time, hasFailed } of this.#group) {
+      this.#time = time;
+      try {
+        this.#db.sql(text, ...parameters);
+      } catch (error) {
+        if (!hasFailed || originOf(error) === 'member' || !this.#db.inTransaction()) throw error;
+      }
     }
   }
 
   #attempt(entry: Entry): Outcome {
-    const { sql, exec, inTransaction } = this.#db;
-    const run = (at: Entry) => find(this.#application.commands, at.command.type).run(sql, at.command.input, at);
+    const effects = { changesSchema: false };
+    const finish = (outcome: Outcome): Outcome => {
+      const commitsNow = this.#hasDeferredKeys || effects.changesSchema;
+      // A commit that a deferred key refuses keeps the savepoint.
+      if (!commitsNow) this.#step('RELEASE _raft');
+      this.#results.set(entry.index, JSON.stringify(outcome));
+      this.#applied = entry.index;
+      if (commitsNow) this.#endGroup();
+      if (effects.changesSchema) this.#noteSchema();
+      return outcome;
+    };
+    this.#step(resetCounters);
+    this.#step('SAVEPOINT _raft');
+    const earlierSteps = this.#group.length;
     try {
-      sql('SAVEPOINT entry');
-      const value = run(entry) ?? null;
-      sql('RELEASE entry');
-      return { value };
+      return finish({ value: this.#run(entry, effects) ?? null });
     } catch (error) {
-      if (!isRejection(error)) throw error;
-      if (inTransaction()) exec('ROLLBACK TO entry; RELEASE entry');
-      else {
-        // OR ROLLBACK has undone the whole group, which is another on each member.
-        sql('BEGIN');
-        for (const earlier of this.#group) if ('value' in earlier.outcome) run(earlier.entry);
+      this.#checkFailure();
+      if (!(error instanceof CommandRejected || dataErrors.has(error as Error))) throw error;
+      this.#group.length = earlierSteps;
+      if (this.#db.inTransaction()) this.#db.sql('ROLLBACK TO _raft');
+      else this.#redo();
+      return finish({ rejected: (error as Error).message, reason: (error as CommandRejected).reason });
+    }
+  }
+
+  #run(entry: Entry, effects: { changesSchema: boolean }): unknown {
+    const { type, input } = entry.command;
+    let isRunning = true;
+    /** A command cannot go on after this error, even if it catches it. */
+    let fatal: unknown;
+    const sql: Sql = (text, ...parameters) => {
+      if (!isRunning) throw new Error(`${type} has used its sql after it returned`);
+      if (fatal !== undefined) throw fatal;
+      if (!this.#checked.writes.has(text)) {
+        if (checkCommand(text)) effects.changesSchema = true;
+        else this.#checked.writes.add(text);
       }
-      return { rejected: error.message, reason: error.reason };
+      if (effects.changesSchema) this.#db.forgetStatements();
+      try {
+        return this.#step(text, ...parameters);
+      } catch (error) {
+        if (originOf(error) === 'member') this.#failure = error;
+        if (this.#failure !== undefined || !this.#db.inTransaction()) fatal = error;
+        throw error;
+      }
+    };
+    try {
+      const value = find(this.#application.commands, type).run(sql, input, entry);
+      if (value instanceof Promise) {
+        value.catch(() => {});
+        throw new Error(`${type} must be synchronous`);
+      }
+      if (fatal !== undefined) throw fatal;
+      if (effects.changesSchema && this.#db.sql('SELECT 1 FROM temp.sqlite_schema').length > 0)
+        throw new Error(`${type} must drop its temporary tables, which a restart would lose`);
+      return value;
+    } finally {
+      isRunning = false;
     }
   }
 
   /** Commits the group, together with its results and its index. */
-  #commit(index = this.#group.at(-1)?.entry.index): void {
+  #commit(index = this.#applied): void {
+    this.#applied = index;
+    this.#write(() => this.#endGroup());
+  }
+
+  #endGroup(): void {
     clearTimeout(this.#timer);
     this.#timer = undefined;
-    const { sql } = this.#db;
-    this.#write(() => {
-      for (const { entry, outcome } of this.#group.splice(0)) {
-        sql('INSERT INTO _raft_results VALUES (?, ?)', entry.index, JSON.stringify(outcome));
+    const results = [...this.#results].map(([index, outcome]) => `"${index}":${JSON.stringify(outcome)}`);
+    this.#db.sql('INSERT INTO _raft_results SELECT key, value FROM json_each(?)', `{${results}}`);
+    this.#db.sql('DELETE FROM _raft_results WHERE entry <= ?', this.#applied - keptResults);
+    this.#db.sql('UPDATE _raft SET applied = ?', this.#applied);
+    this.#db.sql('COMMIT');
+    this.#group = [];
+    this.#results.clear();
+  }
+
+  /** SQLite ignores `PRAGMA foreign_keys` in a transaction. So these scripts run on a copy, and a rename makes them atomic. */
+  #migrateCopy(scripts: readonly string[], record: string): void {
+    this.#reader = undefined;
+    this.#db.exec('COMMIT; PRAGMA wal_checkpoint(TRUNCATE)');
+    try {
+      const buffer = Buffer.allocUnsafe(chunkBytes);
+      for (let position = 0, bytes = 1; bytes > 0; position += bytes) {
+        bytes = fs.readSync(this.#file!, buffer, 0, buffer.length, position);
+        fs.appendFileSync(this.#draft, buffer.subarray(0, bytes));
       }
-      if (index !== undefined) {
-        sql('DELETE FROM _raft_results WHERE entry <= ?', index - keptResults);
-        sql('UPDATE _raft SET applied = ?', index);
+      for (const script of [...scripts, record]) {
+        const copy = connect(this.#draft, { now: this.#now });
+        try {
+          // This leaves nothing in a WAL, which the rename would not move.
+          copy.exec('PRAGMA synchronous = OFF; PRAGMA journal_mode = DELETE');
+          copy.exec(script);
+          if (copy.inTransaction()) throw new Error('a script has BEGIN without COMMIT');
+        } finally {
+          copy.close();
+        }
       }
-      sql('COMMIT');
-    });
+      this.#replaceByDraft();
+    } finally {
+      this.#removeDraft();
+    }
+  }
+
+  /** A crash leaves the old database or the new one. */
+  #replaceByDraft(): void {
+    sync(this.#draft);
+    // The old WAL must be gone for good before the rename: SQLite would apply it to the new file.
+    this.#db.exec('PRAGMA journal_mode = DELETE');
+    this.close();
+    sync(dirname(this.#path));
+    fs.renameSync(this.#draft, this.#path);
+    sync(dirname(this.#path));
+    this.#open();
+  }
+
+  #removeDraft(): void {
+    for (const suffix of ['', '-journal', '-wal', '-shm']) fs.rmSync(this.#draft + suffix, { force: true });
   }
 
   /** SQLite syncs the main file whenever it writes to it, so only the WAL is left. */
@@ -312,11 +527,38 @@ function find<T>(operations: Readonly<Record<string, T>>, type: string): T {
   return operations[type]!;
 }
 
-/** Only what happens on every member is a rejection. A full or failing disk is none. */
-function isRejection(error: unknown): error is Error & { reason?: unknown } {
+/** The first word of a statement, after any comments. */
+function verbOf(text: string): string {
+  return /^(?:[\s;]|--[^\n]*|\/\*.*?(?:\*\/|$))*(\w*)/s.exec(text)![1]!.toUpperCase();
+}
+
+/** Throws for a statement that no command may run, and returns whether it changes the schema. */
+function checkCommand(text: string): boolean {
+  const verb = verbOf(text);
+  const isAllowed = commandVerbs.test(verb) || schemaVerbs.test(verb) || otherCommands.test(text);
+  if (isAllowed && !/\b_raft(_results)?\b/i.test(text)) return schemaVerbs.test(verb);
+  throw new Error(`a command must leave the transaction, the connection and the tables of Raft alone: ${text}`);
+}
+
+/** Whether an error of SQLite follows from the statement and the data, or from this member's disk, memory or file. */
+function originOf(error: unknown): 'statement' | 'member' | undefined {
   const { code, errcode } = Object(error);
-  const constraint = 19;
-  return error instanceof CommandRejected || /^SQLITE_CONSTRAINT/.test(code) || (errcode & 0xff) === constraint;
+  // node:sqlite has numbers for the same four result codes.
+  if (errcode !== undefined) return [1, 18, 19, 20].includes(errcode & 0xff) ? 'statement' : 'member';
+  if (/^SQLITE_(ERROR|TOOBIG|CONSTRAINT|MISMATCH)/.test(code)) return 'statement';
+  return /^(UNKNOWN_)?SQLITE_/.test(code) ? 'member' : undefined;
+}
+
+/** Left to themselves, one driver would round an integer above 2^53, and the other would fail. */
+function withNumbers(row: object): object {
+  const copy: Record<string, unknown> = { ...row };
+  for (const name in copy) {
+    if (typeof copy[name] !== 'bigint') continue;
+    copy[name] = Number(copy[name]);
+    if (!Number.isSafeInteger(copy[name]))
+      throw new CommandRejected(`${name} is too large for a number: CAST it AS TEXT`);
+  }
+  return copy;
 }
 
 function unwrap(outcome: Outcome): { value: unknown } {

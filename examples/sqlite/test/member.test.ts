@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { MemoryNetwork, memoryTransport, RaftNode } from '@raft/core';
+import { MemoryNetwork, memoryTransport, RaftNode, silentLogger } from '@raft/core';
 import { expect, it, onTestFinished } from 'vitest';
 import { newFolder } from '../../../tooling/vitest/folders.ts';
 import { adopt } from '../src/adopt.js';
@@ -62,6 +62,34 @@ it.each([
   const [a] = settingsOf('a');
   await expect(adopt(shop, plainDatabase(change), a)).rejects.toThrow(message);
   expect(readdirSync(dirname(a.dir))).toEqual([]);
+});
+
+const withSchema = (more) => ({ ...shop, migrations: [`${shop.migrations[0]}; ${more}`, shop.migrations[1]] });
+const trigger = (value) =>
+  `CREATE TRIGGER touch AFTER INSERT ON orders BEGIN UPDATE orders SET placed_at = ${value}; END`;
+
+it.each(["DateTime ('NOW')", 'current_timestamp', 'unixepoch(/* now */)', "strftime('%s')", 'hex(randomblob(4))'])(
+  'does not adopt a trigger with %s, even if the migration has another body',
+  async (value) => {
+    const [a] = settingsOf('a');
+    await expect(adopt(withSchema(trigger(1)), plainDatabase(trigger(value)), a)).rejects.toThrow(/trigger touch uses/);
+    expect(readdirSync(dirname(a.dir))).toEqual([]);
+  },
+);
+
+it('names the defaults and views that use the clock or random values', async () => {
+  const [a] = settingsOf('a');
+  const more = `${trigger('date(new.placed_at)')}; CREATE VIEW lucky AS SELECT random();
+    CREATE TABLE notes (made DEFAULT CURRENT_TIMESTAMP, seen DEFAULT (unixepoch()), zone DEFAULT 'utc')`;
+  const warnings = [];
+  const logger = { ...silentLogger, warn: (_, message) => warnings.push(message), child: () => logger };
+  await adopt(withSchema(more), plainDatabase(more), { ...a, options: { logger } });
+  expect(warnings.join()).toContain('by the default of notes.made, the default of notes.seen, the view lucky. ');
+});
+
+it("says what to leave out of the output of sqlite3's .schema", async () => {
+  const application = withSchema('CREATE TABLE sqlite_sequence(name,seq)');
+  await expect(adopt(application, plainDatabase(), settingsOf('a')[0])).rejects.toThrow(/Leave out the tables/);
 });
 
 it('refuses to start without its database, and starts once that is back', async () => {

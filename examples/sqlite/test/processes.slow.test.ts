@@ -105,6 +105,21 @@ it('never mixes an adopted database with a cluster that empty members have forme
   expect(await stockAt(node)).toBe(1_000_000);
 });
 
+it('takes its cluster secret from the environment, and serves metrics', async () => {
+  const [a, b] = await threeSettings();
+  const [port, adminPort] = await freePorts(2);
+  const peers = `n0=127.0.0.1:${a.self.port}`;
+  const flags = ['--id=n0', `--peers=${peers}`, `--dir=${a.dir}`, `--port=${port}`, `--admin-port=${adminPort}`];
+  const main = join(import.meta.dirname, '../dist/main.js');
+  const env = { ...process.env, CLUSTER_SECRET: 'right' };
+  const program = new Program(process.execPath, [main, 'serve', ...flags], { env });
+  onTestFinished(() => program.kill());
+  await program.prints(/serves/);
+  expect(await (await fetch(`http://127.0.0.1:${adminPort}/consensus/metrics`)).text()).toMatch(/^raft_/m);
+  await start({ ...b, peers: [a.self, b.self] });
+  await until('a refusal', () => /no cluster secret/.test(program.stderr));
+});
+
 it('runs three members with one command, and what it prints works', async () => {
   const example = new Program(process.execPath, [join(import.meta.dirname, '../start.mjs')], { detached: true });
   onTestFinished(() => example.kill());

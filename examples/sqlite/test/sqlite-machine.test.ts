@@ -6,26 +6,14 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { newFolder } from '../../../tooling/vitest/folders.ts';
 import { shop } from '../src/shop.js';
 import { SqliteMachine } from '../src/sqlite-machine.js';
+import { filesOf, folders, openIn } from './machines.ts';
 import { order, plainDatabase, restock, tea } from './support.ts';
 
 const script = { input: { parse: (input) => input }, run: (sql, texts) => texts.map((text) => sql(text)) };
 const application = { ...shop, commands: { ...shop.commands, script } };
 const apply = (machine, index, command) => machine.apply({ index, command, wallTime: 86_400_000 });
-const folders = new WeakMap();
-
-function open(folder = newFolder(), code = application) {
-  const machine = new SqliteMachine(join(folder, 'app.db'), code);
-  folders.set(machine, folder);
-  onTestFinished(() => machine.close());
-  return machine;
-}
-
-/** Opens the files as a kill would leave them. */
-function reopen(machine, code = application) {
-  const folder = newFolder();
-  cpSync(folders.get(machine), folder, { recursive: true });
-  return open(folder, code);
-}
+const open = (folder = newFolder(), code = application) => openIn(folder, code);
+const reopen = (machine, code = application) => open(filesOf(machine), code);
 
 stateMachineConformance(
   {
@@ -109,6 +97,7 @@ it('keeps the old database if a restore breaks off', async () => {
     throw new Error('cut');
   }
   await expect(machine.restore(broken(), { index: 9 })).rejects.toThrow('cut');
+  expect(readdirSync(folders.get(machine))).not.toContain('app.db.restoring');
   const after = reopen(machine);
   expect([after.lastApplied(), after.query(tea).stock]).toEqual([1, 5]);
   expect(readdirSync(folders.get(after))).not.toContain('app.db.restoring');
