@@ -8,7 +8,7 @@ import { grpcContentType } from '@raft/wire/grpc';
 import { clientOptions, type DialEvents, hostAndPort, type TransportSettings } from '@raft/wire/transport';
 import { MessageStream } from './message-stream.js';
 import { raftTransport } from './service.js';
-import { StreamConnection } from './stream-connection.js';
+import { framesOver, StreamConnection } from './stream-connection.js';
 import { streamSettings, windowBytes } from './windows.js';
 
 export interface DialledStream {
@@ -80,7 +80,8 @@ export function dialStream(
 
 /** A stream for a connection that could not be created. */
 export function failedStream(peer: PeerAddress, cause: Error, events: DialEvents): DialledStream {
-  const connection = new StreamConnection(new Duplex({ read: () => {}, write: (_chunk, _encoding, done) => done() }), {
+  const discarding = new Duplex({ read: () => {}, write: (_chunk, _encoding, done) => done() });
+  const connection = new StreamConnection(framesOver(discarding), {
     remoteAddress: peer.address,
     remote: hostAndPort(peer.address, peer.port),
     vouchesFor: () => false,

@@ -1,6 +1,7 @@
 import { RaftError } from '@raft/core';
 import { type Frame, FrameKind, type FrameSource } from '@raft/wire/transport';
 import protobuf from 'protobufjs/minimal.js';
+import { type Checksums, checksumBytes } from './checksums.js';
 
 /*
  * Encodes frames as fields of the `Frame` message in raft.proto. Concatenated fields form one protobuf message, so
@@ -26,6 +27,9 @@ for (const kind of Object.values(FrameKind)) kinds.set(fields[kind], kind);
 /** A one-byte tag and a length padded to five bytes, so the header's size is known before the payload's. */
 export const headerBytes = 6;
 
+/** What a stream element adds to the largest message. */
+export const elementOverheadBytes = checksumBytes + headerBytes;
+
 /** Fills in the tag and length of `frame`, whose payload starts at `headerBytes`. */
 export function sealFrame(frame: Buffer, kind: FrameKind, deflated = false): void {
   const length = frame.length - headerBytes;
@@ -39,6 +43,8 @@ export function sealFrame(frame: Buffer, kind: FrameKind, deflated = false): voi
 export class FrameReader implements FrameSource {
   maxPayloadBytes = 0;
   private readonly waiting: protobuf.Reader[] = [];
+
+  constructor(private readonly checksums: Checksums) {}
 
   push(element: Buffer): void {
     this.waiting.push(protobuf.Reader.create(element));
@@ -55,6 +61,7 @@ export class FrameReader implements FrameSource {
 
   /** The next known frame; undefined at the end. */
   private read(reader: protobuf.Reader): Frame | undefined {
+    if (reader.pos === 0 && !this.checksums.verify(reader.buf as Buffer)) throw malformed('its checksum is wrong');
     while (reader.pos < reader.len) {
       const frame = this.readField(reader);
       if (frame !== undefined) return frame;
@@ -79,8 +86,12 @@ export class FrameReader implements FrameSource {
       }
       return { kind, deflated, payload };
     } catch (cause) {
-      const message = `a frame is malformed: ${(cause as Error).message}`;
-      throw new RaftError('RAFT_CONNECTION_FAILED', message, { cause, details: { malformed: true } });
+      throw malformed((cause as Error).message, { cause });
     }
   }
+}
+
+function malformed(why: string, options?: ErrorOptions): RaftError {
+  const details = { malformed: true };
+  return new RaftError('RAFT_CONNECTION_FAILED', `a frame is malformed: ${why}`, { ...options, details });
 }

@@ -13,12 +13,12 @@ import {
 } from '@raft/wire/transport';
 import { acceptStream, isPlainConnect } from './accept-stream.js';
 import { type DialledStream, dialStream, failedStream } from './client.js';
-import { headerBytes, sealFrame } from './frame.js';
+import { elementOverheadBytes, headerBytes, sealFrame } from './frame.js';
 import { addHealthService } from './health.js';
 import { addReflection } from './reflection.js';
 import { type StreamHandler, withHttp2Access } from './server-internals.js';
 import { raftTransport } from './service.js';
-import { StreamConnection, type StreamContext } from './stream-connection.js';
+import { framesOver, StreamConnection, type StreamContext } from './stream-connection.js';
 import type { UnaryCalls } from './unary-calls.js';
 import { windowBytes } from './windows.js';
 
@@ -129,13 +129,13 @@ export class GrpcCarrier implements Carrier {
   private onStream(stream: ServerHttp2Stream, accept: Accept): void {
     const socket = stream.session?.socket;
     const context = this.contextOf(`${socket?.remoteAddress}:${socket?.remotePort}`);
-    const connection = acceptStream(stream, this.settings.maxMessageBytes + headerBytes, context);
+    const connection = acceptStream(stream, this.settings.maxMessageBytes + elementOverheadBytes, context);
     connection.report(accept(connection));
   }
 
   /** A call of `Connect` that needs grpc-js. */
   private onCall(call: ServerDuplexStream<Buffer, Buffer>, accept: Accept): void {
-    const connection = new StreamConnection(call, this.contextOf(call.getPeer()));
+    const connection = new StreamConnection(framesOver(call), this.contextOf(call.getPeer()));
     connection.report(accept(connection));
     // The dialler ended the stream, or the connection is gone.
     call.on('end', () => connection.onClosed());
@@ -164,7 +164,7 @@ function serverOptions(settings: TransportSettings): ServerOptions {
   return {
     'grpc.enable_channelz': 0,
     'grpc.max_concurrent_streams': maxStreams,
-    'grpc.max_receive_message_length': maxMessageBytes + headerBytes,
+    'grpc.max_receive_message_length': maxMessageBytes + elementOverheadBytes,
     'grpc-node.flow_control_window': windowBytes,
     // A connection without a stream is of no use to a peer.
     'grpc.max_connection_idle_ms': connectionTimeoutMs,

@@ -2,7 +2,7 @@ import type { Http2Stream } from 'node:http2';
 import { GrpcReader, grpcPrefixBytes, writeGrpcPrefix } from '@raft/wire/grpc';
 import type { FrameStream } from './stream-connection.js';
 
-/** For a smaller message, a copy costs less than a second write. */
+/** For a smaller part of a message, a copy costs less than a second write. */
 const maxCopiedBytes = 16 * 1024;
 
 /**
@@ -32,20 +32,26 @@ export class MessageStream implements FrameStream {
     this.stream.on(event, (chunk: Buffer) => this.reader.push(chunk, listener));
   }
 
-  write(message: Buffer, onSent: () => void): void {
+  write(parts: readonly Buffer[], bytes: number, onSent: () => void): void {
     const { stream } = this;
     if (!stream.writable) return;
-    const isCopied = message.length <= maxCopiedBytes;
-    const head = Buffer.allocUnsafe(grpcPrefixBytes + (isCopied ? message.length : 0));
-    writeGrpcPrefix(head, message.length);
+    // Only the last part can be very large, because such a frame has its element to itself.
+    const last = parts.at(-1)!;
+    const isCopied = last.length <= maxCopiedBytes;
+    const head = Buffer.allocUnsafe(grpcPrefixBytes + bytes - (isCopied ? 0 : last.length));
+    writeGrpcPrefix(head, bytes);
+    let at = grpcPrefixBytes;
+    for (const part of isCopied ? parts : parts.slice(0, -1)) {
+      head.set(part, at);
+      at += part.length;
+    }
     if (isCopied) {
-      head.set(message, grpcPrefixBytes);
       stream.write(head, onSent);
       return;
     }
     stream.cork();
     stream.write(head);
-    stream.write(message, onSent);
+    stream.write(last, onSent);
     stream.uncork();
   }
 

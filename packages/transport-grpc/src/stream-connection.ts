@@ -1,4 +1,5 @@
 import { type Connection, type ConnectionEvents, FramePump } from '@raft/wire/transport';
+import { Checksums } from './checksums.js';
 import { FrameReader } from './frame.js';
 
 /** Frames that are ready together share a stream element of up to this size, to save the per-element overhead. */
@@ -15,10 +16,24 @@ export interface StreamContext extends Pick<Connection, 'remoteAddress' | 'remot
 /** A stream of gRPC messages: a `MessageStream`, or a call of grpc-js. */
 export interface FrameStream {
   on(event: 'data', listener: (element: Buffer) => void): unknown;
-  write(element: Buffer, onSent: () => void): unknown;
+  /** Sends one message, which is the `parts` in order, and has `bytes` in all. */
+  write(parts: readonly Buffer[], bytes: number, onSent: () => void): unknown;
   end(): unknown;
   pause(): unknown;
   resume(): unknown;
+}
+
+/** Adapts a stream that takes each message in one piece. */
+export function framesOver(
+  stream: Omit<FrameStream, 'write'> & { write(message: Buffer, onSent: () => void): unknown },
+): FrameStream {
+  return {
+    on: (event, listener) => stream.on(event, listener),
+    write: (parts, bytes, onSent) => stream.write(Buffer.concat(parts, bytes), onSent),
+    end: () => stream.end(),
+    pause: () => stream.pause(),
+    resume: () => stream.resume(),
+  };
 }
 
 /** Frames over a bidirectional stream that has a connection of its own. */
@@ -26,6 +41,7 @@ export class StreamConnection implements Connection {
   readonly remoteAddress: string;
   readonly remote: string;
   sentBytes = 0;
+  private readonly checksums = new Checksums();
   private readonly pump: FramePump;
   private events: ConnectionEvents | undefined;
   private closed = false;
@@ -43,7 +59,7 @@ export class StreamConnection implements Connection {
     this.remoteAddress = context.remoteAddress;
     this.remote = context.remote;
     this.pump = new FramePump(
-      new FrameReader(),
+      new FrameReader(this.checksums),
       (frame) => this.events?.onFrame(frame),
       (error) => {
         this.destroy();
@@ -95,7 +111,7 @@ export class StreamConnection implements Connection {
 
   flush(): void {
     this.scheduled = false;
-    if (this.leavingBytes === 0 && this.waiting.length > 0) this.writeElement(this.nextElement());
+    if (this.leavingBytes === 0 && this.waiting.length > 0) this.writeElement(this.nextFrames());
   }
 
   pause(): void {
@@ -109,7 +125,7 @@ export class StreamConnection implements Connection {
   }
 
   end(): void {
-    while (this.waiting.length > 0) this.writeElement(this.nextElement());
+    while (this.waiting.length > 0) this.writeElement(this.nextFrames());
     this.stream.end();
     if (!this.closed) this.linger = setTimeout(() => this.context.destroy(), lingerMs);
   }
@@ -119,8 +135,8 @@ export class StreamConnection implements Connection {
     this.context.destroy();
   }
 
-  /** Joins queued frames of one kind into a stream element. */
-  private nextElement(): Buffer {
+  /** Takes the queued frames of one kind that share the next stream element. */
+  private nextFrames(): Buffer[] {
     const [first] = this.waiting;
     let count = 0;
     let bytes = 0;
@@ -129,16 +145,17 @@ export class StreamConnection implements Connection {
       count++;
       bytes += frame.length;
     }
-    const frames = this.waiting.splice(0, count);
     this.waitingBytes -= bytes;
-    return count === 1 && first !== undefined ? first : Buffer.concat(frames, bytes);
+    return this.waiting.splice(0, count);
   }
 
-  private writeElement(element: Buffer): void {
-    this.leavingBytes += element.length;
-    this.stream.write(element, () => {
-      this.leavingBytes -= element.length;
-      this.sentBytes += element.length;
+  private writeElement(frames: readonly Buffer[]): void {
+    const parts = this.checksums.seal(frames);
+    const bytes = parts.reduce((sum, { length }) => sum + length, 0);
+    this.leavingBytes += bytes;
+    this.stream.write(parts, bytes, () => {
+      this.leavingBytes -= bytes;
+      this.sentBytes += bytes;
       this.flush();
     });
   }

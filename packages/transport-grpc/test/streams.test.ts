@@ -37,8 +37,12 @@ describe('messages on a stream', () => {
 
   it('are read as they were written, small or large', async () => {
     const { messages, received } = open(100_000);
-    const sent = [10, 100_000, 20].map((length) => Buffer.alloc(length, 1));
-    await Promise.all(sent.map((message) => new Promise<void>((resolve) => messages.write(message, resolve))));
+    const sent = [10, 100_000, 20].map((length) => Buffer.alloc(length, 'in order'));
+    const write = (message: Buffer) =>
+      new Promise<void>((resolve) =>
+        messages.write([message.subarray(0, 5), message.subarray(5)], message.length, resolve),
+      );
+    await Promise.all(sent.map(write));
     await expect.poll(() => received.length).toBe(3);
     expect(Buffer.concat(received).equals(Buffer.concat(sent))).toBe(true);
     expect(received.map(({ length }) => length)).toEqual([10, 100_000, 20]);

@@ -8,6 +8,7 @@ import {
 } from '@raft/wire';
 import { FrameKind } from '@raft/wire/transport';
 import { describe, expect, test } from 'vitest';
+import { Checksums } from '../../../packages/transport-grpc/src/checksums.js';
 import { FrameReader as GrpcReader } from '../../../packages/transport-grpc/src/frame.js';
 import { FrameReader as TcpReader } from '../../../packages/transport-tcp/src/frame-reader.js';
 import { loaderOf } from '../../compat/checkout.mjs';
@@ -19,7 +20,7 @@ const maxPayloadBytes = 65_536;
 const bytes = (text: string): Buffer => Buffer.from(text, 'base64');
 const readers = {
   tcp: () => new TcpReader(maxPayloadBytes),
-  grpc: () => Object.assign(new GrpcReader(), { maxPayloadBytes }),
+  grpc: () => Object.assign(new GrpcReader(new Checksums()), { maxPayloadBytes }),
 };
 
 describe.each(releasesWith('frames.json'))('the frames of release %s', (release) => {
