@@ -55,3 +55,12 @@ it('recipes of different kinds, and names that look like the keys of another, ar
     expect((await leaderOf(kv, name)).value).toEqual(name);
   }
 });
+
+it("a number as a job's schedule stops no member, neither when it is written nor when the log is replayed", async () => {
+  await using cluster = await KvCluster.start();
+  const id = await queue(cluster.kv(), 'q').push('hello');
+  await cluster.kv().set(`_coordination/queue/q/meta/${id}`, { schedule: 7 });
+  for (const member of cluster.ids) await cluster.crash(member);
+  for (const member of cluster.ids) await cluster.start(member);
+  expect(await queue(cluster.kv(), 'q').take()).toMatchObject({ id, value: 'hello' });
+});
