@@ -96,7 +96,8 @@ describe('a call', () => {
     const { all, send, respond } = await start();
     await respond(callOf(1, 'why'));
     send(callOf(2, 'barrier'));
-    await expect.poll(() => all.map(([type]) => type), { interval: 1 }).toEqual(['status', 'return']);
+    // On a slow machine, a periodic status may come as well.
+    await expect.poll(() => all.map(([type]) => type).join(), { interval: 1 }).toMatch(/^(status,)+return/);
     expect(all[0][1].service.leaderNode).toMatchObject({ id: 'a', address: 'memory' });
   });
 

@@ -113,7 +113,7 @@ const tlsHints: readonly (readonly [RegExp, string])[] = [
 /** The error for a failed socket. It is `RAFT_INVALID_CONFIG` if trying again cannot help. */
 function failureOf(cause: unknown, url: string, wasOpen: boolean): RaftError {
   if (cause instanceof RaftError) return cause;
-  const { code } = cause as NodeJS.ErrnoException;
+  const { code }: NodeJS.ErrnoException = Object(cause);
   const message = RaftError.from(cause).message.trim() || String(code);
   const hint = tlsHints.find(([pattern]) => pattern.test(message))?.[1];
   if (hint !== undefined) return new RaftError('RAFT_INVALID_CONFIG', `${message}; ${hint}`, { cause, fatal: false });

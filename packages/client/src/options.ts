@@ -1,4 +1,5 @@
 import { isIPv6 } from 'node:net';
+import { isPromise } from 'node:util/types';
 import { type Codec, jsonCodec, type RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 
@@ -107,6 +108,11 @@ export function settingsOf(options: ConnectOptions): Settings {
 /** The header for a token. Node's own error would not say what is wrong. */
 export function authorizationOf(token: string | undefined): { readonly Authorization?: string } {
   if (token === undefined) return {};
+  if (isPromise(token)) {
+    // Nothing waits for this promise, so its rejection would end the process.
+    token.catch(() => {});
+    throw invalidConfig('the token is a promise: await it first, and let a token function return the latest one');
+  }
   if (typeof token === 'string' && /^[\x21-\x7e\xa1-\xff]+$/.test(token.trim())) {
     return { Authorization: `Bearer ${token.trim()}` };
   }

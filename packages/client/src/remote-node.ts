@@ -250,7 +250,7 @@ export class Client implements RemoteNode {
         call.sequence = numbering.sequence;
         call.inOrder = numbering.inOrder;
       }
-      call.restrictions = options;
+      call.restrictions = options && { term: options.term, forward: options.forward };
       dispatcher.pending.open(call, options, applyTimeoutMs);
       dispatcher.writesOf(call).add(call);
       dispatcher.wake();

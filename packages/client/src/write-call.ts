@@ -1,4 +1,4 @@
-import { type ApplyOptions, type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/core';
+import { type ApplyResult, RaftError, type SessionCommand, TimeoutError } from '@raft/core';
 import { fromLogForm, isGeneratedId, openingNumbers } from '@raft/core/internal';
 import { encodeBytes } from '@raft/wire/client';
 import { Call } from './pending.js';
@@ -20,7 +20,7 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
   /** See `SessionCommand.inOrder`. Only a retry can be overtaken by a later command. */
   inOrder = false;
   /** The caller's own restrictions, whose errors are not retried. */
-  restrictions: Pick<ApplyOptions, 'term' | 'forward'> | undefined;
+  restrictions: { readonly term: number | undefined; readonly forward: boolean | undefined } | undefined;
 
   #value: string | undefined;
 

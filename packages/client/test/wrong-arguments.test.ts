@@ -13,6 +13,7 @@ it('a wrong argument is rejected before anything is sent, and the client goes on
     [{ prefix: 'app/' }, 'use the method namespace'],
     [{ codec: 'json' }, 'must be a codec'],
     [{ signal: true }, 'must be an AbortSignal'],
+    [{ token: () => Promise.reject(new Error('the vault is down')) }, 'the token is a promise'],
     [{ tls: true }, 'must be an object'],
     [{ tls: { ca: 'ca.crt' } }, 'not a path'],
   ]) {

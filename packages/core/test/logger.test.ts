@@ -30,6 +30,6 @@ test('a logger without child gets every level, with the bindings of all its ance
   expect(plain.debug.mock.calls).toEqual([[{ a: 1, b: 2, c: 3 }, 'a line']]);
 });
 
-test('a logger with child is used as it is', () => {
+test('the silent logger is used as it is', () => {
   expect(toLogger(silentLogger)).toBe(silentLogger);
 });

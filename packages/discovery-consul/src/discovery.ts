@@ -1,4 +1,4 @@
-import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
+import { type DiscoveredNode, type Discovery, type Logger, type LoggerLike, toLogger } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 import { viaProxy } from '@raft/core/extensions';
 import { Agents } from './agents.js';
@@ -90,11 +90,13 @@ class ConsulBackend implements RegistryBackend {
   readonly #agents: Agents;
   readonly #service: string;
   readonly #options: ConsulDiscoveryOptions;
+  readonly #logger: Logger | undefined;
   #registered: { readonly id: string; readonly nodeId: string; readonly renewal: NodeJS.Timeout } | undefined;
   #wasFiltered = false;
 
   constructor(urls: readonly string[], options: ConsulDiscoveryOptions) {
     this.#options = options;
+    this.#logger = options.logger && toLogger(options.logger);
     this.#service = options.serviceName ?? 'raft';
     this.#agents = new Agents(urls, options);
   }
@@ -146,7 +148,7 @@ class ConsulBackend implements RegistryBackend {
   #advice({ headers }: HealthResponse, nodes: readonly DiscoveredNode[]): string {
     const filtered = `Consul has filtered the results by ACLs; ${readRights}`;
     const isFiltered = headers['x-consul-results-filtered-by-acls'] === 'true';
-    if (isFiltered && !this.#wasFiltered) this.#options.logger?.warn({ service: this.#service }, filtered);
+    if (isFiltered && !this.#wasFiltered) this.#logger?.warn({ service: this.#service }, filtered);
     this.#wasFiltered = isFiltered;
     if (isFiltered) return filtered;
     const self = this.#registered?.nodeId;
@@ -193,7 +195,7 @@ class ConsulBackend implements RegistryBackend {
       // Deregistered while the request was pending.
       if (this.#registered?.id !== id) return;
       await this.#register(self, id).catch((error: unknown) => {
-        this.#options.logger?.warn({ err: error }, 'the registration in Consul could not be renewed; trying again');
+        this.#logger?.warn({ err: error }, 'the registration in Consul could not be renewed; trying again');
       });
     }
   }

@@ -1,5 +1,5 @@
 import { getServers } from 'node:dns';
-import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
+import { type DiscoveredNode, type Discovery, type Logger, type LoggerLike, toLogger } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 import type { Answer, SrvAnswer, StringAnswer, TxtAnswer } from 'dns-packet';
 import { parseServer, Resolver } from './resolver.js';
@@ -66,12 +66,14 @@ interface Target {
 class DnsBackend implements RegistryBackend {
   readonly #resolver: Resolver;
   readonly #options: DnsDiscoveryOptions;
+  readonly #logger: Logger | undefined;
   readonly #names: readonly string[];
   /** The last result per target name. Used when a query fails, which does not mean that the node is gone. */
   #known = new Map<string, Target>();
 
   constructor(options: DnsDiscoveryOptions) {
     this.#options = options;
+    this.#logger = options.logger && toLogger(options.logger);
     this.#resolver = new Resolver((options.servers ?? getServers()).map(parseServer), options.timeoutMs ?? 10_000);
     const defaults = options.servers === undefined ? systemSearchList() : { search: [], ndots: 1 };
     const { search = defaults.search, ndots = defaults.ndots } = options;
@@ -145,7 +147,7 @@ class DnsBackend implements RegistryBackend {
     const found = await Promise.all(lookups);
     if (failures.length > 0 && failures.length === targets.length) throw failures[0];
     for (const err of failures) {
-      this.#options.logger?.warn({ err }, 'could not look up an SRV target; keeping its last known address');
+      this.#logger?.warn({ err }, 'could not look up an SRV target; keeping its last known address');
     }
     this.#known = new Map(found);
   }

@@ -1,4 +1,4 @@
-import type { DiscoveredNode, Discovery, LoggerLike } from '@raft/core';
+import { type DiscoveredNode, type Discovery, type Logger, type LoggerLike, toLogger } from '@raft/core';
 import { pause, type RegistryBackend, type RegistryView, registration, registryDiscovery } from '@raft/core/discovery';
 import { viaProxy } from '@raft/core/extensions';
 import { Etcd3, EtcdLeaseInvalidError, type IOptions, isRecoverableError, type Lease } from 'etcd3';
@@ -103,6 +103,7 @@ class EtcdBackend implements RegistryBackend {
   #client: Etcd3;
   readonly #prefix: string;
   readonly #options: EtcdDiscoveryOptions;
+  readonly #logger: Logger | undefined;
   readonly #closing = new AbortController();
   #wanted: DiscoveredNode | undefined;
   /** The lease of the registration. */
@@ -110,6 +111,7 @@ class EtcdBackend implements RegistryBackend {
 
   constructor(endpoints: readonly string[], options: EtcdDiscoveryOptions) {
     this.#options = options;
+    this.#logger = options.logger && toLogger(options.logger);
     this.#prefix = options.prefix ?? defaultPrefix;
     this.#connect = () => etcdClient(Etcd3, clientOptions(endpoints, options), import.meta.url);
     this.#client = this.#connect();
@@ -222,7 +224,7 @@ class EtcdBackend implements RegistryBackend {
       } catch (error) {
         // An error of gRPC also holds the metadata of its call.
         const { message, stack, code } = error as NodeJS.ErrnoException;
-        this.#options.logger?.warn(
+        this.#logger?.warn(
           { err: Object.assign(new Error(message), { stack, code }), pauseMs },
           'the registration in etcd could not be renewed; trying again',
         );

@@ -8,6 +8,7 @@ import {
   handleWhen,
 } from 'cockatiel';
 import { requireNumbers } from './options.js';
+import { unawaited } from './unawaited.js';
 
 export interface CircuitBreakerOptions {
   /** Consecutive failures that open the circuit. 0: it never opens. Default 5. */
@@ -118,7 +119,7 @@ export class CircuitBreaker {
   reset(): void {
     if (this.policy.state === CockatielState.Closed) return;
     this.policy = this.closed();
-    this.onChange?.(this.status);
+    unawaited('onChange', this.onChange?.(this.status));
   }
 
   private closed(): CircuitBreakerPolicy {
@@ -133,7 +134,7 @@ export class CircuitBreaker {
       if (state === CockatielState.Open) this.openUntil = Date.now() + halfOpenAfter;
       // The limits can have changed since it opened.
       if (state === CockatielState.Closed) this.policy = this.closed();
-      this.onChange?.(this.status);
+      unawaited('onChange', this.onChange?.(this.status));
     });
     return policy;
   }

@@ -3,6 +3,7 @@ import { ConstantBackoff, handleWhen, retry } from 'cockatiel';
 import { Backoff, type BackoffOptions } from './backoff.js';
 import { requireNumbers } from './options.js';
 import { pause } from './pause.js';
+import { unawaited } from './unawaited.js';
 import { within } from './within.js';
 
 /** One attempt of a retried call. */
@@ -48,7 +49,7 @@ export async function retrying<T>(work: (attempt: Attempt) => T | Promise<T>, op
   // Cockatiel's delay cannot be aborted by a signal, so it is 0 and each retry starts with an abortable pause.
   const policy = retry(handleWhen(shouldRetry), { maxAttempts: maxRetries, backoff: new ConstantBackoff(0) });
   policy.onRetry((reason) => {
-    if ('error' in reason) options.onRetry?.(RaftError.from(reason.error), delayMs);
+    if ('error' in reason) unawaited('onRetry', options.onRetry?.(RaftError.from(reason.error), delayMs));
   });
   const attempt = async (number: number, inner: AbortSignal): Promise<T> => {
     if (number > 1) await pause(delayMs, inner);

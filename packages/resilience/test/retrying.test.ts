@@ -124,3 +124,9 @@ it('an option out of range is rejected', async () => {
   await expect(retrying(flaky(0), { maxRetries: -1 })).rejects.toMatchObject({ code: 'RAFT_INVALID_CONFIG' });
   await expect(retrying(flaky(0), { retryBackoffFactor: 0.5 })).rejects.toThrow(/retryBackoffFactor = 0.5/);
 });
+
+it('the rejection of an async onRetry is a warning', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockImplementation(() => {});
+  const { value } = await outcome(flaky(1), { onRetry: () => Promise.reject(new Error('down')) });
+  expect([value, warn.mock.calls]).toEqual(['answer', [['onRetry has failed: down', 'RaftListenerWarning']]]);
+});

@@ -4,6 +4,7 @@ import { isUint8Array } from 'node:util/types';
 import type { ReadOptions } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { type JsonFields, type JsonValue, type KvEntry, plainValue } from '@raft/kv';
+import { withOwnValue } from '@raft/kv/internal';
 import { type Kv, prefixOf, sequenceOf } from '../keys.js';
 import { checkKv } from '../options.js';
 import { rules } from '../rules.js';
@@ -59,7 +60,7 @@ async function becomeLeader<T>(kv: Kv, name: string, call: ElectOptions<T>): Pro
   // Limit the size, because a candidate reads the keys of those ahead of it, and they must fit into one page.
   if (JSON.stringify(value)?.length > maxValueLength)
     throw invalidArgument('the value of a candidate must be at most 64 KiB');
-  return acquire(kv, { ...line, value }, call, `this candidate did not become the leader of '${name}'`);
+  return acquire(kv, withOwnValue({ ...line, value }), call, `this candidate did not become the leader of '${name}'`);
 }
 
 /** The current leader of an election; null if it has no candidate. */

@@ -1,7 +1,7 @@
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { type KvClaimedJob, type KvTransaction, type KvTransactOptions, plainValue } from '@raft/kv';
-import { progressProblem, type QueueTxnStep, since, supports } from '@raft/kv/internal';
+import { progressProblem, type QueueTxnStep, since, supports, withOwnValue } from '@raft/kv/internal';
 import { errorText } from '../error-text.js';
 import { commandsWith } from '../options.js';
 import { type QueueApi, tooOld } from './api.js';
@@ -99,7 +99,8 @@ export class Delivery<T> {
     if (result === undefined || (settings.keepResultsMs === 0 && !api.isUpgraded)) return step;
     try {
       const value = plainValue(result, 'result');
-      if (sizeOf(value) <= maxResultBytes) return { ...step, value };
+      // The step may wait for others, while the handler of the next job fills the same object.
+      if (sizeOf(value) <= maxResultBytes) return withOwnValue({ ...step, value });
       throw invalidArgument(
         `a result may have at most ${maxResultBytes} bytes: store it elsewhere, and give its address`,
       );
@@ -208,7 +209,8 @@ export class Delivery<T> {
   #ack({ then, result, ...options }: AckOptions): Promise<boolean> {
     const most = perWrite.steps - ownSteps;
     if ((then?.length ?? 0) > most) throw rules.ack.error(`takes at most ${most} steps`);
-    return this.send(this.ackStep(result), options, then ?? []);
+    const steps = Array.from(then ?? [], (step, i) => withOwnValue(step, `then[${i}].value`));
+    return this.send(this.ackStep(result), options, steps);
   }
 
   #nack({ delayMs, error, ...options }: NackOptions): Promise<boolean> {

@@ -2,7 +2,14 @@ import { isDate, isUint8Array } from 'node:util/types';
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { jobOptionsProblem, type KvPushStep, type KvTxn, plainValue } from '@raft/kv';
-import { jobOptionNames, type KvJobOptions, ownIdProblem, supports, writeInParts } from '@raft/kv/internal';
+import {
+  jobOptionNames,
+  type KvJobOptions,
+  ownIdProblem,
+  supports,
+  withOwnValue,
+  writeInParts,
+} from '@raft/kv/internal';
 import type { QueueApi } from './api.js';
 import { pushBatched } from './push-batch.js';
 import { repeatedRow, rules } from './rules.js';
@@ -32,6 +39,7 @@ export function jobOptionsOf(...layers: readonly (JobOptions | undefined)[]): Kv
     }
   }
   if (typeof options.backoff === 'number') options.backoff = { delayMs: options.backoff, factor: 1 };
+  else if (options.backoff?.constructor === Object) options.backoff = { ...options.backoff };
   if (options.id !== undefined) options.id = checkId(options.id);
   if (options.runAt !== undefined) options.runAt = dateOf(options.runAt);
   const problem = jobOptionsProblem(options);
@@ -75,6 +83,9 @@ export function pushOne(api: QueueApi, step: Step, call?: ApplyOptions): Promise
   return needsOwnCommand ? pushSteps(api, [step], call).then(([job]) => job!.id) : pushBatched(api, step, sendAlone);
 }
 
+/** For steps that are sent later: the caller may change their values meanwhile. */
+const copyOf = (steps: readonly Step[]): Step[] => steps.map((step) => withOwnValue(step));
+
 const sendAlone = async (api: QueueApi, step: Step): Promise<string> => (await sendSteps(api, [step]))[0]!.id;
 
 async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOptions): Promise<readonly Pushed[]> {
@@ -82,9 +93,9 @@ async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOpti
   // A push with a trace must wait to learn whether the cluster's version supports traces. Pushes without one wait too,
   // so that they cannot overtake it.
   const probing = firstProbe(api);
+  const own = probing === undefined ? given : copyOf(given);
   if (probing !== undefined) await probing;
-  const steps =
-    trace === undefined || !supports(api.kv, 'jobTraces') ? given : given.map((step) => ({ ...step, trace }));
+  const steps = trace === undefined || !supports(api.kv, 'jobTraces') ? own : own.map((step) => ({ ...step, trace }));
   return sendSteps(api, steps, call);
 }
 
@@ -129,7 +140,8 @@ export async function pushMany(
   try {
     const push = async (steps: Step[]): Promise<number> => pushed.push(...(await pushSteps(api, steps, call)));
     // Jobs that fit one write are promised to be added atomically, so that write is never split.
-    for (const steps of writes) await (writes.length === 1 ? push(steps) : writeInParts(steps, push));
+    if (writes.length === 1) await push(writes[0]!);
+    else for (const steps of writes.map(copyOf)) await writeInParts(steps, push);
     return pushed.map(({ id }) => id);
   } catch (cause) {
     if (pushed.length === 0) throw cause;

@@ -166,7 +166,7 @@ class JobQueue<T> implements Queue<T> {
   }
 
   async configureWorker(id: string, settings: Partial<WorkerSettings>, options?: WaitOptions): Promise<boolean> {
-    const changes = rules.workerSettings.required(settings);
+    const changes = { ...rules.workerSettings.required(settings) };
     return requestSettings(this.#api, checkId(id), changes, rules.configureWorker.check(options));
   }
 

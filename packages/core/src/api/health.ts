@@ -10,7 +10,10 @@ export interface HealthFinding {
   readonly nextStep?: string;
 }
 
-/** Checks one thing. Returns null if the check does not apply to this node. A throw counts as `unhealthy`. */
+/**
+ * Checks one thing. Returns null if the check does not apply to this node. A throw or `{ healthy: false }` counts as
+ * `unhealthy`, `false` or an unknown `level` as `degraded`, and any other result without a `level` as `healthy`.
+ */
 export type HealthProbe = (options: {
   /** Aborted when the result is no longer awaited. */
   readonly signal: AbortSignal;

@@ -188,7 +188,7 @@ export const tuningOptions = {
 type Table = typeof tuningOptions;
 type Values = { readonly [Name in keyof Table]: Table[Name]['type'] extends 'flag' ? boolean : number };
 
-/** Tuning options of a node. Each has a default. Durations are in milliseconds, sizes in bytes. */
+/** Tuning options of a node. Each has a default. Durations are in milliseconds, sizes in bytes. Sizes and counts are rounded up. */
 export interface RaftTuning extends Omit<Values, 'diskReserveBytes'>, Partial<Pick<Values, 'diskReserveBytes'>> {}
 
 /** The value of one option, before and after. */
@@ -218,6 +218,19 @@ export const isHotOption = column((option) => option.live === true);
 function column<T>(cellOf: (option: TuningOption) => T): Readonly<Record<keyof RaftTuning, T>> {
   const cells = tuningEntries.map(([name, option]) => [name, cellOf(option)]);
   return Object.freeze(Object.fromEntries(cells));
+}
+
+/**
+ * The sizes and counts that have a fraction, rounded up. Arithmetic makes such values, and a loop over a fraction of a
+ * byte or an entry would never end.
+ */
+export function roundedAmounts(tuning: Partial<RaftTuning>): Partial<RaftTuning> {
+  const rounded = tuningEntries.flatMap(([name, { type }]) => {
+    const value = tuning[name];
+    const isAmount = type === 'size' || (type === 'count' && name !== 'priority');
+    return isAmount && typeof value === 'number' && value > 0 ? [[name, Math.ceil(value)]] : [];
+  });
+  return Object.fromEntries(rounded);
 }
 
 /** Returns one message for each option whose value has the wrong type or is out of range. */

@@ -195,9 +195,8 @@ export class RaftError extends Error {
 
 /** Any value can be thrown, including one that cannot be converted to a string. */
 function messageOf(value: unknown): string {
-  if (value instanceof Error) return value.message;
   try {
-    return String(value);
+    return String(value instanceof Error ? value.message : value);
   } catch {
     return 'the thrown value cannot be converted to a string';
   }

@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { isNativeError } from 'node:util/types';
+import { isNativeError, isPromise } from 'node:util/types';
 
 /** Logs one line: structured fields first, then the message. */
 export type LogMethod = (fields: Readonly<Record<string, unknown>>, message: string) => void;
@@ -61,12 +61,39 @@ const methodNames: Readonly<Record<Level, readonly string[]>> = {
   error: ['error'],
 };
 
+const guardedLoggers = new WeakSet<AnyLogger>([silentLogger]);
+
 /**
- * Returns a logger with pino's interface as it is, and adapts any other. For `console`, only `info`, `warn` and `error`
- * are used.
+ * Gives a user's logger pino's interface, and ignores what its methods throw or reject with. For `console`, only `info`,
+ * `warn` and `error` are used.
  * @internal
  */
 export function toLogger(given: AnyLogger): Logger {
+  return guardedLoggers.has(given) ? (given as Logger) : guarded(adapted(given));
+}
+
+function guarded(logger: Logger): Logger {
+  if (guardedLoggers.has(logger)) return logger;
+  const at =
+    (level: Level): LogMethod =>
+    (fields, message) => {
+      try {
+        const result: unknown = logger[level](fields, message);
+        if (isPromise(result)) result.catch(() => {});
+      } catch {
+        // A failure of the logger cannot be logged, and must not end the process.
+      }
+    };
+  const made = loggerOf(at, (bindings) => guarded(logger.child(bindings)));
+  guardedLoggers.add(made);
+  return made;
+}
+
+function loggerOf(at: (level: Level) => LogMethod, child: Logger['child']): Logger {
+  return { trace: at('trace'), debug: at('debug'), info: at('info'), warn: at('warn'), error: at('error'), child };
+}
+
+function adapted(given: AnyLogger): Logger {
   if (given === console) return withBindings(consoleLogger, {});
   const has = (name: string): boolean => typeof Reflect.get(given, name) === 'function';
   const isWinston = 'transports' in given && has('log');
@@ -109,12 +136,5 @@ function forNest(...[fields, message]: Parameters<LogMethod>): unknown[] {
 function withBindings(logger: LoggerLike, bindings: Readonly<Record<string, unknown>>): Logger {
   const at = (level: Level): LogMethod =>
     logger[level] === silent ? silent : (fields, message) => logger[level]({ ...bindings, ...fields }, message);
-  return {
-    trace: at('trace'),
-    debug: at('debug'),
-    info: at('info'),
-    warn: at('warn'),
-    error: at('error'),
-    child: (more) => withBindings(logger, { ...bindings, ...more }),
-  };
+  return loggerOf(at, (more) => withBindings(logger, { ...bindings, ...more }));
 }

@@ -7,7 +7,7 @@ import type {
   DiscoveryDescription,
 } from '../contracts/discovery.js';
 import { RaftError } from '../contracts/errors.js';
-import type { LoggerLike } from '../contracts/logger.js';
+import { type LoggerLike, toLogger } from '../contracts/logger.js';
 import { reduceError } from '../util/reduce-error.js';
 import { isOwn } from './own-registration.js';
 import { unlessAborted } from './unless-aborted.js';
@@ -186,7 +186,7 @@ class RegistryDiscovery implements Discovery {
         position = undefined;
         wasAway = true;
         this.#failure = this.#failed(error).message;
-        logger?.warn({ err: error, pauseMs }, `${name} request failed; retrying`);
+        if (logger) toLogger(logger).warn({ err: error, pauseMs }, `${name} request failed; retrying`);
         await pause(pauseMs * (0.5 + Math.random() / 2), ended);
         pauseMs = Math.min(2 * pauseMs, lastPauseMs);
       }
@@ -225,7 +225,7 @@ class RegistryDiscovery implements Discovery {
   }
 
   #failed(cause: unknown): RaftError {
-    return this.#error(`request failed: ${cause instanceof Error ? cause.message : String(cause)}`, cause);
+    return this.#error(`request failed: ${RaftError.from(cause).message}`, cause);
   }
 
   #error(what: string, cause?: unknown): RaftError {

@@ -1,5 +1,6 @@
 import type { Configuration, Member } from '../contracts/configuration.js';
 import { RaftError } from '../contracts/errors.js';
+import { shown } from '../contracts/shown.js';
 import type { MessageLimit } from './message-limit.js';
 
 /*
@@ -39,7 +40,7 @@ export function checkMember({
   if (!isNodeId(id)) problems.push(`its id must be 1 to 128 letters, digits, dots, underscores or hyphens`);
   if (!isAddress(address)) problems.push(`its address '${shortened(address)}' is not a host name or IP address`);
   if (!Number.isInteger(port) || port < 1 || port > 65_535)
-    problems.push(`its port ${port} is not between 1 and 65535`);
+    problems.push(`its port ${shortened(port)} is not between 1 and 65535`);
   if (metadata !== undefined) problems.push(...metadataProblems(metadata));
   if (problems.length > 0)
     throw new RaftError('RAFT_INVALID_PEER', `node '${shortened(id)}' cannot be a member: ${problems.join('; ')}`);
@@ -91,7 +92,7 @@ export function checkConfigurationSize(
 }
 
 function shortened(value: unknown): string {
-  const text = String(value);
+  const text = shown(value);
   return text.length > 140 ? `${text.slice(0, 140)}…` : text;
 }
 

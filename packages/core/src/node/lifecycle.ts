@@ -3,6 +3,7 @@ import type { NodeState, StopOptions } from '../api/types.js';
 import { RaftError, TimeoutError } from '../contracts/errors.js';
 import { silentLogger } from '../contracts/logger.js';
 import { openStorage } from '../disk/open-storage.js';
+import { toNumber } from '../util/invalid-argument.js';
 import type { ResolvedOptions } from './config/options.js';
 import { builtInChecks } from './health/built-in.js';
 import type { HealthMonitor } from './health/monitor.js';
@@ -108,10 +109,17 @@ export class Lifecycle<C, R, Q, A> {
     return this.starting;
   }
 
-  stop({ graceful = true, timeoutMs = stopTimeoutMs, releaseAfterMs }: StopOptions = {}): Promise<void> {
+  stop(options?: StopOptions): Promise<void> {
+    const { graceful = true, timeoutMs = stopTimeoutMs, releaseAfterMs } = options ?? {};
     const stop = (): Promise<void> => {
-      this.closing ??= this.close(graceful ? timeoutMs : 0, releaseAfterMs);
-      return this.closing;
+      try {
+        // A stop cannot be repeated, so a wrong option must not end it halfway.
+        const drainMs = graceful ? toNumber('timeoutMs', timeoutMs) : 0;
+        this.closing ??= this.close(drainMs, typeof releaseAfterMs === 'number' ? releaseAfterMs : undefined);
+        return this.closing;
+      } catch (error) {
+        return Promise.reject(error);
+      }
     };
     return this.live?.leaderService.tasks.exemptCaller(stop) ?? stop();
   }

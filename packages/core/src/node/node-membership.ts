@@ -1,4 +1,8 @@
 import type { CallOptions } from '../api/types.js';
+import { RaftError } from '../contracts/errors.js';
+import { shown } from '../contracts/shown.js';
+import { invalidArgument } from '../util/invalid-argument.js';
+import { checkSignal } from '../util/on-abort.js';
 import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod } from './leadership/rpc-methods.js';
 import type { TransferResult } from './leadership/transfer.js';
 import { timeoutOf } from './loop/pending-calls.js';
@@ -13,9 +17,9 @@ export abstract class ManagingNode extends ReportingNode {
    * Resolves when that is committed. For an existing member at this address, it only updates whether a learner is to be
    * promoted.
    */
-  addNode(id: string, address: string, port: number, options: AddNodeOptions = {}): Promise<MembershipResult> {
-    const { learner = false, metadata } = options;
-    const member = { id, address, port, learner, ...(metadata !== undefined && { metadata }) };
+  addNode(id: string, address: string, port: number, options?: AddNodeOptions): Promise<MembershipResult> {
+    const { learner = false, metadata } = options ?? {};
+    const member = copyOf({ id, address, port, learner, ...(metadata !== undefined && { metadata }) });
     return this.change('addNode', { member, ...waiting(options) }, options);
   }
 
@@ -48,10 +52,17 @@ export abstract class ManagingNode extends ReportingNode {
    * so both the old and the new majority hold throughout.
    */
   replaceNodes(
-    { add = [], remove = [] }: { readonly add?: readonly NewMember[]; readonly remove?: readonly string[] },
+    changes: { readonly add?: readonly NewMember[]; readonly remove?: readonly string[] },
     options?: ReachOptions,
   ): Promise<MembershipResult> {
-    return this.change('replaceNodes', { add, remove, ...waiting(options) }, options);
+    const { add = [], remove: ids = [] } = changes ?? { add: null };
+    const remove = typeof ids === 'string' ? [ids] : ids;
+    if (!Array.isArray(add) || !Array.isArray(remove)) {
+      const message = 'replaceNodes takes { add, remove }: a list of { id, address, port }, and a list of ids';
+      return Promise.reject(invalidArgument(message));
+    }
+    const lists = { add: Array.from(add, copyOf), remove: [...remove] };
+    return this.change('replaceNodes', { ...lists, ...waiting(options) }, options);
   }
 
   /**
@@ -73,8 +84,10 @@ export abstract class ManagingNode extends ReportingNode {
   async stepDown(options?: CallOptions): Promise<TransferResult> {
     const { transfers, tasks } = this.parts.lifecycle.running().leaderService;
     const timeoutMs = timeoutOf(options, this.parts.options.membershipTimeoutMs);
-    options?.signal?.throwIfAborted();
-    return tasks.exemptCaller(() => transfers.transfer(null, timeoutMs, options));
+    const signal = options?.signal;
+    if (signal) checkSignal(signal);
+    if (signal?.aborted) throw signal.reason;
+    return tasks.exemptCaller(() => transfers.transfer(null, timeoutMs, signal ? { signal } : {}));
   }
 
   private async change<M extends MembershipMethod>(
@@ -82,10 +95,15 @@ export abstract class ManagingNode extends ReportingNode {
     args: LeaderArguments[M],
     options: MembershipOptions | undefined,
   ): Promise<MembershipResult> {
+    const expectedIndex: unknown = options?.expectedIndex;
+    if (expectedIndex !== undefined && typeof expectedIndex !== 'number') {
+      const message = `expectedIndex ${shown(expectedIndex)} must be a number, such as the index of configuration()`;
+      throw new RaftError('RAFT_CONFIG_MISMATCH', message);
+    }
     if (options?.dryRun === true)
       return (await this.callLeader('checkChange', { method, args }, true, options)) as MembershipResult;
     if (method === 'addNode') this.parts.lifecycle.running().bootstrapper.restoredStart.choose();
-    const repeatable = options?.expectedIndex === undefined;
+    const repeatable = expectedIndex === undefined;
     return (await this.callLeader(method, args, repeatable, options)) as MembershipResult;
   }
 
@@ -101,6 +119,13 @@ export abstract class ManagingNode extends ReportingNode {
     const call = (): Promise<unknown> => calls.call(method, args, timeoutMs, repeatable, options);
     return deposes(this.nodeId, method, args) ? tasks.exemptCaller(call) : call();
   }
+}
+
+/** The member as it is now, because the change is made later. The leader rejects what is not valid. */
+function copyOf(member: NewMember): NewMember {
+  const { id, address, port, learner, metadata } = Object(member);
+  const isObject = typeof metadata === 'object' && metadata !== null && !Array.isArray(metadata);
+  return { id, address, port, learner, metadata: isObject ? { ...metadata } : metadata };
 }
 
 function expected(options: MembershipOptions | undefined): { readonly expectedIndex?: number } {

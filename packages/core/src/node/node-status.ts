@@ -8,9 +8,11 @@ import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
 import type { JobFigures } from '../contracts/job-figures.js';
+import { shown } from '../contracts/shown.js';
 import type { StateAccess } from '../contracts/state-access.js';
 import type { TransportStats } from '../contracts/transport.js';
 import { externalStateOf } from '../disk/checkpoint.js';
+import { invalidArgument } from '../util/invalid-argument.js';
 import type { TlsListener } from './health/checks/certificates.js';
 import { healthStatus } from './health/status.js';
 import type { EventListener } from './loop/emitter.js';
@@ -88,8 +90,8 @@ export abstract class ReportingNode {
    * Returns up to `limit` entries of this node's log from `from` on, committed or not, for inspection. Default: the
    * last 100. Rejects with `RAFT_COMPACTED` for entries that a snapshot has replaced.
    */
-  async readLog(options: ReadLogOptions & CallOptions = {}): Promise<readonly LogEntry[]> {
-    return within(readLog(this.parts.lifecycle.running(), options), this.parts.options.clock, options);
+  async readLog(options?: ReadLogOptions & CallOptions): Promise<readonly LogEntry[]> {
+    return within(readLog(this.parts.lifecycle.running(), options ?? {}), this.parts.options.clock, options);
   }
 
   /** The members and their status, as this node sees them. */
@@ -110,8 +112,8 @@ export abstract class ReportingNode {
    * `RAFT_UNSUPPORTED_VERSION` if its release makes no reports, and `RAFT_CLUSTER_MISMATCH` if this node is not in its
    * configuration.
    */
-  memberReport(id: string, options: MemberReportOptions = {}): Promise<MemberReport> {
-    return this.reports.of(id, options);
+  memberReport(id: string, options?: MemberReportOptions): Promise<MemberReport> {
+    return this.reports.of(id, options ?? {});
   }
 
   /**
@@ -120,9 +122,10 @@ export abstract class ReportingNode {
    */
   addReportSection(name: string, provide: (argument: unknown) => unknown): () => void {
     const { sections } = this.reports;
-    sections.set(name, provide);
+    const key = shown(name);
+    sections.set(key, provide);
     return () => {
-      if (sections.get(name) === provide) sections.delete(name);
+      if (sections.get(key) === provide) sections.delete(key);
     };
   }
 
@@ -179,9 +182,13 @@ export abstract class ReportingNode {
     return () => void monitor.tlsListeners.delete(listener);
   }
 
-  /** Adds a custom health check. Returns a function that removes it. */
+  /**
+   * Adds a custom health check, which returns `{ level, message }`, or null if it does not apply. Returns a function that
+   * removes it.
+   */
   addHealthCheck(name: string, probe: HealthProbe): () => void {
-    return this.parts.monitor.add(name, probe);
+    if (typeof probe !== 'function') throw invalidArgument('addHealthCheck takes a name, and then a function');
+    return this.parts.monitor.add(shown(name), probe);
   }
 
   /** Explains in one sentence why this node is not ready, has no leader or rejects writes, and what to do next. */

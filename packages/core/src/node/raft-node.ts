@@ -10,6 +10,7 @@ import type {
 } from '../api/types.js';
 import type { Replica } from '../consensus/replica.js';
 import { RaftError } from '../contracts/errors.js';
+import { shown } from '../contracts/shown.js';
 import type { Codec } from '../contracts/state-machine.js';
 import type { Storage } from '../contracts/storage.js';
 import { encodeBackup } from '../offline/backup-format.js';
@@ -37,6 +38,7 @@ import { type Change, type ChangesOptions, followChanges } from './monitoring/ch
 import { ManagingNode } from './node-membership.js';
 import { makeParts, type NodeParts } from './node-parts.js';
 import { IndexCall } from './reads/read-index.js';
+import { checkIndex, isConsistency, readSettingsOf } from './reads/read-options.js';
 import { Consistencies, indexIsLate, lateRead, type Queryable, ReadCall } from './reads/reader.js';
 import { type WatchBatch, type WatchOptions, watchState } from './reads/watch.js';
 import type { Runtime } from './runtime/runtime.js';
@@ -46,7 +48,7 @@ import { traceField } from './telemetry/trace-field.js';
 import { ClientSession, type SessionOptions } from './writes/client-session.js';
 import { applyOneByOne, type CommandBatch } from './writes/command-batch.js';
 import { checkCommand, encodeCommand } from './writes/commands.js';
-import { ApplyCall } from './writes/proposal.js';
+import { ApplyCall, checkedFence } from './writes/proposal.js';
 import { SessionCalls } from './writes/session-proposer.js';
 
 /**
@@ -205,7 +207,15 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       const encoded = encodeCommand(command, this.options);
       const data = sharesMemory(this.options.codec) ? runtime.proposals.staging.copy(encoded) : encoded;
       const { term, forward = true } = options ?? {};
-      const call = new ApplyCall<R>(data, traceField(options), term, forward, this.knowsLeader, resolve, reject);
+      const call = new ApplyCall<R>(
+        data,
+        traceField(options),
+        checkedFence(term),
+        forward,
+        this.knowsLeader,
+        resolve,
+        reject,
+      );
       call.needs = checkCommand(command, data, this.options);
       runtime.proposals.add(call, options, timeoutMs, runtime.versionGate);
     });
@@ -227,13 +237,13 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * members to upgrade, unless all support `level`. From then on a node below `level` is not admitted.
    */
   requireFeatureLevel(level: number): void {
-    if (!Number.isInteger(level) || level < 1) throw invalidArgument(`level ${level} must be an integer from 1`);
+    if (!Number.isInteger(level) || level < 1) throw invalidArgument(`level ${shown(level)} must be an integer from 1`);
     this.lifecycle.running().capabilities.require(level);
   }
 
   /** Creates a client session, whose commands are applied exactly once despite lost messages. */
-  session(options: SessionOptions = {}): ClientSession<C, R> {
-    return new ClientSession(this.sessionCalls, options);
+  session(options?: SessionOptions): ClientSession<C, R> {
+    return new ClientSession(this.sessionCalls, options ?? {});
   }
 
   /**
@@ -241,14 +251,15 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * them. With a `session` that has a sequence number, the commands get consecutive numbers from it.
    */
   applyMany(commands: readonly C[], options?: ApplyOptions): Promise<PromiseSettledResult<ApplyResult<R>>[]> {
+    if (typeof commands?.map !== 'function') throw invalidArgument('applyMany takes an array of commands');
     return Promise.allSettled(
-      commands.map((command, i) => this.apply(command, this.sessionCalls.numbered(options, i))),
+      Array.from(commands, (command, i) => this.apply(command, this.sessionCalls.numbered(options, i))),
     );
   }
 
   /** Queries the state machine. Linearizable unless `consistency` says otherwise. */
-  read(query: Q, options: ReadOptions = defaults): Promise<ReadResult<A>> {
-    return this.readFrom(this.options.stateMachine, query, options);
+  read(query: Q, options?: ReadOptions): Promise<ReadResult<A>> {
+    return this.readFrom(this.options.stateMachine, query, options ?? defaults);
   }
 
   /**
@@ -256,20 +267,22 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * state directly instead of through `read`. `lease` counts as `linearizable`, because the lease cannot be re-checked
    * after such a read.
    */
-  async catchUp(options: ReadOptions = defaults): Promise<number> {
-    const consistency = options.consistency === 'lease' ? 'linearizable' : (options.consistency ?? 'linearizable');
+  async catchUp(options?: ReadOptions): Promise<number> {
+    const consistency = options?.consistency === 'lease' ? 'linearizable' : (options?.consistency ?? 'linearizable');
     return (await this.readFrom(nobody, undefined, { ...options, consistency })).index;
   }
 
   private readFrom<P, T>(machine: Queryable<P, T>, query: P, options: ReadOptions): Promise<ReadResult<T>> {
     const answer = new Promise<ReadResult<T>>((resolve, reject) => {
-      if (options.minIndex !== undefined) checkIndex('minIndex', options.minIndex);
+      const settings = readSettingsOf(options);
       const runtime = this.lifecycle.running();
       this.consistencies ??= new Consistencies(runtime, (call) => this.barrier(call));
       const timeoutMs = timeoutOf(options, this.options.readTimeoutMs);
-      this.consistencies.read(new ReadCall(this.consistencies, query, machine, options, resolve, reject), timeoutMs);
+      this.consistencies.read(new ReadCall(this.consistencies, query, machine, settings, resolve, reject), timeoutMs);
     });
-    return observedRead(answer, options.consistency ?? 'linearizable', this.options);
+    const consistency = options.consistency ?? 'linearizable';
+    // Observers make labels of it, so an unknown one must not reach them.
+    return isConsistency(consistency) ? observedRead(answer, consistency, this.options) : answer;
   }
 
   /** An index that reflects every write acknowledged before the call: once it is applied, a read is linearizable. */
@@ -296,14 +309,14 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * changes are no longer available, it gets a change of type `snapshot` instead. Throws `RAFT_STOPPED` when the node
    * stops.
    */
-  changes<T = C>(options: ChangesOptions = {}): AsyncGenerator<Change<T>> {
+  changes<T = C>(options?: ChangesOptions): AsyncGenerator<Change<T>> {
     const runtime = this.lifecycle.running();
-    const from = options.from ?? runtime.applied.current + 1;
+    const from = options?.from ?? runtime.applied.current + 1;
     checkIndex('from', from);
     const changes: AsyncGenerator<Change<unknown>> = followChanges(
       () => this.lifecycle.running(),
       Math.max(1, from),
-      options.signal,
+      options?.signal,
     );
     // Returning `C` itself would stop a node from being assignable to `RaftNode<never>`.
     return changes as AsyncGenerator<Change<T>>;
@@ -313,8 +326,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * Follows the events that the state machine's `openWatch` gives for `query`, in log order, on any node. The iteration throws
    * what the state machine throws, and `RAFT_STOPPED` when the node stops. `return()` ends it at once.
    */
-  watch<E = unknown>(query: unknown, options: WatchOptions = {}): AsyncGenerator<WatchBatch<E>> {
-    return watchState(() => this.lifecycle.running(), query, options);
+  watch<E = unknown>(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<E>> {
+    return watchState(() => this.lifecycle.running(), query, options ?? {});
   }
 
   /** Appends an empty entry. Resolves once it and everything before it are applied here, with the index applied by then. */
@@ -333,6 +346,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * whole election timeout. To learn only who the leader is, listen for the event `role.leader`.
    */
   onLeadership(task: LeadershipTask): () => void {
+    if (typeof task !== 'function') throw invalidArgument(`onLeadership takes a function, not ${shown(task)}`);
     return this.lifecycle.onLeadership(task);
   }
 
@@ -365,7 +379,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     try {
       await this.options.storage.compact?.();
     } catch (cause) {
-      const what = cause instanceof Error ? cause.message : String(cause);
+      const what = RaftError.from(cause).message;
       throw new RaftError('RAFT_COMPACTION_FAILED', `the storage could not be compacted: ${what}`, { cause });
     }
   }
@@ -374,7 +388,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * Streams the entire state, ending with a checksum, for writing to a file. It contains every write acknowledged
    * before the first byte is requested.
    */
-  async *backup({ consistency = 'linearizable', ...options }: BackupOptions = {}): AsyncGenerator<Uint8Array> {
+  async *backup(given?: BackupOptions): AsyncGenerator<Uint8Array> {
+    const { consistency = 'linearizable', ...options } = given ?? {};
     const { nodeId, clusterId } = this;
     const { applied, snapshots } = this.lifecycle.running();
     const left = this.deadlineOf(options, this.options.readTimeoutMs);
@@ -384,7 +399,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       encodeBackup({ clusterId, nodeId, snapshot }, stream),
     );
     for await (const chunk of chunks) {
-      options.signal?.throwIfAborted();
+      if (options.signal?.aborted) throw options.signal.reason;
       yield chunk;
     }
   }
@@ -414,8 +429,3 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 const ownApply = RaftNode.prototype.apply;
 const defaults: ReadOptions = Object.freeze({});
 const nobody: Queryable<undefined, undefined> = { query: () => undefined };
-
-function checkIndex(name: string, index: number): void {
-  if (Number.isInteger(index) && index >= 0) return;
-  throw invalidArgument(`${name} ${index} must be the index of an entry, an integer`);
-}

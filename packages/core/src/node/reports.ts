@@ -2,6 +2,7 @@ import type { HealthCheck, HealthStatus } from '../api/health.js';
 import type { MemberReport, MemberReportOptions } from '../api/report.js';
 import type { Replica } from '../consensus/replica.js';
 import { RaftError } from '../contracts/errors.js';
+import { shown } from '../contracts/shown.js';
 import { builtInChecks } from './health/built-in.js';
 import { Call, timeoutOf } from './loop/pending-calls.js';
 import type { NodeParts } from './node-parts.js';
@@ -48,7 +49,7 @@ export class Reports {
   /** Starts serving report requests. Peers that are not members get null. */
   serve(runtime: AnyRuntime): void {
     runtime.peerRpc.on('report', (from, sections: Sections) =>
-      runtime.replica.others().includes(from.id) ? this.own(runtime, sections) : null,
+      runtime.replica.others().includes(from.id) ? this.own(runtime, sections, true) : null,
     );
   }
 
@@ -58,7 +59,7 @@ export class Reports {
       const { replica, calls, peerRpc, nodeMonitor } = runtime;
       const { sections = {}, signal } = options;
       if (id !== replica.id && !replica.others().includes(id))
-        throw new RaftError('RAFT_NODE_NOT_FOUND', `'${id}' is not a member`);
+        throw new RaftError('RAFT_NODE_NOT_FOUND', `'${shown(id)}' is not a member`);
       // Fail at once for an unreachable member. The peer monitor keeps polling it, and notices when it returns.
       const loss = id === replica.id ? null : nodeMonitor.peers.lossOf(id);
       if (loss !== null) throw new RaftError('RAFT_CONNECTION_FAILED', `${id} is unreachable: ${loss.reason}`);
@@ -71,12 +72,12 @@ export class Reports {
       };
       const unsupported = (): void =>
         fail(new RaftError('RAFT_UNSUPPORTED_VERSION', `${id} runs a release that makes no reports: upgrade it`));
-      if (id === replica.id) this.own(runtime, sections).then(done, fail);
+      if (id === replica.id) this.own(runtime, sections, false).then(done, fail);
       else peerRpc.ask(id, 'report', sections, done, unsupported);
     });
   }
 
-  private async own(runtime: AnyRuntime, requested: Sections): Promise<MemberReport> {
+  private async own(runtime: AnyRuntime, requested: Sections, isForPeer: boolean): Promise<MemberReport> {
     const { node } = this;
     const { replica, nodeMonitor } = runtime;
     const { clock, transport, observers } = this.parts.options;
@@ -103,7 +104,7 @@ export class Reports {
       reads: observers.reads,
       leaderSilenceMs: replica.leadership === null ? Math.max(0, now - replica.leaderHeardAt) : 0,
       health: await this.health(runtime),
-      sections: await this.provide(requested),
+      sections: await this.provide(requested, isForPeer),
     };
   }
 
@@ -122,12 +123,14 @@ export class Reports {
     return { ...last, checks: [...(await Promise.all(current)).flat(), ...others] };
   }
 
-  /** A section whose provider throws is left out. */
-  private async provide(requested: Sections): Promise<Sections> {
+  /** A section is left out if its provider throws, or if it is for a peer and is not JSON. */
+  private async provide(requested: Sections, isForPeer: boolean): Promise<Sections> {
     const provided: [string, unknown][] = [];
     for (const [name, provider] of this.sections) {
       try {
-        if (Object.hasOwn(requested, name)) provided.push([name, await provider(requested[name])]);
+        if (!Object.hasOwn(requested, name)) continue;
+        const section = await provider(requested[name]);
+        provided.push([name, isForPeer ? JSON.parse(JSON.stringify({ section })).section : section]);
       } catch (error) {
         this.parts.options.logger.warn({ err: error, section: name }, 'a section of a report failed');
       }

@@ -1,5 +1,5 @@
 import { RaftError, type RaftErrorCode, type RaftErrorOptions } from '../contracts/errors.js';
-import type { LoggerLike } from '../contracts/logger.js';
+import { type LoggerLike, toLogger } from '../contracts/logger.js';
 import { reduceError } from '../util/reduce-error.js';
 
 /**
@@ -120,7 +120,10 @@ export class StoreErrors {
   /** Logs a warning that names the store and its location. */
   warn(logger: LoggerLike, message: string, error?: unknown): void {
     const { store, place } = this.#options;
-    logger.warn({ store: place, ...(error !== undefined && { err: reduceError(error) }) }, `${store}: ${message}`);
+    toLogger(logger).warn(
+      { store: place, ...(error !== undefined && { err: reduceError(error) }) },
+      `${store}: ${message}`,
+    );
   }
 
   diagnose(error: unknown): Trouble | undefined {

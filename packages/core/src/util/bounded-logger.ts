@@ -1,5 +1,5 @@
 import type { Clock } from '../contracts/clock.js';
-import { type Logger, type LogMethod, silentLogger } from '../contracts/logger.js';
+import { type Logger, type LogMethod, silentLogger, toLogger } from '../contracts/logger.js';
 import { systemClock } from './system-clock.js';
 
 const windowMs = 10_000;
@@ -39,13 +39,13 @@ class Budget {
 type Budgets = Readonly<Record<'info' | 'warn' | 'error', Budget>>;
 
 /**
- * A logger that cannot harm the node: what `logger` throws is ignored, and from `info` up it gets a bounded number of lines,
+ * A logger that cannot harm the node: what `logger` throws or rejects with is ignored, and from `info` up it gets a bounded number of lines,
  * whatever others send to the node (in 10 s and on each level, 20 with one message and 200 in all). The
  * next line after a flood has `droppedLines`.
  */
 export function boundedLogger(logger: Logger, clock: Pick<Clock, 'now'> = systemClock): Logger {
   if (logger === silentLogger) return logger;
-  return bounded(logger, { info: new Budget(clock), warn: new Budget(clock), error: new Budget(clock) });
+  return bounded(toLogger(logger), { info: new Budget(clock), warn: new Budget(clock), error: new Budget(clock) });
 }
 
 function bounded(logger: Logger, budgets: Budgets): Logger {
@@ -54,11 +54,7 @@ function bounded(logger: Logger, budgets: Budgets): Logger {
     (fields, message) => {
       const droppedLines = budget === undefined ? 0 : budget.take(message);
       if (droppedLines === null) return;
-      try {
-        logger[level](droppedLines === 0 ? fields : { ...fields, droppedLines }, message);
-      } catch {
-        // A failure of the logger cannot be logged, and must not stop the node.
-      }
+      logger[level](droppedLines === 0 ? fields : { ...fields, droppedLines }, message);
     };
   return {
     trace: method('trace'),

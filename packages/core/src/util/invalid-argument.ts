@@ -1,4 +1,5 @@
 import { RaftError, type RaftErrorCode } from '../contracts/errors.js';
+import { shown } from '../contracts/shown.js';
 
 interface Particulars {
   /**
@@ -17,4 +18,16 @@ interface Particulars {
  */
 export function invalidArgument(message: string, { code = 'RAFT_VALIDATION', ...rest }: Particulars = {}): RaftError {
   return new RaftError(code, message, { ...rest, fatal: false });
+}
+
+/**
+ * Converts a caller's duration at the call, as the arithmetic of a timer would later, where nobody could catch its error.
+ * A numeric string passes, because such values often come from the environment.
+ */
+export function toNumber(name: string, value: unknown): number {
+  try {
+    return Number(value);
+  } catch {
+    throw invalidArgument(`${name} ${shown(value)} must be a number`);
+  }
 }

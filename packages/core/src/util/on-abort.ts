@@ -1,6 +1,15 @@
+import { shown } from '../contracts/shown.js';
+import { invalidArgument } from './invalid-argument.js';
+
 type Listener = (reason: unknown) => void;
 
 const listenersOf = new WeakMap<AbortSignal, Set<Listener>>();
+
+/** Throws for anything that cannot be listened to. That would otherwise fail when the call settles, in the main loop. */
+export function checkSignal(signal: AbortSignal): void {
+  if (typeof signal.addEventListener === 'function' && typeof signal.removeEventListener === 'function') return;
+  throw invalidArgument(`signal ${shown(signal)} must be an AbortSignal, such as controller.signal`);
+}
 
 function notify(this: AbortSignal): void {
   for (const listener of listenersOf.get(this) ?? []) listener(this.reason);
@@ -17,6 +26,7 @@ export function onAbort(signal: AbortSignal | undefined, listener: Listener): ()
   if (!signal) return () => {};
   const listeners = listenersOf.get(signal) ?? new Set();
   if (listeners.size === 0) {
+    checkSignal(signal);
     listenersOf.set(signal, listeners);
     signal.addEventListener('abort', notify);
   }

@@ -47,8 +47,8 @@ import {
   query,
   typedError,
 } from './node.js';
-import { inWaves, pagesOf } from './parts.js';
-import { plainTxn, plainValue } from './plain-value.js';
+import { inWaves, maxPendingCalls, pagesOf } from './parts.js';
+import { plainTxn, plainValue, withOwnValue } from './plain-value.js';
 import type { KvTransaction, KvTransactOptions } from './transact/types.js';
 import { update } from './transact/update.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
@@ -190,7 +190,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     options?: KvSetOptions,
   ): Promise<PromiseSettledResult<KvDone>[]> {
     const call = rules.setMany.check(options, arguments[2]);
-    const list = entriesOf(entries, call);
+    const given = entriesOf(entries, call);
+    // A longer list is sent in waves, and the caller may change its values meanwhile.
+    const list = given.length > maxPendingCalls ? given.map((entry) => withOwnValue(entry)) : given;
     const isNumbered = call?.session !== undefined && 'sequence' in call.session;
     if (list.every(({ value }) => isPlain(value, call))) {
       const commands = list.map(({ key, value }) =>

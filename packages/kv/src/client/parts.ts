@@ -61,7 +61,7 @@ export async function* pagesOf<R extends Omit<KvRange, 'type'>, P extends Pick<K
 }
 
 /** By default, a node or client rejects calls beyond this many pending ones. */
-const maxPendingCalls = 100_000;
+export const maxPendingCalls = 100_000;
 const callsPerWave = 5_000;
 
 /**

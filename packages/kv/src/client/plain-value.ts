@@ -21,9 +21,15 @@ export function plainValue<V>(value: V, path: string): V {
  * Returns a deep copy of `value`, as a read would return it after a write. `structuredClone` is not suitable: under
  * Jest, its copies belong to another realm.
  */
-export function storedCopy<V>(value: V): V {
+export function storedCopy<V>(value: V, path = 'value'): V {
   if (value === undefined) return value;
-  return isUint8Array(value) ? (Buffer.from(value) as V) : JSON.parse(JSON.stringify(plainValue(value, 'value')));
+  return isUint8Array(value) ? (Buffer.from(value) as V) : JSON.parse(JSON.stringify(plainValue(value, path)));
+}
+
+/** Copies a step or condition together with its value, because the caller may change the originals before they are sent. */
+export function withOwnValue<T extends object>(item: T, path?: string): T {
+  if (typeof item !== 'object' || item === null) return item;
+  return 'value' in item ? { ...item, value: storedCopy(item.value, path) } : { ...item };
 }
 
 /** Applies `plainValue` to the conditions and steps. Whatever is malformed is left to the check of the command. */

@@ -10,9 +10,10 @@ import { type SimulatedProcess, stoppedError } from './simulated-process.js';
  */
 export function connect(simulated: SimulatedProcess, member: Member, renewals: Renewals): KvNode {
   const { applyTimeoutMs, readTimeoutMs } = defaultTuning;
+  // Copy a command that has to wait, because the caller may change it meanwhile.
+  const asItIsNow = <T>(command: T): T => (simulated.isConnected ? command : JSON.parse(JSON.stringify(command)));
   const apply: Member['apply'] = (command, options) => {
-    // Copy a command that has to wait, because the caller may change it meanwhile.
-    const sent = simulated.isConnected ? command : JSON.parse(JSON.stringify(command));
+    const sent = asItIsNow(command);
     return call(simulated, options, applyTimeoutMs, async () => {
       const result = await member.apply(sent, options);
       renewals.applied(sent);
@@ -23,10 +24,12 @@ export function connect(simulated: SimulatedProcess, member: Member, renewals: R
     holdings: simulated.holdings,
     testTimers: { setTimer: (callback, ms) => simulated.time.setDualTimer(() => simulated.whenRunning(callback), ms) },
     apply,
-    applyMany: (commands, options) =>
-      simulated.isConnected || options?.session !== undefined
-        ? call(simulated, options, applyTimeoutMs, () => member.applyMany(commands, options))
-        : Promise.allSettled(commands.map((command) => apply(command, options))),
+    applyMany(commands, options) {
+      if (!simulated.isConnected && options?.session === undefined)
+        return Promise.allSettled(commands.map((command) => apply(command, options)));
+      const sent = asItIsNow(commands);
+      return call(simulated, options, applyTimeoutMs, () => member.applyMany(sent, options));
+    },
     read: (query, options) => call(simulated, options, readTimeoutMs, () => member.read(query, options)),
     watch: (query, options) => {
       if (simulated.state === 'stopped') throw stoppedError();

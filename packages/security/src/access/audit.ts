@@ -7,6 +7,7 @@ import {
   type RaftErrorCode,
   toLogger,
 } from '@raft/core';
+import { notify } from '../notify.js';
 
 /** One line of the audit log, as plain data. */
 export interface AuditRecord {
@@ -38,17 +39,19 @@ export interface AuditOptions {
 /** Reports operations and rejections to the listener and the log. */
 export class Audit {
   readonly #options: AuditOptions;
+  readonly #logger: Logger;
   /** Rate-limited, because any client can cause rejections. */
   readonly #bounded: Logger;
 
   constructor(options: AuditOptions) {
     this.#options = options;
-    this.#bounded = boundedLogger(toLogger(options.logger), options.clock);
+    this.#logger = toLogger(options.logger);
+    this.#bounded = boundedLogger(this.#logger, options.clock);
   }
 
   /** Records an authorized operation, which is always logged. `error` is `undefined` on success. */
   record(entry: Entry, error?: unknown): void {
-    this.#write(entry, error, this.#options.logger);
+    this.#write(entry, error, this.#logger);
   }
 
   /** A request that was not authorized. A flood of them is logged in part; the listener gets all. */
@@ -69,11 +72,7 @@ export class Audit {
     const record: AuditRecord = { time: clock.wallNow(), ...entry, result };
     const what = entry.changes === undefined ? entry.what : `${entry.what}: ${entry.changes.join(', ')}`;
     logger.info({ audit: record }, `audit: ${entry.who ?? 'unauthenticated'} at ${entry.from}: ${what}: ${result}`);
-    try {
-      listener?.(record);
-    } catch (thrown) {
-      // The operation has taken effect, so a failing listener must not turn it into an error.
-      logger.error({ err: thrown, audit: record }, 'the audit listener failed');
-    }
+    // The operation has taken effect, so a failing listener must not turn it into an error.
+    if (listener) notify(listener, record, (err) => logger.error({ err, audit: record }, 'the audit listener failed'));
   }
 }

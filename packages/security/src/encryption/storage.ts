@@ -1,4 +1,4 @@
-import { type DiskSpace, type LoggerLike, type Storage, silentLogger } from '@raft/core';
+import { type DiskSpace, type LoggerLike, type Storage, silentLogger, toLogger } from '@raft/core';
 import { SessionStorage, StoreErrors } from '@raft/core/storage';
 import { type EncryptionKey, MasterKey } from './key.js';
 import { Keyring } from './keyring.js';
@@ -69,7 +69,7 @@ class EncryptedStore extends SessionStorage<OpenEncryptedStore> implements Encry
     if (storage.acceptLoss !== undefined) this.acceptLoss = () => this.whileOpen(() => storage.acceptLoss!());
     this.#keyring = new Keyring(key, previousKeys);
     this.#rekeyOnOpen = rekeyOnOpen;
-    this.#logger = logger;
+    this.#logger = toLogger(logger ?? silentLogger);
   }
 
   get keyIds(): readonly string[] {

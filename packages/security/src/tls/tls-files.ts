@@ -1,8 +1,16 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { type LoggerLike, type RaftError, silentLogger, type TlsCredentials, type TlsSource } from '@raft/core';
+import {
+  type LoggerLike,
+  type RaftError,
+  silentLogger,
+  type TlsCredentials,
+  type TlsSource,
+  toLogger,
+} from '@raft/core';
 import { type CertificateDetails, inspectCertificates } from '../certificates/inspect.js';
 import { configError, reasonOf } from '../errors.js';
+import { notify } from '../notify.js';
 import { FileWatch } from './file-watch.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
 
@@ -48,13 +56,13 @@ class WatchedTlsFiles implements TlsFiles {
 
   constructor({ checkIntervalMs = 1000, logger = silentLogger, ...files }: TlsFilesOptions) {
     this.#files = files;
-    this.#logger = logger;
+    this.#logger = toLogger(logger ?? silentLogger);
     const paths = pathsOf(files);
     const contents = paths.map((path) => readFileSync(path));
     this.#current = credentialsFrom(files, contents);
     const [own] = this.expiry();
     if (own !== undefined && own.daysLeft < 0) {
-      logger.error(
+      this.#logger.error(
         { ...own },
         'the TLS certificate has expired, and will be rejected. Renew it; a restart is not needed',
       );
@@ -122,11 +130,7 @@ class WatchedTlsFiles implements TlsFiles {
 
   /** A listener that throws does not keep the others from being called. */
   #notify(listener: () => void): void {
-    try {
-      listener();
-    } catch (error) {
-      this.#logger.error({ err: error }, 'a listener for new TLS credentials failed');
-    }
+    notify(listener, undefined, (err) => this.#logger.error({ err }, 'a listener for new TLS credentials failed'));
   }
 
   /** Handles a detected change. Rejected files are logged once, and read again until they are usable. */

@@ -8,7 +8,7 @@ import {
   roles,
   tokenAuthenticator,
 } from '@raft/security';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { recordingLogger } from '../support/logger.js';
 
 const tokens = roles.map((role) => ({ token: `${role} token`, role, name: `${role}er` }));
@@ -180,5 +180,13 @@ describe('the audit log', () => {
       'info: audit: adminer at 10.0.0.1: POST /snapshot: ok',
       'error: the audit listener failed',
     ]);
+  });
+
+  it('does not end the process if the listener or the logger rejects', async () => {
+    const rejecting = () => Promise.reject(new Error('the disk is full'));
+    const error = vi.fn(rejecting);
+    const { access } = setUp({ logger: { info: rejecting, error }, onAudit: rejecting });
+    expect(await access.perform({ ...request, token: 'admin token' }, () => 'done')).toBe('done');
+    await expect.poll(() => error).toHaveBeenCalledWith(expect.anything(), 'the audit listener failed');
   });
 });

@@ -1,5 +1,5 @@
 import { MessageChannel, Worker } from 'node:worker_threads';
-import type { LoggerLike } from '@raft/core';
+import { type LoggerLike, toLogger } from '@raft/core';
 import type { MaybePromise, Pace } from '@raft/core/storage';
 import { workerScript } from '../generated/worker-script.js';
 import { channelMemory, type Note, ThreadChannel, turns, words } from './channel.js';
@@ -22,7 +22,7 @@ export class Thread {
     const memory = channelMemory();
     const { port1, port2 } = new MessageChannel();
     this.channel = new ThreadChannel({ memory, port: port1 });
-    this.#logger = logger;
+    this.#logger = toLogger(logger);
     this.#worker = new Worker(workerScript, {
       eval: true,
       name: 'raft-sqlite',

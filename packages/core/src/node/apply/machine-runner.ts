@@ -99,7 +99,9 @@ export class MachineRunner<C, R> {
 
   /** Refreshes `wakeTime` from the state machine. Call it between applies, whenever the state may have changed. */
   readWakeTime(): void {
-    this.wakeTime = this.options.stateMachine.nextWakeTime?.() ?? undefined;
+    const time = this.options.stateMachine.nextWakeTime?.() ?? undefined;
+    // A database driver may give a bigint, which would throw in the arithmetic of the leader's timer.
+    this.wakeTime = time === undefined ? undefined : Number(time);
   }
 
   applyCommand(entry: LogEntry, data: Uint8Array): R | Rejection | Promise<R | Rejection> {

@@ -20,7 +20,7 @@ export class LiveOptions<C, R, Q, A> {
    * need a restart.
    */
   change(partial: Partial<RaftTuning>): OptionChanges {
-    const unknown = Object.keys(partial).filter((name) => !Object.hasOwn(defaultTuning, name));
+    const unknown = Object.keys(partial ?? {}).filter((name) => !Object.hasOwn(defaultTuning, name));
     // The cache size is derived from the memory limit only when the node is created.
     const { logCacheBytes } = this.current;
     const next = resolveOptions({ logCacheBytes, ...this.given, ...partial }, false);

@@ -1,6 +1,6 @@
 import type { RaftEventType } from '../../api/events.js';
 import type { Observer } from '../../api/observer.js';
-import { defaultTuning, type RaftTuning, rangeProblems } from '../../api/tuning.js';
+import { defaultTuning, type RaftTuning, rangeProblems, roundedAmounts } from '../../api/tuning.js';
 import type { Clock, Random } from '../../contracts/clock.js';
 import type { Discovery } from '../../contracts/discovery.js';
 import { RaftError } from '../../contracts/errors.js';
@@ -112,10 +112,10 @@ export function resolveOptions<C, R, Q, A>(
   options: RaftNodeOptions<C, R, Q, A>,
   fatal = true,
 ): ResolvedOptions<C, R, Q, A> {
-  const given = definedOnly(options);
+  const given = { ...definedOnly(options), ...roundedAmounts(options) };
   const leaderStickinessMs = options.electionTimeoutMinMs ?? defaultTuning.electionTimeoutMinMs;
   const { electionTimeoutMaxMs = defaultTuning.electionTimeoutMaxMs } = given;
-  const { nodeId, clusterId = 'default' } = given;
+  const { nodeId, clusterId = 'default', silentEvents } = given;
   const codec = given.codec ?? jsonCodec<C>();
   const hooks = hooksOf<C>(given.stateMachine ?? {});
   const logger = boundedLogger(
@@ -133,10 +133,10 @@ export function resolveOptions<C, R, Q, A>(
     peers: [],
     autoJoin: true,
     checkReplay: true,
-    silentEvents: [],
     clock: systemClock,
     random: systemRandom,
     ...given,
+    silentEvents: typeof silentEvents === 'string' ? [silentEvents] : Array.from(silentEvents || []),
     applicationVersion: applicationVersionOf(given.stateMachine ?? {}),
     code: new NodeCode(given.stateMachine ?? {}, hooks),
     hooks,

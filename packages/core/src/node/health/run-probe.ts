@@ -1,5 +1,7 @@
-import type { HealthCheck, HealthFinding, HealthProbe } from '../../api/health.js';
+import type { HealthCheck, HealthFinding, HealthLevel, HealthProbe } from '../../api/health.js';
 import type { Clock } from '../../contracts/clock.js';
+import { RaftError } from '../../contracts/errors.js';
+import { shown } from '../../contracts/shown.js';
 
 export interface ProbeRun {
   readonly name: string;
@@ -21,6 +23,25 @@ export async function runProbe(run: ProbeRun): Promise<HealthCheck | null> {
   return { name, healthy: level !== 'unhealthy', level, message, nextStep, ...times };
 }
 
+const levels: readonly unknown[] = ['healthy', 'degraded', 'unhealthy'] satisfies HealthLevel[];
+const shapeAdvice = "return null, or { level: 'healthy' | 'degraded' | 'unhealthy', message }";
+
+/** A probe in JavaScript may return anything, but metrics and reports need a known level, and text. */
+function findingOf(result: unknown): HealthFinding | null {
+  if (result === null || result === undefined) return null;
+  const { level, healthy, message, nextStep } = Object(result);
+  const text = message === undefined || message === null ? undefined : shown(message);
+  if (levels.includes(level)) return { level, message: text ?? level, ...(nextStep && { nextStep: shown(nextStep) }) };
+  // `false` is no more than degraded, because `isLow && finding` gives it when all is well. Other results pass, as that
+  // of `() => database.ping()` must.
+  const isDoubtful = result === false || level !== undefined;
+  return {
+    level: healthy === false ? 'unhealthy' : isDoubtful ? 'degraded' : 'healthy',
+    message: text ?? 'the check has returned no valid level',
+    nextStep: `make the check ${shapeAdvice}`,
+  };
+}
+
 /** The abort reason, shared because creating an error costs more than most checks. */
 const over = new Error('the health check has ended');
 
@@ -34,10 +55,9 @@ async function find({ probe, clock, timeoutMs, signal }: ProbeRun): Promise<Heal
     own.signal.addEventListener('abort', () => resolve({ level: 'unhealthy', message }), { once: true });
   });
   try {
-    // A check written in JavaScript may return undefined, which counts as null.
-    return (await Promise.race([late, probe({ signal: own.signal })])) ?? null;
+    return findingOf(await Promise.race([late, probe({ signal: own.signal })]));
   } catch (error) {
-    return { level: 'unhealthy', message: error instanceof Error ? error.message : String(error) };
+    return { level: 'unhealthy', message: RaftError.from(error).message };
   } finally {
     timer.cancel();
     signal.removeEventListener('abort', end);

@@ -9,6 +9,7 @@ import {
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Sender } from '../../contracts/transport.js';
 import { notLeader } from '../loop/error-factories.js';
+import { requestBody } from '../loop/peer-rpc.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
@@ -207,20 +208,21 @@ export class LeaderRpc {
     const { replica, calls, methods, transport, ids } = this.parts;
     const { term } = replica;
     return new Promise((resolve, reject) => {
-      const call = new LeaderCall(leader, term, method, repeatable, resolve, reject);
-      if (!calls.open(call, timeoutMs, options?.signal)) return;
-      call.isAsked = true;
       // Give the leader a slightly shorter timeout than the caller's. Its error names the cause, while a local timeout
       // can only report a missing response.
       const itsTimeoutMs = Math.max(timeoutMs / 2, timeoutMs - this.parts.options.heartbeatIntervalMs);
-      if (leader === replica.id) {
+      const request: RequestBody = { args, timeoutMs: itsTimeoutMs, term };
+      const body = leader === replica.id ? null : requestBody(method, request);
+      const call = new LeaderCall(leader, term, method, repeatable, resolve, reject);
+      if (!calls.open(call, timeoutMs, options?.signal)) return;
+      call.isAsked = true;
+      if (body === null) {
         methods[method]!(args, itsTimeoutMs).then(
           (value) => calls.resolve(call, value),
           (error: unknown) => calls.reject(call, error),
         );
         return;
       }
-      const body = JSON.stringify({ args, timeoutMs: itsTimeoutMs, term } satisfies RequestBody);
       const { messageBytes, member } = this.parts.capabilities.limit;
       if (Buffer.byteLength(body) + callOverheadBytes > messageBytes) {
         const message = `the arguments of '${method}' exceed the ${messageBytes} bytes that ${member} accepts; nothing happened`;

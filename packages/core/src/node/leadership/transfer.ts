@@ -1,6 +1,7 @@
 import type { CallOptions } from '../../api/types.js';
 import { checkTransfer, type TransferOutcome, type TransferRejection } from '../../consensus/rules/transfer.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
+import { shown } from '../../contracts/shown.js';
 import { notLeader } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { TaskDrain } from './task-drain.js';
@@ -86,7 +87,7 @@ export class Transfers {
         }
         return new RaftError(
           'RAFT_PEER_NOT_FOUND',
-          `'${target}' is not a member; the members are ${members.join(', ')}`,
+          `'${shown(target)}' is not a member; the members are ${members.join(', ')}`,
         );
       }
       case 'inProgress':

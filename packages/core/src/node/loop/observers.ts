@@ -1,5 +1,7 @@
 import type { ObservedSpan, Observer, SpanEnd } from '../../api/observer.js';
 import type { Logger } from '../../contracts/logger.js';
+import { invalidArgument } from '../../util/invalid-argument.js';
+import { isPromiseLike } from '../../util/promise-like.js';
 
 /** The observer methods that return nothing: all except `spanBegan`. */
 type Notification = Exclude<keyof Observer, 'spanBegan'>;
@@ -30,11 +32,12 @@ export class Observers {
     private readonly logger: Logger,
     first?: Observer,
   ) {
-    if (first !== undefined) this.add(first);
+    if (first) this.add(first);
   }
 
   /** Returns a function that removes the observer. */
   add(observer: Observer): () => void {
+    if (observer === undefined || observer === null) throw invalidArgument('an observer must be an object');
     this.set([...this.all, observer]);
     return () => this.set(this.all.filter((one) => one !== observer));
   }
@@ -52,7 +55,7 @@ export class Observers {
       const notify = (what: never): void => {
         for (const observer of wanting) {
           try {
-            (observer[name] as (what: never) => void)(what);
+            this.watch(name, (observer[name] as (what: never) => unknown)(what));
           } catch (error) {
             this.threw(name, error);
           }
@@ -73,11 +76,17 @@ export class Observers {
 
   private guard<T>(method: keyof Observer, call: () => T): T | undefined {
     try {
-      return call();
+      return this.watch(method, call());
     } catch (error) {
       this.threw(method, error);
       return undefined;
     }
+  }
+
+  /** An observer's method may be `async`, although nothing waits for it. */
+  private watch<T>(method: keyof Observer, result: T): T {
+    if (isPromiseLike(result)) result.then(undefined, (error: unknown) => this.threw(method, error));
+    return result;
   }
 
   private threw(method: keyof Observer, error: unknown): void {

@@ -2,6 +2,7 @@ import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
+import { invalidArgument } from '../../util/invalid-argument.js';
 import type { RequestIds } from './request-ids.js';
 
 /** Handles a peer's request. Arguments and responses are plain data. */
@@ -15,6 +16,15 @@ interface PendingRequest {
 
 /** A request without a response is dropped once there are this many newer ones. */
 const remembered = 1_000;
+
+/** The JSON of a request to another node. Its arguments may come from a caller. */
+export function requestBody(method: string, request: unknown): string {
+  try {
+    return JSON.stringify(request);
+  } catch (cause) {
+    throw invalidArgument(`the arguments of '${method}' must be JSON: ${RaftError.from(cause).message}`, { cause });
+  }
+}
 
 /**
  * Requests between nodes outside consensus, independent of the leader. A request is sent once and may get no response;
@@ -45,10 +55,11 @@ export class PeerRpc {
     answered: (handler: Result) => void,
     failed?: () => void,
   ): void {
+    const body = requestBody(method, args);
     const id = this.ids.next();
     this.requests.set(id, { peer, answered, failed });
     if (this.requests.size > remembered) this.requests.delete(this.requests.keys().next().value!);
-    this.transport.send(peer, { type: 'callRequest', id, method, body: JSON.stringify(args) });
+    this.transport.send(peer, { type: 'callRequest', id, method, body });
   }
 
   /** Returns false if the method has no handler here. */

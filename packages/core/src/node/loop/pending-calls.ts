@@ -1,7 +1,9 @@
 import type { CallOptions } from '../../api/types.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import { type RaftError, TimeoutError } from '../../contracts/errors.js';
+import { shown } from '../../contracts/shown.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
+import { checkSignal } from '../../util/on-abort.js';
 
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {
@@ -120,7 +122,7 @@ export class Calls {
    */
   open<T>(opened: Call<T>, timeoutMs: number, signal: AbortSignal | undefined): boolean {
     const call = opened as unknown as AnyCall;
-    if (signal !== undefined) {
+    if (signal) {
       if (signal.aborted) {
         this.reject(call, call.abortError(signal.reason));
         return false;
@@ -163,6 +165,7 @@ export class Calls {
   }
 
   private groupFor(signal: AbortSignal): SignalGroup {
+    checkSignal(signal);
     const calls = new Set<AnyCall>();
     const onAbort = (): void => {
       const errorOf = shared((one) => one.abortError(signal.reason));
@@ -245,7 +248,7 @@ export class Calls {
 export function timeoutOf(options: CallOptions | undefined, fallback: number): number {
   const timeoutMs = options?.timeoutMs ?? fallback;
   if (!Number.isFinite(timeoutMs)) {
-    throw invalidArgument(`timeoutMs ${timeoutMs} must be a finite number of milliseconds`, {
+    throw invalidArgument(`timeoutMs ${shown(timeoutMs)} must be a finite number of milliseconds`, {
       code: 'RAFT_INVALID_CONFIG',
     });
   }

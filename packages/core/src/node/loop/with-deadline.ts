@@ -1,18 +1,23 @@
 import type { CallOptions } from '../../api/types.js';
-import type { Clock } from '../../contracts/clock.js';
+import type { Clock, Timer } from '../../contracts/clock.js';
 import { TimeoutError } from '../../contracts/errors.js';
+import { toNumber } from '../../util/invalid-argument.js';
 import { onAbort } from '../../util/on-abort.js';
 
 /** @internal Settles like `work`, unless the caller's timeout or signal comes first. `work` is not cancelled. */
-export function within<T>(work: Promise<T>, clock: Clock, { signal, timeoutMs }: CallOptions = {}): Promise<T> {
+export function within<T>(work: Promise<T>, clock: Clock, options?: CallOptions): Promise<T> {
   return new Promise((resolve, reject) => {
-    const late = (): void => reject(new TimeoutError('the operation did not finish in time', { retryable: true }));
-    const timer = timeoutMs === undefined ? null : clock.setTimer(late, timeoutMs);
-    const stopListening = onAbort(signal, reject);
-    if (signal?.aborted === true) reject(signal.reason);
+    let timer: Timer | undefined;
+    let stopListening: (() => void) | undefined;
+    // This comes first, so that a failure of `work` is handled even if a wrong option rejects the call.
     work.then(resolve, reject).finally(() => {
       timer?.cancel();
-      stopListening();
+      stopListening?.();
     });
+    const { signal, timeoutMs = null } = options ?? {};
+    const late = (): void => reject(new TimeoutError('the operation did not finish in time', { retryable: true }));
+    if (timeoutMs !== null) timer = clock.setTimer(late, toNumber('timeoutMs', timeoutMs));
+    stopListening = onAbort(signal, reject);
+    if (signal?.aborted === true) reject(signal.reason);
   });
 }

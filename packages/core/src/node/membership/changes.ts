@@ -2,6 +2,7 @@ import type { MembershipTarget } from '../../consensus/rules/membership.js';
 import type { Leadership } from '../../consensus/state/leader-state.js';
 import type { Configuration, Member } from '../../contracts/configuration.js';
 import { RaftError } from '../../contracts/errors.js';
+import { shown } from '../../contracts/shown.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkDialable, checkMember } from '../../log/member-checks.js';
 
@@ -179,5 +180,5 @@ function requireMember(configuration: Configuration, id: string): Member {
   const member = memberOf(configuration, id);
   if (member !== undefined) return member;
   const known = configuration.members.map((candidate) => candidate.id).join(', ');
-  throw new RaftError('RAFT_NODE_NOT_FOUND', `node '${id}' is not a member; the members are ${known}`);
+  throw new RaftError('RAFT_NODE_NOT_FOUND', `node '${shown(id)}' is not a member; the members are ${known}`);
 }

@@ -91,7 +91,7 @@ export async function* followChanges<C>(
       const applied = entries.filter(({ index }) => index <= last);
       next += applied.length;
       for (const entry of applied.filter(({ index }) => runner.outcomes.tookEffect(index))) {
-        signal?.throwIfAborted();
+        if (signal?.aborted) throw signal.reason;
         yield changeOf(entry, options.codec);
       }
     }

@@ -23,7 +23,9 @@ export class QuotaMonitor {
    */
   get usage(): Usage | undefined {
     try {
-      return this.context.options.stateMachine.quotaUsage?.();
+      const usage = this.context.options.stateMachine.quotaUsage?.();
+      // A database driver may count in bigints.
+      return usage ? { bytes: Number(usage.bytes), quotaBytes: Number(usage.quotaBytes) } : undefined;
     } catch {
       return undefined;
     }

@@ -1,4 +1,4 @@
-import type { CallOptions, ReadOptions, ReadResult } from '../../api/types.js';
+import type { CallOptions, ReadResult } from '../../api/types.js';
 import type { Timer } from '../../contracts/clock.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
@@ -10,8 +10,7 @@ import type { Calls } from '../loop/pending-calls.js';
 import { Call } from '../loop/pending-calls.js';
 import { LongQueries } from './long-queries.js';
 import type { ReadIndexes } from './read-index.js';
-
-const defaultStalenessMs = 5_000;
+import type { ReadSettings } from './read-options.js';
 
 /** The target of a read: the state machine, or a stub for callers that read the state directly. */
 export interface Queryable<Q, A> {
@@ -43,7 +42,7 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
     private readonly consistencies: Consistencies,
     readonly query: Q,
     readonly machine: Queryable<Q, A>,
-    readonly options: ReadOptions,
+    readonly options: ReadSettings,
     resolve: (result: ReadResult<A>) => void,
     reject: (error: unknown) => void,
   ) {
@@ -89,7 +88,7 @@ export class Consistencies {
 
   /** Resolves the call with the query's result once the state is fresh enough. */
   read<Q, A>(call: ReadCall<Q, A>, timeoutMs: number): void {
-    const { consistency = 'linearizable', signal } = call.options;
+    const { consistency, signal } = call.options;
     if (!this.source.calls.open(call, timeoutMs, signal)) return;
     switch (consistency) {
       case 'local':
@@ -100,12 +99,6 @@ export class Consistencies {
         return this.isFresh(call.options) ? this.whenApplied(call, 0) : this.confirm(call);
       case 'lease':
         return this.leased(call);
-      default: {
-        const error = invalidArgument(`consistency '${String(consistency)}' is not known`, {
-          code: 'RAFT_INVALID_CONFIG',
-        });
-        return this.source.calls.reject(call, error);
-      }
     }
   }
 
@@ -132,20 +125,20 @@ export class Consistencies {
   /** Continues once `index`, and the caller's `minIndex`, are applied here. */
   whenApplied<Q, A>(call: ReadCall<Q, A>, index: number): void {
     call.stage = 'applied';
-    this.source.applied.add(Math.max(index, call.options.minIndex ?? 0), call);
+    this.source.applied.add(Math.max(index, call.options.minIndex), call);
   }
 
   ask<Q, A>(call: ReadCall<Q, A>): void {
     const { calls, applied } = this.source;
     const index = applied.current;
     const { gate } = call.options;
-    if (gate?.admits() === false) {
-      call.stage = 'turn';
-      gate.wait(() => this.askAgain(call));
-      return;
-    }
-    call.stage = 'answer';
     try {
+      if (gate?.admits() === false) {
+        call.stage = 'turn';
+        gate.wait(() => this.askAgain(call));
+        return;
+      }
+      call.stage = 'answer';
       const slices = call.machine.queryInSlices?.(call.query);
       if (slices !== undefined) return this.slice(call, slices, index);
       const value = call.machine.query(call.query);
@@ -245,7 +238,7 @@ export class Consistencies {
    * Whether the local state is at most `maxStalenessMs` old. It is if a read index was requested within that time, and
    * this node has applied up to that index.
    */
-  private isFresh({ maxStalenessMs = defaultStalenessMs }: ReadOptions): boolean {
+  private isFresh({ maxStalenessMs }: ReadSettings): boolean {
     const { reads, applied, clock } = this.source;
     const { newest } = reads;
     return newest !== null && clock.now() - newest.askedAt <= maxStalenessMs && newest.index <= applied.current;
@@ -254,7 +247,7 @@ export class Consistencies {
   late<Q, A>({ stage, options }: ReadCall<Q, A>): RaftError {
     const { leader } = this.source.replica;
     const cause = lateBecause(stage, leader);
-    const { consistency, maxStalenessMs = defaultStalenessMs } = options;
+    const { consistency, maxStalenessMs } = options;
     if (consistency !== 'bounded' || stage === 'answer' || stage === 'turn') return cause;
     const message = `this node could not confirm in time that its state is at most ${maxStalenessMs} ms old`;
     return new RaftError('RAFT_STALE_READ', `${message}; try another node, or allow more staleness`, { cause });

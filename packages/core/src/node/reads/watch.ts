@@ -1,5 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { Gate } from '../../contracts/gate.js';
+import { shown } from '../../contracts/shown.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
 import type { IndexWaiter } from '../loop/applied-index.js';
@@ -66,11 +67,11 @@ class TakeCall extends Call<Taken | null> implements IndexWaiter {
 
   reached(index: number): void {
     this.isQueued = false;
-    if (this.gate?.admits() === false) {
-      this.gate.wait(this.resume);
-      return;
-    }
     try {
+      if (this.gate?.admits() === false) {
+        this.gate.wait(this.resume);
+        return;
+      }
       const { events, through } = this.take();
       if (through !== undefined) this.parts.calls.resolve(this, { events, through, index: through });
       else if (events.length > 0 || this.acceptsNone) this.parts.calls.resolve(this, { events, index });
@@ -186,9 +187,9 @@ function checkWatch(machine: Pick<StateMachine, 'openWatch'>, from: number, prog
     throw new RaftError('RAFT_INVALID_COMMAND', message);
   }
   if (!Number.isSafeInteger(from) || from < 0) {
-    throw invalidArgument(`from ${from} must be the index of an entry, an integer`);
+    throw invalidArgument(`from ${shown(from)} must be the index of an entry, an integer`);
   }
   if (!(Number.isFinite(progressIntervalMs) && progressIntervalMs > 0)) {
-    throw invalidArgument(`the progress interval must be a positive number, not ${progressIntervalMs}`);
+    throw invalidArgument(`the progress interval must be a positive number, not ${shown(progressIntervalMs)}`);
   }
 }

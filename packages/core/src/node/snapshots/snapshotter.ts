@@ -94,7 +94,7 @@ export class Snapshotter {
     const done = (this.last === null ? work() : this.last.then(work, work))
       .catch((error: unknown) => {
         if (error instanceof RaftError && untimely.has(error.code)) throw error;
-        const message = `the snapshot failed: ${error instanceof Error ? error.message : String(error)}`;
+        const message = `the snapshot failed: ${RaftError.from(error).message}`;
         const failure = new RaftError('RAFT_SNAPSHOT_FAILED', `${message}; nothing was lost`, { cause: error });
         this.parts.onFailed(failure, kind);
         throw failure;

@@ -1,4 +1,5 @@
 import type { ObservedSpan, SpanAttributes, SpanEnd } from '../../api/observer.js';
+import { RaftError } from '../../contracts/errors.js';
 import type { Emitter } from '../loop/emitter.js';
 import type { Observers } from '../loop/observers.js';
 
@@ -32,7 +33,7 @@ export class Spans {
         if (end === undefined) return done;
         done.then(
           () => end({ attributes: {}, error: null }),
-          (error: unknown) => end({ attributes: {}, error: error instanceof Error ? error.message : String(error) }),
+          (error: unknown) => end({ attributes: {}, error: RaftError.from(error).message }),
         );
         return done;
       },

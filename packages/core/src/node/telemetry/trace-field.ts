@@ -14,14 +14,22 @@ const pattern = /^[\x21-\x7e]{0,126}$/;
  * Encodes a trace context and a request id as a log entry's trace field. The request id, if there is one, follows after
  * a space.
  */
-export function traceField(context: Partial<CommandContext> = {}): string {
-  // These often come from headers, which can be null or arrays. Anything but a string would fail in the main loop.
-  const trace = String(context.trace ?? '');
-  const requestId = String(context.requestId ?? '');
+export function traceField(context?: Partial<CommandContext>): string {
+  const trace = textOf('trace', context?.trace);
+  const requestId = textOf('requestId', context?.requestId);
   if (trace === '' && requestId === '') return '';
   if (!pattern.test(trace)) throw fieldError('trace');
   if (!pattern.test(requestId)) throw fieldError('requestId');
   return requestId === '' ? trace : `${trace} ${requestId}`;
+}
+
+/** These values often come from headers, which can be null or arrays. Anything but a string would fail in the main loop. */
+function textOf(name: string, value: unknown): string {
+  try {
+    return String(value ?? '');
+  } catch {
+    throw fieldError(name);
+  }
 }
 
 export function readTraceField(field: string): CommandContext {

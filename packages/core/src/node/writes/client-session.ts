@@ -2,8 +2,9 @@ import type { ApplyOptions, ApplyResult } from '../../api/types.js';
 import type { Random } from '../../contracts/clock.js';
 import { isIndeterminate, RaftError } from '../../contracts/errors.js';
 import { sequenceLimit } from '../../log/session-entry.js';
-import { neverProposed, overloaded } from '../loop/error-factories.js';
+import { memoryIsShort, neverProposed, overloaded } from '../loop/error-factories.js';
 import { timeoutOf } from '../loop/pending-calls.js';
+import { EncodedCommand } from './commands.js';
 import { Window } from './sequence-window.js';
 import { checkedId, type SessionCalls } from './session-proposer.js';
 
@@ -29,6 +30,7 @@ export class ClientSession<C, R> {
   private rejection: unknown = null;
   /** One function for each command that waits for the session to open. It starts that command. */
   private readonly waiting = new Set<(window: Window) => void>();
+  private waitingBytes = 0;
   private readonly late = (): RaftError => neverProposed(this.calls.parts.knowsLeader());
 
   constructor(
@@ -44,17 +46,35 @@ export class ClientSession<C, R> {
    * Resolves like `RaftNode.apply`. An indeterminate error has the command's `sequence` in its details, with which
    * `RaftNode.apply` can retry it.
    */
-  apply(command: C, options: ApplyOptions = {}): Promise<ApplyResult<R>> {
-    return this.window === null ? this.applyOnceOpen(command, options) : this.applyIn(this.window, command, options);
+  apply(command: C, options?: ApplyOptions): Promise<ApplyResult<R>>;
+  /** @internal `earlier` is the result of `encode` for this command, from any session of this node. */
+  apply(command: C, options: ApplyOptions | undefined, earlier: EncodedCommand | undefined): Promise<ApplyResult<R>>;
+  apply(command: C, options?: ApplyOptions, earlier?: EncodedCommand): Promise<ApplyResult<R>> {
+    try {
+      // A wrapper of this method may have replaced the command.
+      const encoded =
+        earlier instanceof EncodedCommand && earlier.original === command ? earlier : this.encode(command);
+      if (this.window === null) return this.applyOnceOpen(encoded, { ...options });
+      return this.applyIn(this.window, encoded, options ?? {});
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 
-  private async applyOnceOpen(command: C, options: ApplyOptions): Promise<ApplyResult<R>> {
+  /** @internal For a caller that may have to send the command later. Throws if it is invalid. */
+  encode(command: C): EncodedCommand {
+    return this.calls.encode(command);
+  }
+
+  private async applyOnceOpen(command: EncodedCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
     const { applyTimeoutMs, clock, maxPendingProposals, heartbeatIntervalMs } = this.calls.parts.options;
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;
     if (this.waiting.size >= maxPendingProposals) {
       throw overloaded(`${this.waiting.size} commands are waiting for their session to open`, heartbeatIntervalMs);
     }
+    if (!this.calls.parts.running().memory.admits(this.waitingBytes + command.data.length, options.urgent === true))
+      throw overloaded(memoryIsShort, heartbeatIntervalMs);
     let result: Promise<ApplyResult<R>> | undefined;
     const start = (window: Window): void => {
       result = this.applyIn(window, command, { ...options, timeoutMs: Math.max(1, deadline - clock.now()) });
@@ -62,17 +82,19 @@ export class ClientSession<C, R> {
       result.catch(() => {});
     };
     this.waiting.add(start);
+    this.waitingBytes += command.data.length;
     try {
       await this.opened(timeoutMs, options);
     } catch (error) {
       if (result === undefined) throw error;
     } finally {
       this.waiting.delete(start);
+      this.waitingBytes -= command.data.length;
     }
     return result!;
   }
 
-  private async applyIn(window: Window, command: C, options: ApplyOptions): Promise<ApplyResult<R>> {
+  private async applyIn(window: Window, command: EncodedCommand, options: ApplyOptions): Promise<ApplyResult<R>> {
     const { id, holder } = this;
     const sequence = window.take();
     const { acknowledged } = window;

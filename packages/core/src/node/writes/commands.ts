@@ -12,6 +12,15 @@ import { tooLarge } from '../loop/error-factories.js';
 
 type CommandOptions<C> = NodeContext<C>['options'];
 
+/** A valid command as it was at its call. The caller may change `original` while the command waits or is retried. */
+export class EncodedCommand {
+  constructor(
+    readonly original: unknown,
+    readonly data: Uint8Array,
+    readonly needs: number | CommandNeeds,
+  ) {}
+}
+
 /** Encodes a command, and rejects one that is too large. The bytes may still be the caller's: see `sharesMemory`. */
 export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8Array {
   const { codec, hooks, maxCommandBytes, maxLargeCommandBytes } = options;
@@ -49,7 +58,7 @@ export function checkCommand<C>(
     if (ofPart !== undefined) return known(ofPart, code);
     // In the common case, skip the round trip through the codec. `apply` checks the version again.
     if (stateMachine.validate === undefined && !listsTypes && !sharesMemory(codec) && isPlain(original)) {
-      return stateMachine.versionOf!(original);
+      return Number(stateMachine.versionOf!(original) ?? 1);
     }
     // A copy, because `decode` may keep or modify its input.
     const command = codec.decode(Buffer.from(data));
@@ -59,10 +68,10 @@ export function checkCommand<C>(
       result.then(undefined, () => {});
       throw new Error('validate() must be synchronous');
     }
-    const version = stateMachine.versionOf?.(command) ?? 1;
+    const version = Number(stateMachine.versionOf?.(command) ?? 1);
     return listsTypes ? known({ part: wholeMachine, version, type: commandTypeOf(command) }, code) : version;
   } catch (cause) {
-    const why = cause instanceof Error ? cause.message : String(cause);
+    const why = RaftError.from(cause).message;
     const details = { ...(cause instanceof CommandRejected && { reason: cause.reason }), ...nameAndCodeOf(cause) };
     throw new RaftError('RAFT_INVALID_COMMAND', `the command is invalid: ${why}`, { cause, details });
   }

@@ -2,6 +2,7 @@ import type { ApplyResult } from '../../api/types.js';
 import { EntryType, type Proposal } from '../../contracts/entry-block.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
+import { shown } from '../../contracts/shown.js';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
 
@@ -87,6 +88,13 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
 }
 
 const nothing = new Uint8Array(0);
+
+/** Checks a caller's `term`, which the main loop compares and sends to the leader. */
+export function checkedFence(term: number | undefined): number | undefined {
+  if (term === undefined || (Number.isSafeInteger(term) && term >= 0)) return term;
+  const message = `term ${shown(term)} must be an integer, such as node.term; nothing happened`;
+  throw new RaftError('RAFT_TERM_MISMATCH', message, { retryable: false });
+}
 
 /** The error for a command whose outcome is unknown. */
 export function unsettled(

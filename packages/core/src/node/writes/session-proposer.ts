@@ -1,6 +1,7 @@
 import type { ApplyOptions, ApplyResult, NumberingSession, SessionCommand } from '../../api/types.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
+import { shown } from '../../contracts/shown.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import { encodeRequest, type SessionRequest, sequenceLimit } from '../../log/session-entry.js';
 import { type CommandAttempt, responseOf } from '../../sessions/responses.js';
@@ -13,8 +14,8 @@ import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { traceField } from '../telemetry/trace-field.js';
 import type { CommandBatch } from './command-batch.js';
-import { bytesToPropose, checkCommand } from './commands.js';
-import { ApplyCall } from './proposal.js';
+import { bytesToPropose, checkCommand, EncodedCommand } from './commands.js';
+import { ApplyCall, checkedFence } from './proposal.js';
 import type { Proposals } from './proposer.js';
 import type { VersionGate } from './version-gate.js';
 
@@ -72,7 +73,7 @@ const noCommand = new Uint8Array(0);
 export interface SessionCallsParts<C, R> {
   readonly options: NodeOptions<C, R>;
   /** Throws if the node is not running. */
-  running(): ContextWith<'calls' | 'conditions' | 'driver' | 'capabilities'> & {
+  running(): ContextWith<'calls' | 'conditions' | 'driver' | 'capabilities' | 'memory'> & {
     readonly proposals: Proposals<R>;
     readonly versionGate: VersionGate<R>;
     readonly sessions: Sessions<R>;
@@ -92,7 +93,10 @@ export class SessionCalls<C, R> {
       if (typeof session !== 'object' || session === null) {
         throw new RaftError('RAFT_INVALID_COMMAND', 'session must be a ClientSession, or { id, sequence }');
       }
-      if (!('apply' in session)) return this.apply(command, this.checked(session, 1), options);
+      if (!('apply' in session)) {
+        const numbered = this.checked(session, 1);
+        return this.apply(this.encode(command), numbered, options);
+      }
       const { session: _, ...others } = options;
       // The session comes from a node with the same command and result types.
       return session.apply(command as never, others) as Promise<ApplyResult<R>>;
@@ -103,9 +107,10 @@ export class SessionCalls<C, R> {
 
   /** The options for the command `i` places after the first. `acknowledged` stays, because the earlier responses are still pending. */
   numbered(options: ApplyOptions | undefined, i: number): ApplyOptions | undefined {
-    if (options?.session === undefined || !('sequence' in options.session)) return options;
-    const { sequence, acknowledged = this.acknowledgedBefore(options.session) } = options.session;
-    return { ...options, session: { ...options.session, sequence: sequence + i, acknowledged } };
+    if (options?.session === undefined || !Number.isInteger(Object(options.session).sequence)) return options;
+    const session = options.session as SessionCommand;
+    const { sequence, acknowledged = this.acknowledgedBefore(session) } = session;
+    return { ...options, session: { ...session, sequence: sequence + i, acknowledged } };
   }
 
   /**
@@ -114,6 +119,8 @@ export class SessionCalls<C, R> {
    * pending commands.
    */
   private acknowledgedBefore({ id, sequence }: SessionCommand): number {
+    // `checked` rejects such a session.
+    if (typeof id !== 'string' || typeof sequence !== 'number') return 0;
     const hasOwner = isGeneratedId(id) || this.parts.hasOwner(id);
     return Math.max(0, sequence - (hasOwner ? maxOpenCommands : openingNumbers));
   }
@@ -129,7 +136,7 @@ export class SessionCalls<C, R> {
       !isNumber(acknowledged) ||
       acknowledged >= sequence
     ) {
-      const message = `sequence number ${sequence} of session '${id}' must be a positive integer above the acknowledged one`;
+      const message = `sequence number ${shown(sequence)} of session '${id}' must be a positive integer above the acknowledged one`;
       throw new RaftError('RAFT_INVALID_COMMAND', message);
     }
     // While a member runs an older release, which cannot check the order, the command is applied wherever it arrives.
@@ -137,13 +144,14 @@ export class SessionCalls<C, R> {
     return { id, holder: 0, sequence, acknowledged, inOrder };
   }
 
-  /**
-   * Proposes one command under the given session id and sequence number. Throws synchronously if the command is
-   * invalid.
-   */
-  apply(command: C, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
+  /** Throws if the command is invalid. */
+  encode(command: C): EncodedCommand {
     const data = bytesToPropose({ command }, this.parts.options);
-    const needs = checkCommand(command, data, this.parts.options);
+    return new EncodedCommand(command, data, checkCommand(command, data, this.parts.options));
+  }
+
+  /** Proposes one command under the given session id and sequence number. */
+  apply({ data, needs }: EncodedCommand, numbered: Numbered, options: ApplyOptions): Promise<ApplyResult<R>> {
     return new Promise((resolve, reject) => {
       const decided: Listener['decided'] = (_, decision, attempt) =>
         resolve(responseOf(decision, attempt, this.parts.options.resultCodec));
@@ -195,7 +203,8 @@ export class SessionCalls<C, R> {
     const runtime = running();
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;
-    const { term, forward = true } = options;
+    const { signal, forward = true } = options;
+    const term = checkedFence(options.term);
     const trace = traceField(options);
     // Remember evicted sessions (as tombstones) only once the session table is crowded. Doing so raises the cluster's
     // feature level, which rules out a downgrade to older releases.
@@ -207,7 +216,7 @@ export class SessionCalls<C, R> {
       const { written } = runtime.sessions;
       if (written === undefined || all.every(({ decision }) => decision === null))
         return this.report(all, first, listener);
-      this.untilWritten(runtime.calls, written, deadline - clock.now(), options.signal).then(
+      this.untilWritten(runtime.calls, written, deadline - clock.now(), signal).then(
         () => this.report(all, first, listener),
         (error: unknown) => {
           for (const one of all) listener.reject(one.i, one.decision === null ? one.error : error);
@@ -284,7 +293,7 @@ function notPersisted(why: string): string {
 /** Validates a session id. */
 export function checkedId(id: string): string {
   if (typeof id === 'string' && idPattern.test(id)) return id;
-  const message = `a session's id must be 1 to 128 printable ASCII characters without spaces, not '${id}'`;
+  const message = `a session's id must be 1 to 128 printable ASCII characters without spaces, not '${shown(id)}'`;
   throw new RaftError('RAFT_INVALID_COMMAND', message);
 }
 

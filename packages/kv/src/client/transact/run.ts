@@ -7,7 +7,7 @@ import { txnToWire } from '../bytes.js';
 import { withCompleteGuards } from '../lock-guard.js';
 import { checked, notProposed } from '../node.js';
 import { pagesOf } from '../parts.js';
-import { storedCopy } from '../plain-value.js';
+import { withOwnValue } from '../plain-value.js';
 import { countWith, getWith, pageWith } from './own-writes.js';
 import type { PageQuery, Snapshot } from './snapshot.js';
 import type { KvTransaction } from './types.js';
@@ -152,12 +152,4 @@ export class Run {
     if (!this.#isOver) return;
     throw notProposed(`tx.${call} was called after its transaction had ended. Await all work within the function`);
   }
-}
-
-/**
- * Copies a step or condition together with its value, because the caller may modify the originals before the commit.
- */
-function withOwnValue<T extends object>(item: T): T {
-  if (typeof item !== 'object' || item === null) return item;
-  return 'value' in item ? { ...item, value: storedCopy(item.value) } : { ...item };
 }

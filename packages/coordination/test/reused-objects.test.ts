@@ -1,0 +1,64 @@
+import { describe, expect, it } from 'vitest';
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { after } from '../../../tooling/vitest/virtual-clock.ts';
+import { elect, leaderOf } from '../src/index.ts';
+import { alone, drain, times } from './queues.ts';
+
+/** Starts a write with one object for each number, without waiting, and then changes the object once more. */
+function withOneObject(numbers, write) {
+  const row = {};
+  const writes = numbers.map((n) => write(Object.assign(row, { n })));
+  row.n = 'changed';
+  return Promise.all(writes);
+}
+
+const rows = times(3, (n) => ({ n }));
+
+describe('a write stores what its argument held at the call', () => {
+  it("while the client's session opens, is open, and has expired", async () => {
+    await using cluster = await KvCluster.start(['a'], { sessionTtlMs: 1_000 });
+    const kv = cluster.kv();
+    for (const [prefix, pauseMs] of Object.entries({ opens: 0, open: 0, expired: 2_000 })) {
+      await after(pauseMs);
+      // A plain write behind one with a TTL takes the session too.
+      await withOneObject([0, 1, 2], (row) => kv.set(`${prefix}/${row.n}`, row, row.n < 2 ? { ttlMs: 1e6 } : {}));
+      expect((await kv.range({ prefix: `${prefix}/` })).entries.map(({ value }) => value)).toEqual(rows);
+    }
+  });
+
+  it('in a push, and in the later writes of pushMany', async () => {
+    await using one = await alone();
+    await withOneObject([0, 1, 2], (row) => one.jobs.push(row));
+    expect(await drain(one.jobs, 3)).toEqual(rows);
+    const large = 'x'.repeat(300_000);
+    await withOneObject([3], (row) => one.jobs.pushMany([large, large, row]));
+    expect((await drain(one.jobs, 3))[2]).toEqual({ n: 3 });
+  });
+
+  it("in a handler's result", async () => {
+    await using one = await alone();
+    const ids = await one.jobs.pushMany([0, 1, 2]);
+    const row = {};
+    const handler = async ({ value: n }) => {
+      for (let ticks = 0; ticks < 20 * n; ticks++) await null;
+      return Object.assign(row, { n });
+    };
+    await using _ = one.jobs.work(handler, { concurrency: 3 });
+    expect(await Promise.all(ids.map((id) => one.jobs.finished(id)))).toEqual(rows);
+  });
+
+  it('in an acknowledgement that waits for the progress', async () => {
+    await using one = await alone();
+    const id = await one.jobs.push(1);
+    const job = await one.jobs.take();
+    void job.progress(50);
+    await withOneObject([0], (row) => job.ack({ result: row, then: [{ type: 'set', key: 'k', value: row }] }));
+    expect([await one.jobs.finished(id), (await one.kv.get('k')).value]).toEqual([rows[0], rows[0]]);
+  });
+
+  it("in a candidate's value", async () => {
+    await using one = await alone();
+    await using _ = (await withOneObject([0], (value) => elect(one.kv, 'e', { value })))[0];
+    expect((await leaderOf(one.kv, 'e')).value).toEqual(rows[0]);
+  });
+});
