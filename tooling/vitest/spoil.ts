@@ -73,6 +73,12 @@ const always = ['null', 'fraction', 'unprintable'];
 const { RAFT_SPOIL_VALUES: longRun, RAFT_SPOIL_SEED: givenSeed } = process.env;
 const seed = Number(givenSeed ?? (longRun === undefined ? 1 : Date.now() % 1e9));
 
+/** The parameters of fast-check for another property that belongs to these tests, with `runs` in a short run. */
+export const longRunsOf = (runs: number): { seed: number; numRuns: number } => ({
+  seed,
+  numRuns: runs * Number(longRun ?? 1),
+});
+
 const wholes = new WeakSet<object>();
 
 /** Marks an object that is replaced as a whole, but whose fields are left alone. */
