@@ -57,7 +57,7 @@ export async function withBackup<T>(
     await checkMagic(reader);
     const { data } = await nextFrame(reader);
     if (data.length === 0) throw corrupt('it has no header');
-    const header = JSON.parse(data.toString('utf8')) as BackupHeader;
+    const header = headerOf(data);
     return await use({ header, snapshot: snapshotOf(reader, header) });
   } finally {
     await reader.close();
@@ -70,6 +70,22 @@ export async function withBackup<T>(
  */
 export function clusterUuidOfBackup(stream: AsyncIterable<Uint8Array>): Promise<string | undefined> {
   return withBackup(stream, async ({ header }) => header.snapshot.configuration.origin);
+}
+
+/** A header with the right checksum can still be wrong, if another program has written it. */
+function headerOf(data: Buffer): BackupHeader {
+  try {
+    const header = JSON.parse(data.toString('utf8')) as BackupHeader;
+    const { index, term, size, clusterTime, configuration } = header.snapshot;
+    const { members, origin = '' } = configuration;
+    const names = [header.clusterId, header.nodeId, origin, ...members.flatMap(({ id, address }) => [id, address])];
+    const counts = [index, term, size, ...members.map(({ port }) => port)];
+    const areCounts = counts.every((count) => Number.isSafeInteger(count) && count >= 0);
+    if (areCounts && Number.isFinite(clusterTime) && names.every((name) => typeof name === 'string')) return header;
+  } catch {
+    // It is not JSON, or lacks a part.
+  }
+  throw corrupt('its header is malformed');
 }
 
 async function checkMagic(reader: Reader): Promise<void> {
