@@ -81,8 +81,8 @@ extraVolumeMounts: []
 # true: the pods run no node, so that `raft restore` and `raft recover` can work on their volumes.
 maintenance: false
 
-# A pod needs 256 MiB and eight times the map's quota, so 1Gi gives a quota of 96 MiB. Set `limits.memory` too: a member sizes
-# itself by it, and without it by the machine's memory. Before you add or lower it, compare the map's size with the new quota.
+# A pod needs 256 MiB and eight times the map's quota, and at least 768Mi. So 1Gi gives a quota of 96 MiB. Set `limits.memory` too:
+# a member sizes itself by it, and without it by the machine's memory. Before you add or lower it, compare the map's size with the new quota.
 resources:
   requests: { cpu: 250m, memory: 1Gi }
 runAsUser: 1000

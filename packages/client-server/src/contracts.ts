@@ -52,6 +52,7 @@ export interface ConnectionOptions {
 
 /** What a carrier tells the server about its client. */
 export interface ClientConnection {
+  /** Pass a large text frame as its bytes in UTF-8, so that it stays outside the heap while it waits to be parsed. */
   receive(frame: string | Uint8Array): void;
   /**
    * More bytes have arrived for a frame that is not complete. They count towards the budget until the next `receive`.

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { type ClientMessage, clientWindows, decodeBinaryFrame } from '@raft/wire/client';
+import { type ClientMessage, clientWindows, decodeBinaryFrame, isBinaryFrame } from '@raft/wire/client';
 
 const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && (value as number) >= 0;
 const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
@@ -53,12 +53,18 @@ export interface Frame {
 
 const noCommands = Buffer.alloc(0);
 
+function partsOf(frame: string | Uint8Array): { readonly text: string; readonly commands: Buffer } {
+  if (typeof frame === 'string') return { text: frame, commands: noCommands };
+  if (isBinaryFrame(frame)) return decodeBinaryFrame(frame);
+  return { text: Buffer.from(frame.buffer, frame.byteOffset, frame.length).toString(), commands: noCommands };
+}
+
 /** @throws {RaftError} `RAFT_VALIDATION` unless all of the frame is valid */
 export function parseFrame(frame: string | Uint8Array): Frame {
   let messages: unknown;
   let commands: Buffer;
   try {
-    const parts = typeof frame === 'string' ? { text: frame, commands: noCommands } : decodeBinaryFrame(frame);
+    const parts = partsOf(frame);
     messages = JSON.parse(parts.text);
     commands = parts.commands;
   } catch {

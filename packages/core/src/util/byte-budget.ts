@@ -64,7 +64,7 @@ const backloggedShare = 0.85;
 const starvedMs = 2_000;
 
 /**
- * Estimates the heap size of parsed JSON. With many small objects it is twenty times the size of the text.
+ * Estimates the heap size of parsed JSON. With many small objects it is twenty to fifty times the size of the text.
  *
  * @internal
  */
@@ -79,10 +79,22 @@ export function heapSizeOf(value: unknown): number {
     else {
       bytes += 64;
       if (Array.isArray(next)) for (const item of next) rest.push(item);
-      else for (const name in next) rest.push(name, (next as Record<string, unknown>)[name]);
+      else bytes += pushFields(next as Record<string, unknown>, rest);
     }
   }
   return bytes;
+}
+
+/** Returns the extra bytes for keys that are integers: V8 keeps those in a list with gaps, so `{"34":0}` has 35 slots. */
+function pushFields(object: Record<string, unknown>, rest: unknown[]): number {
+  let [count, slots] = [0, 0];
+  for (const name in object) {
+    rest.push(name, object[name]);
+    // Such keys come first, in ascending order.
+    if (name.charCodeAt(0) <= 57 && Number(name) >= slots) [count, slots] = [count + 1, Number(name) + 1];
+  }
+  // With more gaps it uses a hash table.
+  return 8 * Math.min(slots, 36 * count);
 }
 
 /**

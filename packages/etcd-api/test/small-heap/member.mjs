@@ -17,7 +17,7 @@ setInterval(() => {
 }, 2);
 
 serve({
-  async start({ id, port, adminPort, etcdPort, peers }) {
+  async start({ id, port, adminPort, etcdPort, peers, maxBodyBytes }) {
     const parts = {
       stateMachine: new KvStateMachine(),
       storage: memoryStorage(),
@@ -29,7 +29,7 @@ serve({
     const access = accessControl({ authenticator: tokenAuthenticator({ tokens }) });
     await Promise.all([
       node.start(),
-      adminServer(node, { port: adminPort, access }).start(),
+      adminServer(node, { port: adminPort, access, maxBodyBytes }).start(),
       etcdServer(node, { port: etcdPort }).start(),
     ]);
   },

@@ -40,7 +40,7 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
 
   constructor(
     private readonly consistencies: Consistencies,
-    readonly query: Q,
+    public query: Q,
     readonly machine: Queryable<Q, A>,
     readonly options: ReadSettings,
     resolve: (result: ReadResult<A>) => void,
@@ -58,6 +58,8 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
   }
 
   override release(): void {
+    // Lists of waiters drop an ended read only later, and by then no server's budget counts its query.
+    this.query = undefined as Q;
     this.onAbandoned?.();
   }
 
