@@ -19,6 +19,7 @@ import type { AnyNode } from './node.js';
 import { openApi } from './openapi.js';
 import type { AdminApiOptions } from './options.js';
 import { memberHeader } from './responses/forms.js';
+import { reworded, rewordedText } from './reword.js';
 import type { Call, Route, Services } from './route.js';
 import { routes } from './routes/index.js';
 import { signpost } from './signpost.js';
@@ -37,7 +38,8 @@ export interface AdminApi {
 
 /** Creates the admin API of a node, without a server. */
 export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi {
-  const { corsOrigins = [], eventHistory = 1_000, dashboard = true, reword = (text) => text } = options;
+  const { corsOrigins = [], eventHistory = 1_000, dashboard = true } = options;
+  const reword = (text: string): string => rewordedText(text, options);
   const events = new EventStreams(node.events(), {
     history: Math.max(leastHistory, eventHistory),
     streams: options.maxEventStreams ?? 1_024,
@@ -89,9 +91,17 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     const message = `there is no route ${req.path}${correction}; GET ${base}/openapi.json lists the routes${hint}`;
     throw new RaftError('RAFT_NODE_NOT_FOUND', message);
   });
-  app.onError((error) => errorResponse(node, reworded(error, options)));
+  const onError = (error: unknown): Response => errorResponse(node, reworded(error, options));
+  app.onError(onError);
   return {
-    fetch: async (request, caller = { address: 'unknown' }) => app.fetch(request, caller),
+    async fetch(request, caller = { address: 'unknown' }) {
+      try {
+        return await app.fetch(request, caller);
+      } catch (thrown) {
+        // Hono handles only instances of `Error`, and a callback can throw anything.
+        return onError(thrown);
+      }
+    },
     close: () => {
       collector.close();
       return events.close();
@@ -110,12 +120,6 @@ function byPath(all: readonly Route[]): Map<string, Route[]> {
   }
   // `/nodes/add` must come before `/nodes/{id}`, which also matches it.
   return new Map([...paths].sort(([a], [b]) => Number(a.includes('{')) - Number(b.includes('{'))));
-}
-
-export function reworded(error: Error, { reword }: AdminApiOptions): Error {
-  if (reword === undefined || !(error instanceof RaftError)) return error;
-  const message = reword(error.message);
-  return message === error.message ? error : RaftError.fromJSON({ ...error.toJSON(), message });
 }
 
 function errorResponse(node: AnyNode, error: unknown): Response {

@@ -4,7 +4,7 @@ import { type AddressInfo, isIP, type Socket } from 'node:net';
 import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
 import { ByteBudget } from '@raft/core/internal';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
-import { adminApi, reworded } from './api.js';
+import { adminApi } from './api.js';
 import { ClientGateway } from './clients/gateway.js';
 import { AdminMessage } from './clients/upgrade.js';
 import { rejectForeignNames } from './http/browsers.js';
@@ -13,6 +13,7 @@ import { rejectClient } from './http/client-errors.js';
 import { Connections, exchanges } from './http/exchange.js';
 import type { AnyNode } from './node.js';
 import type { AdminServerOptions } from './options.js';
+import { reworded } from './reword.js';
 
 /** An HTTP server for the admin API of one node, and for the connections of `@raft/client`. */
 export interface AdminServer {

@@ -139,9 +139,18 @@ export class ClientServer {
     return new RaftError('RAFT_STOPPED', `the server of node ${this.#host.node.nodeId} is stopping; use another node`);
   }
 
+  /** If `reword` fails, the client gets the original error, which says whether its call has taken effect. */
+  #reworded(error: RaftError): RaftError {
+    try {
+      const result: unknown = this.#options.reword?.(error);
+      if (result instanceof Promise) result.catch(() => {});
+      else if (result) return RaftError.from(result);
+    } catch {}
+    return error;
+  }
+
   #describe(thrown: unknown): string {
-    const given = RaftError.from(thrown);
-    const error = RaftError.from(this.#options.reword?.(given) ?? given).toJSON();
+    const error = this.#reworded(RaftError.from(thrown)).toJSON();
     try {
       return JSON.stringify(error);
     } catch {

@@ -122,10 +122,10 @@ export class Service {
     this.#stopEvents();
     if (Array.isArray(wanted)) {
       const types: readonly RaftEventType[] = wanted;
-      for (const type of types) node.on(type, this.#sendEvent);
       this.#stopEvents = () => {
         for (const type of types) node.off(type, this.#sendEvent);
       };
+      for (const type of types) node.on(type, this.#sendEvent);
       return;
     }
     const events = node.events();

@@ -34,6 +34,27 @@ it('a query that cannot be decoded fails alone, and a malformed frame ends the c
   ]);
 });
 
+it.each([
+  ['throws', () => JSON.parse('')],
+  ['rejects', () => Promise.reject(new Error('no words'))],
+])('the client gets the original error if reword %s', async (_, reword) => {
+  const { connection, messages } = accept(new ClientServer(node, { reword }));
+  connection.receive(JSON.stringify([['read', 1, 9_000, {}, {}]]));
+  await vi.waitFor(() => expect(messages).toHaveLength(1), { timeout: 30_000, interval: 2 });
+  expect(messages).toMatchObject([['error', 1, { code: 'RAFT_INVALID_COMMAND' }]]);
+  connection.ended();
+});
+
+it('a text frame may be passed as its bytes', () => {
+  const { connection, messages } = accept();
+  connection.receive(Buffer.from('[["index",1]]'));
+  connection.receive(Buffer.from('['));
+  expect(messages).toMatchObject([
+    ['index', 1, expect.any(Number)],
+    ['closing', { code: 'RAFT_VALIDATION' }],
+  ]);
+});
+
 it('a frame above 64 KiB waits for room, and is refused after ten seconds', () => {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   const server = new ClientServer(node, { maxBufferedBytes: 4 * 1024 * 1024 });

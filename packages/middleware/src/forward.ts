@@ -83,7 +83,8 @@ export async function forward(
   const upload = uploadOf(request);
   recordConnectErrors();
   const timeout = new AbortController();
-  const timer = setTimeout(() => timeout.abort(), timeoutMs);
+  // Node fires a longer timer at once.
+  const timer = setTimeout(() => timeout.abort(), Math.min(timeoutMs, 2 ** 31 - 1));
   try {
     const init = {
       method: request.method,

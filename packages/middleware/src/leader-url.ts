@@ -1,3 +1,4 @@
+import { isPromise } from 'node:util/types';
 import type { NodeInfo } from '@raft/core';
 import { clusterOf, type RoutedNode } from './middleware.js';
 
@@ -22,6 +23,13 @@ function hasSeparateAdminServer(node: RoutedNode, members: readonly NodeInfo[]):
   return Number(url.port || (url.protocol === 'https:' ? 443 : 80)) === Reflect.get(node, adminServerPort);
 }
 
+/** The result of an asynchronous `urlOf` is no URL, and its rejection must not end the process. */
+function withoutPromise(url: string | null): string | null {
+  if (!isPromise(url)) return url;
+  url.catch(() => {});
+  return null;
+}
+
 /**
  * The origin of the leader's application, or null if there is no leader or its URL is unknown.
  *
@@ -32,6 +40,6 @@ export function leaderUrlOf(node: RoutedNode, urlOf?: UrlOf): string | null {
   const { nodes } = clusterOf(node);
   const leader = nodes.find(({ id }) => id === node.leader);
   if (leader === undefined) return null;
-  if (urlOf !== undefined) return urlOf(leader);
+  if (urlOf !== undefined) return withoutPromise(urlOf(leader));
   return parsed(leader.appUrl)?.origin ?? (hasSeparateAdminServer(node, nodes) ? null : adminOrigin(leader));
 }

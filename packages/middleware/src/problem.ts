@@ -40,5 +40,14 @@ export function problemResponse(thrown: unknown, context: ProblemContext): Respo
   if (typeof retryAfterMs === 'number')
     headers.set('Retry-After', String(Math.max(1, Math.ceil(retryAfterMs / 1_000))));
   else if (problem.retryable && problem.status === 503) headers.set('Retry-After', '1');
-  return new Response(`${JSON.stringify(problem)}\n`, { status: problem.status, headers });
+  return new Response(`${textOf(problem)}\n`, { status: problem.status, headers });
+}
+
+function textOf(problem: ProblemDocument): string {
+  try {
+    return JSON.stringify(problem);
+  } catch {
+    // Whoever threw the error chose details that are not JSON.
+    return JSON.stringify({ ...problem, details: {} });
+  }
 }

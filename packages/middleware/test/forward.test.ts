@@ -95,6 +95,12 @@ describe('the way to the leader', () => {
   });
 });
 
+it('a timeout beyond the longest timer does not end the request at once', async () => {
+  const leader = await serve((_, response) => setTimeout(() => response.end('late'), 5));
+  const options = { nodeId: 'b', timeoutMs: Number.POSITIVE_INFINITY };
+  expect(await (await forward(new Request('http://shop.test/'), leader.url, options)).text()).toBe('late');
+});
+
 describe('the host that the client named', () => {
   const guarded = () =>
     serve(express().use(toExpress(rejectCrossSite()), (request, response) => response.send(request.hostname)));

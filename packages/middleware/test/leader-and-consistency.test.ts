@@ -70,6 +70,11 @@ describe('requireLeader', () => {
     expect(response?.headers.get('location')).toBe(`http://${cluster.leader.node.nodeId}.test:8080//evil.test/a`);
   });
 
+  it('has no URL if urlOf returns a promise, whose rejection is handled', async () => {
+    const options = { mode: 'redirect', urlOf: () => Promise.reject(new Error('no registry')) };
+    expect(await problem(await run(requireLeader(cluster.follower.node, options)))).toMatchObject({ leaderUrl: null });
+  });
+
   it('does not forward a request twice', async () => {
     const init = { headers: { 'x-raft-forwarded-by': 'z' } };
     const outcome = await run(requireLeader(cluster.follower.node, { mode: 'forward', urlOf }), '/', init);

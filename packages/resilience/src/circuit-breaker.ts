@@ -24,7 +24,8 @@ export interface CircuitBreakerOptions {
 /** The options that can be changed while a circuit is in use. */
 export type CircuitLimits = Pick<CircuitBreakerOptions, 'circuitBreakerThreshold' | 'circuitBreakerTimeoutMs'>;
 
-function settingsFrom(options: CircuitBreakerOptions): Required<Omit<CircuitBreakerOptions, 'onChange'>> {
+/** Throws `RAFT_INVALID_CONFIG` when an option is out of range. */
+export function settingsFrom(options: CircuitBreakerOptions): Required<Omit<CircuitBreakerOptions, 'onChange'>> {
   const { circuitBreakerThreshold = 5, circuitBreakerTimeoutMs = 30_000, unavailableCode } = options;
   requireNumbers('a circuit breaker', [
     ['circuitBreakerThreshold', circuitBreakerThreshold, 0],

@@ -6,13 +6,17 @@ import type { ByteBudget } from '@raft/core/internal';
 import { clientProtocol, isBinaryFrame } from '@raft/wire/client';
 import type { WebSocket, WebSocketServer } from 'ws';
 import { Identities } from '../access/identify.js';
-import { basePathOf, defaultBodyBytes, reworded } from '../api.js';
+import { basePathOf, defaultBodyBytes } from '../api.js';
 import { rejectForeignPages } from '../http/browsers.js';
 import { callerOf, credentialsOf, validUntilOf } from '../http/caller.js';
 import type { AnyNode } from '../node.js';
 import type { AdminServerOptions } from '../options.js';
+import { reworded } from '../reword.js';
 import { Permit } from './permit.js';
 import { handshakeOf, rejectHandshake } from './upgrade.js';
+
+/** A larger frame stays bytes until it is parsed. As strings, the waiting frames of all connections could fill the heap. */
+const maxTextBytes = 1_024;
 
 /** Accepts the WebSocket connections of `@raft/client`, and carries their frames. */
 export class ClientGateway {
@@ -102,7 +106,9 @@ export class ClientGateway {
     };
     const connection = this.#clients.accept(carrier, { ...options, carriesBytes: true });
     socket.prependListener('data', (chunk: Buffer) => connection.arriving(chunk.length));
-    ws.on('message', (data: Buffer) => connection.receive(isBinaryFrame(data) ? data : data.toString()));
+    ws.on('message', (data: Buffer) =>
+      connection.receive(isBinaryFrame(data) || data.length > maxTextBytes ? data : data.toString()),
+    );
     // `ws` closes the connection itself after an invalid or oversized frame.
     ws.on('error', () => connection.ended());
     ws.on('close', () => connection.ended());

@@ -181,6 +181,11 @@ class Access implements AccessControl {
   #ownerOf(token: string, users: Request['users']): AnyPrincipal | undefined {
     const { authenticator } = this.#options;
     const principal = authenticator?.authenticate(token);
+    if (principal instanceof Promise) {
+      // Nobody awaits it, so its rejection would end the process.
+      principal.catch(() => {});
+      throw new RaftError('RAFT_FORBIDDEN', 'the authenticator returned a promise; it must be synchronous');
+    }
     if (principal !== undefined) return principal;
     const user = this.userOf({ token }) ?? users?.nameOfToken(token);
     if (user !== undefined) return { name: user, role: 'user' };
