@@ -361,7 +361,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
       }
       return work();
     } catch (error) {
-      this.#failure ??= error ?? new Error('a command has thrown no error');
+      this.#failure ??= error ?? new Error('a command has thrown null or undefined');
       throw this.#failure;
     } finally {
       this.#time = undefined;
