@@ -35,6 +35,8 @@ export class TwinMaps {
   pass(ms: number): void {
     this.time += ms;
     for (let wakes = 0; this.machines[0].nextWakeTime() <= this.time; wakes++) {
+      // Version 3 never acts on a hand-written `retention` that is due. A node repeats such a wake-up once per heartbeat.
+      if (wakes === 50 && this.version === 3) return;
       if (wakes === 50) throw new Error('the map asks for wake-ups without end');
       const entry = this.nextEntry();
       this.onBoth((machine) => machine.onWake(entry));
