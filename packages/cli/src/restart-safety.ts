@@ -15,8 +15,10 @@ export function obstacleOf(cluster: Survey, index: number): string | undefined {
 }
 
 function memberObstacleOf(member: MemberRow, { withoutReports }: Survey, index: number): string | undefined {
-  const { suffrage, promote, own, isAvailable } = member;
-  if (suffrage === 'learner') return promote === true ? 'is a learner, and does not vote yet' : undefined;
+  const { suffrage, promote, waitsForVacancy, own, isAvailable } = member;
+  // A learner that waits at the limit of voters counts like a voter, because it takes the place of one that leaves.
+  if (suffrage === 'learner' && waitsForVacancy !== true)
+    return promote === true ? 'is a learner, and does not vote yet' : undefined;
   // A member of the first release responds, but makes no report. The leader may know how far it is.
   if (own === null && withoutReports.includes(member.id))
     return isAvailable === true && (member.matchIndex ?? index) >= index ? undefined : 'has not caught up';

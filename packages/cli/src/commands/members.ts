@@ -147,7 +147,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
         const done = await change(invocation, `replace ${old} by ${id} at ${where}`, async (guard) => {
           const added = await client.addNode(target, { ...guard, wait });
           if (guard.dryRun) return added;
-          io.noteLine(`${id} is a voter; removing ${old}`);
+          io.noteLine(`${id} has joined; removing ${old}`);
           return client.removeNode(old);
         });
         if (done !== null) invocation.print.one('change', done, `${id} has replaced ${old}`);

@@ -94,6 +94,13 @@ function sizeOf({ rows }: Survey): readonly string[] {
   return quotaBytes === undefined ? [] : [`the state takes ${quotaText(stateBytes, quotaBytes)}`];
 }
 
+function waitingLines({ rows, voters }: Survey): readonly string[] {
+  const ids = rows.filter(({ waitsForVacancy }) => waitsForVacancy).map(({ id }) => id);
+  if (ids.length === 0) return [];
+  const limit = `the cluster has ${voters} voters, and autopilot.max_voters allows no more`;
+  return [`waiting for a voter to leave or be removed: ${ids.join(', ')}, because ${limit}`];
+}
+
 function lineOf({ message, nextStep, runbook }: ClusterProblem): string {
   const manual = runbook === null ? '' : ` (docs/guides/operations.md#${runbook})`;
   return forOperators(`${message}${nextStep === null ? '' : `. Next: ${nextStep}`}${manual}`);
@@ -123,7 +130,8 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
           const { rows, client } = cluster;
           io.noteLine(`cluster ${cluster.clusterId}: ${summaryOf(cluster)}`);
           if (!cluster.hasQuorum) io.noteLine(`${forOperators(await client.why())}`);
-          for (const note of [...sizeOf(cluster), ...(cluster.machines ?? []).map(machineLine), ...notesOf(cluster)])
+          const machines = (cluster.machines ?? []).map(machineLine);
+          for (const note of [...sizeOf(cluster), ...machines, ...waitingLines(cluster), ...notesOf(cluster)])
             io.noteLine(note);
           const isWide = invocation.print.format === 'wide';
           invocation.print.rows('members', rows, withMachines(viewOf(cluster, isWide), cluster, isWide));

@@ -81,4 +81,17 @@ export const autopilot: Observations<AutopilotConfig> = {
   ],
   auto_remove_after: removal('a member stays until it was silent for so long', { auto_remove_after: '5m' }, false),
   min_quorum: removal('a member stays where fewer voters would be left', { min_quorum: 5 }, false),
+  max_voters: [
+    'a new member stays a learner while there are so many voters',
+    async () => {
+      const votersWith = async (max_voters: number): Promise<number> => {
+        let leader: Awaited<ReturnType<Cluster['leader']>> | undefined;
+        await apprenticeship({ max_voters, min_quorum: 2 }, async (cluster) => {
+          leader = await cluster.leader();
+        });
+        return leader!.clusterInfo().clusterSize;
+      };
+      expect([await votersWith(3), await votersWith(4)]).toEqual([3, 4]);
+    },
+  ],
 };

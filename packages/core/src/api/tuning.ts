@@ -179,6 +179,11 @@ export const tuningOptions = {
   autoRemoveAfterMs: { key: 'autopilot.auto_remove_after', type: 'duration', default: 30 * minute, min: 0, live: true },
   /** Dead or leaving members are not removed if fewer voters than this would remain. Default 3. */
   minQuorum: { key: 'autopilot.min_quorum', type: 'count', default: 3, min: 0, live: true },
+  /**
+   * The leader promotes a learner by itself only while there are fewer voters than this, so that new members which crash
+   * cannot take the majority. Give all members the same number, above `minQuorum` and 1. Default 0: no limit.
+   */
+  maxVoters: { key: 'autopilot.max_voters', type: 'count', default: 0, min: 0, live: true },
   /** Window of the rates and percentiles in `stats()`: they cover one to two periods. Default 15 000. */
   statsPeriodMs: { key: 'observability.metrics.collection_interval', type: 'duration', default: 15_000, live: true },
   /** Logs every message at level `debug`. Default false. */
@@ -188,8 +193,11 @@ export const tuningOptions = {
 type Table = typeof tuningOptions;
 type Values = { readonly [Name in keyof Table]: Table[Name]['type'] extends 'flag' ? boolean : number };
 
+/** These are optional, because programs of earlier releases may make a whole `RaftTuning`. */
+type AddedLater = 'diskReserveBytes' | 'maxVoters';
+
 /** Tuning options of a node. Each has a default. Durations are in milliseconds, sizes in bytes. Sizes and counts are rounded up. */
-export interface RaftTuning extends Omit<Values, 'diskReserveBytes'>, Partial<Pick<Values, 'diskReserveBytes'>> {}
+export interface RaftTuning extends Omit<Values, AddedLater>, Partial<Pick<Values, AddedLater>> {}
 
 /** The value of one option, before and after. */
 export interface OptionChange {

@@ -127,8 +127,8 @@ export interface StopOptions {
    * Maximum wait for leader tasks, pending requests and the last snapshot of your own state machine together, in
    * milliseconds. Default 5 000. The leadership transfer may add as much, but at most `electionTimeoutMaxMs`. Closing
    * the storage is not included: if that takes more than 30 s, `stop` rejects with `RAFT_TIMEOUT`. Before these steps,
-   * the stop waits up to the same time for the holders of locks, leases and jobs. Leaving the cluster, or having a
-   * learner promoted, may also take the same time, but at most 5 s.
+   * the stop waits up to the same time for the holders of locks, leases and jobs. Having a learner promoted may also take
+   * the same time, but at most 5 s. Leaving the cluster takes at most 12 s, or a `timeoutMs` that is given and is less.
    */
   readonly timeoutMs?: number;
   /**
@@ -148,6 +148,8 @@ export type NodeStatus = 'active' | 'inactive' | 'suspected' | 'failed';
 export interface NodeInfo extends Member {
   readonly role: Role;
   readonly suffrage: 'voter' | 'learner';
+  /** Set for a learner that is to vote, while the cluster has `maxVoters` voters. */
+  readonly waitsForVacancy?: true;
   /** Derived from `lastContactMs`. Always `active` for this node; null if unknown. */
   readonly status: NodeStatus | null;
   /**

@@ -13,15 +13,30 @@ import type { LeadershipTask } from './leadership/tasks.js';
 import type { Emitter } from './loop/emitter.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
 import { NodeEnd, warnOfFailure } from './node-end.js';
-import { announceStop, concernsLeader } from './runtime/announce-stop.js';
+import { announceStop, concernsLeader, departureMsOf } from './runtime/announce-stop.js';
 import { loadRuntime, type Runtime } from './runtime/runtime.js';
 import { needsStopSnapshot, takeStopSnapshot } from './runtime/stop-snapshot.js';
 
 const stopTimeoutMs = 5_000;
-/** The longest wait for the leader to remove this node, or to promote another. */
-const departureMs = 5_000;
 /** A storage that takes longer than this to finish its writes and close is considered stalled. */
 const closeTimeoutMs = 30_000;
+
+/** The time limits of one stop, in milliseconds. A `timeoutMs` of 0 makes it abrupt. */
+interface StopTimes {
+  readonly timeoutMs: number;
+  readonly releaseAfterMs: number | undefined;
+  /** Only a `timeoutMs` that the caller has given shortens leaving. */
+  readonly leaveMs: number;
+}
+
+function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs }: StopOptions): StopTimes {
+  const timeoutMs = graceful ? toNumber('timeoutMs', given === undefined ? stopTimeoutMs : given) : 0;
+  return {
+    timeoutMs,
+    releaseAfterMs: typeof releaseAfterMs === 'number' ? releaseAfterMs : undefined,
+    leaveMs: given === undefined ? Number.POSITIVE_INFINITY : timeoutMs,
+  };
+}
 
 /** Starts and stops a node: opens and closes its components, and keeps the reason for a failure. */
 export class Lifecycle<C, R, Q, A> {
@@ -110,12 +125,10 @@ export class Lifecycle<C, R, Q, A> {
   }
 
   stop(options?: StopOptions): Promise<void> {
-    const { graceful = true, timeoutMs = stopTimeoutMs, releaseAfterMs } = options ?? {};
     const stop = (): Promise<void> => {
       try {
         // A stop cannot be repeated, so a wrong option must not end it halfway.
-        const drainMs = graceful ? toNumber('timeoutMs', timeoutMs) : 0;
-        this.closing ??= this.close(drainMs, typeof releaseAfterMs === 'number' ? releaseAfterMs : undefined);
+        this.closing ??= this.close(stopTimesOf(options ?? {}));
         return this.closing;
       } catch (error) {
         return Promise.reject(error);
@@ -222,7 +235,7 @@ export class Lifecycle<C, R, Q, A> {
     });
   }
 
-  private async close(drainMs: number, releaseAfterMs: number | undefined): Promise<void> {
+  private async close(times: StopTimes): Promise<void> {
     await (this.current === 'starting' ? this.startEnded() : this.starting?.catch(() => {}));
     if (this.current === 'created') {
       this.current = 'stopped';
@@ -232,7 +245,7 @@ export class Lifecycle<C, R, Q, A> {
     }
     const runtime = this.loaded;
     runtime?.store.pace?.hurry();
-    const snapshotMs = this.current === 'running' && drainMs > 0 ? await this.windDown(drainMs, releaseAfterMs) : 0;
+    const snapshotMs = this.current === 'running' && times.timeoutMs > 0 ? await this.windDown(times) : 0;
     if (this.current !== 'running') {
       // If the node has failed, that shutdown may still be closing the storage.
       await this.shuttingDown;
@@ -255,7 +268,7 @@ export class Lifecycle<C, R, Q, A> {
    * The graceful phase of a stop. Waits for held locks, leases and jobs, ends the leader tasks, transfers leadership,
    * waits for pending requests, and leaves the cluster. Returns the time that is left for a last snapshot.
    */
-  private async windDown(timeoutMs: number, releaseAfterMs: number | undefined): Promise<number> {
+  private async windDown({ timeoutMs, releaseAfterMs, leaveMs }: StopTimes): Promise<number> {
     const { clock } = this.options;
     const reason = new RaftError('RAFT_STOPPED', `node ${this.nodeId} is stopping`);
     const handOver = this.holdings.windDown(reason, clock, { timeoutMs, releaseAfterMs });
@@ -271,18 +284,18 @@ export class Lifecycle<C, R, Q, A> {
     const until = clock.now() + leftMs;
     await this.drain(leftMs);
     const snapshotMs = reservedMs + Math.max(0, until - clock.now());
-    await this.depart(timeoutMs);
+    await this.depart(timeoutMs, leaveMs);
     return snapshotMs;
   }
 
   /** This comes last, because a removed member can complete no request. */
-  private async depart(timeoutMs: number): Promise<void> {
+  private async depart(timeoutMs: number, leaveMs: number): Promise<void> {
     const { clock, leaveOnStop } = this.options;
     const leaves = leaveOnStop === true && !this.staysMember;
-    if (this.current !== 'running' || !concernsLeader(this.loaded!.replica, leaves)) return;
-    const limitMs = Math.min(timeoutMs, departureMs);
+    if (this.current !== 'running' || !concernsLeader(this.loaded!, leaves)) return;
+    const limitMs = departureMsOf(this.loaded!, leaves, timeoutMs, leaveMs);
     const deadline = clock.now() + limitMs;
-    await announceStop(this.loaded!, leaves, limitMs);
+    await announceStop(this.loaded!, leaves, limitMs, () => this.current === 'running');
     // Another stopping member may have made this one the leader meanwhile.
     if (this.current === 'running' && clock.now() < deadline) await this.transferLeadership(deadline - clock.now());
   }

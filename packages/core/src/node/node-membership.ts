@@ -14,7 +14,7 @@ import { ReportingNode } from './node-status.js';
 export abstract class ManagingNode extends ReportingNode {
   /**
    * Adds a member, from any node. It joins as a learner, catches up, and is then promoted unless `learner` is true.
-   * Resolves when that is committed. For an existing member at this address, it only updates whether a learner is to be
+   * Resolves when that is committed or, at `maxVoters`, when it is ready for a vote. For an existing member at this address, it only updates whether a learner is to be
    * promoted.
    */
   addNode(id: string, address: string, port: number, options?: AddNodeOptions): Promise<MembershipResult> {
@@ -67,7 +67,7 @@ export abstract class ManagingNode extends ReportingNode {
 
   /**
    * Replaces a member's storage after a lost disk. One change demotes it and allows a node with empty storage to start
-   * under its id, at `address` and `port` if given. Resolves when that node has caught up and votes again.
+   * under its id, at `address` and `port` if given. Resolves when that node has caught up and, below `maxVoters`, votes again.
    */
   replaceNode(id: string, address?: string, port?: number, options?: ReachOptions): Promise<MembershipResult> {
     const place = { ...(address !== undefined && { address }), ...(port !== undefined && { port }) };

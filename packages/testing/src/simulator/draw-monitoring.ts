@@ -10,11 +10,12 @@ type MonitoringSettings = Pick<
   | 'autoRemoveAfterMs'
   | 'minQuorum'
   | 'healthCheckIntervalMs'
+  | 'maxVoters'
 >;
 
 /** Draws the settings of the watchdogs, health checks and autopilot. */
 export function drawMonitoring(rng: Rng, electionTimeoutMaxMs: number, faults: readonly string[]): MonitoringSettings {
-  return {
+  const settings = {
     loopStallTimeoutMs: electionTimeoutMaxMs * rng.pick([0.3, 1, 1]),
     stabilizationTimeMs: rng.pick([0, 500, 10_000]),
     maxTrailingEntries: rng.pick([1, 250]),
@@ -24,4 +25,5 @@ export function drawMonitoring(rng: Rng, electionTimeoutMaxMs: number, faults: r
     minQuorum: rng.pick([0, 2, 3]),
     healthCheckIntervalMs: rng.scaled(5_000, 120_000),
   };
+  return { ...settings, maxVoters: rng.chance(0.25) ? Math.max(1, settings.minQuorum) + rng.int(1, 2) : 0 };
 }

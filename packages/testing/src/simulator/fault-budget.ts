@@ -19,6 +19,12 @@ export function missingOf({ promised, disk }: Host, log: Pick<LogImage, 'lastInd
   return incarnationOf(disk.durably('i')) === promised.incarnation ? promised : null;
 }
 
+/** Whether the plan has a limit of voters, and the configuration has reached it. */
+export function hasAllVoters({ plan }: World, { voters }: Configuration): boolean {
+  const { maxVoters = 0 } = plan.tuningOf(0);
+  return maxVoters > 0 && voters.length >= maxVoters;
+}
+
 /**
  * Whether the node participates again and has every committed entry on disk. It then counts as intact, and may be
  * harmed again.
@@ -32,8 +38,9 @@ export function isHealed(host: Host): boolean {
   if (term < ledger.newestTerm) return false;
   const { members, voters, oldVoters } = log.configuration;
   const member = members.find(({ id }) => id === host.id);
-  // A learner stays one unless its promotion was requested.
-  const isSettled = voters.includes(host.id) || (member !== undefined && member.promote !== true);
+  // A learner stays one unless its promotion was requested, and there is room for it.
+  const staysLearner = member !== undefined && (member.promote !== true || hasAllVoters(host.world, log.configuration));
+  const isSettled = voters.includes(host.id) || staysLearner;
   const takesPart = replica.admitted && replica.log.isWhole && oldVoters === null && isSettled;
   const { rotten } = host;
   if (rotten?.run === host.run && host.disk.durably(rotten!.record.key) === rotten!.record.value) return false;

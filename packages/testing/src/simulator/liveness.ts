@@ -1,7 +1,7 @@
 import { healthyDisk } from './disk/faults.js';
 import { inspect } from './engine/inspect.js';
 import { Violation } from './engine/violation.js';
-import { isBeyondBudget } from './fault-budget.js';
+import { hasAllVoters, isBeyondBudget } from './fault-budget.js';
 import { checkReleased } from './invariants/backups.js';
 import { checkResultsStored } from './invariants/session-results.js';
 import type { Host, Workload, World } from './model.js';
@@ -127,7 +127,7 @@ function problemOf(world: World): string | null {
   const waiting = configuration.members.find(
     ({ id, promote }) => promote === true && configuration.learners.includes(id),
   );
-  if (waiting !== undefined) return `${waiting.id} was not promoted`;
+  if (waiting !== undefined && !hasAllVoters(world, configuration)) return `${waiting.id} was not promoted`;
   for (const host of hosts) {
     const { replica, applied } = inspect(host.run!.node)!;
     if (replica.term !== leader.term) return `${host.id} is in term ${replica.term}, and the leader in ${leader.term}`;

@@ -51,7 +51,7 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
    */
   readonly removeUnlistedAfterMs?: number;
   /**
-   * A graceful stop ends by asking the leader to remove this node, which takes at most 5 s. For instances that never
+   * A graceful stop ends by asking the leader to remove this node, which takes at most 12 s. For instances that never
    * return: see docs/guides/replaced-instances.md. It needs `autoRejoin` and `removeUnlistedAfterMs`. Default false.
    */
   readonly leaveOnStop?: boolean;
@@ -253,6 +253,11 @@ function scalingProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): stri
 function tuningProblems(options: RaftTuning): string[] {
   const { heartbeatIntervalMs, electionTimeoutMinMs, electionTimeoutMaxMs } = options;
   const problems: string[] = [];
+  const { maxVoters = 0, minQuorum } = options;
+  if (maxVoters > 0 && maxVoters <= Math.max(1, minQuorum)) {
+    const why = 'a dead voter is removed only while more voters than that exist, so it could never be replaced';
+    problems.push(`maxVoters ${maxVoters} must be greater than 1 and than minQuorum ${minQuorum}: ${why}`);
+  }
   const { enableLeasedReads, leaderStickinessMs, leaderLeaseTimeoutMs, maxClockDrift } = options;
   if (enableLeasedReads && leaderStickinessMs < leaderLeaseTimeoutMs * (1 + maxClockDrift)) {
     problems.push('leased reads need leaderStickinessMs to be at least leaderLeaseTimeoutMs x (1 + maxClockDrift)');

@@ -6,6 +6,7 @@ import { recoverAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
 import { removalAdvice } from '../bootstrap/search.js';
 import { cannotCommit, quorumLack, silenceOf, statusOf } from '../loop/failure-detector.js';
+import { waitsForVacancy } from '../membership/changes.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ReadIndexes } from '../reads/read-index.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -260,8 +261,12 @@ const replaying: Explanation = ({ replica: { leadership, commit, log }, applied 
   return `is the leader and is replaying its log: ${applied.current - from} of ${commit - from} entries are applied; wait`;
 };
 
-const learning: Explanation = ({ replica }) => {
+const learning: Explanation = ({ replica, options }) => {
   if (replica.isVoter(replica.id)) return null;
+  if (waitsForVacancy(replica.id, replica.configuration, options)) {
+    const limit = `the cluster is at its limit of ${options.maxVoters} voters (maxVoters)`;
+    return `follows ${replica.leader} as a learner, because ${limit}: it can get a vote when a voter leaves or is removed`;
+  }
   return `follows ${replica.leader} as a learner: it has no vote until it is promoted`;
 };
 

@@ -3,7 +3,7 @@ import type { NodeContext } from '../context/context.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import type { AutomaticChanges } from './automatic-changes.js';
-import { newcomersOf, type Plan, planPromote, planRemove } from './changes.js';
+import { isAtLimit, newcomersOf, type Plan, planPromote, planRemove } from './changes.js';
 
 export interface AutopilotParts extends NodeContext {
   readonly automaticChanges: Pick<AutomaticChanges, 'attempt'>;
@@ -32,7 +32,8 @@ export class Autopilot {
       return;
     }
     this.trackLearners(replica.configuration, now);
-    const ready = newcomersOf(replica.configuration).filter((id) => this.isStable(id, now));
+    const isFull = isAtLimit(replica.configuration.voters.length, options);
+    const ready = isFull ? [] : newcomersOf(replica.configuration).filter((id) => this.isStable(id, now));
     // The first change that passes its check begins, so a learner with a hung disk holds up no other.
     for (const id of ready) {
       const isDue = (): boolean => this.hasCaughtUp(id, replica.time.now);

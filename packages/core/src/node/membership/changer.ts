@@ -21,6 +21,7 @@ import {
   planReset,
   planSwap,
   planUpdate,
+  waitsForVacancy,
 } from './changes.js';
 import type { NewMembers } from './new-members.js';
 import { leadershipLost, rejection } from './rejections.js';
@@ -104,11 +105,14 @@ export class Membership {
     return willVote ? this.untilVoter(id, timeoutMs, options) : reset;
   }
 
+  /** At the limit of voters, it is enough that the member is ready for a vote. */
   private async untilVoter(id: string, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
-    const { replica } = this.parts;
-    const isVoter = (): boolean => this.isSettled() && replica.configuration.voters.includes(id);
+    const { replica, autopilot } = this.parts;
+    const isWaiting = (): boolean =>
+      waitsForVacancy(id, replica.configuration, this.parts.options) && autopilot.isStable(id, replica.time.now);
+    const isDone = (): boolean => this.isSettled() && (replica.configuration.voters.includes(id) || isWaiting());
     const next = 'it is promoted once it has been healthy for stabilizationTimeMs';
-    await this.untilCaughtUp([id], isVoter, next, timeoutMs, options);
+    await this.untilCaughtUp([id], isDone, next, timeoutMs, options);
     return { index: replica.log.configurationIndex };
   }
 

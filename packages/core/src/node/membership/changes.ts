@@ -24,6 +24,16 @@ export function newcomersOf({ members, learners }: Configuration): string[] {
   return members.filter(({ id, promote }) => promote === true && learners.includes(id)).map(({ id }) => id);
 }
 
+/** Whether `voters` voters leave no room for another under the limit `maxVoters`. */
+export function isAtLimit(voters: number, { maxVoters }: { readonly maxVoters: number }): boolean {
+  return maxVoters > 0 && voters >= maxVoters;
+}
+
+/** Whether the member is a learner that only the limit of voters keeps from being promoted. */
+export function waitsForVacancy(id: string, current: Configuration, options: { readonly maxVoters: number }): boolean {
+  return isAtLimit(current.voters.length, options) && newcomersOf(current).includes(id);
+}
+
 /** A new member starts as a learner, so that commits never wait for an empty node (thesis 4.2.1). */
 export function planAdd(added: NewMember): Plan {
   checkMember(added);

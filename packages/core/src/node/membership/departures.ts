@@ -5,7 +5,7 @@ import { notLeader } from '../loop/error-factories.js';
 import { statusOf } from '../loop/failure-detector.js';
 import type { Autopilot } from './autopilot.js';
 import type { Membership } from './changer.js';
-import { newcomersOf, planSwap } from './changes.js';
+import { isAtLimit, newcomersOf, planSwap } from './changes.js';
 import { appendTestEntry, storedIndex, type WriteCheckParts } from './write-check.js';
 
 /** A member's notice to the leader that it is about to stop. */
@@ -35,7 +35,8 @@ interface Decision {
 /**
  * Runs on the leader: handles the members that stop, one at a time. One that leaves is removed and passes its vote to a
  * newcomer, unless fewer than `minQuorum` voters would remain. For one that stays a voter, a newcomer is promoted only
- * if that saves the majority, because a release that crashes at once must not get votes early.
+ * if that saves the majority, because a release that crashes at once must not get votes early. Neither promotion
+ * exceeds `maxVoters`.
  */
 export class Departures {
   private readonly queue: DepartureRequest[] = [];
@@ -104,7 +105,8 @@ export class Departures {
 
     const staysUp = (id: string): boolean =>
       id !== request.id && this.stopping.get(id) !== this.bootOf(id) && statusOf(replica, id, time.now) === 'active';
-    const newcomers = newcomersOf(configuration).filter(staysUp);
+    const hasRoom = !isAtLimit(voters.length - remove.length, options);
+    const newcomers = hasRoom ? newcomersOf(configuration).filter(staysUp) : [];
     const promote = newcomers.filter((id) => hasStored(id) && autopilot.hasCaughtUp(id, time.now)).slice(0, 1);
     const isChosen = promote.length > 0 || newcomers.length === 0;
     if (request.leaves && voters.length - 1 + promote.length >= Math.max(1, options.minQuorum))

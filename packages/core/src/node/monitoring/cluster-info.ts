@@ -11,6 +11,7 @@ import type { MemberCodes } from '../limits/member-codes.js';
 import type { AppliedIndex } from '../loop/applied-index.js';
 import type { Driver } from '../loop/driver.js';
 import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
+import { waitsForVacancy } from '../membership/changes.js';
 import { machinesOf } from './machine-versions.js';
 import type { NodeMonitor } from './monitor.js';
 
@@ -74,7 +75,7 @@ function withMachines(
   return { nodes, machines: machinesOf(nodes, known, memberCodes) };
 }
 
-function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Described, now: number): NodeInfo {
+function nodeInfo(member: Member, { replica, nodeMonitor, capabilities, options }: Described, now: number): NodeInfo {
   const { id } = member;
   const isSelf = id === replica.id;
   const { version, adminUrl, appUrl } = isSelf
@@ -92,6 +93,7 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities }: Descri
     ...member,
     role: roleOf(member, replica),
     suffrage: replica.isVoter(id) ? 'voter' : 'learner',
+    ...(waitsForVacancy(id, replica.configuration, options) && { waitsForVacancy: true }),
     status,
     matchIndex,
     lag: known === null ? null : Math.max(0, replica.log.lastIndex - known),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { memoryTransport } from '../../../src/index.js';
-import { after } from '../support/clock.js';
+import { memoryTransport, RaftError } from '../../../src/index.js';
+import { after, clock } from '../support/clock.js';
 import { Fleet, leaving } from '../support/fleet.js';
 
 const logOf = (fleet: Fleet): string => JSON.stringify(fleet.lines);
@@ -87,12 +87,54 @@ describe('a member with leaveOnStop', () => {
     expect(fleet.configuration.members).toHaveLength(3);
   });
 
-  it('stops after 5 s without a quorum, and logs that it could not leave', async () => {
+  it.each([
+    [undefined, 12_000],
+    [3_000, 3_000],
+    [60_000, 12_000],
+  ])('without a quorum and with the timeoutMs %s, stops after %i ms and logs why', async (timeoutMs, expectedMs) => {
     await using fleet = await Fleet.of(4, leaving);
     fleet.network.isolate('i2');
-    await fleet.stop('i2');
-    expect(fleet.slowestStopMs).toBeLessThan(5_050);
+    const began = clock.now();
+    await fleet.node('i2').stop({ timeoutMs });
+    expect(clock.now() - began).toBeCloseTo(expectedMs, -2);
     expect(logOf(fleet)).toContain('could not leave the cluster');
+  });
+
+  it('without a quorum, and with a lock and a write that never end, stops within 25 s', async () => {
+    await using fleet = await Fleet.of(4, leaving);
+    fleet.network.isolate('i1');
+    fleet.node('i1').holdings.task();
+    const write = fleet.node('i1').apply({ add: 1 }, { timeoutMs: 60_000 });
+    await Promise.all([fleet.stop('i1'), expect(write).rejects.toThrow()]);
+    expect(fleet.slowestStopMs).toBeLessThan(25_000);
+  });
+
+  it('leaves although the disks of its successors stall for 8 s', async () => {
+    await using fleet = await Fleet.of(3, leaving);
+    const added = await fleet.add(3);
+    const stallEnd = clock.now() + 8_000;
+    fleet.syncMs = (id) => (added.includes(id) && clock.now() < stallEnd ? Infinity : 2);
+    await fleet.stop('i1', 'i2', 'i3');
+    await fleet.write();
+    expect(fleet.configuration.voters).toEqual(added);
+  });
+
+  it('ends its stop if it fails between two requests', async () => {
+    await using fleet = await Fleet.of(3, leaving);
+    await fleet.crash(...(await fleet.add()));
+    await after(5_000);
+    const failLater = after(1_100).then(() =>
+      fleet.node('i2').lifecycle.fail(new RaftError('RAFT_INTERNAL', 'a test')),
+    );
+    const began = clock.now();
+    await Promise.all([fleet.node('i2').stop(), failLater]);
+    expect(clock.now() - began).toBeCloseTo(1_250, -2);
+  });
+
+  it('does not wait long when all five stop at once', async () => {
+    await using fleet = await Fleet.of(5, leaving);
+    await fleet.stop(...fleet.live);
+    expect(fleet.slowestStopMs).toBeLessThan(5_000);
   });
 
   it('stops at once under a leader that does not know the request', async () => {

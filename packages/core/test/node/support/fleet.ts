@@ -10,6 +10,9 @@ const { heartbeatIntervalMs, electionTimeoutMinMs, electionTimeoutMaxMs } = defa
 
 export const leaving = { leaveOnStop: true, removeUnlistedAfterMs: 15_000 };
 
+/** The settings of docs/guides/replaced-instances.md. */
+export const ofGuide = { ...leaving, maxVoters: 5, deadServerCleanup: true, autoRemoveAfterMs: 25_000 };
+
 /** Instances i1, i2, … with a registry, the default timing, and disks whose syncs take virtual time. */
 export class Fleet extends TestCluster {
   readonly registry = new MemoryRegistry();
@@ -78,11 +81,12 @@ export class Fleet extends TestCluster {
     return all.sort((a, b) => b.index - a.index)[0]!.configuration;
   }
 
-  /** Waits until the running instances are the only members, and all vote. */
-  settles(): Promise<void> {
+  /** Waits until the running instances are the only members, and all vote that a limit admits. */
+  settles(maxVoters = Infinity): Promise<void> {
     return this.until(() => {
-      const { members, voters, oldVoters } = this.configuration;
-      return oldVoters === null && members.length === voters.length && `${voters}` === `${[...this.live].sort()}`;
+      const { voters, oldVoters, learners } = this.configuration;
+      const hasVoters = oldVoters === null && voters.length === Math.min(this.live.size, maxVoters);
+      return hasVoters && `${[...voters, ...learners].sort()}` === `${[...this.live].sort()}`;
     });
   }
 

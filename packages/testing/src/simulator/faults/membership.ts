@@ -1,6 +1,7 @@
 import type { Configuration, MembershipResult, RaftError, RaftNode } from '@raft/core';
 import { inspect } from '../engine/inspect.js';
 import type { Rng } from '../engine/random.js';
+import { hasAllVoters } from '../fault-budget.js';
 import type { Host, World } from '../model.js';
 import type { FaultKind } from './kind.js';
 
@@ -78,7 +79,7 @@ function drawChange(world: World, rng: Rng, asked: Host): Change {
     const learner = rng.chance(0.3);
     return {
       what: `add ${id}${learner ? ' as a learner' : ''}`,
-      isDone: ({ voters, learners }) => voters.includes(id) || (learner && learners.includes(id)),
+      isDone: (now) => now.voters.includes(id) || (now.learners.includes(id) && (learner || hasAllVoters(world, now))),
       run: (node, options) => node.addNode(id, address, port, { ...options, learner }),
     };
   }
