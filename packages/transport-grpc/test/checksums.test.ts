@@ -2,7 +2,8 @@ import { EventEmitter, once } from 'node:events';
 
 import { crc32 } from 'node:zlib';
 import { Client, credentials } from '@grpc/grpc-js';
-import { encodeHandshake, encodeMessage } from '@raft/wire';
+import { EntryBlock, EntryType } from '@raft/core';
+import { decodeMessage, encodeHandshake, encodeMessage } from '@raft/wire';
 import { FrameKind, frameOf } from '@raft/wire/transport';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Checksums } from '../src/checksums.js';
@@ -116,6 +117,36 @@ describe('with any one bit flipped', () => {
       if (dialler.frames.length > 0) acceptor.receive(dialler.send(later));
       expect(acceptor.frames).toHaveLength(1);
     }
+  });
+});
+
+describe('entry blocks', () => {
+  const blockAt = (index) =>
+    EntryBlock.encode(index, 1, { clusterTime: 1, wallTime: 1 }, [
+      { type: EntryType.normal, data: Buffer.from('pay 100') },
+    ]);
+  const blocks = [blockAt(2), blockAt(3)];
+  const request = { type: 'appendRequest', term: 1, prevIndex: 1, prevTerm: 1, commit: 1, round: 1, blocks };
+  const append = framed(FrameKind.message, encodeMessage(request));
+
+  it('are left to their own checksums, and each flipped bit of their message is detected by one of the two', () => {
+    let passed = 0;
+    for (const flipped of flipsOf(connected().dialler.send(append))) {
+      const { acceptor } = connected();
+      acceptor.receive(flipped);
+      for (const frame of acceptor.frames.slice(1)) {
+        passed++;
+        expect(() => decodeMessage(frame.subarray(headerBytes))).toThrow('malformed');
+      }
+    }
+    expect(passed).toBe(8 * (blocks[0].byteLength + blocks[1].byteLength));
+  });
+
+  it('arrive alone, and in an element with other messages', () => {
+    const { dialler, acceptor } = connected();
+    acceptor.receive(dialler.send(append));
+    acceptor.receive(dialler.send(append, append));
+    expect(acceptor.frames).toEqual([hello, append, append, append]);
   });
 });
 
