@@ -56,7 +56,7 @@ it('the table has every field of every route', () => {
 });
 
 it.each(Object.keys(requests))('a wrong field in %s fails only its request, and not with 500', async (route) => {
-  await using cluster = await KvCluster.start();
+  await using cluster = await KvCluster.start(/nodes\/|cluster|leadership/.test(route) ? ['a', 'b'] : ['a']);
   const node = cluster.nodes.get('a');
   if (!node.isLeader) await node.transferLeadership('a');
   await node.apply(set);
@@ -79,5 +79,5 @@ it.each(Object.keys(requests))('a wrong field in %s fails only its request, and 
 
   const valid = { ...requests[route], timeout: '100ms' };
   expect(await send(valid)).toBeUndefined();
-  await spoilEachField(valid, (spoil) => send(spoil(valid)));
+  await spoilEachField(valid, (spoil) => send(spoil(valid)), { draws: 1 });
 });

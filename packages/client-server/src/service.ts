@@ -86,7 +86,7 @@ export class Service {
       throw new RaftError('RAFT_UNSUPPORTED_VERSION', "this member's release does not have that call: upgrade it");
     if (this.#open.size > maxBacklog)
       throw new RaftError('RAFT_OVERLOADED', `${maxBacklog} calls are pending; nothing happened, try again later`);
-    if (JSON.stringify([given, fields]).length > maxCallLength)
+    if (lengthOf([given, fields]) > maxCallLength)
       throw new RaftError('RAFT_VALIDATION', `the arguments of ${name} exceed ${maxCallLength} characters`, {
         fatal: false,
       });
@@ -144,6 +144,15 @@ export class Service {
   /** The status goes ahead of a result or event, so that the client's getters agree with it. */
   #sendStatus(): void {
     if (this.#host.node.state === 'running') this.#output.sendStatus();
+  }
+}
+
+function lengthOf(json: unknown): number {
+  try {
+    return JSON.stringify(json).length;
+  } catch {
+    // It is nested so deeply that the stack overflows.
+    return Number.POSITIVE_INFINITY;
   }
 }
 

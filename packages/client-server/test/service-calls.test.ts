@@ -16,6 +16,8 @@ async function start({ permit = undefined, ...options } = {}) {
     transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
     storage: memoryStorage(),
     stateMachine: new KvStateMachine(),
+    // It comes with the node's first tick, and would send a status in the middle of a test.
+    silentEvents: ['cluster.quorum.achieved'],
   });
   await node.start();
   onTestFinished(() => node.stop({ graceful: false }));
@@ -72,6 +74,12 @@ describe('a call', () => {
       expect(await respond(call)).toMatchObject(['closing', { code: 'RAFT_VALIDATION' }]);
     },
   );
+
+  it('whose arguments are nested too deeply to be measured is rejected as invalid', async () => {
+    const { connection, next } = await start();
+    connection.receive(`[["call",1,"waitFor",${'['.repeat(50_000)}${']'.repeat(50_000)},{}]]`);
+    expect(await next()).toEqual(errorOf(1, 'RAFT_VALIDATION'));
+  });
 
   it("gives the server's metrics", async () => {
     const { respond } = await start({ metrics: async () => ({ body: 'raft_term 1' }) });

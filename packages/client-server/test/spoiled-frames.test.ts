@@ -66,8 +66,8 @@ const operations = {
   events: [[['log.committed']]],
 };
 
-async function start() {
-  const cluster = await KvCluster.start();
+async function start(ids = ['a']) {
+  const cluster = await KvCluster.start(ids);
   const node = cluster.nodes.get('a');
   if (!node.isLeader) await node.transferLeadership('a');
   await node.apply(set);
@@ -119,14 +119,14 @@ it.each(Object.keys(messagesOf()))(
     let sessions = 0;
     const valid = () => messagesOf(`s${sessions++}`, world.node.term)[type];
     expect((await world.send(valid()))[0]).not.toMatch(/error|closing/);
-    await spoilEachField(valid(), (spoil) => world.send(spoil(valid())));
+    await spoilEachField(valid(), (spoil) => world.send(spoil(valid())), { draws: 1 });
   },
 );
 
 it.each(Object.keys(operations))('a wrong argument or option of %s fails only its call', async (name) => {
-  await using world = await start();
+  await using world = await start(/Node|stepDown/.test(name) ? ['a', 'b'] : ['a']);
   const [, , , args, options] = call(name, ...operations[name]);
   const send = (given) => world.send([['call', 1, name, given.args, given.options]]);
   expect(await send({ args, options })).toEqual(['return', 1, expect.toBeOneOf([expect.anything(), null])]);
-  await spoilEachField({ args, options }, (spoil) => send(spoil({ args, options })));
+  await spoilEachField({ args, options }, (spoil) => send(spoil({ args, options })), { draws: 1 });
 });

@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { KvStateMachine } from '../src/index.ts';
 import { applyAt, bytesOf, cut, machineWith } from './helpers.ts';
+import { LoneMap } from './lone-map.ts';
 
 /** Several blocks, with keys and values that do not fit one byte each. */
 function someMachine(): KvStateMachine {
@@ -27,6 +28,15 @@ async function rejects(bytes: Uint8Array): Promise<void> {
 }
 
 describe('a snapshot', () => {
+  test('with the right checksum and a record that is not valid JSON is rejected as corrupt', async () => {
+    const { machine } = new LoneMap();
+    const bytes = await bytesOf(machine.snapshot());
+    const block = bytes.subarray(8, 16 + bytes.readUInt32LE(8));
+    block.write('!', block.indexOf('[{'));
+    block.writeUInt32LE(crc32(block.subarray(8), crc32(block.subarray(0, 4), crc32(bytes.subarray(0, 8)))), 4);
+    await expect(machine.restore(cut(bytes, [1_000]))).rejects.toThrow('is corrupt: a record is malformed');
+  });
+
   test.each([[[1]], [[7, 1, 64]], [[65_536]], [[1_048_576]]])('is restored from pieces of %j bytes', async (sizes) => {
     const machine = someMachine();
     const restored = new KvStateMachine();

@@ -79,7 +79,12 @@ class SnapshotDecoder {
   }
 
   #takeRecords(block: Buffer): void {
-    for (const reader = new BlockReader(block); reader.hasMore; this.records++) this.#decoder.read(reader);
+    try {
+      for (const reader = new BlockReader(block); reader.hasMore; this.records++) this.#decoder.read(reader);
+    } catch (error) {
+      // Some records are JSON.
+      throw error instanceof RaftError ? error : corrupt(`a record is malformed (${RaftError.from(error).message})`);
+    }
   }
 
   #takeEnd(block: Buffer): void {
