@@ -11,7 +11,11 @@ const nothing: Count = () => {};
 export function countEvents(node: ObservedNode, instruments: Instruments, detailed: boolean): () => void {
   const histogram = (name: MetricName): Count => (detailed ? instruments.histogram(name, metrics[name]) : nothing);
   const counter = (name: MetricName): Count => instruments.counter(name, metrics[name]);
-  const stopObserving = node.observe(detailed ? detailedObserver(histogram, counter) : plainObserver(counter));
+  const stopObserving = node.observe(
+    detailed
+      ? { ...detailedObserver(histogram, counter), ...roundTripObserver(node, instruments) }
+      : plainObserver(counter),
+  );
   const stopListening = node.observe(eventObserver(histogram, counter));
   return () => {
     stopObserving();
@@ -34,7 +38,6 @@ function detailedObserver(histogram: (name: MetricName) => Count, counter: (name
   const plain = plainObserver(counter);
   const sync = histogram('storage_sync_seconds');
   const batchBytes = histogram('storage_batch_bytes');
-  const roundTrip = histogram('replication_rtt_seconds');
   const batchEntries = histogram('append_batch_entries');
   const apply = histogram('apply_duration_seconds');
   const operation = histogram('operation_duration_seconds');
@@ -47,7 +50,6 @@ function detailedObserver(histogram: (name: MetricName) => Count, counter: (name
       if (bytes > 0) batchBytes(bytes);
     },
     appendSent: ({ entries }) => batchEntries(entries),
-    appendAcknowledged: ({ peer, roundTripMs }) => roundTrip(roundTripMs / 1_000, { peer }),
     applied: ({ durationMs }) => apply(durationMs / 1_000),
     callsFinished: ({ durationMs }) => operation(durationMs / 1_000),
     readFinished: (finished) => {
@@ -59,6 +61,30 @@ function detailedObserver(histogram: (name: MetricName) => Count, counter: (name
       return () => {
         if (name === 'election') election((performance.now() - startedAt) / 1_000);
       };
+    },
+  };
+}
+
+/** Keeps a series for each peer only while it is a member, because a fleet can have any number of past members. */
+function roundTripObserver(node: ObservedNode, instruments: Instruments): Observer {
+  const name = 'replication_rtt_seconds';
+  const roundTrip = instruments.histogram(name, metrics[name]);
+  const peers = new Set<string>();
+  const isMember = (peer: string): boolean => node.clusterInfo().nodes.some(({ id }) => id === peer);
+  return {
+    appendAcknowledged: ({ peer, roundTripMs }) => {
+      // A removed member still acknowledges entries, until it knows of its removal.
+      if (!peers.has(peer) && !isMember(peer)) return;
+      peers.add(peer);
+      roundTrip(roundTripMs / 1_000, { peer });
+    },
+    happened: ({ type }) => {
+      if (type !== 'cluster.updated') return;
+      for (const peer of peers) {
+        if (isMember(peer)) continue;
+        peers.delete(peer);
+        instruments.forget?.(name, { peer });
+      }
     },
   };
 }

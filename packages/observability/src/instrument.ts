@@ -12,7 +12,10 @@ import { tracingObserver } from './traces.js';
 export interface InstrumentOptions {
   /** A `prom-client` registry: the application's, or one that several nodes share. Default: a new one. */
   readonly registry?: Registry<RegistryContentType>;
-  /** An OpenTelemetry meter that also receives the metrics. Default: none. */
+  /**
+   * An OpenTelemetry meter that also receives the metrics. Its API cannot drop the series of a member that has left: if
+   * members come and go, export with delta temporality, or set `detailed` to false. Default: none.
+   */
   readonly meter?: Meter;
   /** An OpenTelemetry tracer for spans. Default: none. */
   readonly tracer?: Tracer;

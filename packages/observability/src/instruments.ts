@@ -15,6 +15,8 @@ export interface Instruments {
   /** Registers a counter, and returns the function that increments it. */
   counter(name: string, definition: MetricDefinition): (value: number, labels?: Labels) => void;
   histogram(name: string, definition: MetricDefinition): (value: number, labels?: Labels) => void;
+  /** Drops a histogram's series with these labels, if the backend can. */
+  forget?(name: string, labels: Labels): void;
   /** Unregisters the callbacks of `observe`. */
   remove(): void;
 }

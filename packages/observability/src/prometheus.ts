@@ -8,6 +8,7 @@ type AnyMetric = Counter | Gauge | QuickHistogram;
 /** Metrics in a `prom-client` registry. Nodes that share a registry share each metric, and differ in their labels. */
 export class PrometheusInstruments implements Instruments {
   readonly #removers: (() => void)[] = [];
+  readonly #forgetters = new Map<string, ((labels: Labels) => void) | undefined>();
   readonly #registry: Registry<RegistryContentType>;
   readonly #prefix: string;
   readonly #common: Labels;
@@ -30,7 +31,14 @@ export class PrometheusInstruments implements Instruments {
   }
 
   histogram(name: string, definition: MetricDefinition): Recorder {
-    return this.#metric(name, definition, QuickHistogram).recorder(this.#common, knownLabels(definition));
+    const record = this.#metric(name, definition, QuickHistogram).recorder(this.#common, knownLabels(definition));
+    // A shared registry may hold the histogram of an earlier release, which cannot forget.
+    this.#forgetters.set(name, record.forget);
+    return record;
+  }
+
+  forget(name: string, labels: Labels): void {
+    this.#forgetters.get(name)?.(labels);
   }
 
   remove(): void {

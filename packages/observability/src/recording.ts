@@ -4,6 +4,17 @@ import type { Labels } from './instruments.js';
 /** Counts or observes a value. */
 export type Recorder = (value: number, labels?: Labels) => void;
 
+interface Forgetting {
+  /** Drops the series with these labels. */
+  forget(labels: Labels): void;
+}
+
+function keyOf(labels: Labels | undefined): string {
+  let key = '';
+  for (const name in labels) key += `${labels[name]}\n`;
+  return key;
+}
+
 /**
  * The state of each label set. `prom-client` validates, sorts and hashes the labels at every `inc` and `observe`, which
  * costs more than the recording itself. These calls are on the write path, so the series are cached here.
@@ -17,11 +28,10 @@ class Series<T> {
   }
 
   /** Returns the lookup for one node. `common` labels are on all of its series; `known` label sets start at 0. */
-  finder(common: Labels, known: readonly Labels[]): (labels?: Labels) => T {
+  finder(common: Labels, known: readonly Labels[]): ((labels?: Labels) => T) & Forgetting {
     const found = new Map<string, T>();
     const find = (labels?: Labels): T => {
-      let key = '';
-      for (const name in labels) key += `${labels[name]}\n`;
+      const key = keyOf(labels);
       let state = found.get(key);
       if (state === undefined) {
         state = this.#of({ ...common, ...labels });
@@ -31,7 +41,11 @@ class Series<T> {
     };
     // Prometheus takes a series' first sample as its baseline, so an increase shows only if the series starts at 0.
     for (const labels of known) find(labels);
-    return find;
+    const forget = (labels: Labels): void => {
+      found.delete(keyOf(labels));
+      this.#all.delete(JSON.stringify({ ...common, ...labels }));
+    };
+    return Object.assign(find, { forget });
   }
 
   #of(labels: Labels): T {
@@ -90,16 +104,17 @@ export class QuickHistogram extends Histogram {
     this.#series = new Series(() => ({ counts: [0, ...options.buckets].fill(0), sum: 0 }));
   }
 
-  recorder(common: Labels, known: readonly Labels[]): Recorder {
+  recorder(common: Labels, known: readonly Labels[]): Recorder & Forgetting {
     const find = this.#series.finder(common, known);
     const { buckets } = this.#options;
-    return (value, labels) => {
+    const record: Recorder = (value, labels) => {
       const state = find(labels);
       let at = 0;
       while (at < buckets.length && value > buckets[at]!) at++;
       state.counts[at]! += 1;
       state.sum += value;
     };
+    return Object.assign(record, { forget: find.forget });
   }
 
   override get(): ReturnType<Histogram['get']> {

@@ -1,5 +1,6 @@
 import { heartbeat, sampleMessages, snapshotChunk } from '@raft/testing/transport';
 import { expect, it, vi } from 'vitest';
+import { collectionSizes, grown } from '../../../tooling/vitest/collection-sizes.ts';
 import type { TcpTransportOptions } from '../src/index.js';
 import { startListener, startNode } from './support/bench.js';
 import { ManualClock } from './support/manual-clock.js';
@@ -86,4 +87,19 @@ it('nodes connect only to nodes with the same clusterSecret', async () => {
     await stranger.losesContact('node');
   }
   expect(node.received).toHaveLength(1);
+});
+
+it('of peers that were removed and have stopped, only the bounded table of their limits remains', async () => {
+  const options = { clusterSecret: 'the one that all nodes know' };
+  const { node } = await startNode(options);
+  const before = collectionSizes(node.transport, [node]);
+  for (const nodeId of ['p1', 'p2', 'p3', 'p4']) {
+    const { node: peer } = await startNode(options, { nodeId });
+    node.knows(peer);
+    node.transport.send(nodeId, heartbeat(1));
+    await peer.receives(1);
+    node.transport.removePeer(nodeId);
+    await peer.transport.stop();
+  }
+  expect(grown(before, collectionSizes(node.transport, [node]), 4)).toEqual(['.limits.byPeer']);
 });

@@ -257,6 +257,7 @@ export class MessageTransport implements AdjustableTransport {
     this.peers.get(peerId)?.close();
     this.circuits.forget(peerId);
     this.openCircuits.delete(peerId);
+    this.running?.environment.peerSecrets.delete(peerId);
     return this.peers.delete(peerId);
   }
 

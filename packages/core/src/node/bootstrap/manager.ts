@@ -146,6 +146,8 @@ export class Bootstrapper {
 
   /** A node with another incarnation has started under the id of the member that has incarnation `expected`. */
   mismatch(id: string, expected: string): void {
+    const { configuration } = this.parts.replica;
+    for (const other of this.mismatches.keys()) if (!memberOf(configuration, other)) this.mismatches.delete(other);
     this.mismatches.set(id, expected);
   }
 

@@ -1,4 +1,5 @@
 import type { QuorumStatus } from '../../api/events.js';
+import { memberOf } from '../../log/configuration.js';
 import type { NodeContext } from '../context/context.js';
 import { hasQuorum, silenceOf, statusOf } from '../loop/failure-detector.js';
 
@@ -44,6 +45,7 @@ export class MemberEvents {
 
   private checkMembers(now: number): void {
     const { replica, emitter, logger } = this.parts;
+    for (const id of this.failed) if (!memberOf(replica.configuration, id)) this.failed.delete(id);
     for (const id of replica.others()) {
       const status = statusOf(replica, id, now);
       if (status === 'failed' && !this.failed.has(id)) {

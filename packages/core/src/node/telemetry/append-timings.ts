@@ -15,10 +15,19 @@ const maxFlights = 1_024;
 export class Flights {
   private readonly byPeer = new Map<string, Flight[]>();
 
+  constructor(private readonly isMember: (peer: string) => boolean) {}
+
   sent(peer: string, flight: Flight): void {
-    const flights = this.byPeer.get(peer);
-    if (flights === undefined) this.byPeer.set(peer, [flight]);
-    else if (flights.push(flight) > maxFlights) flights.shift();
+    const flights = this.byPeer.get(peer) ?? this.add(peer);
+    if (flights.push(flight) > maxFlights) flights.shift();
+  }
+
+  /** A new peer displaces those that have left. */
+  private add(peer: string): Flight[] {
+    for (const id of this.byPeer.keys()) if (!this.isMember(id)) this.byPeer.delete(id);
+    const flights: Flight[] = [];
+    this.byPeer.set(peer, flights);
+    return flights;
   }
 
   /**

@@ -1,6 +1,7 @@
 import type { Effects, LogWrite, OutgoingMessage } from '../../consensus/state/effects.js';
 import type { EntryBlock } from '../../contracts/entry-block.js';
 import type { Message } from '../../contracts/messages.js';
+import { memberOf } from '../../log/configuration.js';
 import type { NodeContext } from '../context/context.js';
 import { Flights } from './append-timings.js';
 import { TracedEntries } from './traced-entries.js';
@@ -8,7 +9,7 @@ import { TracedEntries } from './traced-entries.js';
 /** Reports a node's activity to its observers. Without observers, each method costs only a field check. */
 export class Instrumentation {
   readonly traced: TracedEntries;
-  private readonly flights = new Flights();
+  private readonly flights = new Flights((id) => memberOf(this.context.replica.configuration, id) !== undefined);
   private applyingSince = 0;
 
   constructor(private readonly context: NodeContext) {
