@@ -11,6 +11,18 @@ async function messagesOf(text: string, env = {}): Promise<string[]> {
 }
 
 describe('a wrong configuration', () => {
+  it.each([
+    ['max_voters: 3', 'autopilot.max_voters is 3, but must be greater than 1 and than autopilot.min_quorum (3)'],
+    [
+      'max_voters: 1, min_quorum: 0',
+      'autopilot.max_voters is 1, but must be greater than 1 and than autopilot.min_quorum (0)',
+    ],
+  ])('with %s says why that limit of voters is too small', async (keys, problem) => {
+    expect(await messagesOf(`node_id: a\nautopilot: { ${keys} }\n`)).toEqual([
+      `2: ${problem}, or a dead voter could never be replaced`,
+    ]);
+  });
+
   it('is rejected with all problems at once, each with its line, value, rule and the likely key', async () => {
     const text = `consensus:
   bind_port: 70000

@@ -7,6 +7,9 @@ import type { Action, Field, Plan } from './action.js';
 export const votersOf = ({ members }: ClusterView): readonly string[] =>
   members.filter(({ suffrage }) => suffrage === 'voter').map(({ id }) => id);
 
+/** The view does not have the limit itself: only a learner that waits shows that it is reached. */
+const isAtLimit = ({ members }: ClusterView): boolean => members.some(({ waitsForVacancy }) => waitsForVacancy);
+
 const place = (address = '', port = ''): readonly Field[] => [
   { name: 'address', label: 'Address', initial: address },
   { name: 'port', label: 'Raft port', initial: port, isPort: true },
@@ -80,9 +83,13 @@ export function clusterActions(context: Console): readonly Action[] {
       ],
       plan: ({ id = '', address, port, suffrage }) => {
         const learner = suffrage === 'learner';
+        const isFull = isAtLimit(view);
+        const vote = isFull
+          ? ', and waits for a vote, because the cluster is at its limit of voters'
+          : ', and votes once it has caught up, unless the cluster is at its limit of voters';
         return {
-          effect: `${id} receives the log as a learner${learner ? '' : ', and votes once it has caught up'}. Start it first.`,
-          voters: [...new Set([...votersOf(view), ...(learner ? [] : [id])])],
+          effect: `${id} receives the log as a learner${learner ? '' : vote}. Start it first.`,
+          voters: [...new Set([...votersOf(view), ...(learner || isFull ? [] : [id])])],
           ...change(view, 'add', { node_id: id, address, port: Number(port), learner }, `${id} was added.`),
         };
       },
@@ -121,6 +128,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
   const left = view.members.filter((one) => one.isAvailable && others.includes(one.id)).length;
   const needed = when(left <= others.length / 2, 'the remaining voters would have no quorum');
   const election = id === view.leader ? ' Another voter becomes the leader.' : '';
+  const successor = suffrage === 'voter' && isAtLimit(view) ? ' A waiting learner can then get the vote.' : '';
   return [
     {
       label: 'Make leader',
@@ -143,7 +151,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
       title: `Demote ${id} to learner`,
       blocked: noChange ?? learner ?? needed,
       plan: () => ({
-        effect: `${id} keeps receiving the log, and no longer votes.${election}`,
+        effect: `${id} keeps receiving the log, and no longer votes.${election}${successor}`,
         voters: others,
         ...change(view, 'demote', { node_id: id }, `${id} is a learner.`),
       }),
@@ -155,7 +163,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
       confirmWord: id,
       fields: place(address, String(port)),
       plan: (values) => ({
-        effect: `${id} may start with an empty data directory, and does not vote until it has caught up.${election}`,
+        effect: `${id} may start with an empty data directory, and does not vote until it has caught up.${election}${successor}`,
         voters: others,
         ...change(
           view,
@@ -171,7 +179,7 @@ export function memberActions(context: Console, member: MemberView): readonly Ac
       blocked: noChange ?? needed,
       confirmWord: id,
       plan: () => ({
-        effect: `${id} leaves the cluster and stops. It can only come back as a new member.${election}`,
+        effect: `${id} leaves the cluster and stops. It can only come back as a new member.${election}${successor}`,
         voters: others,
         ...change(view, 'remove', { node_id: id }, `${id} was removed.`),
       }),

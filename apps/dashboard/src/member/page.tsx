@@ -28,7 +28,7 @@ export function MemberPage({ id }: { readonly id: string }): VNode {
   const figures = {
     State: <Badge tone={toneOf(member, view)}>{isStale ? `was ${state}` : state}</Badge>,
     Role: member.role ?? 'unknown',
-    Suffrage: member.suffrage,
+    Suffrage: member.waitsForVacancy ? 'learner, waiting at the limit of voters' : member.suffrage,
     Lag: lagOf(member),
     'Last contact': isStale ? 'unknown' : contactOf(member),
     Versions: versionsOf(member),

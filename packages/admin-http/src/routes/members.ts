@@ -18,7 +18,7 @@ async function outcomeOfReset(replaced: Promise<unknown>): Promise<{ readonly pe
 export const memberRoutes: readonly Route[] = [
   methodRoute('addNode', {
     aliases: ['/add-node'],
-    summary: 'Adds a member: it catches up as a learner, then becomes a voter.',
+    summary: 'Adds a member: it catches up as a learner, then becomes a voter if `autopilot.max_voters` allows.',
     status: 201,
   }),
   methodRoute('removeNode', {

@@ -47,7 +47,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
     .argument('<address>', 'the advertised address, as HOST:PORT')
     .option('--learner', 'keep it a learner (non-voting) until it is promoted')
     .option('--wait', waitHelp)
-    .description('add a member: it catches up as a learner, then becomes a voter')
+    .description('add a member: it catches up as a learner, then becomes a voter if autopilot.max_voters allows')
     .action(
       act(
         async (
@@ -136,7 +136,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
           const reset = await change(invocation, `reset ${id} for empty storage at ${where}`, (guard) =>
             client.replaceNode(target, { ...guard, wait }),
           );
-          const next = reset?.pending ? `: start it at ${where} with empty storage, and it becomes a voter again` : '';
+          const next = reset?.pending ? `: start it at ${where} with empty storage, and it catches up` : '';
           if (reset !== null) invocation.print.one('change', reset, `${id} was reset${next}`);
           return ExitCode.healthy;
         }

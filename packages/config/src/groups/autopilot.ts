@@ -9,8 +9,7 @@ export const autopilot = group('Promotion of learners and removal of dead member
     dead_server_cleanup: 'Remove members that have failed, as long as the others can do without them.',
     auto_remove_after: 'How long a member must have been silent before it is removed. 0: until it counts as failed.',
     min_quorum: 'Never leave fewer voters than this.',
-    max_voters:
-      'With this many voters, further members wait as learners for a vacancy. It must exceed `min_quorum` and 1. 0: no limit.',
+    max_voters: 'With this many voters, further members wait as learners for a vacancy. 0: no limit.',
   }),
 });
 

@@ -42,6 +42,11 @@ export const raftRules: readonly Rule[] = [
     },
   },
   {
+    key: 'autopilot.max_voters',
+    must: 'be greater than 1 and than `autopilot.min_quorum`, or a dead voter could never be replaced',
+    holds: ({ autopilot }) => autopilot.max_voters === 0 || autopilot.max_voters > Math.max(1, autopilot.min_quorum),
+  },
+  {
     key: 'resilience.max_retry_delay',
     must: 'be at least `resilience.retry_delay`',
     holds: ({ resilience }) => resilience.max_retry_delay >= resilience.retry_delay,

@@ -48,7 +48,7 @@ export class ClusterManager {
     return this.cluster.clusterInfo().hasQuorum;
   }
 
-  /** Adds a member, which votes once it has caught up unless `learner` is true. See `RaftNode.addNode`. */
+  /** Adds a member, which votes once it has caught up unless `learner` is true or `maxVoters` is reached. See `RaftNode.addNode`. */
   addNode(id: string, address: string, port: number, options?: AddNodeOptions): Promise<MembershipResult> {
     return this.cluster.addNode(id, address, port, options);
   }
