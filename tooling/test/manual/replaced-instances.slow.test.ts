@@ -1,4 +1,4 @@
-import { symlinkSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFailed, onTestFinished } from 'vitest';
@@ -13,8 +13,9 @@ import { newFolder } from '../../vitest/folders.ts';
 /** `FLEET_REGISTRY=consul` runs the same deploys on Consul. */
 const type = process.env.FLEET_REGISTRY ?? 'etcd';
 
-/** Added to the guide's program. The holder of a lock increments a key without a condition, and pushes a job. */
+/** Added to the guide's program. The holder of a lock increments a key without a condition, and pushes a job, until the file `enough` exists. */
 const workload = `
+import { existsSync } from 'node:fs';
 import { queue, withLock } from '@raft/coordination';
 const jobs = queue(kv, 'jobs');
 const pause = () => new Promise((resolve) => setTimeout(resolve, 100));
@@ -28,7 +29,7 @@ async function turn() {
 }
 server.on('listening', () => console.log('ready as', id));
 try {
-  for (;;) await withLock(kv, 'turn', turn);
+  while (!existsSync('enough')) await withLock(kv, 'turn', turn);
 } catch (error) {
   if (error.code !== 'RAFT_STOPPED') throw error;
 }`;
@@ -52,7 +53,8 @@ class Deployment {
     writeFileSync(join(this.folder, 'instance.mjs'), source + workload);
   }
 
-  async start(more = {}) {
+  /** Starts an instance, and does not wait for it. */
+  async launch(more = {}) {
     const [port, peerPort, adminPort] = await freePorts(3);
     const env = {
       ...process.env,
@@ -70,8 +72,14 @@ class Deployment {
     const program = new Program(process.execPath, ['instance.mjs'], { cwd: this.folder, env });
     this.programs.push(program);
     onTestFinished(() => program.kill());
+    return { program, port, adminPort };
+  }
+
+  /** Resolves when the instance is ready. It then gets requests, unless `isLoaded` is false. */
+  async start(more = {}, isLoaded = true) {
+    const { program, port, adminPort } = await this.launch(more);
     const [, id] = await program.prints(/ready as (\S+)\n/, 120_000);
-    let isServing = true;
+    let isServing = isLoaded;
     const requests = (async () => {
       for (; isServing && program.isRunning; await sleep(25)) await this.write(port);
     })();
@@ -79,13 +87,40 @@ class Deployment {
       isServing = false;
       return requests;
     };
-    const stop = async () => {
+    const stop = async (signals = ['SIGTERM']) => {
       await drain();
-      program.signal('SIGTERM');
+      for (const signal of signals) {
+        program.signal(signal);
+        await sleep(5); // Signals that are pending together count as one.
+      }
       expect(await program.succeeds()).toContain('this node has left the cluster');
     };
     const status = async () => (await fetch(`http://127.0.0.1:${adminPort}/consensus/status`)).json();
-    return { id, drain, stop, status };
+    const members = async () => (await status()).cluster.nodes;
+    return { id, port, drain, stop, members, crash: () => program.kill() };
+  }
+
+  /** Sends an instance a signal while it joins, and resolves with how it has ended. */
+  async interruptJoin() {
+    const { program } = await this.launch();
+    await program.prints(/listening for peers/, 120_000);
+    return { ...(await program.kill('SIGINT')), output: program.output };
+  }
+
+  /** Runs the guide's command that begins with these words. */
+  raft(words, id = '') {
+    const guide = readFileSync(join(root, 'docs/guides/replaced-instances.md'), 'utf8');
+    const [, line] = new RegExp(`^ +raft (${words} .*)`, 'm').exec(guide);
+    const args = [join(root, 'packages/cli/dist/cli.js'), ...line.replace('ID', id).split(' ')];
+    return new Program(process.execPath, args, { cwd: this.folder }).succeeds();
+  }
+
+  /** Repeats a request until it succeeds, and resolves with the count of visits. */
+  visit({ port }) {
+    return until('a write succeeds', async () => {
+      await this.write(port);
+      return Number.isInteger(this.responses.at(-1)) && this.responses.at(-1);
+    });
   }
 
   async write(port) {
@@ -106,8 +141,45 @@ class Deployment {
   }
 }
 
+const idsOf = (instances) => instances.map(({ id }) => id).sort();
+const votersOf = async (instance) => (await instance.members()).filter(({ suffrage }) => suffrage === 'voter');
+
+/** Three new instances get what votes they can, and crash. The rollback brings an instance of the old release. */
+async function badRelease(deployment, old) {
+  const bad = await Promise.all(oneTo(3).map(() => deployment.start({}, false)));
+  const isAtLimit = async () => (await old[0].members()).some(({ waitsForVacancy }) => waitsForVacancy);
+  await until('a new instance waits for a vote', isAtLimit);
+  await Promise.all(bad.map((one) => one.crash()));
+  await deployment.visit(old[0]);
+
+  const [added, interrupted] = await Promise.all([deployment.start({}, false), deployment.interruptJoin()]);
+  // On a busy machine, the join can take longer than the program waits for it.
+  expect(interrupted.output).toMatch(interrupted.code === 0 ? 'has left the cluster' : 'stopped before it had joined');
+  const isClean = async () => `${idsOf(await old[0].members())}` === `${idsOf([...old, added])}`;
+  await until('the dead are removed', isClean, { timeoutMs: 120_000, everyMs: 500 });
+  await old[0].stop();
+  const rest = [added, ...old.slice(1)];
+  await until('the others vote', async () => `${idsOf(await votersOf(added))}` === `${idsOf(rest)}`);
+  return rest;
+}
+
+/** Two of three crash, and the operator follows the guide. Resolves with an instance that has joined the restored one. */
+async function lostQuorum(deployment, [survivor, ...lost]) {
+  await Promise.all(lost.map((one) => one.crash()));
+  const [interrupted] = await Promise.all([deployment.interruptJoin(), deployment.raft('--dir', survivor.id)]);
+  expect(interrupted).toMatchObject({ code: 1, output: expect.stringContaining('stopped before it had joined') });
+  await survivor.crash();
+  rmSync(join(deployment.folder, 'data'), { recursive: true });
+
+  await deployment.raft('restore');
+  const seed = await deployment.start({ INSTANCE_ID: 'seed' }, false);
+  const other = await deployment.start({}, false);
+  expect(idsOf(await seed.members())).toEqual(idsOf([{ id: 'seed' }, other]));
+  return other;
+}
+
 it.skipIf((await whyNoService(type)) !== undefined)(
-  'the example loses nothing when its instances are replaced one by one, and then all at once',
+  'the example loses nothing in deploys one by one and all at once, a bad release, and a lost quorum',
   async () => {
     await using registry = await startService(type);
     const deployment = new Deployment(registry.url);
@@ -116,9 +188,10 @@ it.skipIf((await whyNoService(type)) !== undefined)(
 
     const first = await startThree({ FIRST_DEPLOY: 'true' });
     const second = [];
+    const signals = [['SIGTERM'], ['SIGINT'], ['SIGINT', 'SIGINT', 'SIGTERM']];
     for (const old of first) {
       second.push(await deployment.start());
-      await old.stop();
+      await old.stop(signals.pop());
     }
     const third = await startThree();
     await Promise.all(second.map((old) => old.stop()));
@@ -126,16 +199,25 @@ it.skipIf((await whyNoService(type)) !== undefined)(
     const turns = deployment.printed('pushed').length + 10;
     await until('the new instances pass the lock on', () => deployment.printed('pushed').includes(turns));
     await until('all jobs have run', () => oneTo(turns).every((job) => deployment.printed('ran').includes(job)));
+    writeFileSync(join(deployment.folder, 'enough'), '');
     await Promise.all(third.map((one) => one.drain()));
     expect(ascending(deployment.printed('pushed')).slice(0, turns)).toEqual(oneTo(turns));
     expect(deployment.responses.filter((response) => !Number.isInteger(response))).toEqual([]);
     expect(ascending(deployment.responses)).toEqual(oneTo(deployment.responses.length));
-    const { nodes } = (await third[0].status()).cluster;
-    expect(nodes.map(({ id }) => id).sort()).toEqual(third.map(({ id }) => id).sort());
+    const nodes = await third[0].members();
+    expect(idsOf(nodes)).toEqual(idsOf(third));
     expect(nodes.map(({ role }) => role).sort()).toEqual(['follower', 'follower', 'leader']);
     console.log(
       `${type}: the longest of ${deployment.responses.length} writes took ${Math.round(deployment.longestWriteMs)} ms`,
     );
+
+    const rest = await badRelease(deployment, third);
+    await deployment.visit(rest[0]);
+    await deployment.visit(await lostQuorum(deployment, rest));
+    // A lost write would give a count twice. One that timed out may have been applied, and then leaves a gap.
+    const counts = deployment.responses.filter(Number.isInteger);
+    expect(new Set(counts).size).toBe(counts.length);
+    expect(counts.at(-1)).toBe(ascending(counts).at(-1));
   },
-  400_000,
+  600_000,
 );

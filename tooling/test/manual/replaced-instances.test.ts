@@ -1,0 +1,20 @@
+import { loadConfig } from '@raft/config';
+import { expect, it } from 'vitest';
+import { ofGuide } from '../../../packages/core/test/node/support/fleet.ts';
+import { printedProgram } from '../../verify/install/manual.mjs';
+
+it('the fleets of the tests in virtual time have the settings of the guide', async () => {
+  const [, source] = /joinCluster\((\{.*?\n\})\)/s.exec(printedProgram('instance.mjs', 'replaced-instances.md'));
+  const names = 'id, ADDRESS, REGISTRY_URL, CLUSTER_SECRET, FIRST_DEPLOY, joining';
+  const given = new Function(names, `return ${source}`)('a', '10.0.0.1', 'http://etcd:2379', '', '', {});
+  const { config } = await loadConfig({ node_id: 'a', discovery: given.discovery, ...given.config }, { env: {} });
+  const { discovery, autopilot } = config;
+  expect(Object.keys(given.config.autopilot)).toEqual(['max_voters', 'dead_server_cleanup', 'auto_remove_after']);
+  expect(ofGuide).toEqual({
+    leaveOnStop: discovery.leave_on_stop,
+    removeUnlistedAfterMs: discovery.remove_unlisted_after,
+    maxVoters: autopilot.max_voters,
+    deadServerCleanup: autopilot.dead_server_cleanup,
+    autoRemoveAfterMs: autopilot.auto_remove_after,
+  });
+});
