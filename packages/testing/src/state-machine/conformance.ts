@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { jsonCodec, type SnapshotContext, type StateMachine, startStream } from '@raft/core';
 import { canonical } from '../linearizability/index.js';
 import { Rng } from '../simulator/engine/random.js';
@@ -5,7 +6,7 @@ import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
 import { answersOf } from './answers.js';
 import { persistenceCases } from './persistence.js';
 import { withShiftedClock } from './shifted-clock.js';
-import { startSlowly } from './slow-start.js';
+import { maxDelayMs, startSlowly, unlessDisturbed } from './slow-start.js';
 import { collect, mustEqual, outcome, pieces } from './steps.js';
 import type { StateMachineSubject } from './subject.js';
 import { contextOf } from './subject.js';
@@ -83,15 +84,23 @@ export function stateMachineConformance<C, R, Q, A>(
     });
 
     it('captures the state at the call, even if the first step of the stream is slow', async () => {
+      const captured = (machine: StateMachine<C, R, Q, A>, meanwhile: () => Promise<void>) =>
+        unlessDisturbed(async () => {
+          const stream = await startSlowly(await machine.snapshot(context(machine)), meanwhile);
+          const copy = subject.create();
+          await copy.restore(pieces(await collect(stream), 64), context(copy));
+          return answersOf(copy, subject);
+        });
       const machine = await applied(4);
       const expected = await answersOf(machine, subject);
-      const stream = await startSlowly(await machine.snapshot(context(machine)), async () => {
+      const actual = await captured(machine, async () => {
         for (const [i, command] of commands(5).entries()) await outcome(machine, command, commandsPerCase + i + 1);
       });
-      const copy = subject.create();
-      await copy.restore(pieces(await collect(stream), 64), context(copy));
+      if (actual === undefined || actual === expected) return;
+      // The commands are the cause only if the delay alone does no harm.
+      if ((await captured(await applied(4), () => sleep(maxDelayMs))) !== expected) return;
       const what = 'the stream captures after an await. Capture in an async snapshot(), and then return the stream';
-      mustEqual(expected, await answersOf(copy, subject), what);
+      mustEqual(expected, actual, what);
     });
 
     it('discards its previous state on restore', async () => {

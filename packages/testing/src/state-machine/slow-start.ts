@@ -1,16 +1,30 @@
-import { setTimeout as sleep } from 'node:timers/promises';
+import { setTimeout as sleep, setImmediate as turn } from 'node:timers/promises';
 import { promiseHooks } from 'node:v8';
 import { startStream } from '@raft/core';
 
 /** A state machine may make its commands wait for its capture, so the delay must end by itself. */
-const maxDelayMs = 250;
+export const maxDelayMs = 250;
+/** How long a delayed stream may take before it counts as stuck. */
+const patienceMs = 10_000;
+
+/** The result of `work`, or undefined if it fails or is stuck, as a right stream can be after `startSlowly`. */
+export async function unlessDisturbed<T>(work: () => Promise<T>): Promise<T | undefined> {
+  const timer = new AbortController();
+  try {
+    return await Promise.race([work(), sleep(patienceMs, undefined, { signal: timer.signal })]);
+  } catch {
+    return undefined;
+  } finally {
+    timer.abort();
+  }
+}
 
 /**
  * Starts a stream as a node does, and runs `meanwhile` before the stream gets the result of the I/O that it has begun.
  * A generator that captures after an `await` is usually faster than the next command, and only fails on a slow disk.
  *
- * It delays only the promises that are made during the start, and that need the event loop to settle. A right state
- * machine cannot tell that from slow I/O.
+ * It delays only the promises that are made during the start, and that need the event loop to settle. Unlike slow I/O,
+ * it delays no events, so a stream that listens for one after an `await` can miss it, and then hang or lose bytes.
  */
 export async function startSlowly(
   stream: AsyncIterable<Uint8Array>,
@@ -37,8 +51,8 @@ export async function startSlowly(
   } finally {
     stopHook();
   }
-  // This resumes once no promise can settle without the event loop.
-  await new Promise((resolve) => process.nextTick(resolve));
+  // This resumes once no promise can settle without the event loop. Jest's fake timers stop `nextTick`.
+  await Promise.race([new Promise((resolve) => process.nextTick(resolve)), turn()]);
   const timer = new AbortController();
   delay = sleep(maxDelayMs, undefined, { signal: timer.signal }).catch(() => {});
   try {

@@ -1,7 +1,8 @@
+import { EventEmitter, once } from 'node:events';
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { AppliedEntry } from '@raft/core';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { stateMachineConformance, type TestRunner } from '../../src/state-machine/index.js';
 import { ForgetfulTally, LateTally, MergingTally, RandomTally, Tally, tallyWorkload, type Vote } from './tally.js';
 
@@ -168,5 +169,30 @@ describe('on an asynchronous database, the kit', () => {
   }
   it.each(Object.entries({ ReturnsStream, CapturesFirst, Queued, AwaitsOpen }))('passes %s', async (_, Right) => {
     expect(await failures(() => new Right())).toEqual([]);
+  });
+
+  it.each([
+    ['loses its bytes', '[]'],
+    ['fails', 'no JSON'],
+  ])('passes a stream that %s only because the delay makes it miss an event', async (_, missed) => {
+    class Listens extends Remote {
+      async *snapshot() {
+        const [source, text] = [new EventEmitter(), this.captured()];
+        setImmediate(() => {
+          source.emit('open');
+          setImmediate(() => source.emit('data', text));
+        });
+        await once(source, 'open');
+        const [data] = await Promise.race([once(source, 'data'), turn().then(() => turn([missed]))]);
+        yield Buffer.from(data);
+      }
+    }
+    expect(await failures(() => new Listens())).toEqual([]);
+  });
+
+  it('ends although nextTick is faked', async () => {
+    const nextTick = vi.spyOn(process, 'nextTick').mockImplementation(() => {});
+    const failed = await failures(() => new Tally()).finally(() => nextTick.mockRestore());
+    expect(failed).toEqual([]);
   });
 });
