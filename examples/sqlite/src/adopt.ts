@@ -81,14 +81,24 @@ const dateCall = String.raw`\b(date|time|datetime|julianday|unixepoch|strftime|t
 /** The ways in which SQL reads the clock, the time zone or a random value. A date function without a date means now. */
 const varying = new RegExp(
   [
-    String.raw`\bcurrent_(timestamp|date|time)\b`,
+    String.raw`(?<![."[\x60])\bcurrent_(timestamp|date|time)\b`,
     String.raw`\b(random|randomblob|total_changes)\W?\s*\(`,
-    String.raw`${dateCall}(\)|'subsec|[^;]*['"](now|localtime|utc)['"])`,
+    String.raw`${dateCall}(\)|'subsec|[^;]*(?<!=\s*)['"](now|localtime|utc)['"])`,
     String.raw`\bstrftime\W?\s*\(\s*'[^']*'\s*(\)|,\s*'subsec)`,
   ].join('|'),
   'i',
 );
-const varies = (text: string) => varying.test(text) || varying.test(text.replace(/--[^\n]*|\/\*.*?\*\//gs, ' '));
+/** Strings, quoted names and comments. One pass finds them all, because each can contain the start of another. */
+const quoted = /'[^']*'|"[^"]*"|`[^`]*`|\[[^\]]*\]|--[^\n]*|\/\*.*?\*\//gs;
+
+/** The words in a comment, or in a message of `RAISE`, do not count. */
+function varies(text: string): boolean {
+  const code = text.replace(quoted, (part) => {
+    if (/^[-/]/.test(part)) return ' ';
+    return /^'(?!\w*'$)/.test(part) ? "''" : part;
+  });
+  return varying.test(code);
+}
 
 /** A command can avoid a default or a view that differs between members, but no trigger. */
 function checkDeterminism(path: string, { options }: Settings): void {

@@ -370,7 +370,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
 
   /** Runs a statement of the group, and keeps it for `#redo`. */
   #step<Row>(text: string, ...parameters: Value[]): Row[] {
-    const step = { text, parameters, time: this.#time, hasFailed: true };
+    const step = { text, parameters: parameters.map(copyOf), time: this.#time, hasFailed: true };
     this.#group.push(step);
     const rows = this.#db.sql<Row>(text, ...parameters);
     step.hasFailed = false;
@@ -500,6 +500,9 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
 
   /** A crash leaves the old database or the new one. */
   #replaceByDraft(): void {
+    const { mode } = fs.fstatSync(this.#file!);
+    // Some mounts give all files one mode, and refuse to set it.
+    if (fs.statSync(this.#draft).mode !== mode) fs.chmodSync(this.#draft, mode);
     sync(this.#draft);
     // The old WAL must be gone for good before the rename: SQLite would apply it to the new file.
     this.#db.exec('PRAGMA journal_mode = DELETE');
@@ -559,6 +562,17 @@ function withNumbers(row: object): object {
       throw new CommandRejected(`${name} is too large for a number: CAST it AS TEXT`);
   }
   return copy;
+}
+
+/** The drivers also take a buffer, or an object of named parameters. A command may change those after the call. */
+function copyOf<T>(value: T): T {
+  if (typeof value !== 'object' || value === null) return value;
+  if (ArrayBuffer.isView(value))
+    return Buffer.from(new Uint8Array(value.buffer, value.byteOffset, value.byteLength)) as T;
+  if (Array.isArray(value)) return value.map(copyOf) as T;
+  // Both drivers ignore what is nested deeper, or refuse it.
+  const entries = Object.entries(value).map(([name, item]) => [name, ArrayBuffer.isView(item) ? copyOf(item) : item]);
+  return Object.fromEntries(entries);
 }
 
 function unwrap(outcome: Outcome): { value: unknown } {

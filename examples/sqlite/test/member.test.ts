@@ -68,14 +68,29 @@ const withSchema = (more) => ({ ...shop, migrations: [`${shop.migrations[0]}; ${
 const trigger = (value) =>
   `CREATE TRIGGER touch AFTER INSERT ON orders BEGIN UPDATE orders SET placed_at = ${value}; END`;
 
-it.each(["DateTime ('NOW')", 'current_timestamp', 'unixepoch(/* now */)', "strftime('%s')", 'hex(randomblob(4))'])(
-  'does not adopt a trigger with %s, even if the migration has another body',
-  async (value) => {
-    const [a] = settingsOf('a');
-    await expect(adopt(withSchema(trigger(1)), plainDatabase(trigger(value)), a)).rejects.toThrow(/trigger touch uses/);
-    expect(readdirSync(dirname(a.dir))).toEqual([]);
-  },
-);
+it.each([
+  "DateTime ('NOW')",
+  "'--' || date('now')",
+  'current_timestamp',
+  'unixepoch(/* now */)',
+  "strftime('%s')",
+  'hex(randomblob(4))',
+])('does not adopt a trigger with %s, even if the migration has another body', async (value) => {
+  const [a] = settingsOf('a');
+  await expect(adopt(withSchema(trigger(1)), plainDatabase(trigger(value)), a)).rejects.toThrow(/trigger touch uses/);
+  expect(readdirSync(dirname(a.dir))).toEqual([]);
+});
+
+it('adopts a trigger that only mentions the clock', async () => {
+  const [a] = settingsOf('a');
+  const more = `CREATE TABLE visits (at, zone, "current_time");
+    CREATE TRIGGER checked BEFORE INSERT ON visits BEGIN
+      -- It's the command that sets it, and not CURRENT_TIMESTAMP.
+      SELECT RAISE(ABORT, 'date() cannot read it') WHERE date(new.at, new."current_time") IS NULL AND new.zone = 'UTC';
+    END`;
+  await adopt(withSchema(more), plainDatabase(more), a);
+  expect(readdirSync(a.dir)).toContain('app.db');
+});
 
 it('names the defaults and views that use the clock or random values', async () => {
   const [a] = settingsOf('a');

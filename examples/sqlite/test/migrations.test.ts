@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs';
+import { chmodSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { newFolder } from '../../../tooling/vitest/folders.ts';
@@ -84,6 +84,14 @@ it('migrates once, wherever a kill interrupts it', () => {
     return index;
   });
   expect(new Set(indexes)).toEqual(new Set([0, 1]));
+});
+
+it.skipIf(process.platform === 'win32')('keeps the permissions of the file that a copy replaces', () => {
+  const machine = openIn(newFolder(), applicationOf(first, drizzle));
+  const path = join(folders.get(machine), 'app.db');
+  chmodSync(path, 0o600);
+  migrate(machine);
+  expect(statSync(path).mode & 0o777).toBe(0o600);
 });
 
 it('takes a dump as the first migration, and repeats one that failed', () => {

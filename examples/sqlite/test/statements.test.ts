@@ -112,6 +112,21 @@ describe('a command', () => {
     ]);
   });
 
+  it('keeps its rows when a later one undoes the group, although it has reused a parameter', () => {
+    const machine = started();
+    apply(machine, 2, (sql) => {
+      const row = { id: 0, made: Buffer.alloc(1) };
+      for (row.id of [2, 4]) {
+        row.made.fill(row.id);
+        sql('INSERT INTO notes (id, made) VALUES (:id, :made)', row);
+        sql('INSERT INTO notes (id, made) VALUES (?, ?)', row.id + 1, row.made);
+      }
+    });
+    expect(() => apply(machine, 3, ['INSERT OR ROLLBACK INTO notes (id) VALUES (1)'])).toThrow(CommandRejected);
+    const [rows] = query(machine, ['SELECT hex(made) AS made FROM notes WHERE id > 1']);
+    expect(rows.map(({ made }) => made)).toEqual(['02', '02', '04', '04']);
+  });
+
   it('is rejected if it violates a deferred foreign key at its end', () => {
     const machine = started();
     const table = 'CREATE TABLE pins (note REFERENCES notes DEFERRABLE INITIALLY DEFERRED)';
