@@ -21,6 +21,8 @@ import type { OwnBoot } from './own-boot.js';
 
 /** How many rounds of requests the remaining members have to object after a majority has accepted. */
 const graceRounds = 2;
+/** For how long the response of a non-member is kept at least. */
+const keepNonMemberMs = 30_000;
 
 export interface AdmissionParts extends ContextWith<'peerRpc' | 'capabilities'> {
   readonly life: Pick<OwnBoot, 'name' | 'boot' | 'previous' | 'admitted'>;
@@ -73,6 +75,7 @@ export class Admission {
     const now = this.parts.clock.now();
     const hasResponded = this.nonMembers.has(id) && this.knows(id);
     if (hasResponded || now - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) < this.retryAfterMs) return;
+    this.forgetNonMembers();
     this.nonMembers.add(id);
     this.askedAt.set(id, now);
     this.ask(id);
@@ -100,6 +103,17 @@ export class Admission {
    */
   askAgain(): void {
     for (const id of this.allNodes) this.ask(id);
+  }
+
+  /** A fleet can have any number of past members. One that sends again is asked again, as at its first message. */
+  private forgetNonMembers(): void {
+    if (!this.granted) return;
+    const { replica, clock } = this.parts;
+    for (const id of [...this.nonMembers, ...this.responses.keys()]) {
+      const isRecent = clock.now() - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) < keepNonMemberMs;
+      if (isRecent || id === replica.leader || memberOf(replica.configuration, id) !== undefined) continue;
+      for (const table of [this.nonMembers, this.askedAt, this.responses, this.configurations]) table.delete(id);
+    }
   }
 
   private get allNodes(): ReadonlySet<string> {
@@ -148,6 +162,7 @@ export class Admission {
       return;
     }
     if (ruling === 'accepted') capabilities.learn(id, response.capabilities);
+    this.forgetNonMembers();
     this.responses.set(id, ruling);
     for (const [other, relayed] of Object.entries(others)) this.responses.set(other, relayed);
     this.configurations.set(id, { ...configuration, term, incarnation });

@@ -6,11 +6,12 @@ import { Fleet, ofGuide } from '../support/fleet.js';
 /** One instance leaves, and one crashes. Another starts under its id with an empty disk, and crashes too. */
 async function churn(fleet: Fleet): Promise<void> {
   const [leaver, crasher] = await fleet.add(2);
+  await fleet.settles();
   await fleet.stop(leaver);
   await fleet.crash(crasher);
   fleet.storages.delete(crasher);
   await fleet.launch(crasher, { autoRejoin: false, leaveOnStop: false, removeUnlistedAfterMs: undefined });
-  await after(1_000);
+  await after(3_000);
   await fleet.crash(crasher);
   await fleet.settles();
 }
