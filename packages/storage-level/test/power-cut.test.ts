@@ -3,10 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelStorage } from '@raft/storage-level';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { maskedCrc32c } from '../src/crc32c.js';
 
 vi.mock('node:fs', async (original) => {
   const fs = await original<typeof import('node:fs')>();
-  return { ...fs, fsyncSync: vi.fn(fs.fsyncSync), writeSync: vi.fn(fs.writeSync) };
+  return { ...fs, fsyncSync: vi.fn(fs.fsyncSync), writeSync: vi.fn(fs.writeSync), rmSync: vi.fn(fs.rmSync) };
 });
 
 const key = Buffer.from('a');
@@ -50,6 +51,27 @@ it.each([0, 41])('a store opens after a cut during its creation has left a manif
   await writeAndClose(store);
   await store.open();
   expect(String(await store.get(key))).toBe('a');
+});
+
+/** As LevelDB writes it: one record, with the comparator, log 0, the next file 2 and sequence 0. */
+function firstManifest() {
+  const record = Buffer.from('\x01\x01\x1aleveldb.BytewiseComparator\x02\x00\x03\x02\x04\x00', 'latin1');
+  const header = Buffer.alloc(6);
+  header.writeUInt32LE(maskedCrc32c(record));
+  header.writeUInt16LE(record.length - 1, 4);
+  return Buffer.concat([header, record]);
+}
+
+it.each([
+  ['has written its first manifest', (file) => writeFileSync(file, firstManifest()), 'opened'],
+  ['has just replaced that manifest', (file) => rmSync(file), 'RAFT_STORAGE_CORRUPT'],
+])('CURRENT is not deleted if a process that creates the store %s', async (_, change, outcome) => {
+  const { path, store } = newStore();
+  leaveFirstManifest(path);
+  change(join(path, 'MANIFEST-000001'));
+  const opened = store.open().then(() => 'opened');
+  expect(await opened.catch(({ code }) => code)).toBe(outcome);
+  expect(rmSync).not.toHaveBeenCalledWith(join(path, 'CURRENT'));
 });
 
 it.each(['SYNCED', '000003.log'])('a store that has held data is not created again, even without %s', async (name) => {
