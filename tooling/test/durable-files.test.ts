@@ -105,11 +105,14 @@ describe.each([
     }
   });
 
-  it.each(['EACCES', 'EINVAL', 'ENOTSUP'])('is written where the sync of a directory gives %s', async (code) => {
-    syncError = code;
-    await write();
-    expect(entries()).toContain(join(folder, file));
-  });
+  it.each(['EACCES', 'EINVAL', 'ENOTSUP', 'EBADF'])(
+    'is written where the sync of a directory gives %s',
+    async (code) => {
+      syncError = code;
+      await write();
+      expect(entries()).toContain(join(folder, file));
+    },
+  );
 
   it('is not reported as written when the disk fails that sync', async () => {
     syncError = 'EIO';

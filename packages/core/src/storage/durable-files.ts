@@ -5,8 +5,10 @@ import { dirname } from 'node:path';
 import { parentsOfCreated, syncDirectory } from './claim.js';
 
 /** A user may write to a directory without the right to open it, and some file systems cannot sync one. */
+const unsupported = new Set<unknown>(['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP', 'EBADF']);
+
 function throwUnlessUnsupported(error: unknown): void {
-  if (!['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;
+  if (!unsupported.has((error as NodeJS.ErrnoException).code)) throw error;
 }
 
 /**

@@ -12,7 +12,7 @@ interface NewFile {
 }
 
 /** The errors of a directory that this user may not open, or that its file system cannot sync. */
-const unsupported = new Set<unknown>(['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP']);
+const unsupported = new Set<unknown>(['EACCES', 'EPERM', 'EINVAL', 'ENOTSUP', 'EBADF']);
 
 /** The directories that gain a name when `path` is created. */
 function changedBy(path: string): string[] {
