@@ -42,7 +42,7 @@ describe('the queries that the system would send', () => {
 });
 
 /** A name server that gives each name of `zone` an address, an error code, or no response. Others do not exist. */
-function resolving(host, zone, { tookMs = 0, isGuarded = true } = {}) {
+function resolving(host, zone, { tookMs = 0, isGuarded = true, ...changes } = {}) {
   let time = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => time);
   onTestFinished(() => now.mockRestore());
@@ -61,7 +61,8 @@ function resolving(host, zone, { tookMs = 0, isGuarded = true } = {}) {
   const resolve6 = async (name) => (zone[name].includes(':') ? [zone[name]] : Promise.reject({ code: 'ENODATA' }));
   const cancel = () => pending.splice(0).map((reject) => reject({ code: 'ECANCELLED' }));
   const lookUp = vi.fn(async () => 'from the system');
-  const system = { readFiles: async () => files, newResolver: vi.fn(() => ({ resolve4, resolve6, cancel })), lookUp };
+  const readFiles = async () => ({ ...files, ...changes });
+  const system = { readFiles, newResolver: vi.fn(() => ({ resolve4, resolve6, cancel })), lookUp };
   const stop = new AbortController();
   const result = resolveName({ host, options: {}, isGuarded, signal: stop.signal }, system).catch(
     ({ message }) => message,
@@ -103,6 +104,15 @@ describe('a guarded look-up', () => {
     const { result, lookUp } = resolving('b', zone, { tookMs: 5_000 });
     expect(await result).toBe(expected);
     expect(lookUp).not.toHaveBeenCalled();
+  });
+
+  it('asks for all other names at once after a timeout, and cancels those that it does not need', async () => {
+    const resolvConf = 'search one two three four';
+    const silent = resolving('b', { 'b.one': 'ETIMEOUT', 'b.two': 'silent', 'b.four': 'silent' }, { resolvConf });
+    await expect.poll(() => silent.pending.length).toBe(2);
+    const found = resolving('b', { 'b.one': 'ETIMEOUT', 'b.two': '10.0.0.2', 'b.four': 'silent' }, { resolvConf });
+    expect(await found.result).toBe('from the system');
+    expect(found.pending).toEqual([]);
   });
 
   it('that gets no response leaves nothing pending after a stop', async () => {

@@ -46,3 +46,14 @@ export function nameServers(servers?: readonly string[]): NameServers {
 
 /** After these, another server may still respond. */
 const serverFailures: readonly unknown[] = [dns.TIMEOUT, dns.SERVFAIL, dns.CONNREFUSED, dns.REFUSED];
+
+/** The addresses of a name, or the code of an error. */
+export type Outcome = { readonly code?: string | undefined; readonly addresses?: string[] };
+
+export function outcomeOf(query: Promise<string[]>): Promise<Outcome> {
+  return query.then(
+    // An alias of a name without such addresses gives an empty list.
+    (addresses) => (addresses.length > 0 ? { addresses } : { code: dns.NODATA }),
+    ({ code }: NodeJS.ErrnoException) => ({ code }),
+  );
+}

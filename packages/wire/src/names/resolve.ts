@@ -1,5 +1,5 @@
 import dns, { type LookupAddress, type LookupOptions } from 'node:dns';
-import { type NameServers, nameServers } from './name-servers.js';
+import { type NameServers, nameServers, type Outcome, outcomeOf } from './name-servers.js';
 import { queriesFor, readSystemFiles } from './system-files.js';
 
 export interface LookUp {
@@ -64,45 +64,43 @@ export async function resolveName(lookUp: LookUp, system: System = thisSystem): 
 }
 
 /**
- * Queries each name in turn, until one exists, and returns whether an earlier one was unanswered. Rejects if the
- * system's resolver would wait for a silent or failing server, and then find no new address.
+ * Queries each name in turn, or after a timeout all the rest at once, until one exists. Returns whether an earlier one was
+ * unanswered. Rejects if the system's resolver would wait for a silent or failing server, and then find no new address.
  */
 async function checkNameServers(names: readonly string[], system: System, { known, signal }: LookUp): Promise<boolean> {
-  let resolver: NameServers | undefined;
-  const cancel = (): void => resolver?.cancel();
+  // After three quick responses, c-ares shortens a resolver's timeout, so each name has a resolver of its own.
+  const resolvers: NameServers[] = [];
+  const outcomes: Promise<Outcome>[] = [];
+  const ask = (name: string): Promise<Outcome> => {
+    resolvers.push(system.newResolver());
+    outcomes.push(outcomeOf(resolvers.at(-1)!.resolve4(name)));
+    return outcomes.at(-1)!;
+  };
+  const cancel = (): unknown => resolvers.map((resolver) => resolver.cancel());
   const began = performance.now();
-  let hasFailed = false;
-  let hasTimedOut = false;
+  let [hasFailed, hasTimedOut] = [false, false];
   signal.addEventListener('abort', cancel);
   try {
-    for (const name of names) {
+    for (const [i, name] of names.entries()) {
       signal.throwIfAborted();
-      // After three quick responses, c-ares shortens a resolver's timeout, and would miss a slower search domain.
-      resolver = system.newResolver();
-      const { code, addresses } = await outcomeOf(resolver.resolve4(name));
+      const { code, addresses } = await (outcomes[i] ?? ask(name));
       const found =
-        hasTimedOut && code === dns.NODATA ? (await outcomeOf(resolver.resolve6(name))).addresses : addresses;
+        hasTimedOut && code === dns.NODATA ? (await outcomeOf(resolvers[i]!.resolve6(name))).addresses : addresses;
       const isKnown = found?.every((address) => known?.includes(address));
       if (hasTimedOut && isKnown) throw unanswered('a search domain does not respond');
       if (code === undefined || code === dns.NODATA) return hasTimedOut;
-      if (code === dns.TIMEOUT) hasTimedOut = true;
-      else if (code === dns.SERVFAIL) hasFailed = true;
-      else if (code !== dns.NOTFOUND && !hasTimedOut) return false;
+      hasTimedOut ||= code === dns.TIMEOUT;
+      hasFailed ||= code === dns.SERVFAIL;
+      if (hasTimedOut) names.slice(outcomes.length).forEach(ask);
+      else if (code !== dns.NOTFOUND && code !== dns.SERVFAIL) return false;
     }
     if (hasTimedOut) throw unanswered('no name server responds');
     if (hasFailed && performance.now() - began > promptMs) throw unanswered('the name server fails (SERVFAIL)');
     return false;
   } finally {
     signal.removeEventListener('abort', cancel);
+    cancel();
   }
-}
-
-function outcomeOf(query: Promise<string[]>): Promise<{ code?: string | undefined; addresses?: string[] }> {
-  return query.then(
-    // An alias of a name without such addresses gives an empty list.
-    (addresses) => (addresses.length > 0 ? { addresses } : { code: dns.NODATA }),
-    ({ code }: NodeJS.ErrnoException) => ({ code }),
-  );
 }
 
 /** It has the code that the system's resolver would give. */
