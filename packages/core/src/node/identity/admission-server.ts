@@ -83,10 +83,19 @@ export interface AdmissionServerParts extends ContextWith<'peerRpc' | 'capabilit
   onMismatch(id: string, expected: string): void;
 }
 
+/** The responses to a relayed request, and when its sender last repeated it. */
+interface Relayed {
+  readonly responses: Record<string, AdmissionResult>;
+  readonly askedAt: number;
+}
+
+/** A waiting node repeats its request at every heartbeat, so after this many it has been admitted or has stopped. */
+const keptHeartbeats = 100;
+
 /** Responds to admission requests. */
 export class AdmissionServer {
-  /** The responses to relayed requests, by boot id and boot epoch. */
-  private readonly relayed = new Map<string, Record<string, AdmissionResult>>();
+  /** By boot id and boot epoch, oldest first. With a fixed size, many new members would push each other out for ever. */
+  private readonly relayed = new Map<string, Relayed>();
 
   private lastTooOld = '';
 
@@ -102,7 +111,7 @@ export class AdmissionServer {
     const counted = this.countedFor(requester);
     if (request.relay) this.relay(request);
     const ruling = await this.decide(requester, request);
-    const others = this.relayed.get(stateOf(request)) ?? {};
+    const others = this.relayed.get(stateOf(request))?.responses ?? {};
     const configuration = electorateOf(this.parts.replica);
     const incarnation = this.parts.knownBoots.incarnationOf(id);
     return {
@@ -194,20 +203,20 @@ export class AdmissionServer {
   private relay(request: AdmissionRequest): void {
     const { id } = request;
     const state = stateOf(request);
-    const { replica, peerRpc } = this.parts;
-    let responses = this.relayed.get(state);
-    if (responses === undefined) {
-      // Only the latest few requests can still be pending.
-      if (this.relayed.size >= 16) this.relayed.delete(this.relayed.keys().next().value!);
-      responses = {};
-      this.relayed.set(state, responses);
+    const { replica, peerRpc, clock, options } = this.parts;
+    const now = clock.now();
+    const responses = this.relayed.get(state)?.responses ?? {};
+    this.relayed.delete(state);
+    this.relayed.set(state, { responses, askedAt: now });
+    for (const [old, { askedAt }] of this.relayed) {
+      if (now - askedAt <= keptHeartbeats * options.heartbeatIntervalMs) break;
+      this.relayed.delete(old);
     }
-    const heard = responses;
     // Also ask the peers that have already accepted the request: they may have learned of a change since.
     for (const peer of replica.others()) {
       if (peer === id) continue;
       peerRpc.ask(peer, 'admit', { ...request, relay: false }, ({ ruling }: AdmissionResponse) => {
-        heard[peer] = ruling;
+        responses[peer] = ruling;
       });
     }
   }

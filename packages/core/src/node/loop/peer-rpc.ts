@@ -1,4 +1,5 @@
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
+import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
@@ -12,10 +13,14 @@ interface PendingRequest {
   readonly peer: string;
   readonly answered: (handler: never) => void;
   readonly failed: (() => void) | undefined;
+  readonly sentAt: number;
 }
 
-/** A request without a response is dropped once there are this many newer ones. */
-const remembered = 1_000;
+/**
+ * A request without a response is dropped once there are this many newer ones, and it has waited this long. Without
+ * the time, a large cluster's requests could push each other out faster than a distant member responds.
+ */
+const [remembered, patienceMs] = [1_000, 5_000];
 
 /** The JSON of a request to another node. Its arguments may come from a caller. */
 export function requestBody(method: string, request: unknown): string {
@@ -37,6 +42,7 @@ export class PeerRpc {
   constructor(
     private readonly transport: Pick<Transport, 'send'>,
     private readonly ids: RequestIds,
+    private readonly clock: Pick<Clock, 'now'>,
   ) {}
 
   /** Registers the handler for `method`. */
@@ -57,8 +63,12 @@ export class PeerRpc {
   ): void {
     const body = requestBody(method, args);
     const id = this.ids.next();
-    this.requests.set(id, { peer, answered, failed });
-    if (this.requests.size > remembered) this.requests.delete(this.requests.keys().next().value!);
+    const now = this.clock.now();
+    this.requests.set(id, { peer, answered, failed, sentAt: now });
+    for (const [oldest, { sentAt }] of this.requests) {
+      if (this.requests.size <= remembered || now - sentAt < patienceMs) break;
+      this.requests.delete(oldest);
+    }
     this.transport.send(peer, { type: 'callRequest', id, method, body });
   }
 

@@ -119,7 +119,7 @@ function createLoop<C, R, Q, A>(
     driver: new Driver(replica, durable, transport, clock, new EffectHandler(later, replica.commit)),
     conditions: new Conditions(calls),
     memory: new Memory({ ...context, calls }),
-    peerRpc: new PeerRpc(transport, ids),
+    peerRpc: new PeerRpc(transport, ids, clock),
     applied: new AppliedIndex(),
     capabilities,
     memberCodes: new MemberCodes({ ...context, capabilities, peers: () => later().nodeMonitor.peers }),

@@ -119,6 +119,18 @@ describe('admission at a start', () => {
     expect((await restarted.read('total')).value).toBe(2);
   });
 
+  it('succeeds for twenty new learners at once, which know only the leader', async () => {
+    await using cluster = await TestCluster.start(three);
+    const leader = await cluster.leader();
+    const ids = [...'defghijklmnopqrstuvw'];
+    const learners = await Promise.all(
+      ids.map((id) => cluster.start(id, { peers: [leader.nodeId, id].map(addressOf) })),
+    );
+    for (const id of ids) await leader.addNode(...placeOf(id), { learner: true });
+    const { index } = await leader.apply({ add: 1 });
+    await until(() => learners.every((node) => node.clusterInfo().lastApplied >= index), { withinMs: 2_000 });
+  });
+
   it('needs no other node if the starting node is the only voter', async () => {
     await using cluster = await TestCluster.start(['a']);
     await write(cluster, 1);
