@@ -5,13 +5,14 @@
  */
 
 import { RaftError } from '@raft/core';
-import type { JsonValue, KvCondition, KvEntry, KvKeys, KvPage, KvRenewedLease } from '@raft/kv';
+import type { JsonValue, KvCondition, KvPage, KvRenewedLease } from '@raft/kv';
 import { leave, lockGuard, newLease, type OwnLease } from '@raft/kv/internal';
 import type { Kv } from '../keys.js';
 import { commandsWith } from '../options.js';
 import { checkCallback, rules } from '../rules.js';
 import { isTransient, nextEvent, Scope } from '../waiting.js';
 import { isEmpty, nextProof, surveyOf } from './agreement.js';
+import { removed, waitForPermit, waitForTurn } from './turn.js';
 
 /** A lock, a permit of a semaphore, or a leadership. `await using` releases it. */
 export interface Held extends AsyncDisposable {
@@ -51,6 +52,8 @@ export type Place = { readonly permits: number; readonly value: JsonValue };
  * The delay before a holder watches its key, so that short holds need no watch. The watch replays from the acquisition.
  */
 const watchAfterMs = 20;
+/** Up to this many permits, listing the nearest predecessors costs less than counting all. */
+const fewPermits = 16;
 
 /** The result of the step that appends a contender's key. */
 export interface Appended {
@@ -66,9 +69,15 @@ export interface Appended {
 export async function enter(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | undefined): Promise<Held | null> {
   const { lease, results } = await join(kv, line, waits, signal);
   if (lease === undefined) return null;
-  const [{ entries: ahead }, own] = results as readonly [KvPage<unknown>, Appended];
-  const wait = (limit: AbortSignal): Promise<number> => waitForTurn(kv, line, own.key, ahead, own.version, limit);
-  return contend(kv, lease, own, signal, ahead.length < line.permits ? undefined : wait);
+  const [ahead, own] = results as readonly [KvPage<unknown> | number, Appended];
+  const { prefix, permits } = line;
+  const wait = (limit: AbortSignal): Promise<number> => {
+    const waiter = { prefix, permits, key: own.key, enteredAt: own.version };
+    if (typeof ahead === 'number') return waitForPermit(kv, waiter, ahead, limit);
+    return waitForTurn(kv, waiter, ahead.entries, limit);
+  };
+  const isFree = (typeof ahead === 'number' ? ahead : ahead.entries.length) < permits;
+  return contend(kv, lease, own, signal, isFree ? undefined : wait);
 }
 
 /**
@@ -95,12 +104,14 @@ export async function contend(
   }
 }
 
-/** Appends the contender's key, with a new lease. The results are its nearest predecessors and the key. */
+/** Appends the contender's key, with a new lease. The results are its nearest predecessors or their count, and the key. */
 async function join(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | undefined) {
   const { prefix, permits, value, markers, ttlMs } = line;
   const place: Place = { permits, value };
   const steps = [
-    { type: 'range', prefix, reverse: true, limit: permits },
+    permits > fewPermits
+      ? ({ type: 'count', prefix } as const)
+      : ({ type: 'range', prefix, reverse: true, limit: permits } as const),
     { type: 'append', prefix, value: place, lease: newLease },
   ] as const;
   if (markers === undefined) {
@@ -116,42 +127,6 @@ async function join(kv: Kv, line: Line, waits: boolean, signal: AbortSignal | un
     if (joined.lease !== undefined) return joined;
     proof = nextProof({ prefix, permits, markers }, joined.results as Parameters<typeof nextProof>[1]);
   }
-}
-
-/**
- * Waits until fewer than `permits` contenders are ahead of `key`, and returns the revision at which this was seen.
- * Watches only the nearest predecessors, so that a release wakes few waiters.
- */
-async function waitForTurn(
-  kv: Kv,
-  { prefix, permits }: Line,
-  key: string,
-  nearest: readonly KvEntry<unknown>[],
-  enteredAt: number,
-  signal: AbortSignal,
-): Promise<number> {
-  const end = `${key}\0`;
-  let [ahead, revision] = [nearest, enteredAt];
-  while (ahead.length >= permits) {
-    const start = ahead.at(-1)!.key;
-    revision = await nextChange(kv, { start, end }, revision, signal);
-    const range = { prefix, end, reverse: true, limit: permits + 1 };
-    const [own, ...others] = (await kv.range(range, { consistency: 'local', minIndex: revision, signal })).entries;
-    if (own?.key !== key) throw removed(key);
-    ahead = others;
-  }
-  return revision;
-}
-
-/**
- * Waits until these keys change after `revision`, and returns a revision that includes the change. May wake spuriously.
- */
-export function nextChange(kv: Kv, keys: KvKeys, revision: number, signal: AbortSignal): Promise<number> {
-  return nextEvent(kv, { ...keys, from: revision + 1, signal }).catch((error: unknown) => {
-    // A watch that resumes on another node may find its position compacted. That must not cost the place in the line.
-    if (RaftError.from(error).code !== 'RAFT_COMPACTED' || signal.aborted) throw error;
-    return kv.revision({ signal });
-  });
 }
 
 /**
@@ -199,9 +174,4 @@ export async function revokeQuietly(lease: KvRenewedLease): Promise<void> {
   } catch (error) {
     if (!isTransient(error) && RaftError.from(error).code !== 'RAFT_STOPPED') throw error;
   }
-}
-
-export function removed(key: string): RaftError {
-  const message = `${key} was removed: its lease has expired or was revoked. Stop the work that it protects`;
-  return new RaftError('RAFT_LEASE_EXPIRED', message, { details: { key } });
 }

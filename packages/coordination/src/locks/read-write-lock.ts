@@ -9,8 +9,9 @@ import { type Kv, prefixOf, sequenceOf } from '../keys.js';
 import { checkKv, commandsWith } from '../options.js';
 import { rules } from '../rules.js';
 import { persist } from '../waiting.js';
-import { type Appended, contend, type Held, type Line, nextChange, type Place, removed } from './line.js';
+import { type Appended, contend, type Held, type Line, type Place } from './line.js';
 import { type LockOptions, lineOf } from './lock.js';
+import { nextChange, removed } from './turn.js';
 
 /** Any number of readers, or one writer, in the order of arrival. The `try` methods give null instead of waiting. */
 export interface ReadWriteLock {

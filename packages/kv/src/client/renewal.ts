@@ -43,6 +43,10 @@ export interface RenewalMeans {
 
 /** Renewals per TTL. */
 const renewals = 4;
+/** Renewals start at multiples of this share of the TTL, so that those of many leases share a disk sync. */
+const stepShare = 1 / (4 * renewals);
+/** A timer of Node can fire this much too early. That must not move the next renewal forward by a whole step. */
+const earlyMs = 2;
 /**
  * The holder gives up after this share of the TTL, which allows for late timers and for clocks of different speed.
  * @internal
@@ -52,6 +56,11 @@ export const trustedShare = 0.95;
 /** @internal */
 export function notRenewed(ttlMs: number): string {
   return `was not renewed within ${ttlMs} ms. Stop the work that it protects`;
+}
+
+function renewalAfter(sentAt: number, ttlMs: number): number {
+  const [latest, stepMs] = [sentAt + ttlMs / renewals, ttlMs * stepShare];
+  return Math.min(latest, Math.floor((latest + earlyMs) / stepMs) * stepMs);
 }
 
 /**
@@ -87,7 +96,7 @@ export function renewLease({ ttlMs, ageMs, lost }: RenewalOrder, means: RenewalM
     means.extended?.(trustedUntil - clock.now());
     timers = [
       clock.setTimer(() => end(notRenewed(ttlMs)), Math.max(0, trustedUntil - clock.now())),
-      clock.setTimer(renew, Math.max(0, sentAt + ttlMs / renewals - clock.now())),
+      clock.setTimer(renew, Math.max(0, renewalAfter(sentAt, ttlMs) - clock.now())),
     ];
   };
 
