@@ -113,6 +113,15 @@ describe('changing', () => {
     expect((await raft(['members'], env)).out).not.toMatch(/^d /m);
   });
 
+  it('a replacement that times out says that the old member stays, and how to remove it', async () => {
+    const { code, notes } = await raft('member replace c y memory:25 --wait --timeout 1s -y'.split(' '), env);
+    await cluster.leader.node.removeNode('y');
+    expect([code === 0, notes]).toEqual([
+      false,
+      expect.stringContaining('c is still a member: run `raft member remove c`'),
+    ]);
+  });
+
   it('a rejection prints its reason and exits with 1', async () => {
     const unknown = await raft(['member', 'promote', 'z', '-y'], env);
     expect([unknown.code, unknown.out]).toEqual([1, '']);

@@ -24,10 +24,11 @@ async function project(): Promise<string> {
 }
 
 /** The output of creating a node in that project. */
-async function rejectionOf(config: Config, create = 'createNode', given?: string): Promise<string> {
+async function rejectionOf(config: Config, create = 'createNode', given?: string, before = ''): Promise<string> {
   const directory = given ?? (await project());
   const program = `
     import { ${create} } from '@raft/config';
+    ${before}
     try {
       await ${create}(${JSON.stringify(config)}, { stateMachine: {}, env: {} });
     } catch ({ code, message }) {
@@ -70,5 +71,17 @@ it("a package that Yarn's Plug'n'Play does not provide gets the same report", as
   await mkdir(join(directory, 'node_modules', name));
   await writeFile(join(directory, 'node_modules', name, 'index.js'), `throw new Error("${ofYarn}");`);
   const report = await rejectionOf({ node_id: 'a', storage: { type: 'lmdb' } }, 'createStorage', directory);
+  expect(report).toMatch(/^RAFT_INVALID_CONFIG .* needs @raft\/storage-lmdb/);
+});
+
+it("so does one whose error comes from the thread of a module hook, as Yarn's does", async () => {
+  const directory = await project();
+  const hook = `export function resolve(name, context, next) {
+    if (name !== '@raft/storage-lmdb') return next(name, context);
+    throw new Error('@raft/config tried to access ' + name + ' (a peer dependency)');
+  }`;
+  await writeFile(join(directory, 'hook.mjs'), hook);
+  const register = "(await import('node:module')).register('./hook.mjs', import.meta.url);";
+  const report = await rejectionOf({ node_id: 'a', storage: { type: 'lmdb' } }, 'createStorage', directory, register);
   expect(report).toMatch(/^RAFT_INVALID_CONFIG .* needs @raft\/storage-lmdb/);
 });

@@ -72,6 +72,14 @@ describe('the directory of one of several members', async () => {
     expect(readFileSync(join(dir, 'member.json'), 'utf8')).toBe(before);
   });
 
+  it('advises a command, not a method of the core, while it waits', async () => {
+    const [logger, giveUp] = [recordingLogger(), new AbortController()];
+    const joining = joinCluster({ ...b, logger, config: {}, signal: giveUp.signal });
+    await eventually(() => logger.warnings.join()).toMatch(/continues once a majority runs.*`raft --dir DIR recover`/);
+    giveUp.abort(new Error('given up'));
+    await expect(joining).rejects.toThrow('given up');
+  });
+
   it('rejects startNode with conflicting settings', async () => {
     await expect(startNode({ ...a, secret: undefined })).rejects.toMatchObject(rejection('has a secret'));
   });

@@ -1,5 +1,5 @@
 import type { NodeStatus } from '@raft/admin-http';
-import { RaftError } from '@raft/core';
+import { isIndeterminate, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { checkRole } from '../dry-run.js';
@@ -145,7 +145,7 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
           throw new RaftError('RAFT_INVALID_PEER', `${id} is a voter already, and nothing was changed: ${next}`);
         }
         const done = await change(invocation, `replace ${old} by ${id} at ${where}`, async (guard) => {
-          const added = await client.addNode(target, { ...guard, wait });
+          const added = await client.addNode(target, { ...guard, wait }).catch((error) => unfinished(error, old, id));
           if (guard.dryRun) return added;
           io.noteLine(`${id} has joined; removing ${old}`);
           return client.removeNode(old);
@@ -155,6 +155,14 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
       }),
     );
   addLeaderCommands(program, { io, act });
+}
+
+/** The cluster promotes a slow new member by itself, but nothing would remove the old one. */
+function unfinished(error: unknown, old: string, id: string): never {
+  const failure = RaftError.from(error);
+  if (failure.code !== 'RAFT_CATCH_UP_TIMEOUT' && !isIndeterminate(failure)) throw error;
+  const next = `${old} is still a member: run \`raft member remove ${old}\` once \`raft status\` shows that ${id} has caught up`;
+  throw RaftError.fromJSON({ ...failure.toJSON(), message: `${failure.message}. ${next}` });
 }
 
 function checkTransfer(status: NodeStatus, to: string | undefined): void {

@@ -146,7 +146,8 @@ function notInstalled(missing: readonly PackageName[]): RaftError {
 
 /** A missing dependency of the package is a different error. */
 function isMissing(name: PackageName, error: unknown): boolean {
-  if (!isNativeError(error)) return false;
+  // An error from the thread of a module hook is not native.
+  if (!(isNativeError(error) || error instanceof Error)) return false;
   // The error of Yarn's Plug'n'Play has no code.
   if (error.message.includes(`/config tried to access ${name} (a peer dependency)`)) return true;
   return 'code' in error && error.code === 'ERR_MODULE_NOT_FOUND' && error.message.includes(`'${name}'`);

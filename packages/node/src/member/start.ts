@@ -17,7 +17,7 @@ export interface StartedMember {
   readonly node: ConfiguredNode;
   readonly profile: Profile;
   /** Resolves once the member has the cluster's current state. */
-  current(signal: AbortSignal | undefined): Promise<void>;
+  current(signal: AbortSignal | undefined, reword?: (advice: string) => string): Promise<void>;
   /** Waits a moment for the cluster to reach the versions of this process's state machines. */
   deployed(signal: AbortSignal): Promise<void>;
 }
@@ -44,8 +44,8 @@ export async function startMember(
   beforeStart(node);
   await start();
   const record = (): void => guard.record(Object.keys(combined?.versions ?? {}));
-  async function current(signal: AbortSignal | undefined): Promise<void> {
-    await untilCurrent(node, warn, signal);
+  async function current(signal: AbortSignal | undefined, reword = (advice: string) => advice): Promise<void> {
+    await untilCurrent(node, (why) => warn(reword(why)), signal);
     await node.confirmState().catch((error: unknown) => Promise.reject(node.failure ?? error));
     record();
     if (combined !== undefined) combined.onVersions = record;

@@ -30,6 +30,7 @@ export async function untilCurrent(
       signal?.throwIfAborted();
       if (node.state !== 'running') throw node.failure ?? error;
     }
-    waiting(() => (node.leader === null ? `${node.nodeId} is waiting for its cluster. ${node.why()}` : node.why()));
+    const lead = `${node.nodeId} is waiting for its cluster, and continues once a majority runs. `;
+    waiting(() => `${node.leader === null ? lead : ''}${node.why()}`);
   }
 }

@@ -9,6 +9,7 @@ import type { Profile } from '../directory/profile.js';
 import { listenIn } from '../local/address.js';
 import { servePort } from '../local/port.js';
 import { FramedSocket, type Hello, serveSocket } from '../local/socket.js';
+import { withCommands } from '../member/advice.js';
 import { LocalAdmin } from './local-admin.js';
 import type { MemberPlan } from './protocol.js';
 import type { SharedCode } from './shared-code.js';
@@ -126,7 +127,7 @@ export class LocalServer {
       if (this.#waiting !== null) {
         framed.notify({
           type: 'waiting',
-          why: `process ${process.pid} runs it, and is waiting for its cluster. ${this.#node.why()}`,
+          why: `process ${process.pid} runs it, and is waiting for its cluster. ${withCommands(this.#node.why())}`,
         });
       }
       this.#whenOpen(socket, () => void this.#serve(framed, hello));

@@ -11,6 +11,7 @@ import { headStartMs, type OwnMember } from '../local/dial.js';
 import type { Hello } from '../local/socket.js';
 import { codeOf } from '../machines/code.js';
 import { allOf, isInstance } from '../machines/source.js';
+import { withCommands } from '../member/advice.js';
 import { configOf, type MemberSettings, storageOf } from '../member/sources.js';
 import { type MemberParts, type StartedMember, startMember } from '../member/start.js';
 import { contend } from './contention.js';
@@ -94,7 +95,7 @@ export class Member implements OwnMember {
         if (this.#waitsForConfig()) return;
         // The host stops this thread now. Another attempt would only replay the log and report the failure again.
         this.#contendFrom = Number.POSITIVE_INFINITY;
-        if (!this.#stopping.signal.aborted) this.#tell({ type: 'failed', error: sendable(error) });
+        if (!this.#stopping.signal.aborted) this.#tell({ type: 'failed', error: sendable(error, withCommands) });
       })
       .finally(() => {
         this.#contending = undefined;
@@ -200,7 +201,7 @@ export class Member implements OwnMember {
         this.#warn(`other processes cannot share the member in ${plan.dir}: ${error.message}`);
       });
     }
-    await Promise.all([sharedCode.listening(), started.current(signal)]);
+    await Promise.all([sharedCode.listening(), started.current(signal, withCommands)]);
     // Wait for the cluster to reach this code's state machine versions, except after a takeover. Then other processes
     // are waiting to be served, and any with old code would prevent the upgrade anyway.
     if (!this.#isTakeover) await started.deployed(signal);
@@ -242,7 +243,7 @@ export class Member implements OwnMember {
     using _check = checkHost(node, this.#data);
     const outcome = await node.closed.then(
       (): ToHost => ({ type: 'stopped' }),
-      (error: unknown): ToHost => ({ type: 'failed', error: sendable(error) }),
+      (error: unknown): ToHost => ({ type: 'failed', error: sendable(error, withCommands) }),
     );
     if ((this.#stopping.signal.aborted || this.#server !== server) && outcome.type === 'stopped') return;
     server.close(false);

@@ -90,13 +90,14 @@ export interface SentError {
   readonly causeStack: string | undefined;
 }
 
-export function sendable(thrown: unknown): SentError {
+export function sendable(thrown: unknown, reword = (message: string) => message): SentError {
   const error = RaftError.from(thrown);
+  const fields = { ...error.toJSON(), message: reword(error.message) };
   const causeStack = error.cause instanceof Error ? error.cause.stack : undefined;
   try {
-    return { json: JSON.stringify(error), causeStack };
+    return { json: JSON.stringify(fields), causeStack };
   } catch {
-    return { json: JSON.stringify({ ...error.toJSON(), details: {} }), causeStack };
+    return { json: JSON.stringify({ ...fields, details: {} }), causeStack };
   }
 }
 
