@@ -62,3 +62,15 @@ describe('a write stores what its argument held at the call', () => {
     expect((await leaderOf(one.kv, 'e')).value).toEqual(rows[0]);
   });
 });
+
+it.each([
+  [Object.create({ term: 99 }), 'RAFT_TERM_MISMATCH'],
+  [Object.create({ signal: AbortSignal.abort(Object.assign(new Error(), { code: 'aborted' })) }), 'aborted'],
+])('a copy of the options keeps those that are inherited: %#', async (options, code) => {
+  await using cluster = await KvCluster.start(['a']);
+  const [kv, step] = [cluster.kv(), { type: 'set', key: 'k', value: 1 }];
+  await expect(cluster.nodes.get('a').session().apply(step, options)).rejects.toMatchObject({ code });
+  await kv.txn({ then: [{ ...step, key: 'other' }] });
+  await expect(kv.txn({ then: [step] }, options)).rejects.toMatchObject({ code });
+  expect(await kv.get('k')).toBeNull();
+});

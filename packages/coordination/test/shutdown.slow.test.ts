@@ -93,7 +93,7 @@ describe('a graceful stop', () => {
       await cluster.old.set('cache', 1, { ttlMs: 60_000 });
       const successors = kinds.map((acquire, i) => acquire(cluster.next, 'x').then(() => held[i].signal.aborted));
       await after(100);
-      const stopped = cluster.stop({ releaseAfterMs: 500 });
+      const stopped = cluster.stop({ releaseAfterMs: role === 'leader' ? 500 : '500' });
       expect(await Promise.race([...successors, after(400)])).toBeUndefined();
       expect([...held, lease].map((one) => one.isHeld())).toEqual([false, false, false, false]);
       expect(await timed(Promise.all(successors))).toBeLessThan(500);

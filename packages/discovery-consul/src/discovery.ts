@@ -96,7 +96,7 @@ class ConsulBackend implements RegistryBackend {
 
   constructor(urls: readonly string[], options: ConsulDiscoveryOptions) {
     this.#options = options;
-    this.#logger = options.logger && toLogger(options.logger);
+    this.#logger = options.logger ? toLogger(options.logger) : undefined;
     this.#service = options.serviceName ?? 'raft';
     this.#agents = new Agents(urls, options);
   }

@@ -73,7 +73,7 @@ class DnsBackend implements RegistryBackend {
 
   constructor(options: DnsDiscoveryOptions) {
     this.#options = options;
-    this.#logger = options.logger && toLogger(options.logger);
+    this.#logger = options.logger ? toLogger(options.logger) : undefined;
     this.#resolver = new Resolver((options.servers ?? getServers()).map(parseServer), options.timeoutMs ?? 10_000);
     const defaults = options.servers === undefined ? systemSearchList() : { search: [], ndots: 1 };
     const { search = defaults.search, ndots = defaults.ndots } = options;

@@ -111,7 +111,7 @@ class EtcdBackend implements RegistryBackend {
 
   constructor(endpoints: readonly string[], options: EtcdDiscoveryOptions) {
     this.#options = options;
-    this.#logger = options.logger && toLogger(options.logger);
+    this.#logger = options.logger ? toLogger(options.logger) : undefined;
     this.#prefix = options.prefix ?? defaultPrefix;
     this.#connect = () => etcdClient(Etcd3, clientOptions(endpoints, options), import.meta.url);
     this.#client = this.#connect();

@@ -24,8 +24,7 @@ export interface CircuitBreakerOptions {
 /** The options that can be changed while a circuit is in use. */
 export type CircuitLimits = Pick<CircuitBreakerOptions, 'circuitBreakerThreshold' | 'circuitBreakerTimeoutMs'>;
 
-/** Throws `RAFT_INVALID_CONFIG` when an option is out of range. */
-export function settingsFrom(options: CircuitBreakerOptions): Required<Omit<CircuitBreakerOptions, 'onChange'>> {
+function settingsFrom(options: CircuitBreakerOptions): Required<Omit<CircuitBreakerOptions, 'onChange'>> {
   const { circuitBreakerThreshold = 5, circuitBreakerTimeoutMs = 30_000, unavailableCode } = options;
   requireNumbers('a circuit breaker', [
     ['circuitBreakerThreshold', circuitBreakerThreshold, 0],

@@ -3,18 +3,13 @@ import {
   type CircuitBreakerOptions,
   type CircuitLimits,
   type CircuitStatus,
-  settingsFrom,
 } from './circuit-breaker.js';
 
 /** One circuit breaker per target, created on first use. */
 export class Circuits {
   private readonly breakers = new Map<string, CircuitBreaker>();
 
-  /** Throws `RAFT_INVALID_CONFIG` when an option is out of range. */
-  constructor(private options: CircuitBreakerOptions = {}) {
-    // Now, because a transport first uses a circuit in its node's main loop.
-    settingsFrom(options);
-  }
+  constructor(private options: CircuitBreakerOptions = {}) {}
 
   /** The circuit to `target`. */
   to(target: string): CircuitBreaker {
@@ -27,7 +22,6 @@ export class Circuits {
 
   /** Changes the limits of existing and future circuits. */
   change(limits: CircuitLimits): void {
-    settingsFrom({ ...this.options, ...limits });
     this.options = { ...this.options, ...limits };
     for (const breaker of this.breakers.values()) breaker.change(limits);
   }

@@ -1,5 +1,5 @@
 import { heartbeat, TestNode } from '@raft/testing/transport';
-import { it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { anyValues, spoilEachField } from '../../../tooling/vitest/spoil.ts';
 import { tcpTransport } from '../src/index.js';
 
@@ -25,7 +25,7 @@ const valid = {
 const nodeOf = (nodeId, options) =>
   new TestNode({ clusterId: 'c', nodeId, incarnation: 'i' }, tcpTransport({ ...options, host: '127.0.0.1', port: 0 }));
 
-it('a wrong option is rejected when the transport is created, and never makes `send` throw', {
+it('a wrong option is rejected or ignored when the transport is created, and never makes `send` throw', {
   timeout: 300_000,
 }, async () => {
   async function check(spoil) {
@@ -47,4 +47,11 @@ it('a wrong option is rejected when the transport is created, and never makes `s
   }
   await check((options) => options);
   await spoilEachField(valid, check, { values: anyValues, draws: 40 });
+});
+
+it('wrong limits of the circuit breaker give a warning, because a node without peers runs with them', () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  nodeOf('a', { circuitBreaker: { circuitBreakerTimeoutMs: Number.POSITIVE_INFINITY } });
+  expect(warn.mock.calls).toEqual([[expect.stringContaining('circuitBreakerTimeoutMs'), 'RaftOptionWarning']]);
 });

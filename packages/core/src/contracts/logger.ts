@@ -69,6 +69,8 @@ const guardedLoggers = new WeakSet<AnyLogger>([silentLogger]);
  * @internal
  */
 export function toLogger(given: AnyLogger): Logger {
+  // As from `isVerbose && logger`.
+  if (!given) return silentLogger;
   return guardedLoggers.has(given) ? (given as Logger) : guarded(adapted(given));
 }
 

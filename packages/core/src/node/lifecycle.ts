@@ -33,7 +33,8 @@ function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs }: Stop
   const timeoutMs = graceful ? toNumber('timeoutMs', given === undefined ? stopTimeoutMs : given) : 0;
   return {
     timeoutMs,
-    releaseAfterMs: typeof releaseAfterMs === 'number' ? releaseAfterMs : undefined,
+    releaseAfterMs:
+      releaseAfterMs === undefined || releaseAfterMs === null ? undefined : toNumber('releaseAfterMs', releaseAfterMs),
     leaveMs: given === undefined ? Number.POSITIVE_INFINITY : timeoutMs,
   };
 }

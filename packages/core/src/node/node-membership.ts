@@ -1,6 +1,6 @@
 import type { CallOptions } from '../api/types.js';
 import { RaftError } from '../contracts/errors.js';
-import { shown } from '../contracts/shown.js';
+import { shownNumber } from '../contracts/shown.js';
 import { invalidArgument } from '../util/invalid-argument.js';
 import { checkSignal } from '../util/on-abort.js';
 import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod } from './leadership/rpc-methods.js';
@@ -97,7 +97,7 @@ export abstract class ManagingNode extends ReportingNode {
   ): Promise<MembershipResult> {
     const expectedIndex: unknown = options?.expectedIndex;
     if (expectedIndex !== undefined && typeof expectedIndex !== 'number') {
-      const message = `expectedIndex ${shown(expectedIndex)} must be a number, such as the index of configuration()`;
+      const message = `expectedIndex ${shownNumber(expectedIndex)} must be a number, such as the index of configuration()`;
       throw new RaftError('RAFT_CONFIG_MISMATCH', message);
     }
     if (options?.dryRun === true)

@@ -10,7 +10,7 @@ import type {
 } from '../api/types.js';
 import type { Replica } from '../consensus/replica.js';
 import { RaftError } from '../contracts/errors.js';
-import { shown } from '../contracts/shown.js';
+import { shown, shownNumber } from '../contracts/shown.js';
 import type { Codec } from '../contracts/state-machine.js';
 import type { Storage } from '../contracts/storage.js';
 import { encodeBackup } from '../offline/backup-format.js';
@@ -237,7 +237,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * members to upgrade, unless all support `level`. From then on a node below `level` is not admitted.
    */
   requireFeatureLevel(level: number): void {
-    if (!Number.isInteger(level) || level < 1) throw invalidArgument(`level ${shown(level)} must be an integer from 1`);
+    if (!Number.isInteger(level) || level < 1)
+      throw invalidArgument(`level ${shownNumber(level)} must be an integer from 1`);
     this.lifecycle.running().capabilities.require(level);
   }
 

@@ -15,7 +15,6 @@ describe("a health check's result always has a level and text", () => {
     [false, 'degraded'],
     [{ level: 'warning' }, 'degraded'],
     [{ healthy: false, message: 'the database is down' }, 'unhealthy'],
-    [true, 'healthy'],
     [[{ one: 1 }], 'healthy'],
     [{ level: 'degraded', message: 5n, nextStep: cycle }, 'degraded'],
   ])('%o is %s, also in a report to another member', async (result, level) => {
@@ -29,6 +28,16 @@ describe("a health check's result always has a level and text", () => {
     const expected = { level, healthy: level !== 'unhealthy', message, nextStep: expect.any(String) };
     expect(checks.find(({ name }) => name === 'database')).toMatchObject(expected);
   });
+});
+
+it.each([
+  [true, 'healthy'],
+  [{ level: 'degraded', message: new Error('the database is down') }, 'Error: the database is down'],
+])("a health check's result %# gives neither advice nor a stack", async (result, message) => {
+  await using cluster = await TestCluster.start(['a']);
+  cluster.node('a').addHealthCheck('database', () => result);
+  const { checks } = await cluster.node('a').healthCheck();
+  expect(checks.find(({ name }) => name === 'database')).toMatchObject({ message, nextStep: null });
 });
 
 it('a section that is not JSON is left out of a report to another member', async () => {

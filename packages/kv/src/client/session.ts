@@ -23,14 +23,13 @@ export class SharedSession {
     return this.#inFlight > 0 || this.#waiting !== null;
   }
 
-  apply(command: KvCommand, given?: ApplyOptions): Promise<Result> {
+  apply(command: KvCommand, options?: ApplyOptions): Promise<Result> {
     const place = this.#calls++;
     return new Promise((resolve, reject) => {
       this.#session ??= this.#open();
       // The command may be sent later, or twice, and the caller may change its objects meanwhile. A wrapper of a session
       // may lack `encode`.
       const encoded = this.#session.encode?.(command);
-      const options = given && { ...given };
       const start = (mayRepeat: boolean): void => {
         if (this.#waiting !== null && options?.urgent !== true) {
           this.#waiting.set(place, () => start(mayRepeat));

@@ -244,3 +244,7 @@ describe('a crash between two writes', () => {
     }
   });
 });
+
+it('a logger that is false counts as none', () => {
+  expect(() => encryptedStorage(memoryStorage(), { key: first, logger: false })).not.toThrow();
+});

@@ -19,6 +19,11 @@ export function missingOf({ promised, disk }: Host, log: Pick<LogImage, 'lastInd
   return incarnationOf(disk.durably('i')) === promised.incarnation ? promised : null;
 }
 
+/** With a limit of voters, a repaired machine may stay a learner. Otherwise only the fault `membership` takes a vote for good. */
+export function mayHaveFewerVoters({ plan }: World): boolean {
+  return plan.faults.includes('membership') || (plan.tuningOf(0).maxVoters ?? 0) > 0;
+}
+
 /** Whether the plan has a limit of voters, and the configuration has reached it. */
 export function hasAllVoters({ plan }: World, { voters }: Configuration): boolean {
   const { maxVoters = 0 } = plan.tuningOf(0);
@@ -63,7 +68,7 @@ export function hasIntactQuorum(world: World, { voters, oldVoters }: Configurati
  */
 export function isBeyondBudget(world: World): boolean {
   const { plan, ledger, hosts } = world;
-  if (plan.beyondBudget || !plan.faults.includes('membership')) return plan.beyondBudget;
+  if (plan.beyondBudget || !mayHaveFewerVoters(world)) return plan.beyondBudget;
   const inLogs = hosts.flatMap(({ run, harm }) => {
     const log = run === null || harm !== null ? undefined : inspect(run.node)?.replica.log;
     return log !== undefined && log.configurationIndex > ledger.lastCommitted ? [log.configuration] : [];

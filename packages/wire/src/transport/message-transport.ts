@@ -53,13 +53,12 @@ export class MessageTransport implements AdjustableTransport {
   private stopping: Promise<void> | undefined;
   private boundPort: number | undefined;
 
-  /** Throws `RAFT_INVALID_CONFIG` when the settings of the circuit breaker are out of range. */
   constructor(
     private readonly settings: TransportSettings,
     private readonly makeCarrier: (context: TransportContext) => Carrier,
   ) {
     const onChange = (status: CircuitStatus): void => this.onCircuit(status);
-    this.circuits = new Circuits({ ...settings.circuitBreaker, onChange });
+    this.circuits = new Circuits({ ...usable(settings.circuitBreaker), onChange });
   }
 
   get maxMessageBytes(): number {
@@ -135,7 +134,7 @@ export class MessageTransport implements AdjustableTransport {
 
   /** Changes the limits of the per-peer circuit breakers. */
   changeCircuitBreaker(limits: CircuitLimits): void {
-    this.circuits.change(limits);
+    this.circuits.change(usable(limits));
   }
 
   certificate(): string | null {
@@ -264,5 +263,16 @@ export class MessageTransport implements AdjustableTransport {
   /** Asynchronous, like every loss report: the sender is not re-entrant. */
   private reportUnknown(peerId: string): void {
     process.nextTick(() => this.running?.environment.context.onUnreachable(peerId, 'its address is unknown'));
+  }
+}
+
+/** A circuit is first used in the node's main loop, where an error would stop the node. One without peers never uses it. */
+function usable(limits: CircuitLimits | undefined): CircuitLimits {
+  try {
+    new Circuits(limits ?? {}).to('');
+    return limits ?? {};
+  } catch (error) {
+    process.emitWarning(`${RaftError.from(error).message}. These limits are ignored`, 'RaftOptionWarning');
+    return {};
   }
 }

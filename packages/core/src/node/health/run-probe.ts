@@ -29,6 +29,7 @@ const shapeAdvice = "return null, or { level: 'healthy' | 'degraded' | 'unhealth
 /** A probe in JavaScript may return anything, but metrics and reports need a known level, and text. */
 function findingOf(result: unknown): HealthFinding | null {
   if (result === null || result === undefined) return null;
+  if (result === true) return { level: 'healthy', message: 'healthy' };
   const { level, healthy, message, nextStep } = Object(result);
   const text = message === undefined || message === null ? undefined : shown(message);
   if (levels.includes(level)) return { level, message: text ?? level, ...(nextStep && { nextStep: shown(nextStep) }) };

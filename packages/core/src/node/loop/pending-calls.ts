@@ -1,7 +1,7 @@
 import type { CallOptions } from '../../api/types.js';
 import type { Clock, Timer } from '../../contracts/clock.js';
 import { type RaftError, TimeoutError } from '../../contracts/errors.js';
-import { shown } from '../../contracts/shown.js';
+import { shownNumber } from '../../contracts/shown.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
 import { checkSignal } from '../../util/on-abort.js';
 
@@ -248,7 +248,7 @@ export class Calls {
 export function timeoutOf(options: CallOptions | undefined, fallback: number): number {
   const timeoutMs = options?.timeoutMs ?? fallback;
   if (!Number.isFinite(timeoutMs)) {
-    throw invalidArgument(`timeoutMs ${shown(timeoutMs)} must be a finite number of milliseconds`, {
+    throw invalidArgument(`timeoutMs ${shownNumber(timeoutMs)} must be a finite number of milliseconds`, {
       code: 'RAFT_INVALID_CONFIG',
     });
   }

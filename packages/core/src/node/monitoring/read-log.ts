@@ -1,6 +1,6 @@
 import type { LogEntry } from '../../contracts/entry-block.js';
 import { RaftError } from '../../contracts/errors.js';
-import { shown } from '../../contracts/shown.js';
+import { shownNumber } from '../../contracts/shown.js';
 import { corruptRecord } from '../../disk/record.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -21,11 +21,11 @@ export async function readLog(
   { from, limit = 100 }: ReadLogOptions,
 ): Promise<readonly LogEntry[]> {
   if (!Number.isInteger(limit) || limit < 1 || limit > maxLimit) {
-    throw invalidArgument(`limit ${shown(limit)} must be an integer from 1 to ${maxLimit}`);
+    throw invalidArgument(`limit ${shownNumber(limit)} must be an integer from 1 to ${maxLimit}`);
   }
   const first = from ?? Math.max(log.firstIndex, log.lastIndex - limit + 1);
   if (!Number.isInteger(first) || first < 1) {
-    throw invalidArgument(`from ${shown(first)} must be the index of an entry, an integer from 1`);
+    throw invalidArgument(`from ${shownNumber(first)} must be the index of an entry, an integer from 1`);
   }
   const entries: LogEntry[] = [];
   for (let next = first, bytes = 0; entries.length < limit && bytes < maxBytes; next = first + entries.length) {

@@ -1,6 +1,6 @@
 import type { ReadOptions } from '../../api/types.js';
 import type { Gate } from '../../contracts/gate.js';
-import { shown } from '../../contracts/shown.js';
+import { shown, shownNumber } from '../../contracts/shown.js';
 import { invalidArgument, toNumber } from '../../util/invalid-argument.js';
 
 type Consistency = NonNullable<ReadOptions['consistency']>;
@@ -34,5 +34,5 @@ export function readSettingsOf(options: ReadOptions): ReadSettings {
 
 export function checkIndex(name: string, index: number): void {
   if (Number.isInteger(index) && index >= 0) return;
-  throw invalidArgument(`${name} ${shown(index)} must be the index of an entry, an integer`);
+  throw invalidArgument(`${name} ${shownNumber(index)} must be the index of an entry, an integer`);
 }

@@ -1,6 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { Gate } from '../../contracts/gate.js';
-import { shown } from '../../contracts/shown.js';
+import { shown, shownNumber } from '../../contracts/shown.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
 import type { IndexWaiter } from '../loop/applied-index.js';
@@ -187,7 +187,7 @@ function checkWatch(machine: Pick<StateMachine, 'openWatch'>, from: number, prog
     throw new RaftError('RAFT_INVALID_COMMAND', message);
   }
   if (!Number.isSafeInteger(from) || from < 0) {
-    throw invalidArgument(`from ${shown(from)} must be the index of an entry, an integer`);
+    throw invalidArgument(`from ${shownNumber(from)} must be the index of an entry, an integer`);
   }
   if (!(Number.isFinite(progressIntervalMs) && progressIntervalMs > 0)) {
     throw invalidArgument(`the progress interval must be a positive number, not ${shown(progressIntervalMs)}`);

@@ -54,7 +54,7 @@ export class ClientSession<C, R> {
       // A wrapper of this method may have replaced the command.
       const encoded =
         earlier instanceof EncodedCommand && earlier.original === command ? earlier : this.encode(command);
-      if (this.window === null) return this.applyOnceOpen(encoded, { ...options });
+      if (this.window === null) return this.applyOnceOpen(encoded, copyOf(options ?? {}));
       return this.applyIn(this.window, encoded, options ?? {});
     } catch (error) {
       return Promise.reject(error);
@@ -155,4 +155,10 @@ function drawId(random: Random): string {
       .padStart(11, '0');
   // The prefix `~` tells any node that the session has an owner: see `isGeneratedId`.
   return `~${word()}${word()}`;
+}
+
+/** A spread alone would lose the options that are getters of a class, or inherited. */
+function copyOf(options: ApplyOptions): ApplyOptions {
+  const { signal, timeoutMs, forward, term, urgent, trace, requestId } = options;
+  return { ...options, signal, timeoutMs, forward, term, urgent, trace, requestId } as ApplyOptions;
 }

@@ -2,7 +2,7 @@ import type { ApplyResult } from '../../api/types.js';
 import { EntryType, type Proposal } from '../../contracts/entry-block.js';
 import { LeadershipLostError, RaftError, TimeoutError } from '../../contracts/errors.js';
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
-import { shown } from '../../contracts/shown.js';
+import { shownNumber } from '../../contracts/shown.js';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
 
@@ -92,7 +92,7 @@ const nothing = new Uint8Array(0);
 /** Checks a caller's `term`, which the main loop compares and sends to the leader. */
 export function checkedFence(term: number | undefined): number | undefined {
   if (term === undefined || (Number.isSafeInteger(term) && term >= 0)) return term;
-  const message = `term ${shown(term)} must be an integer, such as node.term; nothing happened`;
+  const message = `term ${shownNumber(term)} must be an integer, such as node.term; nothing happened`;
   throw new RaftError('RAFT_TERM_MISMATCH', message, { retryable: false });
 }
 

@@ -1,7 +1,7 @@
 import type { ApplyOptions, ApplyResult, NumberingSession, SessionCommand } from '../../api/types.js';
 import { EntryType } from '../../contracts/entry-block.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
-import { shown } from '../../contracts/shown.js';
+import { shown, shownNumber } from '../../contracts/shown.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import { encodeRequest, type SessionRequest, sequenceLimit } from '../../log/session-entry.js';
 import { type CommandAttempt, responseOf } from '../../sessions/responses.js';
@@ -136,7 +136,7 @@ export class SessionCalls<C, R> {
       !isNumber(acknowledged) ||
       acknowledged >= sequence
     ) {
-      const message = `sequence number ${shown(sequence)} of session '${id}' must be a positive integer above the acknowledged one`;
+      const message = `sequence number ${shownNumber(sequence)} of session '${id}' must be a positive integer above the acknowledged one`;
       throw new RaftError('RAFT_INVALID_COMMAND', message);
     }
     // While a member runs an older release, which cannot check the order, the command is applied wherever it arrives.

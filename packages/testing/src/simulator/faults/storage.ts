@@ -1,5 +1,5 @@
 import { knowsLaterBoot } from '../disk/records.js';
-import { hasIntactQuorum, isBeyondBudget } from '../fault-budget.js';
+import { hasIntactQuorum, isBeyondBudget, mayHaveFewerVoters } from '../fault-budget.js';
 import type { Host, World } from '../model.js';
 import type { FaultContext, FaultKind } from './kind.js';
 
@@ -10,7 +10,7 @@ import type { FaultContext, FaultKind } from './kind.js';
 
 function mayHarm(world: World, host: Host): boolean {
   const { hosts, plan, ledger } = world;
-  if (plan.faults.includes('membership')) {
+  if (mayHaveFewerVoters(world)) {
     const committed = [...ledger.configurations.values()].at(-1);
     if (committed === undefined || isBeyondBudget(world) || !hasIntactQuorum(world, committed, host)) return false;
   }
