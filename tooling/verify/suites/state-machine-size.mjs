@@ -2,9 +2,10 @@
 import { buffer } from 'node:stream/consumers';
 import { defineStateMachine } from '@raft/state-machine';
 
-/** The median milliseconds of a call. @param {number} runs @param {(n: number) => unknown} call */
-function timed(runs, call) {
+/** The median milliseconds of a call. @param {number} runs @param {(n: number) => unknown} call @param {typeof call} [prepare] */
+function timed(runs, call, prepare) {
   const times = Array.from({ length: runs }, (_, n) => {
+    prepare?.(n);
     const started = performance.now();
     call(n);
     return performance.now() - started;
@@ -24,12 +25,15 @@ async function measure(size) {
   };
   const { stateMachine } = defineStateMachine({ initial: { accounts }, commands: { book } }).create();
   const entry = { index: 1, term: 1, clusterTime: 0 };
+  const command = (/** @type {number} */ n) =>
+    stateMachine.apply({ ...entry, command: { type: 'book', payload: `account-${(n * 7_919) % size}` } });
+  // The first commands copy the collection, and run code that is not optimized yet.
+  timed(2_000, command);
   return {
-    commandMs: timed(301, (n) =>
-      stateMachine.apply({ ...entry, command: { type: 'book', payload: `account-${n % size}` } }),
-    ),
-    digestMs: timed(9, () => stateMachine.digest?.()),
-    snapshotMs: timed(5, () => stateMachine.snapshot()),
+    commandMs: timed(2_001, (n) => command(2_000 + n)),
+    // The digest of a state that has not changed is remembered.
+    digestMs: timed(9, () => stateMachine.digest?.(), command),
+    snapshotMs: timed(5, () => stateMachine.snapshot(), command),
     snapshotBytes: (await buffer(await stateMachine.snapshot())).length,
   };
 }
