@@ -19,7 +19,7 @@ it('200 held locks are renewed together, four times in each TTL, and none later 
   }
   renewals.length = 0;
   await after(10_000);
-  expect(new Set(renewals.map(({ at }) => Math.round(at))).size).toBe(16);
+  expect(new Set(renewals.map(({ at }) => Math.round(at))).size).toBe(32);
   expect(renewals).toHaveLength(800);
   const last = new Map();
   for (const { at, id } of renewals) {

@@ -6,8 +6,8 @@ import { all, LoneMap } from './lone-map.ts';
 describe('a lease that renews itself', () => {
   /** `respond` gets the number of each command, from 0 for the grant, and may delay or fail it. */
   async function renewing(respond) {
-    // Retries have no jitter at whole milliseconds.
-    await after(Math.ceil(clock.now()) - clock.now());
+    // Renewals start at multiples of a 32nd of the TTL, and retries have no jitter at whole milliseconds.
+    await after(1_000 - (clock.now() % 1_000));
     const map = new LoneMap();
     const [apply, start, sent] = [map.apply.bind(map), clock.now(), []];
     map.apply = async (command) => {
@@ -40,7 +40,7 @@ describe('a lease that renews itself', () => {
     ...[{ retryable: true }, { indeterminate: true }].map((flags) => [
       `tries again after an error with ${Object.keys(flags)}`,
       (n) => (n === 1 ? failing('RAFT_TIMEOUT', flags) : n > 2 && silent()),
-      [0, 250, 300, 550],
+      [0, 250, 300, 531.25],
       1_250,
     ]),
   ])('%s', async (_, respond, sent, lostAt) => {

@@ -59,14 +59,15 @@ function checkNew(options: InspectOptions): void {
  * LevelDB does not sync its first manifest, and replaces it before the first open ends. A power cut in between leaves
  * a store that has never held data, and that the library cannot open. Without `CURRENT`, it starts again.
  *
- * No lock may be held yet. A process that is creating the store has written the manifest before `CURRENT`, so its
- * files are left alone.
+ * No lock may be held yet. But while another process creates the store, the manifest that `CURRENT` names is valid. That
+ * process may replace both at any moment, so `CURRENT` is read before the manifest and after it.
  */
 function undoInterruptedCreation(options: InspectOptions): void {
   const current = join(options.directory, 'CURRENT');
-  if (String(contentOf(current)) !== 'MANIFEST-000001\n' || hasHistory(options)) return;
-  const manifest = contentOf(join(options.directory, 'MANIFEST-000001'));
-  if (manifest !== undefined && validPrefix(manifest).records.length === 0) rmSync(current);
+  const namesFirst = (): boolean => String(contentOf(current)) === 'MANIFEST-000001\n';
+  if (!namesFirst() || hasHistory(options)) return;
+  const manifest = contentOf(join(options.directory, 'MANIFEST-000001')) ?? Buffer.alloc(0);
+  if (validPrefix(manifest).records.length === 0 && namesFirst()) rmSync(current);
 }
 
 function findLoss(options: InspectOptions): Loss | undefined {

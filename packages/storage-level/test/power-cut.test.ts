@@ -1,4 +1,14 @@
-import { fstatSync, fsyncSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync, writeSync } from 'node:fs';
+import {
+  fstatSync,
+  fsyncSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+  writeSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelStorage } from '@raft/storage-level';
@@ -7,7 +17,13 @@ import { maskedCrc32c } from '../src/crc32c.js';
 
 vi.mock('node:fs', async (original) => {
   const fs = await original<typeof import('node:fs')>();
-  return { ...fs, fsyncSync: vi.fn(fs.fsyncSync), writeSync: vi.fn(fs.writeSync), rmSync: vi.fn(fs.rmSync) };
+  return {
+    ...fs,
+    fsyncSync: vi.fn(fs.fsyncSync),
+    writeSync: vi.fn(fs.writeSync),
+    rmSync: vi.fn(fs.rmSync),
+    readFileSync: vi.fn(fs.readFileSync),
+  };
 });
 
 const key = Buffer.from('a');
@@ -62,16 +78,27 @@ function firstManifest() {
   return Buffer.concat([header, record]);
 }
 
-it.each([
-  ['has written its first manifest', (file) => writeFileSync(file, firstManifest()), 'opened'],
-  ['has just replaced that manifest', (file) => rmSync(file), 'RAFT_STORAGE_CORRUPT'],
-])('CURRENT is not deleted if a process that creates the store %s', async (_, change, outcome) => {
+it('a store opens after a cut during its creation has lost the name of the manifest', async () => {
   const { path, store } = newStore();
+  writeFileSync(join(path, 'CURRENT'), 'MANIFEST-000001\n');
+  await expect(writeAndClose(store)).resolves.toBeUndefined();
+});
+
+it.each([false, true])('CURRENT stays while another process creates the store; it moves on: %s', async (movesOn) => {
+  const { path, store } = newStore();
+  const [current, first] = ['CURRENT', 'MANIFEST-000001'].map((name) => join(path, name));
   leaveFirstManifest(path);
-  change(join(path, 'MANIFEST-000001'));
-  const opened = store.open().then(() => 'opened');
-  expect(await opened.catch(({ code }) => code)).toBe(outcome);
-  expect(rmSync).not.toHaveBeenCalledWith(join(path, 'CURRENT'));
+  writeFileSync(first, firstManifest());
+  const read = vi.mocked(readFileSync).getMockImplementation();
+  vi.mocked(readFileSync).mockImplementation((file, ...rest) => {
+    if (movesOn && file === first) {
+      renameSync(first, join(path, 'MANIFEST-000002'));
+      writeFileSync(current, 'MANIFEST-000002\n');
+    }
+    return read(file, ...rest);
+  });
+  await store.open();
+  expect(rmSync).not.toHaveBeenCalledWith(current);
 });
 
 it.each(['SYNCED', '000003.log'])('a store that has held data is not created again, even without %s', async (name) => {

@@ -35,6 +35,7 @@ it.each([
   [{ level: 'degraded', message: new Error('the database is down') }, 'Error: the database is down'],
 ])("a health check's result %# gives neither advice nor a stack", async (result, message) => {
   await using cluster = await TestCluster.start(['a']);
+  await cluster.node('a').healthCheck();
   cluster.node('a').addHealthCheck('database', () => result);
   const { checks } = await cluster.node('a').healthCheck();
   expect(checks.find(({ name }) => name === 'database')).toMatchObject({ message, nextStep: null });

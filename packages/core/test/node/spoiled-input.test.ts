@@ -126,7 +126,7 @@ it('with one wrong option, a node is not made, does not start, or keeps running'
 });
 
 describe('a cluster writes, compacts and catches up from a snapshot', () => {
-  const numbers = tuningEntries.filter(([name, { type }]) => type !== 'flag' && name !== 'priority');
+  const numbers = tuningEntries.filter(([name, { type }]) => type !== 'flag' && !/^(priority|maxVoters)$/.test(name));
   const amounts = numbers.filter(([, { type }]) => type === 'size' || type === 'count').map(([name]) => name);
   const isTiming = (name) => /^(heartbeat|election|leader|maxBatchDelay)/.test(name);
   const having = (names, valueFor) => Object.fromEntries(names.map((name) => [name, valueFor(name)]));

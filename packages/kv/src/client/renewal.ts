@@ -44,7 +44,7 @@ export interface RenewalMeans {
 /** Renewals per TTL. */
 const renewals = 4;
 /** Renewals start at multiples of this share of the TTL, so that those of many leases share a disk sync. */
-const stepShare = 1 / (4 * renewals);
+const stepShare = 1 / (8 * renewals);
 /** A timer of Node can fire this much too early. That must not move the next renewal forward by a whole step. */
 const earlyMs = 2;
 /**

@@ -11,7 +11,7 @@ import { headStartMs, type OwnMember } from '../local/dial.js';
 import type { Hello } from '../local/socket.js';
 import { codeOf } from '../machines/code.js';
 import { allOf, isInstance } from '../machines/source.js';
-import { withCommands } from '../member/advice.js';
+import { messageWithCommands, withCommands } from '../member/advice.js';
 import { configOf, type MemberSettings, storageOf } from '../member/sources.js';
 import { type MemberParts, type StartedMember, startMember } from '../member/start.js';
 import { contend } from './contention.js';
@@ -95,7 +95,7 @@ export class Member implements OwnMember {
         if (this.#waitsForConfig()) return;
         // The host stops this thread now. Another attempt would only replay the log and report the failure again.
         this.#contendFrom = Number.POSITIVE_INFINITY;
-        if (!this.#stopping.signal.aborted) this.#tell({ type: 'failed', error: sendable(error, withCommands) });
+        if (!this.#stopping.signal.aborted) this.#tell({ type: 'failed', error: sendable(error, messageWithCommands) });
       })
       .finally(() => {
         this.#contending = undefined;
@@ -243,7 +243,7 @@ export class Member implements OwnMember {
     using _check = checkHost(node, this.#data);
     const outcome = await node.closed.then(
       (): ToHost => ({ type: 'stopped' }),
-      (error: unknown): ToHost => ({ type: 'failed', error: sendable(error, withCommands) }),
+      (error: unknown): ToHost => ({ type: 'failed', error: sendable(error, messageWithCommands) }),
     );
     if ((this.#stopping.signal.aborted || this.#server !== server) && outcome.type === 'stopped') return;
     server.close(false);

@@ -90,9 +90,9 @@ export interface SentError {
   readonly causeStack: string | undefined;
 }
 
-export function sendable(thrown: unknown, reword = (message: string) => message): SentError {
+export function sendable(thrown: unknown, messageOf = ({ message }: RaftError) => message): SentError {
   const error = RaftError.from(thrown);
-  const fields = { ...error.toJSON(), message: reword(error.message) };
+  const fields = { ...error.toJSON(), message: messageOf(error) };
   const causeStack = error.cause instanceof Error ? error.cause.stack : undefined;
   try {
     return { json: JSON.stringify(fields), causeStack };
