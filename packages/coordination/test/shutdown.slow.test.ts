@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { describe, expect, it } from 'vitest';
+import { directOnly } from '../../../tooling/vitest/forms.ts';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock, timersThatKeepAlive, until, whileTimeStands } from '../../../tooling/vitest/virtual-clock.ts';
 import {
@@ -93,7 +94,7 @@ describe('a graceful stop', () => {
       await cluster.old.set('cache', 1, { ttlMs: 60_000 });
       const successors = kinds.map((acquire, i) => acquire(cluster.next, 'x').then(() => held[i].signal.aborted));
       await after(100);
-      const stopped = cluster.stop({ releaseAfterMs: role === 'leader' ? 500 : '500' });
+      const stopped = cluster.stop({ releaseAfterMs: 500 });
       expect(await Promise.race([...successors, after(400)])).toBeUndefined();
       expect([...held, lease].map((one) => one.isHeld())).toEqual([false, false, false, false]);
       expect(await timed(Promise.all(successors))).toBeLessThan(500);
@@ -293,4 +294,11 @@ describe('withLock', () => {
     expect(await kv.count()).toBe(0);
     await expect(withLock(kv, 'x', { ttlMs: 1_000 }, () => {})).rejects.toThrow('withLock(kv, name, fn, options)');
   });
+});
+
+directOnly('only a RaftNode takes a number as text')('releaseAfterMs can be text from the environment', async () => {
+  await using cluster = await deploy();
+  await lock(cluster.old, 'x');
+  await cluster.stop({ releaseAfterMs: '10' });
+  expect(await tryLock(cluster.next, 'x')).not.toBeNull();
 });

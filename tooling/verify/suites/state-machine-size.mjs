@@ -2,13 +2,14 @@
 import { buffer } from 'node:stream/consumers';
 import { defineStateMachine } from '@raft/state-machine';
 
-/** The median milliseconds of a call. @param {number} runs @param {(n: number) => unknown} call @param {typeof call} [prepare] */
+/** The median CPU time of a call, in milliseconds. @param {number} runs @param {(n: number) => unknown} call @param {typeof call} [prepare] */
 function timed(runs, call, prepare) {
   const times = Array.from({ length: runs }, (_, n) => {
     prepare?.(n);
-    const started = performance.now();
+    const before = process.cpuUsage();
     call(n);
-    return performance.now() - started;
+    const { user, system } = process.cpuUsage(before);
+    return (user + system) / 1_000;
   });
   return Number(times.sort((a, b) => a - b)[runs >> 1]?.toPrecision(2));
 }
