@@ -1,8 +1,11 @@
 import { type ApplyOptions, type ApplyResult, type ClientSession, RaftError } from '@raft/core';
 import type { KvCommand, KvResult } from '../types.js';
 
-type Session = ClientSession<KvCommand, KvResult>;
 type Result = ApplyResult<KvResult>;
+/** `apply` also takes the result of `encode`, which its public signature leaves out. */
+type Session = Omit<ClientSession<KvCommand, KvResult>, 'apply'> & {
+  apply(command: KvCommand, options?: ApplyOptions, encoded?: unknown): Promise<Result>;
+};
 
 /** The session shared by all clients of a member. An expired session is replaced without reordering commands. */
 export class SharedSession {

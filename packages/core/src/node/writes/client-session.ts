@@ -47,8 +47,7 @@ export class ClientSession<C, R> {
    * `RaftNode.apply` can retry it.
    */
   apply(command: C, options?: ApplyOptions): Promise<ApplyResult<R>>;
-  /** @internal `earlier` is the result of `encode` for this command, from any session of this node. */
-  apply(command: C, options: ApplyOptions | undefined, earlier: EncodedCommand | undefined): Promise<ApplyResult<R>>;
+  // Only our own packages give `earlier`: the result of `encode` for this command, from any session of this node.
   apply(command: C, options?: ApplyOptions, earlier?: EncodedCommand): Promise<ApplyResult<R>> {
     try {
       // A wrapper of this method may have replaced the command.
