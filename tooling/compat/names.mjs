@@ -71,7 +71,10 @@ async function commandLine(load, path) {
     const value = /[<[]/.test(term) ? ' VALUE' : '';
     for (const [flag] of term.matchAll(/(?<=^| )--?[\w-]+/g)) names.push(`${command} ${flag}${value}`);
   }
-  for (const term of terms('Commands')) {
+  // Only the top level has groups of commands. Up to 0.8.0, its one group is `Commands`.
+  const titles = help.match(/(?<=\n\n)\S.*(?=:\n {2})/g) ?? [];
+  const groups = path.length === 0 ? titles.filter((title) => title !== 'Options') : ['Commands'];
+  for (const term of groups.flatMap(terms)) {
     const [spellings = '', ...words] = term.replace(' [options]', '').split(' ');
     const [name = '', ...aliases] = spellings.split('|');
     if (name === 'help') continue;

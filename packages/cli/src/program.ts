@@ -53,6 +53,49 @@ function passDir(program: Command, command: Command): void {
     throw invalidArgument('--dir is for a member of joinCluster, and does not go with start, dev or --config');
 }
 
+/** Adds the commands under the headings of `raft --help`. */
+function addCommands(program: Command, shell: Shell): void {
+  program.commandsGroup('Set up and run a cluster:');
+  addDevCommand(program, shell);
+  addInitCommand(program, shell);
+  addStartCommand(program, shell);
+  addConfigCommands(program, shell);
+  addCertificateCommands(program, shell);
+  addCheckCommands(program, shell);
+
+  program.commandsGroup('Inspect a cluster:');
+  addClusterCommands(program, shell);
+  addConsoleCommand(program, shell);
+
+  program.commandsGroup('Change members and the leader:');
+  addMemberCommands(program, shell);
+
+  program.commandsGroup('Work with keys, locks and jobs:');
+  addKvCommands(program, shell);
+  addLeaseCommands(program, shell);
+  addLockCommand(program, shell);
+  addQueueCommands(program, shell);
+  addCronCommands(program, shell);
+
+  program.commandsGroup('Work with the state machine:');
+  addStateCommands(program, shell);
+
+  program.commandsGroup('Control access:');
+  addRoleCommands(program, shell);
+  addUserCommands(program, shell);
+
+  program.commandsGroup('Back up and repair:');
+  addRecoveryCommands(program, shell);
+  addStorageCommands(program, shell);
+  addLogCommands(program, shell);
+
+  program.commandsGroup('Use this tool:');
+  addContextCommands(program, shell);
+  addCompletionCommand(program, shell);
+  // The implicit `help` would be in no group.
+  program.helpCommand(true);
+}
+
 export function makeProgram(shell: Shell): Command {
   const { io } = shell;
   const program = new Command('raft').description('Runs, inspects and administers Raft clusters.');
@@ -81,28 +124,7 @@ export function makeProgram(shell: Shell): Command {
       writeErr: io.note,
       outputError: (text, write) => write(withoutOptionValue(text)),
     });
-  addClusterCommands(program, shell);
-  addConsoleCommand(program, shell);
-  addMemberCommands(program, shell);
-  addStateCommands(program, shell);
-  addKvCommands(program, shell);
-  addLeaseCommands(program, shell);
-  addLockCommand(program, shell);
-  addQueueCommands(program, shell);
-  addCronCommands(program, shell);
-  addRoleCommands(program, shell);
-  addUserCommands(program, shell);
-  addInitCommand(program, shell);
-  addStartCommand(program, shell);
-  addDevCommand(program, shell);
-  addConfigCommands(program, shell);
-  addCertificateCommands(program, shell);
-  addCheckCommands(program, shell);
-  addRecoveryCommands(program, shell);
-  addStorageCommands(program, shell);
-  addLogCommands(program, shell);
-  addContextCommands(program, shell);
-  addCompletionCommand(program, shell);
+  addCommands(program, shell);
   program.addHelpText(
     'after',
     '\nRAFT_TOKEN is the token for the admin API, and RAFT_PASSPHRASE decrypts a key.\nExit codes: 0 healthy, 1 error, 2 degraded, 3 no quorum, 4 no node reachable.\nData goes to stdout, diagnostics to stderr.',

@@ -39,6 +39,20 @@ export interface JoinedStateMachine<C = unknown, R = unknown, Q = unknown, A = u
 /**
  * Joins this process to a cluster, and resolves when the cluster can be used. A member runs in a thread of its own. Its
  * first start waits for all of `peers`, and later ones for a majority.
+ *
+ * @example
+ * ```ts
+ * import { joinCluster } from '@raft/node';
+ *
+ * const { kv, stop } = await joinCluster({
+ *   id: 'a', // 'b' and 'c' on the other machines
+ *   peers: 'a=10.0.0.1:7000,b=10.0.0.2:7000,c=10.0.0.3:7000',
+ *   dir: 'data',
+ *   secret: process.env.CLUSTER_SECRET,
+ * });
+ * for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => stop());
+ * await kv.set('greeting', 'hello');
+ * ```
  */
 export function joinCluster<M extends MachineSources>(
   options: JoinOptions & { readonly machines: M },

@@ -14,6 +14,15 @@ import type { CronContext, CronJob, CronOptions, CronSteps } from './types.js';
 /**
  * Runs `job` at each tick of `expression`, on one of the instances that call this with the same name. Runs do not
  * overlap.
+ *
+ * @example
+ * ```ts
+ * import { cron } from '@raft/coordination';
+ *
+ * cron(kv, 'reminder', '0 7 * * MON-FRI', ({ signal }) => sendMail('team@example.com', signal), {
+ *   timeZone: 'Europe/Berlin',
+ * });
+ * ```
  */
 export function cron(
   kv: Kv,

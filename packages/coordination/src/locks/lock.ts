@@ -30,6 +30,17 @@ export async function lock(kv: Kv, name: string, options: LockOptions = {}): Pro
  * Runs `fn` under a lock, and releases the lock when it has returned or thrown. A stop of the node aborts `held.signal`
  * and waits for `fn`. The result is that of `fn`, even if the lock was lost meanwhile: `fn` must follow the signal, or
  * use the guard.
+ *
+ * @example
+ * ```ts
+ * import { withLock } from '@raft/coordination';
+ *
+ * await withLock(kv, 'migration', async ({ signal, guard }) => {
+ *   await migrate(signal);
+ *   const { ok } = await kv.txn({ if: [guard], then: [{ type: 'set', key: 'schema', value: 7 }] });
+ *   if (!ok) throw new Error('the lock was lost during the migration');
+ * });
+ * ```
  */
 export async function withLock<T>(
   kv: Kv,

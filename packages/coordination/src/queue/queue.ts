@@ -72,6 +72,15 @@ const newerStatus = { completed: 0, schedules: 0, retention: { completed: null, 
 /**
  * A queue of jobs with at-least-once delivery: see docs/guides/jobs.md. `T` is JSON or bytes, and is not checked at run
  * time.
+ *
+ * @example
+ * ```ts
+ * import { queue } from '@raft/coordination';
+ *
+ * const mails = queue<{ to: string }>(kv, 'mails');
+ * mails.work(({ value, signal }) => sendMail(value.to, signal), { concurrency: 5 });
+ * await mails.push({ to: 'ada@example.com' }, { attempts: 3 });
+ * ```
  */
 export function queue<T = JsonValue>(kv: Kv, name: string, options: QueueOptions = {}): Queue<T> {
   checkKv(kv);

@@ -31,6 +31,14 @@ const defaultTimeoutMs = 2_000;
 /**
  * Counts one call against a sliding window that all processes share. Calls with another `limit` or `windowMs` have
  * their own count. A call that is not allowed counts nothing.
+ *
+ * @example
+ * ```ts
+ * import { rateLimit } from '@raft/coordination';
+ *
+ * const { allowed, retryAfterMs } = await rateLimit(kv, 'login:ada', { limit: 5, windowMs: 60_000 });
+ * if (!allowed) console.log(`try again in ${retryAfterMs} ms`);
+ * ```
  */
 export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions): Promise<RateLimitResult> {
   checkKv(kv);

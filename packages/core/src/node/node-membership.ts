@@ -16,6 +16,12 @@ export abstract class ManagingNode extends ReportingNode {
    * Adds a member, from any node. It joins as a learner, catches up, and is then promoted unless `learner` is true.
    * Resolves when that is committed or, at `maxVoters`, when it is ready for a vote. For an existing member at this address, it only updates whether a learner is to be
    * promoted.
+   *
+   * @example
+   * ```ts
+   * // The node d already runs, with empty storage.
+   * await node.addNode('d', '10.0.0.4', 7000, { timeoutMs: 60_000 });
+   * ```
    */
   addNode(id: string, address: string, port: number, options?: AddNodeOptions): Promise<MembershipResult> {
     const { learner = false, metadata } = options ?? {};

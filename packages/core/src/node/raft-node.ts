@@ -54,6 +54,27 @@ import { SessionCalls } from './writes/session-proposer.js';
 /**
  * One member of a cluster: give it a state machine, a storage and a transport, and the same commands are applied in the
  * same order on every member.
+ *
+ * @typeParam C - A command, which `apply` takes and the log stores.
+ * @typeParam R - The result of a command: what the state machine's `apply` returns.
+ * @typeParam Q - A query, which `read` takes. It is not logged.
+ * @typeParam A - The answer to a query: what the state machine's `query` returns.
+ *
+ * @example
+ * ```ts
+ * import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+ *
+ * const node = new RaftNode({
+ *   nodeId: 'a',
+ *   peers: [{ id: 'a', address: 'memory', port: 1 }],
+ *   stateMachine, // yours; the type parameters are inferred from it
+ *   storage: memoryStorage(),
+ *   transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
+ * });
+ * await node.start();
+ * await node.apply({ type: 'add', item: 'lamp', count: 3 });
+ * await node.stop();
+ * ```
  */
 export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extends ManagingNode {
   private readonly options: ResolvedOptions<C, R, Q, A>;
@@ -198,6 +219,12 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    *
    * An error with `indeterminate` means that the command may have been, or may still be applied; with any other error it
    * was not and will not be.
+   *
+   * @example
+   * ```ts
+   * const { value, index } = await node.apply({ type: 'take', item: 'lamp', count: 1 }, { timeoutMs: 2_000 });
+   * console.log(`${value} lamps are left after entry ${index}`);
+   * ```
    */
   apply(command: C, options?: ApplyOptions): Promise<ApplyResult<R>> {
     if (options?.session !== undefined) return this.sessionCalls.applyWith(command, options.session, options);
@@ -258,7 +285,16 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     );
   }
 
-  /** Queries the state machine. Linearizable unless `consistency` says otherwise. */
+  /**
+   * Queries the state machine. Linearizable unless `consistency` says otherwise.
+   *
+   * @example
+   * ```ts
+   * const current = await node.read({ item: 'lamp' });
+   * const local = await node.read({ item: 'lamp' }, { consistency: 'local' }); // may miss recent writes
+   * console.log(current.value, local.value);
+   * ```
+   */
   read(query: Q, options?: ReadOptions): Promise<ReadResult<A>> {
     return this.readFrom(this.options.stateMachine, query, options ?? defaults);
   }
@@ -296,7 +332,15 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     );
   }
 
-  /** Resolves with the applied index once it has reached `index` on this node. */
+  /**
+   * Resolves with the applied index once it has reached `index` on this node.
+   *
+   * @example
+   * ```ts
+   * // Catch up with every write that the cluster has acknowledged so far.
+   * await node.waitFor(await node.readIndex(), { timeoutMs: 30_000 });
+   * ```
+   */
   async waitFor(index: number, options?: CallOptions): Promise<number> {
     checkIndex('index', index);
     const late = (): RaftError =>
@@ -345,6 +389,19 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    *
    * A task needs the leader's lease, which turns the fast failover off: after a crash of the leader, writes pause for a
    * whole election timeout. To learn only who the leader is, listen for the event `role.leader`.
+   *
+   * @example
+   * ```ts
+   * import { setTimeout as sleep } from 'node:timers/promises';
+   *
+   * node.onLeadership(async ({ term, signal }) => {
+   *   while (!signal.aborted) {
+   *     // With `term`, the command is rejected once this leadership has ended.
+   *     await node.apply({ type: 'add', item: 'lamp', count: 10 }, { term, signal });
+   *     await sleep(60_000, undefined, { signal });
+   *   }
+   * });
+   * ```
    */
   onLeadership(task: LeadershipTask): () => void {
     if (typeof task !== 'function') throw invalidArgument(`onLeadership takes a function, not ${shown(task)}`);

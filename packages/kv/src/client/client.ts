@@ -155,7 +155,15 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return new KvClient<W>(node, { clock: this.clock });
   }
 
-  /** Reads `key`; returns null if it is absent. Linearizable by default. `T` narrows the value's type, unchecked. */
+  /**
+   * Reads `key`; returns null if it is absent. Linearizable by default. `T` narrows the value's type, unchecked.
+   *
+   * @example
+   * ```ts
+   * const entry = await kv.get<{ name: string }>('users/ada');
+   * console.log(entry?.value.name ?? 'no such user');
+   * ```
+   */
   get<T = V>(this: AnyThis, key: string, options?: KvReadOptions): Promise<KvEntry<NoInfer<T>> | null>;
   // The signatures with `S` are the same in all clients, which makes `(isUser ? users : orders).get(key)` callable. Those
   // with `_T` let a subclass or a mock have a method that is not generic. No type parameter has a constraint, because
@@ -168,7 +176,15 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return fromWire(await this.#readAt<KvEntry<V> | null>({ type: 'get', key }, call));
   }
 
-  /** Sets a key unconditionally. Without `lease` or `ttlMs` it no longer expires. */
+  /**
+   * Sets a key unconditionally. Without `lease` or `ttlMs` it no longer expires.
+   *
+   * @example
+   * ```ts
+   * await kv.set('users/ada', { name: 'Ada' });
+   * await kv.set('codes/ada', '1234', { ttlMs: 300_000 }); // expires in five minutes
+   * ```
+   */
   async set<T = V>(key: string, value: KvInput<V, T>, options?: KvSetOptions): Promise<KvDone> {
     const call = rules.set.check(options, arguments[3]);
     const step = { type: 'set', key, value: plainValue(value, 'value') as V } as const;
@@ -284,6 +300,17 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   /**
    * Runs `work` as a strictly serializable transaction, and resolves to its result. After a conflict it runs again, so it
    * must have no effects besides those on `tx`. If it throws, nothing is written.
+   *
+   * @example
+   * ```ts
+   * const isSold = await kv.transact(async (tx) => {
+   *   const left = (await tx.get<number>('stock/lamp'))?.value ?? 0;
+   *   if (left === 0) return false;
+   *   tx.set('stock/lamp', left - 1);
+   *   tx.set('orders/17', { item: 'lamp' });
+   *   return true;
+   * });
+   * ```
    */
   async transact<R>(work: (tx: KvTransaction<V>) => R | PromiseLike<R>, options?: KvTransactOptions): Promise<R> {
     return this.commands.transact(work, rules.transact.check(options, arguments[2]));
@@ -353,6 +380,13 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
    * Yields the changes of a key or prefix in order, without gaps or repeats. Throws `RAFT_COMPACTED` if the history no
    * longer has the next one, and the reason of `signal` when that aborts. It ends without an error when the node is
    * stopped gracefully.
+   *
+   * @example
+   * ```ts
+   * for await (const { type, key, value } of kv.watch({ prefix: 'config/', initial: true })) {
+   *   console.log(type, key, value); // 'put', or 'delete' without a value
+   * }
+   * ```
    */
   watch(options: KvWatchOptions): AsyncGenerator<KvEvent<V>, void> {
     return watchEvents(this.#node, rules.watch.required(options, arguments[1]));

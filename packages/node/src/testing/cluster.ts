@@ -33,6 +33,17 @@ export interface TestCluster<V extends JsonValue | Uint8Array | JsonFields<V> = 
 /**
  * Starts a cluster for a unit test: the real map on one member, with no port, file or native module. Its time stands
  * still between calls of `advance`, and is independent of a test runner's fake timers.
+ *
+ * @example
+ * ```ts
+ * import { createTestCluster } from '@raft/node/testing';
+ *
+ * const { kv, advance, stop } = await createTestCluster();
+ * await kv.set('codes/ada', '1234', { ttlMs: 300_000 });
+ * await advance(300_000);
+ * console.log(await kv.get('codes/ada')); // null
+ * await stop();
+ * ```
  */
 export function createTestCluster<M extends MachineSources>(
   options: TestClusterOptions & { readonly machines: M } & Pick<Machines<MachineSource>, 'stateMachine'>,
