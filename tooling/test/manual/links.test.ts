@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { withCurrentPaths } from '../../../packages/kv/src/manual-paths.ts';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { pages } from './pages.ts';
+import { releasedLinks } from './released-links.ts';
 
 /** As GitHub derives them from headings. */
 const anchorsOf = ({ prose }) =>
@@ -42,10 +43,9 @@ it('every row of a table has as many cells as its header', () => {
   expect(uneven).toEqual([]);
 });
 
-// The page about testing names files of the simulator.
 it('every file of core that the internals name exists', () => {
   const named = pages
-    .filter(({ path }) => path.startsWith('docs/internals/') && !path.endsWith('testing.md'))
+    .filter(({ path }) => path.startsWith('docs/internals/'))
     .flatMap(({ prose }) => [...prose.matchAll(/`((?:node|consensus|disk|log|sessions|contracts)\/[\w/-]+\.ts)`/g)])
     .map(([, file]) => file);
   expect(named.length).toBeGreaterThan(30);
@@ -65,4 +65,13 @@ it('every page that a message, an alert or a comment names exists', () => {
   // The map's stored rejections cannot change, so its client corrects their paths.
   const shown = [...new Set(named)].map(withCurrentPaths);
   expect(shown.filter((link) => !resolves('README.md', link))).toEqual([]);
+});
+
+it('every page and heading that a release names still leads to its answer', () => {
+  // Up to 0.2.0 the pages were directly under docs/. The notes for those releases link to each by its file name.
+  const { prose } = pages.find(({ path }) => path === 'docs/releases/older.md');
+  const moves = [...prose.matchAll(/\[([a-z-]+\.md)\]\(\.\.\/([^)]+)\)/g)];
+  const moved = new Map(moves.map(([, name, path]) => [`docs/${name}`, `docs/${path}`]));
+  const current = (link) => link.replace(/^[^#]+/, (path) => moved.get(path) ?? path);
+  expect(releasedLinks.filter((link) => !resolves('README.md', current(link)))).toEqual([]);
 });
