@@ -1,4 +1,4 @@
-// Real processes under faults and operators' accidents. See docs/internals/testing.md#chaos.
+// Real processes under faults and operators' accidents. See tooling/chaos/README.md.
 import { randomInt } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { constants, tmpdir } from 'node:os';

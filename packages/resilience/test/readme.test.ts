@@ -5,12 +5,12 @@ import { expect, it, vi } from 'vitest';
 import { optionsTest, quickStartTest } from '../../../tooling/vitest/readme.js';
 
 const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const reference = read('../../../docs/reference/retries.md');
+const readme = read('../README.md');
 
 quickStartTest(new URL('..', import.meta.url), () => import('./quick-start.js'), ['hello']);
 
-it('the circuit breaker example of the reference is test/circuit-example.ts, and gets an answer at the third attempt', async () => {
-  expect(reference).toContain(`\`\`\`ts\n${read('./circuit-example.ts')}\`\`\``);
+it('the circuit breaker example of the README is test/circuit-example.ts, and gets an answer at the third attempt', async () => {
+  expect(readme).toContain(`\`\`\`ts\n${read('./circuit-example.ts')}\`\`\``);
   vi.spyOn(console, 'log').mockReturnValue();
   let requests = 0;
   const server = createServer((request, response) => {

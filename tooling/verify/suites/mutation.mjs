@@ -1,4 +1,4 @@
-/** Mutation testing of the packages that users call, with Stryker's mutants. See docs/internals/testing.md. */
+/** Mutation testing of the packages that users call, with Stryker's mutants. See tooling/verify/README.md. */
 import { existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { createVitest } from 'vitest/node';
