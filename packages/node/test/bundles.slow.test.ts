@@ -9,7 +9,7 @@ import { newFolder } from './support/setting.ts';
 
 const rolldown = join(root, 'node_modules/rolldown/bin/cli.mjs');
 const blockOf = (page, text) => readPage(root, page).blocks.find(({ code }) => code.includes(text)).code;
-const recipe = blockOf('docs/guides/deploying.md', '// rolldown.config.mjs');
+const recipe = blockOf('docs/guides/frameworks.md', '// rolldown.config.mjs');
 const bank = blockOf('docs/guides/state-machines.md', '// bank.ts');
 
 /** Each start of the application, in any thread, adds a character to the file `starts`. */

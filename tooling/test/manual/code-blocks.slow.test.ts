@@ -13,7 +13,7 @@ it('every TypeScript block compiles in strict mode', () => {
   expect(compileBlocks(root, [...blocks, wrong])).toEqual([expect.stringMatching(/^wrong: .*no exported member/)]);
 }, 180_000);
 
-it.for(['deploying', 'adapters'])(
+it.for(['deploying', 'frameworks', 'adapters'])(
   'the recipes of %s.md compile from what the page shows',
   { timeout: 180_000 },
   (page) => {

@@ -1,4 +1,4 @@
-// Runs the programs of docs/guides/deploying.md, with their addresses moved to loopback.
+// Runs the programs of docs/guides/deploying.md and frameworks.md, with their addresses moved to loopback.
 import { freePorts } from '../../processes/ports.mjs';
 import { until } from '../../processes/until.mjs';
 import { printedProgram } from '../install/manual.mjs';
@@ -7,11 +7,13 @@ import { printedProgram } from '../install/manual.mjs';
 /** @typedef {import('../../processes/program.mjs').Program} Program */
 
 const ids = ['a', 'b', 'c'];
+const inDeploying = ['one-machine.mjs', 'three-machines.mjs', 'member.mjs', 'replica.mjs'];
 export const secrets = `CLUSTER_SECRET=${'s'.repeat(32)} APP_TOKEN=${'t'.repeat(32)}`;
 
 /** @param {Project} project @param {string} name @param {(text: string) => string} [adapt] */
 export function writeExample(project, name, adapt = (text) => text) {
-  project.writeProgram(name, adapt(printedProgram(name, 'deploying.md')));
+  const page = inDeploying.includes(name) ? 'deploying.md' : 'frameworks.md';
+  project.writeProgram(name, adapt(printedProgram(name, page)));
 }
 
 /** @param {Project} project @param {string} command */

@@ -1,4 +1,4 @@
-// The programs of docs/guides/deploying.md under pm2, Next.js, esbuild and `node --watch`.
+// The programs of docs/guides/deploying.md and frameworks.md under pm2, Next.js, esbuild and `node --watch`.
 import { appendFileSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { get } from 'node:http';
 import { join } from 'node:path';

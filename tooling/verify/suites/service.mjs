@@ -1,5 +1,6 @@
 /**
- * Runs the examples of docs/guides/deploying.md from installed packages, also under the real pm2 and Next.js, and that of @raft/nestjs.
+ * Runs the examples of docs/guides/deploying.md and frameworks.md from installed packages,
+ * also under the real pm2 and Next.js, and that of @raft/nestjs.
  * It also adds the packages to generated projects.
  *
  *   npm run verify -- service           every check
