@@ -9,7 +9,7 @@ import { freePorts } from '../../processes/ports.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { newFolder } from '../../vitest/folders.ts';
 
-const guide = readFileSync(join(root, 'docs/guides/state-machines.md'), 'utf8');
+const guide = readFileSync(join(root, 'docs/guides/changing-a-state-machine.md'), 'utf8');
 const ids = ['a', 'b', 'c'];
 const patiently = { timeout: 60_000, interval: 250 };
 
