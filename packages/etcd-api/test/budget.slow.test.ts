@@ -75,7 +75,7 @@ it('refuses requests beyond the budget, and takes them again afterwards', async 
   const { sessionCalls } = node;
   const apply = sessionCalls.apply.bind(sessionCalls);
   const held = vi.spyOn(sessionCalls, 'apply').mockImplementation(async (command, ...rest) => {
-    if (command.request?.request?.op === 'put' && refusals.length === 0) refusals.push(await put());
+    if (command.original.request?.request?.op === 'put' && refusals.length === 0) refusals.push(await put());
     return apply(command, ...rest);
   });
   expect([await put(), refusals]).toEqual(['0 OK', ['8 etcdserver: too many requests']]);

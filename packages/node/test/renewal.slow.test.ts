@@ -26,6 +26,25 @@ async function startMembers(ids: string[], admin_api = {}) {
   );
 }
 
+it('renews 200 locks with at most one sync for ten renewals, which is 8 syncs a second', async () => {
+  await using cluster = await joinCluster({ dir: newFolder(), config: quiet });
+  const held = [];
+  for (let i = 0; i < 200; i++) {
+    held.push(await lock(cluster.kv, `partition-${i}`));
+    await sleep(10);
+  }
+  const count = async () => {
+    const metrics = await cluster.metrics();
+    const sampleOf = (name) => Number(new RegExp(`^\\w+_${name}\\{.* (\\d+)$`, 'm').exec(metrics)[1]);
+    return { syncs: sampleOf('storage_sync_seconds_count'), renewals: sampleOf('operations_total') };
+  };
+  const before = await count();
+  await expect.poll(async () => (await count()).renewals - before.renewals, { interval: 1_000 }).toBeGreaterThan(800);
+  const { syncs, renewals } = await count();
+  expect(syncs - before.syncs).toBeLessThanOrEqual((renewals - before.renewals) / 10);
+  await Promise.all(held.map((one) => one.release()));
+});
+
 it('keeps a lock while its token is rotated, and loses it when the last token is revoked', async () => {
   const [{ node, endpoints }] = await startMembers(['a'], { enable_auth: true, api_key: 'admin-'.repeat(7) });
   const tokens = [newUserToken(), newUserToken()];
