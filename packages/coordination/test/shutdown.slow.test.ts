@@ -296,9 +296,11 @@ describe('withLock', () => {
   });
 });
 
-directOnly('only a RaftNode takes a number as text')('releaseAfterMs can be text from the environment', async () => {
-  await using cluster = await deploy();
-  await lock(cluster.old, 'x');
-  await cluster.stop({ releaseAfterMs: '10' });
-  expect(await tryLock(cluster.next, 'x')).not.toBeNull();
+directOnly('the others reject such a value')('a releaseAfterMs that is no number releases nothing', async () => {
+  for (const releaseAfterMs of [false, '', '5s', '10']) {
+    await using cluster = await deploy();
+    await lock(cluster.old, 'x', { ttlMs: 60_000 });
+    await cluster.stop({ releaseAfterMs });
+    expect(await tryLock(cluster.next, 'x')).toBeNull();
+  }
 });

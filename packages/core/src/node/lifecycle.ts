@@ -33,8 +33,8 @@ function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs }: Stop
   const timeoutMs = graceful ? toNumber('timeoutMs', given === undefined ? stopTimeoutMs : given) : 0;
   return {
     timeoutMs,
-    releaseAfterMs:
-      releaseAfterMs === undefined || releaseAfterMs === null ? undefined : toNumber('releaseAfterMs', releaseAfterMs),
+    // Converting `false` or an empty variable would give 0, and release locks that are in use.
+    releaseAfterMs: typeof releaseAfterMs === 'number' ? releaseAfterMs : undefined,
     leaveMs: given === undefined ? Number.POSITIVE_INFINITY : timeoutMs,
   };
 }
