@@ -75,7 +75,7 @@ describe('the directory of one of several members', async () => {
   it('advises a command, not a method of the core, while it waits', async () => {
     const [logger, giveUp] = [recordingLogger(), new AbortController()];
     const joining = joinCluster({ ...b, logger, config: {}, signal: giveUp.signal });
-    await eventually(() => logger.warnings.join()).toMatch(/continues once a majority runs.*`raft --dir DIR recover`/);
+    await eventually(() => logger.warnings.join()).toMatch(/wait for them.*`raft --dir DIR recover`/);
     giveUp.abort(new Error('given up'));
     await expect(joining).rejects.toThrow('given up');
   });

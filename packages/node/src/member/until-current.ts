@@ -30,7 +30,7 @@ export async function untilCurrent(
       signal?.throwIfAborted();
       if (node.state !== 'running') throw node.failure ?? error;
     }
-    const lead = `${node.nodeId} is waiting for its cluster, and continues once a majority runs. `;
+    const lead = `${node.nodeId} is waiting for its cluster. If other members are still starting, wait for them. `;
     waiting(() => `${node.leader === null ? lead : ''}${node.why()}`);
   }
 }
