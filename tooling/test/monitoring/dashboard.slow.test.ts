@@ -44,6 +44,19 @@ describe.skipIf(missing !== undefined)('the dashboard', () => {
     );
   });
 
+  it('does not count the leader that a restarted member finds as a change', () => {
+    const restarted = seriesOf('abc', (node, at) => [
+      ...standing(node),
+      ['leader_changes_total', node === 'b' && at >= 60 ? 1 : 4],
+    ]);
+    const counts = [...queries.values()].filter((expr) => expr.includes('leader_changes_total'));
+    expect(counts).toHaveLength(2);
+    return expectSamples(
+      inProcesses(restarted),
+      counts.map((expr) => ({ expr: `sum(${expr})`, samples: [[{}, 0]] })),
+    );
+  });
+
   it('shows that no member of a cluster is left', () => {
     const gone = seriesOf('abc', (node, at) => (at < 8 ? standing(node) : null));
     const all = [...scraped(gone, () => ({ job: 'gone' })), ...inProcesses(seriesOf('abc', (node) => standing(node)))];
