@@ -7,8 +7,10 @@ import { blocksIn } from './pages.ts';
 
 it('every TypeScript block compiles in strict mode', () => {
   const wrong = { path: 'README.md', place: 'wrong', context: '', code: "import { Nothing } from '@raft/core';" };
-  // The tutorial is JavaScript in several files, which shell-blocks.slow.test.ts runs.
-  const blocks = blocksIn('ts', 'typescript', 'js').filter(({ path }) => !path.startsWith('docs/tutorial/'));
+  // The tutorial's JavaScript is in several files, which shell-blocks.slow.test.ts runs.
+  const blocks = blocksIn('ts', 'typescript', 'js').filter(
+    ({ path, language }) => language !== 'js' || !path.startsWith('docs/tutorial/'),
+  );
   expect(blocks.length).toBeGreaterThan(30);
   expect(compileBlocks(root, [...blocks, wrong])).toEqual([expect.stringMatching(/^wrong: .*no exported member/)]);
 }, 180_000);

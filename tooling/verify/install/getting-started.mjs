@@ -21,7 +21,7 @@ export const layout = (_count, base) =>
   }));
 
 /**
- * Runs the program of docs/guides/composing.md as three processes and sends the page's requests. Then kills all three, starts
+ * Runs the program of docs/tutorial/compose-a-node.md as three processes and sends the page's requests. Then kills all three, starts
  * them again, and expects the count to be there.
  * @param {import('./project.mjs').Project} project
  * @param {{ runtime?: string }} [options] The command in front of `node.mts`.

@@ -36,10 +36,11 @@ export function tarballLine(set, manager) {
   return manager === 'npm' ? line : line.replace('npm install', pnpm);
 }
 
-/** The program of docs/guides/composing.md. */
+/** The program of docs/tutorial/compose-a-node.md. */
 export function gettingStartedProgram() {
-  const program = /```ts\n(\/\/ node\.mts.*?)```/s.exec(page('composing.md'))?.[1];
-  if (program === undefined) throw new Error('docs/guides/composing.md has no block that begins with "// node.mts"');
+  const program = /```ts\n(\/\/ node\.mts.*?)```/s.exec(page('../tutorial/compose-a-node.md'))?.[1];
+  if (program === undefined)
+    throw new Error('docs/tutorial/compose-a-node.md has no block that begins with "// node.mts"');
   return program;
 }
 
