@@ -1,6 +1,7 @@
 import { RaftError } from '@raft/core';
 import { describe, expect, it } from 'vitest';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
+import { renewLease } from '../src/client/renewal.ts';
 import { all, LoneMap } from './lone-map.ts';
 
 describe('a lease that renews itself', () => {
@@ -46,6 +47,16 @@ describe('a lease that renews itself', () => {
   ])('%s', async (_, respond, sent, lostAt) => {
     const near = (ms) => (typeof ms === 'number' ? expect.closeTo(ms) : ms);
     expect(await renewing(respond)).toEqual({ sent: sent.map(near), lostAt: near(lostAt) });
+  });
+
+  it('renews no more often if its timers fire a millisecond early, as those of Node can', async () => {
+    const [start, sent] = [clock.now(), []];
+    const early = { now: () => clock.now() - start, setTimer: (callback, ms) => clock.setTimer(callback, ms - 1) };
+    const keepAlive = async () => void sent.push(early.now());
+    const renewal = renewLease({ id: '1', ttlMs: 10_000, ageMs: 0, lost() {} }, { clock: early, keepAlive });
+    await after(5_000);
+    renewal.stop();
+    expect(sent[1] - sent[0]).toBeCloseTo(2_500, -1);
   });
 
   it('is revoked when it is disposed, like a lease without renewal, and sends no renewals afterwards', async () => {

@@ -42,7 +42,7 @@ describe('the queries that the system would send', () => {
 });
 
 /** A name server that gives each name of `zone` an address, an error code, or no response. Others do not exist. */
-function resolving(host, zone, { tookMs = 0, isGuarded = true, ...changes } = {}) {
+function resolving(host, zone, { tookMs = 0, isGuarded = true, known, ...changes } = {}) {
   let time = 0;
   const now = vi.spyOn(performance, 'now').mockImplementation(() => time);
   onTestFinished(() => now.mockRestore());
@@ -56,7 +56,7 @@ function resolving(host, zone, { tookMs = 0, isGuarded = true, ...changes } = {}
       else if (response.startsWith('E')) reject({ code: response });
       else if (response.startsWith('fd00:a')) resolve([]);
       else if (response.includes(':')) reject({ code: 'ENODATA' });
-      else resolve([response]);
+      else resolve(response.split(' '));
     });
   const resolve6 = async (name) => (zone[name].includes(':') ? [zone[name]] : Promise.reject({ code: 'ENODATA' }));
   const cancel = () => pending.splice(0).map((reject) => reject({ code: 'ECANCELLED' }));
@@ -64,7 +64,7 @@ function resolving(host, zone, { tookMs = 0, isGuarded = true, ...changes } = {}
   const readFiles = async () => ({ ...files, ...changes });
   const system = { readFiles, newResolver: vi.fn(() => ({ resolve4, resolve6, cancel })), lookUp };
   const stop = new AbortController();
-  const result = resolveName({ host, options: {}, isGuarded, signal: stop.signal }, system).catch(
+  const result = resolveName({ host, options: {}, isGuarded, known, signal: stop.signal }, system).catch(
     ({ message }) => message,
   );
   return { result, lookUp, pending, stop, system };
@@ -143,6 +143,14 @@ it.each([
   lookUp.mockClear().mockResolvedValue([{ address }]);
   expect(await ask()).toContainEqual({ address });
   expect(lookUp).toHaveBeenCalledTimes(lookUps);
+});
+
+it.each([
+  ['10.0.0.3 10.0.0.2', 'a search domain does not respond'],
+  ['10.0.0.2 10.0.0.4', 'from the system'],
+])('behind a silent search domain, several addresses are looked up only if one is new: %s', async (b, expected) => {
+  const known = ['10.0.0.2', '10.0.0.3'];
+  expect(await resolving('b', { 'b.lan.test': 'ETIMEOUT', b }, { known }).result).toBe(expected);
 });
 
 it('a look-up that is not guarded does not wait for the name server', async () => {

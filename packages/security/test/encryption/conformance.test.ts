@@ -1,7 +1,7 @@
 import { memoryStorage, type Storage } from '@raft/core';
 import { encryptedStorage } from '@raft/security';
 import { type StorageSubject, storageConformance } from '@raft/testing/storage';
-import { describe, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 
 const key = 'ab'.repeat(32);
 
@@ -17,3 +17,9 @@ const overMemory: StorageSubject<Storage> = {
 };
 
 storageConformance(overMemory, { describe, it });
+
+it('reports the allocated space of its store, if that does, so that a node knows whether a copy fits', async () => {
+  const store = Object.assign(memoryStorage(), { allocatedBytes: async () => 4_096 });
+  expect(await encryptedStorage(store, { key }).allocatedBytes?.()).toBe(4_096);
+  expect(encryptedStorage(memoryStorage(), { key }).allocatedBytes).toBeUndefined();
+});

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { Cluster } from '../harness/cluster.js';
+import { defaultOptions } from '../harness/options.js';
 import { seededRandom } from '../harness/random.js';
 
 /** A cluster whose leader `a` has no lease. */
@@ -98,4 +99,18 @@ it('a candidate that hears only one voter of five makes each of the others wait 
   // With one answer, b keeps repeating its pre-vote, but it can never win.
   cluster.network.drop({ to: 'b', where: ({ from }) => from === 'd' || from === 'e' });
   expect(failover(cluster)).toEqual({ ms: 525, leader: 'c', elections: 1 });
+});
+
+it('elections that have succeeded do not delay the retry of one that fails', () => {
+  const cluster = led('abc');
+  for (let round = 0; round < 12; round++) {
+    const old = cluster.leader;
+    cluster.isolate(old.id);
+    expect(cluster.advanceUntil(() => cluster.up.some(({ role }) => role === 'candidate'), 10_000)).toBe(true);
+    const { replica } = cluster.up.find(({ role }) => role === 'candidate');
+    expect(replica.electionDeadline - cluster.now).toBeLessThanOrEqual(defaultOptions.electionTimeoutMaxMs);
+    cluster.advance(1_000);
+    cluster.rejoin(old.id);
+    cluster.advance(1_000);
+  }
 });

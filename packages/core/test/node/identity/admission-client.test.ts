@@ -50,6 +50,12 @@ describe('a node that starts', () => {
     expect((await startingNode({ b: 'otherData' })).rejection).toBeUndefined();
   });
 
+  it('is rejected even after its admission, once the peers know it with different storage', async () => {
+    const later = { b: 'otherData', c: 'otherData', d: 'otherData', e: 'otherData' };
+    const found = await startingNode({ b: 'accepted', c: 'accepted' }, {}, {}, { later });
+    expect(found).toMatchObject({ isAdmitted: true, rejection: 'RAFT_IDENTITY_CONFLICT' });
+  });
+
   it.each([
     ['more than it has, in its term', { counted: 6, term: 2 }, 'RAFT_IDENTITY_CONFLICT'],
     ['anything in a term that it does not know', { counted: 1, term: 3 }, 'RAFT_IDENTITY_CONFLICT'],

@@ -147,6 +147,33 @@ describe('a member with leaveOnStop', () => {
     expect(logOf(fleet)).toContain('the leader i1 does not support the request');
   });
 
+  it('does not remove its successor with the same id, if its request arrives late', async () => {
+    await using fleet = await Fleet.of(3, leaving);
+    const transport = memoryTransport({ network: fleet.network, port: 40 });
+    await fleet.add(1, { transport });
+    const [send, held] = [transport.send.bind(transport), []];
+    transport.send = (to, message) => message.method === 'depart' && held.push(() => send(to, message));
+    fleet.network.isolate('i4');
+    const stopped = fleet.node('i4').stop({ timeoutMs: 5_000 });
+    await fleet.until(() => held.length > 0);
+    await fleet.node('i1').removeNode('i4');
+    fleet.storages.delete('i4');
+    await fleet.launch('i4', {
+      autoJoin: false,
+      autoRejoin: false,
+      leaveOnStop: false,
+      removeUnlistedAfterMs: undefined,
+    });
+    const added = fleet.node('i1').addNode('i4', 'memory', 4, { learner: true });
+    await after(100);
+    fleet.network.heal();
+    await added;
+    await fleet.node('i1').promoteNode('i4');
+    held[0]();
+    await stopped;
+    expect(fleet.configuration.voters).toContain('i4');
+  });
+
   it('says why it cannot rejoin on its old disk after all its peers were replaced', async () => {
     await using fleet = await Fleet.of(3, leaving);
     for (const id of ['i1', 'i2', 'i3', 'i4']) await fleet.add().then(() => fleet.stop(id));

@@ -43,6 +43,14 @@ describe('with maxVoters', () => {
     await until(() => cluster.members().voters.includes('d'), { withinMs: 100 });
   });
 
+  it('addNode does not succeed while the new learner cannot store the log', async () => {
+    await using fleet = await Fleet.of(3, { maxVoters: 3, minQuorum: 2, stabilizationTimeMs: 100 });
+    await fleet.launch('i4', { autoJoin: false, autoRejoin: false });
+    fleet.syncMs = (id) => (id === 'i4' ? Infinity : 2);
+    await expect(fleet.node('i1').addNode('i4', 'memory', 4, { timeoutMs: 1_000 })).rejects.toThrow();
+    expect(fleet.configuration.learners).toEqual(['i4']);
+  });
+
   it('replaceNode ends although a waiting learner has taken the vote', async () => {
     await using cluster = await atLimit();
     const { first, other } = cluster;

@@ -70,3 +70,45 @@ describe('a change of voters', () => {
     expect(fleet.configuration.voters).toEqual(['i2', 'i3']);
   });
 });
+
+describe('an automatic change that waits for its check', () => {
+  /** Resolves once the disk of `id` hangs in a sync. In an idle cluster, that is the sync of a check's entry. */
+  function hangInCheck(fleet: Fleet, id: string): Promise<void> {
+    let hangs = false;
+    fleet.syncMs = (other) => {
+      hangs ||= other === id;
+      return other === id ? Infinity : 2;
+    };
+    return fleet.until(() => hangs);
+  }
+
+  it('does not remove a member that has returned meanwhile', async () => {
+    await using fleet = await Fleet.of(3, {
+      deadServerCleanup: true,
+      autoRemoveAfterMs: 0,
+      minQuorum: 2,
+      autoRejoin: false,
+    });
+    fleet.network.isolate('i3');
+    await after(5_000);
+    await hangInCheck(fleet, 'i2');
+    fleet.network.heal();
+    await after(700);
+    fleet.syncMs = () => 2;
+    await after(1_000);
+    expect(fleet.configuration.voters).toEqual(['i1', 'i2', 'i3']);
+  });
+
+  it('does not undo a change that was made meanwhile', async () => {
+    await using fleet = await Fleet.of(1, { stabilizationTimeMs: 2_000 });
+    await fleet.add();
+    await fleet.launch('i3', { autoJoin: false, autoRejoin: false });
+    await after(500);
+    await hangInCheck(fleet, 'i2');
+    await fleet.node('i1').addNode('i3', 'memory', 3, { learner: true });
+    expect(fleet.configuration.voters).toEqual(['i1']);
+    fleet.syncMs = () => 2;
+    await fleet.until(() => fleet.configuration.voters.includes('i2'));
+    expect(fleet.configuration.learners).toEqual(['i3']);
+  });
+});

@@ -204,6 +204,28 @@ describe('a copy of a checkpointed state', () => {
     }
   });
 
+  it("is not served as a backup if the leader's snapshot has cut it short", async () => {
+    await using cluster = await DatabaseCluster.of('a');
+    const [leader, learner] = [cluster.node('a'), await cluster.start('b', { peers: [] })];
+    await leader.addNode(...placeOf('b'), { learner: true });
+    await cluster.total('b');
+    cluster.network.isolate('b');
+    await after(2_000);
+    await leader.apply({ add: 1 });
+    await leader.snapshot();
+    cluster.database('b').snapshot = async function* () {
+      for (const character of JSON.stringify(this.state)) {
+        yield Buffer.from(character);
+        await after(200);
+      }
+    };
+    const backup = buffer(learner.backup({ consistency: 'local' }));
+    await after(100);
+    cluster.network.heal();
+    await expect(backup).rejects.toThrow('has replaced the state meanwhile');
+    expect(await cluster.total('b')).toBe(8);
+  });
+
   it('waits for the first snapshot after a recovery', async () => {
     await using cluster = await DatabaseCluster.of('a');
     await cluster.node('a').stop();

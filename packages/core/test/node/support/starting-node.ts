@@ -22,13 +22,13 @@ function votersNamed(names: readonly string[]) {
 
 /**
  * One of five voters starts, with five entries and in term 2, or with a storage that was emptied; the others answer as `responses`
- * says, or are silent.
+ * says, or are silent. With `later`, it asks again in the end, and gets those responses.
  */
 export async function startingNode(
   responses: Readonly<Record<string, AdmissionResult>>,
   said: Partial<AdmissionResponse> = {},
   saidBy: Readonly<Record<string, Partial<AdmissionResponse>>> = {},
-  { term = 2, isEmpty = false, isRemoved = false } = {},
+  { term = 2, isEmpty = false, isRemoved = false, later = null } = {},
 ) {
   const configuration = isRemoved ? { ...votersNamed(ids.slice(1)), removed: ['a'] } : votersNamed(isEmpty ? [] : ids);
   const end = isEmpty ? { lastIndex: 0, configurationIndex: 0 } : { lastIndex: 5, configurationIndex: 3 };
@@ -46,8 +46,9 @@ export async function startingNode(
     term: 2,
     leads: false,
   };
+  let current = responses;
   const ask = (id: string, _: string, __: AdmissionRequest, answered: (answer: AdmissionResponse) => void): void => {
-    const ruling = responses[id];
+    const ruling = current[id];
     if (ruling !== undefined) answered({ ...nothing, ...said, ...saidBy[id], ruling });
   };
   const admission = new Admission(
@@ -64,6 +65,10 @@ export async function startingNode(
   admission.start();
   const wasAdmittedAtOnce = admission.granted;
   await after(10 * retryAfterMs);
+  if (later !== null) {
+    current = later;
+    admission.askAgain();
+  }
   admission.stop();
   return { wasAdmittedAtOnce, isAdmitted: admission.granted, rejection: refused[0]?.code };
 }
