@@ -28,6 +28,7 @@ it.each([
   ['config validate no', ['node 1.yaml', 'nodes']],
   ['backup ', ['verify', 'node 1.yaml', 'nodes']],
   ['certs init --dir no', ['nodes']],
+  ['certs issue a --role ad', ['admin']],
   ['--timeout ', []],
 ])('bash completes "raft %s"', async (line, expected) => {
   const { out } = await raft(['completion', 'bash'], { RAFT_OUTPUT: 'json' });

@@ -5,11 +5,12 @@ const spec = (values: Values): string => (typeof values === 'string' ? `@${value
 
 const longFlags = ({ options }: Level): string => options.flatMap(({ flags }) => flags.slice(-1)).join(' ');
 
-/** The options with a value. A flag means the same in every command that has it. */
+/** The options with a value. A flag gets the same offers in every command, also where it takes any text. */
 function valueOptions(levels: readonly Level[]): [readonly string[], string][] {
   const all = levels.flatMap(({ options }) => options);
   const entries = all.flatMap(({ flags, values }) => (values === null ? [] : [[flags.join(), spec(values)] as const]));
-  return [...new Map(entries)].map(([flags, values]) => [flags.split(','), values]);
+  const withOffers = entries.filter(([, values]) => values !== '');
+  return [...new Map([...entries, ...withOffers])].map(([flags, values]) => [flags.split(','), values]);
 }
 
 /**
