@@ -44,16 +44,19 @@ describe.skipIf(missing !== undefined)('the dashboard', () => {
     );
   });
 
-  it('does not count the leader that a restarted member finds as a change', () => {
-    const restarted = seriesOf('abc', (node, at) => [
+  it.each([
+    ['no leader change for a restart', 4, 0],
+    ['the first leader change of a member whose metrics began after the election', 0, 1],
+  ])('counts %s', (_, before, changes) => {
+    const series = seriesOf('abc', (node, at) => [
       ...standing(node),
-      ['leader_changes_total', node === 'b' && at >= 60 ? 1 : 4],
+      ['leader_changes_total', node === 'b' && at >= 60 ? 1 : before],
     ]);
     const counts = [...queries.values()].filter((expr) => expr.includes('leader_changes_total'));
     expect(counts).toHaveLength(2);
     return expectSamples(
-      inProcesses(restarted),
-      counts.map((expr) => ({ expr: `sum(${expr})`, samples: [[{}, 0]] })),
+      inProcesses(series),
+      counts.map((expr) => ({ expr: `sum(${expr})`, samples: [[{}, changes]] })),
     );
   });
 
