@@ -5,6 +5,9 @@
  */
 
 const corrected = {
+  '0.8.0': {
+    'A leave gave up during a passing stall, and left a dead voter behind.': ['stops after 5 s without a quorum'],
+  },
   '0.5.0': {
     'One uncaught exception made suspects of healthy jobs, and a second could kill them.': [
       'takes no neighbour with it, even one that may start only once',
@@ -126,6 +129,16 @@ const corrected = {
 };
 
 const neverPromised = {
+  '0.8.0': {
+    'The exact moment of a renewal, which may come earlier to share a sync.': [
+      'gives up at 95% of the TTL after the grant was sent',
+      'or after the last renewal was sent',
+      'renews first if the grant took half of the TTL',
+      'renews itself is not revived by a late response',
+      'renews itself ends at an error that will last',
+      'renews itself tries again after an error with',
+    ],
+  },
   '0.7.0': {
     'That a class gains no internal members.': ['has every member of RaftNode, or lists it as left out'],
   },
