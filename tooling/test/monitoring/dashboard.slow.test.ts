@@ -45,13 +45,13 @@ describe.skipIf(missing !== undefined)('the dashboard', () => {
   });
 
   it.each([
-    ['no leader change for a restart', 4, 0],
-    ['the first leader change of a member whose metrics began after the election', 0, 1],
-  ])('counts %s', (_, before, changes) => {
-    const series = seriesOf('abc', (node, at) => [
-      ...standing(node),
-      ['leader_changes_total', node === 'b' && at >= 60 ? 1 : before],
-    ]);
+    ['no leader change for a restart', 4, 1, 0],
+    ['the leader changes between failed scrapes', 1, 4, 3],
+    ['the first leader change of a member whose metrics began after the election', 0, 1, 1],
+  ])('counts %s', (_, before, after, changes) => {
+    const series = seriesOf('a', (node, at) =>
+      at > 55 && at < 60 ? null : [...standing(node), ['leader_changes_total', at < 60 ? before : after]],
+    );
     const counts = [...queries.values()].filter((expr) => expr.includes('leader_changes_total'));
     expect(counts).toHaveLength(2);
     return expectSamples(
