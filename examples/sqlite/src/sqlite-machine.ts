@@ -2,7 +2,6 @@
 import * as fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
-import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import {
   type AppliedEntry,
@@ -264,7 +263,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
 
   async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
     try {
-      await pipeline(snapshot, fs.createWriteStream(this.#draft));
+      await fs.promises.writeFile(this.#draft, snapshot);
       this.#commit();
       this.#replaceByDraft();
     } finally {

@@ -93,6 +93,8 @@ it('keeps the old database if a restore breaks off', async () => {
   apply(machine, 1, restock(5));
   machine.persistThrough(1);
   async function* broken() {
+    // A draft that is still being opened could appear after its removal.
+    expect(readdirSync(folders.get(machine))).toContain('app.db.restoring');
     yield Buffer.alloc(100);
     throw new Error('cut');
   }
