@@ -111,6 +111,13 @@ test('every slow file that is listed as repeatable exists', () => {
   expect(repeatableFiles.filter((file) => !testFiles.includes(file))).toEqual([]);
 });
 
+// A worker receives Vitest's replies through these. If it loses one, all tests pass and the run never ends.
+test('no test file replaces nextTick or emit of its own process', () => {
+  const replaces = /\(\s*process,\s*'(?:nextTick|emit)'|\bprocess\.(?:nextTick|emit) = /;
+  const files = testFiles.filter((file) => replaces.test(readFileSync(join(root, file), 'utf8')));
+  expect(files, 'move that code to a program, and run it in a child process').toEqual([]);
+});
+
 function membersOf(folder: string): string[] {
   return readdirSync(join(root, folder))
     .map((name) => `${folder}/${name}`)

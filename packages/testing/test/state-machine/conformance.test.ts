@@ -2,22 +2,12 @@ import { EventEmitter, once } from 'node:events';
 import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import type { AppliedEntry } from '@raft/core';
-import { describe, expect, it, vi } from 'vitest';
-import { stateMachineConformance, type TestRunner } from '../../src/state-machine/index.js';
+import { describe, expect, it } from 'vitest';
+import { stateMachineConformance } from '../../src/state-machine/index.js';
+import { failures } from './failures.js';
 import { ForgetfulTally, LateTally, MergingTally, RandomTally, Tally, tallyWorkload, type Vote } from './tally.js';
 
 stateMachineConformance({ create: () => new Tally(), ...tallyWorkload }, { describe, it });
-
-/** Runs the kit by itself and gives the names of the tests that failed. */
-async function failures(create: () => Tally): Promise<string[]> {
-  const cases: { name: string; run: () => Promise<void> }[] = [];
-  const add = (name: string, run: () => Promise<void>): unknown => cases.push({ name, run });
-  const runner: TestRunner = { describe: (_, define) => define(), it: Object.assign(add, { skip: add }) };
-  stateMachineConformance({ create, ...tallyWorkload }, runner);
-  const failed: string[] = [];
-  for (const { name, run } of cases) await run().catch(() => failed.push(name));
-  return failed;
-}
 
 describe('the kit finds', () => {
   it('a snapshot that is taken when it is read', async () => {
@@ -188,11 +178,5 @@ describe('on an asynchronous database, the kit', () => {
       }
     }
     expect(await failures(() => new Listens())).toEqual([]);
-  });
-
-  it('ends although nextTick is faked', async () => {
-    const nextTick = vi.spyOn(process, 'nextTick').mockImplementation(() => {});
-    const failed = await failures(() => new Tally()).finally(() => nextTick.mockRestore());
-    expect(failed).toEqual([]);
   });
 });
