@@ -2,6 +2,7 @@
 import * as fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname } from 'node:path';
+import { pipeline } from 'node:stream/promises';
 import { promisify } from 'node:util';
 import {
   type AppliedEntry,
@@ -263,7 +264,9 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
 
   async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
     try {
-      await fs.promises.writeFile(this.#draft, snapshot);
+      const draft = fs.createWriteStream(this.#draft);
+      // A pipeline can fail while its file is still being opened, which would create the draft after its removal.
+      await pipeline(snapshot, draft).finally(() => new Promise((closed) => draft.close(closed)));
       this.#commit();
       this.#replaceByDraft();
     } finally {

@@ -1,5 +1,6 @@
-import { cpSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import fs, { cpSync, readdirSync, readFileSync, renameSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { PassThrough } from 'node:stream';
 import { CommandRejected } from '@raft/core';
 import { stateMachineConformance } from '@raft/testing/state-machine';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -93,8 +94,6 @@ it('keeps the old database if a restore breaks off', async () => {
   apply(machine, 1, restock(5));
   machine.persistThrough(1);
   async function* broken() {
-    // A draft that is still being opened could appear after its removal.
-    expect(readdirSync(folders.get(machine))).toContain('app.db.restoring');
     yield Buffer.alloc(100);
     throw new Error('cut');
   }
@@ -103,6 +102,29 @@ it('keeps the old database if a restore breaks off', async () => {
   const after = reopen(machine);
   expect([after.lastApplied(), after.query(tea).stock]).toEqual([1, 5]);
   expect(readdirSync(folders.get(after))).not.toContain('app.db.restoring');
+});
+
+it('leaves no draft and no uncaught error if the source of a restore fails while the draft opens', async () => {
+  const machine = open();
+  const realOpen = fs.open;
+  let opened = Promise.resolve();
+  vi.spyOn(fs, 'open').mockImplementationOnce((path, flags, mode, done) => {
+    opened = new Promise((resolve) => setTimeout(realOpen, 50, path, flags, mode, (...all) => resolve(done(...all))));
+  });
+  const source = new PassThrough();
+  const restoring = machine.restore(source);
+  source.destroy(new Error('cut'));
+  await expect(restoring).rejects.toThrow('cut');
+  await opened;
+  expect(readdirSync(folders.get(machine))).not.toContain('app.db.restoring');
+});
+
+it('closes the source of a restore whose draft cannot be opened', async () => {
+  const machine = open();
+  fs.mkdirSync(join(folders.get(machine), 'app.db.restoring'));
+  const source = new PassThrough();
+  await expect(machine.restore(source)).rejects.toThrow('app.db.restoring');
+  expect(source.destroyed).toBe(true);
 });
 
 it('refuses a database that was not adopted, and leaves it unchanged', () => {
