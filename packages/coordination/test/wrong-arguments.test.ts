@@ -104,6 +104,8 @@ it('a queue rejects a wrong value for each option, and writes nothing', async ()
     [() => queue(kv, 'q', { keepResultsMs: -1 }), 'keepResultsMs must be'],
     [() => jobs.pushMany('abc'), 'takes an array'],
     [() => jobs.pushMany([1, 2], { dedupeKey: 'a' }), 'give each'],
+    // An unhandled rejection fails the run.
+    [() => jobs.pushMany([1], { each: () => Promise.reject(new Error('down')) }), 'was given a Promise'],
     [() => jobs.work({ concurrency: 2 }, () => {}), 'takes the handler first'],
     [() => jobs.work(() => {}, { concurrency: 0 }), 'concurrency must be'],
     [() => jobs.get({}), 'id must be'],

@@ -1,4 +1,4 @@
-import { isDate, isUint8Array } from 'node:util/types';
+import { isDate, isPromise, isUint8Array } from 'node:util/types';
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { jobOptionsProblem, type KvPushStep, type KvTxn, plainValue } from '@raft/kv';
@@ -127,6 +127,8 @@ export async function pushMany(
   const writes = split(
     Array.from(values, (value, i) => {
       const ofRow = each?.(value, i);
+      // The check refuses the promise of an async `each`. Its rejection must not end the process as well.
+      if (isPromise(ofRow)) ofRow.catch(() => {});
       const checked = rules.each.check(ofRow, undefined, repeatedRow(value, ofRow));
       const own = checked === undefined ? shared : jobOptionsOf(defaults, options, checked);
       return stepOf(api, value, own, `values[${i}]`);
