@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { elect, leaderOf } from '../src/index.ts';
@@ -61,6 +61,18 @@ describe('a write stores what its argument held at the call', () => {
     await using _ = (await withOneObject([0], (value) => elect(one.kv, 'e', { value })))[0];
     expect((await leaderOf(one.kv, 'e')).value).toEqual(rows[0]);
   });
+});
+
+it('the jobs of a long pushMany share the copy of an object that their values share', async () => {
+  await using one = await alone();
+  const template = { lines: [{ text: 'original' }] };
+  const txn = vi.spyOn(one.kv, 'txn');
+  const pushed = one.jobs.pushMany(times(2_001, (to) => ({ to, template })));
+  template.lines[0].text = 'changed';
+  expect(await pushed).toHaveLength(2_001);
+  const values = txn.mock.calls.flatMap(([{ then }]) => then.map(({ value }) => value));
+  expect(values.map(({ to }) => to)).toEqual(times(2_001, (to) => to));
+  expect([...new Set(values.map((value) => value.template))]).toEqual([{ lines: [{ text: 'original' }] }]);
 });
 
 it.each([

@@ -7,7 +7,7 @@ import {
   type KvJobOptions,
   ownIdProblem,
   supports,
-  withOwnValue,
+  withOwnValues,
   writeInParts,
 } from '@raft/kv/internal';
 import type { QueueApi } from './api.js';
@@ -83,9 +83,6 @@ export function pushOne(api: QueueApi, step: Step, call?: ApplyOptions): Promise
   return needsOwnCommand ? pushSteps(api, [step], call).then(([job]) => job!.id) : pushBatched(api, step, sendAlone);
 }
 
-/** For steps that are sent later: the caller may change their values meanwhile. */
-const copyOf = (steps: readonly Step[]): Step[] => steps.map((step) => withOwnValue(step));
-
 const sendAlone = async (api: QueueApi, step: Step): Promise<string> => (await sendSteps(api, [step]))[0]!.id;
 
 async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOptions): Promise<readonly Pushed[]> {
@@ -93,7 +90,8 @@ async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOpti
   // A push with a trace must wait to learn whether the cluster's version supports traces. Pushes without one wait too,
   // so that they cannot overtake it.
   const probing = firstProbe(api);
-  const own = probing === undefined ? given : copyOf(given);
+  // The caller may change the values during that wait.
+  const own = probing === undefined ? given : withOwnValues(given);
   if (probing !== undefined) await probing;
   const steps = trace === undefined || !supports(api.kv, 'jobTraces') ? own : own.map((step) => ({ ...step, trace }));
   return sendSteps(api, steps, call);
@@ -143,7 +141,11 @@ export async function pushMany(
     const push = async (steps: Step[]): Promise<number> => pushed.push(...(await pushSteps(api, steps, call)));
     // Jobs that fit one write are promised to be added atomically, so that write is never split.
     if (writes.length === 1) await push(writes[0]!);
-    else for (const steps of writes.map(copyOf)) await writeInParts(steps, push);
+    else {
+      // The caller may change the values before their write is sent.
+      const own = withOwnValues(writes.flat());
+      for (const { length } of writes) await writeInParts(own.splice(0, length), push);
+    }
     return pushed.map(({ id }) => id);
   } catch (cause) {
     if (pushed.length === 0) throw cause;

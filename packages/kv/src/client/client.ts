@@ -48,7 +48,7 @@ import {
   typedError,
 } from './node.js';
 import { inWaves, maxPendingCalls, pagesOf } from './parts.js';
-import { plainTxn, plainValue, withOwnValue } from './plain-value.js';
+import { plainTxn, plainValue, withOwnValues } from './plain-value.js';
 import type { KvTransaction, KvTransactOptions } from './transact/types.js';
 import { update } from './transact/update.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
@@ -208,7 +208,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const call = rules.setMany.check(options, arguments[2]);
     const given = entriesOf(entries, call);
     // A longer list is sent in waves, and the caller may change its values meanwhile.
-    const list = given.length > maxPendingCalls ? given.map((entry) => withOwnValue(entry)) : given;
+    const list = given.length > maxPendingCalls ? withOwnValues(given) : given;
     const isNumbered = call?.session !== undefined && 'sequence' in call.session;
     if (list.every(({ value }) => isPlain(value, call))) {
       const commands = list.map(({ key, value }) =>

@@ -32,6 +32,30 @@ export function withOwnValue<T extends object>(item: T, path?: string): T {
   return 'value' in item ? { ...item, value: storedCopy(item.value, path) } : { ...item };
 }
 
+/** Bounds the table in which `withOwnValues` looks for shared objects. */
+const maxRemembered = 100_000;
+
+/**
+ * The same for a long list, whose values have passed `plainValue`. The copies share strings and objects as the originals
+ * do. Otherwise many jobs that refer to one template could take a thousand times the memory of their list.
+ */
+export function withOwnValues<T extends { readonly value: unknown }>(items: readonly T[]): T[] {
+  const copies = new Map<object, object>();
+  function copy(value: unknown): unknown {
+    if (typeof value !== 'object' || value === null) return value;
+    const made = copies.get(value) ?? newCopy(value);
+    if (copies.size === maxRemembered) copies.clear();
+    copies.set(value, made);
+    return made;
+  }
+  function newCopy(value: object): object {
+    if (isUint8Array(value)) return Buffer.from(value);
+    if (Array.isArray(value)) return value.map(copy);
+    return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, copy(field)]));
+  }
+  return items.map((item) => ({ ...item, value: copy(item.value) }));
+}
+
 /** Applies `plainValue` to the conditions and steps. Whatever is malformed is left to the check of the command. */
 export function plainTxn<V>(txn: KvTxn<V>): KvTxn<V> {
   const lists = Object.entries(txn).map(([name, list]: [string, unknown]) => {
