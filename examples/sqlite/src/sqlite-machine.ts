@@ -113,6 +113,8 @@ export const resetBookkeeping = `
 
 /** The entries of this time share one commit, which is not synced: after a crash, Raft applies the lost ones again. */
 const groupMs = 10;
+/** A group keeps its statements in memory, so the entry that takes it beyond this size is its last. */
+const maxGroupBytes = 4 * 1024 * 1024;
 /** As many as `StateMachine.resultAt` asks for. */
 const keptResults = 10_000;
 const chunkBytes = 1024 * 1024;
@@ -144,6 +146,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
   #file: number | undefined;
   /** The statements of the open transaction. */
   #group: Step[] = [];
+  #groupBytes = 0;
   /** Its outcomes as JSON, by index. */
   readonly #results = new Map<number, string>();
   #applied = 0;
@@ -264,7 +267,8 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
 
   async restore(snapshot: AsyncIterable<Uint8Array>, context?: SnapshotContext): Promise<void> {
     try {
-      const draft = fs.createWriteStream(this.#draft);
+      // This sync leaves little to do for the later one, which blocks the event loop.
+      const draft = fs.createWriteStream(this.#draft, { flush: true });
       // A pipeline can fail while its file is still being opened, which would create the draft after its removal.
       await pipeline(snapshot, draft).finally(() => new Promise((closed) => draft.close(closed)));
       this.#commit();
@@ -370,10 +374,12 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
     }
   }
 
-  /** Runs a statement of the group, and keeps it for `#redo`. */
+  /** Runs a statement of the group, and keeps it for `#redo`, unless no later entry will join the group. */
   #step<Row>(text: string, ...parameters: Value[]): Row[] {
+    if (this.#groupBytes > maxGroupBytes) return this.#db.sql<Row>(text, ...parameters);
     const step = { text, parameters: parameters.map(copyOf), time: this.#time, hasFailed: true };
     this.#group.push(step);
+    this.#groupBytes += text.length + bytesOf(parameters);
     const rows = this.#db.sql<Row>(text, ...parameters);
     step.hasFailed = false;
     return rows;
@@ -395,7 +401,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
   #attempt(entry: Entry): Outcome {
     const effects = { changesSchema: false };
     const finish = (outcome: Outcome): Outcome => {
-      const commitsNow = this.#hasDeferredKeys || effects.changesSchema;
+      const commitsNow = this.#hasDeferredKeys || effects.changesSchema || this.#groupBytes > maxGroupBytes;
       // A commit that a deferred key refuses keeps the savepoint.
       if (!commitsNow) this.#step('RELEASE _raft');
       this.#results.set(entry.index, JSON.stringify(outcome));
@@ -470,6 +476,7 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
     this.#db.sql('UPDATE _raft SET applied = ?', this.#applied);
     this.#db.sql('COMMIT');
     this.#group = [];
+    this.#groupBytes = 0;
     this.#results.clear();
   }
 
@@ -575,6 +582,14 @@ function copyOf<T>(value: T): T {
   // Both drivers ignore what is nested deeper, or refuse it.
   const entries = Object.entries(value).map(([name, item]) => [name, ArrayBuffer.isView(item) ? copyOf(item) : item]);
   return Object.fromEntries(entries);
+}
+
+/** Estimates the memory that a statement's parameters take. */
+function bytesOf(value: unknown, depth = 2): number {
+  if (typeof value === 'string') return value.length;
+  if (ArrayBuffer.isView(value)) return value.byteLength;
+  if (typeof value !== 'object' || value === null || depth === 0) return 8;
+  return Object.values(value).reduce((sum: number, item) => sum + bytesOf(item, depth - 1), 100);
 }
 
 function unwrap(outcome: Outcome): { value: unknown } {

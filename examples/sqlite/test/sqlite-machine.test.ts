@@ -119,6 +119,12 @@ it('leaves no draft and no uncaught error if the source of a restore fails while
   expect(readdirSync(folders.get(machine))).not.toContain('app.db.restoring');
 });
 
+it('syncs the bytes of a restore without blocking the event loop', async () => {
+  const fsync = vi.spyOn(fs, 'fsync');
+  await open().restore(open().snapshot({ index: 1 }), { index: 1 });
+  expect(fsync).toHaveBeenCalledOnce();
+});
+
 it('closes the source of a restore whose draft cannot be opened', async () => {
   const machine = open();
   fs.mkdirSync(join(folders.get(machine), 'app.db.restoring'));

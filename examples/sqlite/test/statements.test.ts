@@ -127,6 +127,31 @@ describe('a command', () => {
     expect(rows.map(({ made }) => made)).toEqual(['02', '02', '04', '04']);
   });
 
+  it('does not keep the parameters of all its statements in memory', () => {
+    const [machine, document] = [started(), Buffer.alloc(2 ** 20)];
+    const before = process.memoryUsage().arrayBuffers;
+    const grownBytes = apply(machine, 2, (sql) => {
+      for (let i = 0; i < 200; i++) sql('SELECT length(?)', document);
+      return process.memoryUsage().arrayBuffers - before;
+    });
+    expect(grownBytes).toBeLessThan(20 * 2 ** 20);
+  });
+
+  it('loses no rows when a later one undoes the group, at whichever statement the group has become full', () => {
+    const machine = started();
+    const undo = 'INSERT OR ROLLBACK INTO notes (id) VALUES (1)';
+    const expected = [1];
+    for (let spare = 0, index = 2; spare < 1_500; spare += 75, index += 3) {
+      machine.persistThrough(index - 1);
+      const filler = Buffer.alloc(4 * 2 ** 20 - spare);
+      apply(machine, index, (sql) => [sql('SELECT length(?)', filler), sql(add(index))]);
+      expect(() => apply(machine, index + 1, [add(index + 1), undo])).toThrow(CommandRejected);
+      apply(machine, index + 2, [add(index + 2)]);
+      expected.push(index, index + 2);
+    }
+    expect(idsIn(machine)).toEqual(expected);
+  });
+
   it('is rejected if it violates a deferred foreign key at its end', () => {
     const machine = started();
     const table = 'CREATE TABLE pins (note REFERENCES notes DEFERRABLE INITIALLY DEFERRED)';
