@@ -65,14 +65,36 @@ describe('a write stores what its argument held at the call', () => {
 
 it('the jobs of a long pushMany share the copy of an object that their values share', async () => {
   await using one = await alone();
-  const template = { lines: [{ text: 'original' }] };
+  const lines = () => times(20, () => ({ text: 'original' }));
+  const template = { lines: lines() };
   const txn = vi.spyOn(one.kv, 'txn');
   const pushed = one.jobs.pushMany(times(2_001, (to) => ({ to, template })));
   template.lines[0].text = 'changed';
   expect(await pushed).toHaveLength(2_001);
   const values = txn.mock.calls.flatMap(([{ then }]) => then.map(({ value }) => value));
   expect(values.map(({ to }) => to)).toEqual(times(2_001, (to) => to));
-  expect([...new Set(values.map((value) => value.template))]).toEqual([{ lines: [{ text: 'original' }] }]);
+  expect([...new Set(values.map((value) => value.template))]).toEqual([{ lines: lines() }]);
+});
+
+it('the later writes of pushMany store bytes and subclasses of Array as push does', async () => {
+  class Path extends Array {
+    constructor(...parts) {
+      super();
+      this.push(...parts);
+    }
+  }
+  class Joined extends Array {
+    toJSON() {
+      return this.join();
+    }
+  }
+  await using one = await alone();
+  const [large, bytes] = ['x'.repeat(300_000), Buffer.from('ab')];
+  const pushed = one.jobs.pushMany([large, large, new Path(), Joined.of('a', 'b'), bytes]);
+  bytes.fill(0);
+  await pushed;
+  const [, , path, joined, stored] = await drain(one.jobs, 5);
+  expect([path, joined, [...stored]]).toEqual([[], 'a,b', [97, 98]]);
 });
 
 it.each([

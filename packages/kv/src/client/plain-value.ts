@@ -32,25 +32,28 @@ export function withOwnValue<T extends object>(item: T, path?: string): T {
   return 'value' in item ? { ...item, value: storedCopy(item.value, path) } : { ...item };
 }
 
-/** Bounds the table in which `withOwnValues` looks for shared objects. */
-const maxRemembered = 100_000;
+/** An object with no more parts than this is copied at each use, because remembering it would cost about as much. */
+const fewParts = 16;
 
 /**
- * The same for a long list, whose values have passed `plainValue`. The copies share strings and objects as the originals
- * do. Otherwise many jobs that refer to one template could take a thousand times the memory of their list.
+ * The same for a long list, whose values have passed `plainValue`. The copies share strings and large objects as the
+ * originals do. Otherwise many jobs that refer to one template could take a thousand times the memory of their list.
  */
 export function withOwnValues<T extends { readonly value: unknown }>(items: readonly T[]): T[] {
-  const copies = new Map<object, object>();
+  const copies = new Map<object, unknown>();
+  let parts = 0;
   function copy(value: unknown): unknown {
+    const partsBefore = parts++;
     if (typeof value !== 'object' || value === null) return value;
-    const made = copies.get(value) ?? newCopy(value);
-    if (copies.size === maxRemembered) copies.clear();
-    copies.set(value, made);
+    if (copies.has(value)) return copies.get(value);
+    // An array may have a `toJSON` method, which decides what is stored.
+    const isOpaque = isUint8Array(value) || (Array.isArray(value) && 'toJSON' in value);
+    const made = isOpaque ? storedCopy(value) : copyParts(value);
+    if (isOpaque || parts - partsBefore > fewParts) copies.set(value, made);
     return made;
   }
-  function newCopy(value: object): object {
-    if (isUint8Array(value)) return Buffer.from(value);
-    if (Array.isArray(value)) return value.map(copy);
+  function copyParts(value: object): object {
+    if (Array.isArray(value)) return Array.from(value, copy);
     return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, copy(field)]));
   }
   return items.map((item) => ({ ...item, value: copy(item.value) }));
