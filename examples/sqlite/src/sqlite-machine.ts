@@ -575,13 +575,17 @@ function withNumbers(row: object): object {
 
 /** The drivers also take a buffer, or an object of named parameters. A command may change those after the call. */
 function copyOf<T>(value: T): T {
+  // A slice keeps its whole string in memory, and joining makes a new one.
+  if (typeof value === 'string') return ` ${value}`.slice(1) as T;
   if (typeof value !== 'object' || value === null) return value;
   if (ArrayBuffer.isView(value))
     return Buffer.from(new Uint8Array(value.buffer, value.byteOffset, value.byteLength)) as T;
   if (Array.isArray(value)) return value.map(copyOf) as T;
   // Both drivers ignore what is nested deeper, or refuse it.
-  const entries = Object.entries(value).map(([name, item]) => [name, ArrayBuffer.isView(item) ? copyOf(item) : item]);
-  return Object.fromEntries(entries);
+  const isValue = (item: unknown): boolean => typeof item === 'string' || ArrayBuffer.isView(item);
+  return Object.fromEntries(
+    Object.entries(value).map(([name, item]) => [name, isValue(item) ? copyOf(item) : item]),
+  ) as T;
 }
 
 /** Estimates the memory that a statement's parameters take. */

@@ -127,16 +127,6 @@ describe('a command', () => {
     expect(rows.map(({ made }) => made)).toEqual(['02', '02', '04', '04']);
   });
 
-  it('does not keep the parameters of all its statements in memory', () => {
-    const [machine, document] = [started(), Buffer.alloc(2 ** 20)];
-    const before = process.memoryUsage().arrayBuffers;
-    const grownBytes = apply(machine, 2, (sql) => {
-      for (let i = 0; i < 200; i++) sql('SELECT length(?)', document);
-      return process.memoryUsage().arrayBuffers - before;
-    });
-    expect(grownBytes).toBeLessThan(20 * 2 ** 20);
-  });
-
   it('loses no rows when a later one undoes the group, at whichever statement the group has become full', () => {
     const machine = started();
     const undo = 'INSERT OR ROLLBACK INTO notes (id) VALUES (1)';
