@@ -118,6 +118,15 @@ it('the commands that wait for their session count towards maxMemoryBytes', asyn
   expect(clock.now()).toBe(startedAt);
 });
 
+it('the commands that have given up waiting for their session count no longer', async () => {
+  await using cluster = new TestCluster(['a', 'b'], { maxMemoryBytes: 8 * 1024 * 1024 });
+  const session = (await cluster.start('a')).session();
+  const command = { add: 1, text: 'x'.repeat(500_000) };
+  for (let i = 0; i < 20; i++) await expect(session.apply(command, { timeoutMs: 10 })).rejects.toThrow();
+  await cluster.start('b');
+  expect((await session.apply(command)).value).toBe(1);
+});
+
 it('replaceNodes takes one id as that id, and not as text that contains others', async () => {
   await using cluster = await TestCluster.start(['a']);
   const node = await cluster.leader();
