@@ -28,6 +28,8 @@ import { LogTracker } from './log-tracker.js';
 import { makeDatabase } from './make-database.js';
 import { readManifest } from './manifest.js';
 import type { LevelPlace, LevelSettings } from './options.js';
+import { Sweeper } from './sweeper.js';
+import { tablesOf } from './tables.js';
 
 /** User-supplied databases in use. They have no lock of their own. */
 const userDatabases = new WeakSet<LevelDatabase>();
@@ -57,6 +59,7 @@ export class LevelEngine implements StorageEngine {
   /** `undefined` for a user-supplied database, whose files are unknown. */
   readonly sideFiles: SideFiles | undefined;
   #tracker: LogTracker | undefined;
+  #sweeper: Sweeper | undefined;
   readonly #database: LevelDatabase;
   readonly #claim: Ownership;
   readonly #sync: boolean;
@@ -101,6 +104,7 @@ export class LevelEngine implements StorageEngine {
       await database.open();
       const engine = new LevelEngine(database, owned, settings, sideFiles);
       await engine.#prepare(place, errors);
+      engine.#startSweeper(settings, errors);
       return engine;
     } catch (error) {
       if (database !== undefined) await closed(database).catch(() => {});
@@ -134,12 +138,14 @@ export class LevelEngine implements StorageEngine {
       throw error;
     }
     this.#emptyRanges.wrote(ops);
+    if (hasRange) this.#sweeper?.deleted(rangesOf(ops).map(shortRange));
     this.#isMarked = false;
   }
 
   async compact(): Promise<void> {
     const database = this.#database;
     if (database.compactRange === undefined) return;
+    await this.#sweeper?.idle();
     // LevelDB rewrites its deepest tables only where a newer table overlaps them. So the memtable is flushed first, and
     // then a batch spans all keys: no record has the empty key.
     const lowest = Buffer.alloc(0);
@@ -153,6 +159,7 @@ export class LevelEngine implements StorageEngine {
 
   async close(): Promise<void> {
     try {
+      await this.#sweeper?.stop();
       if (!this.#isMarked) await this.#writeFormat();
     } finally {
       this.sideFiles?.close();
@@ -196,6 +203,14 @@ export class LevelEngine implements StorageEngine {
       this.#tracker = new LogTracker(path, this.sideFiles, readManifest(path, place.engine, errors).firstLog);
     }
     if (isNew) await this.#writeFormat();
+  }
+
+  #startSweeper({ writeBufferBytes, logger }: LevelSettings, errors: StoreErrors): void {
+    const tables = tablesOf(this.#database);
+    if (tables === undefined) return;
+    this.#sweeper = new Sweeper(tables, writeBufferBytes, (error) => {
+      errors.warn(logger, 'the space of deleted records could not be freed. Check the disk', error);
+    });
   }
 
   /** Also written on close, so that in a cleanly closed log every other record is followed by a valid one. */

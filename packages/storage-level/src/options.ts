@@ -14,7 +14,8 @@ export interface LevelStorageOptions {
   readonly engine?: LevelEngineName;
   /**
    * Your own `abstract-level` database, instead of `path` and `engine`. Nothing else may use it. The store opens and
-   * closes it. Durability depends on the database honouring a batch's `sync` option.
+   * closes it. Durability depends on the database honouring a batch's `sync` option. The store frees the space of deleted
+   * ranges if the database, or the root of a sublevel, has `approximateSize` and `compactRange`, as `classic-level` does.
    */
   readonly database?: LevelDatabase;
   /**
@@ -29,7 +30,7 @@ export interface LevelStorageOptions {
    * larger buffer is faster under load but slows recovery after a crash. Default 16 MiB.
    */
   readonly writeBufferBytes?: number;
-  /** Receives the warning about `sync: false`. Default: silent. */
+  /** Receives warnings, such as the one about `sync: false`. Default: silent. */
   readonly logger?: LoggerLike;
 }
 

@@ -1,7 +1,8 @@
 import { levelStorage } from '@raft/storage-level';
-import { storageConformance } from '@raft/testing/storage';
+import { storageConformance, storageKillTest } from '@raft/testing/storage';
 import { MemoryLevel } from 'memory-level';
 import { describe, it } from 'vitest';
+import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { childScript, storeKit } from '../../../tooling/vitest/store-kit.ts';
 import { levelSubject } from './support/subject.js';
 
@@ -9,6 +10,9 @@ const script = childScript(new URL('./child.ts', import.meta.url));
 
 storeKit(levelSubject('leveldb', script), 'all');
 storeKit(levelSubject('rocksdb', script), 'all');
+
+const sweeping = levelSubject('leveldb', childScript(new URL('./sweeping-child.ts', import.meta.url)));
+storageKillTest({ ...sweeping, name: 'levelStorage that frees space' }, { kills: rounds(24) }, { describe, it });
 
 storageConformance<MemoryLevel>(
   {
