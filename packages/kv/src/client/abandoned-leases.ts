@@ -3,7 +3,7 @@ import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, 
 import { Backoff, detached, type Holdings } from '@raft/core/internal';
 import type { KvPage } from '../types.js';
 import { applyOnce, type KvNode, query } from './node.js';
-import { pagesOf } from './parts.js';
+import { pagesOf } from './pages.js';
 
 /** How long a caller that has given up, or a stop of the node, waits for a revocation. */
 export const leaveWithinMs = 1_000;

@@ -47,7 +47,8 @@ import {
   query,
   typedError,
 } from './node.js';
-import { inWaves, maxPendingCalls, pagesOf } from './parts.js';
+import { pagesOf } from './pages.js';
+import { inWaves, maxPendingCalls } from './parts.js';
 import { plainTxn, plainValue, withOwnValues } from './plain-value.js';
 import type { KvTransaction, KvTransactOptions } from './transact/types.js';
 import { update } from './transact/update.js';
@@ -356,7 +357,12 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return this.#readAt<number>({ ...range, type: 'count' }, call);
   }
 
-  /** Iterates over all entries with a prefix. Without a `revision`, different pages may see different states. */
+  /**
+   * Iterates over all entries with a prefix. Without a `revision`, different pages may see different states.
+   *
+   * `limit` is the size of a page. Without it, the first 1,000 entries come in pages of 100, and later pages have up to
+   * 1,000 entries if those are small.
+   */
   scan<T = V>(
     this: AnyThis,
     range?: Omit<KvRange, 'type'>,
@@ -367,8 +373,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async *scan(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): AsyncGenerator<KvEntry<V>, void> {
     const call = rules.scan.check(options, arguments[2], honouredKeys(range, options, this.prefix));
     const keys = rules.scanKeys.check(range) ?? {};
-    const read = (rest: typeof range): Promise<KvPage<V>> => this.#readAt({ ...rest, type: 'range' }, call);
-    for await (const page of pagesOf(keys, read)) yield* pageFromWire(page).entries;
+    const read = async (rest: typeof range): Promise<KvPage<V>> =>
+      pageFromWire(await this.#readAt<KvPage<V>>({ ...rest, type: 'range' }, call));
+    for await (const page of pagesOf(keys, read)) yield* page.entries;
   }
 
   /** The current revision: read several things at it, and watch from the next. */

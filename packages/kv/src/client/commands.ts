@@ -11,7 +11,7 @@ import { beforeNextWrite } from './held-writes.js';
 import type { LeaseClient } from './lease.js';
 import { type LeasedTxn, type LeasedTxnResult, leasedTxn } from './leased-txn.js';
 import { applyOnce, type KvNode, query } from './node.js';
-import { pagesOf } from './parts.js';
+import { pagesOf } from './pages.js';
 import { type Renewal, type RenewalOrder, renewLease } from './renewal.js';
 import { Transact } from './transact/transact.js';
 import type { Committer, KvTransaction, KvTransactOptions } from './transact/types.js';

@@ -4,8 +4,6 @@
  */
 
 import { RaftError } from '@raft/core';
-import { defaultLimit } from '../native/compile.js';
-import type { KvPage, KvRange } from '../types.js';
 
 /** Whether the request had no effect, and a smaller one may succeed. */
 export function isTooLarge(error: unknown): boolean {
@@ -15,12 +13,19 @@ export function isTooLarge(error: unknown): boolean {
 
 /** The number of items per request. It halves at a rejection, and recovers slowly, since items differ in size. */
 export class PartSize {
-  readonly #max: number;
+  #max: number;
   #size: number;
+  #wasRejected = false;
 
   constructor(max: number) {
     this.#max = max;
     this.#size = max;
+  }
+
+  /** Changes the largest size. It applies at once, except that growth stays slow once a request has been rejected. */
+  resize(max: number): void {
+    this.#max = max;
+    this.#size = this.#wasRejected ? Math.min(this.#size, max) : max;
   }
 
   /** Repeats `request` with smaller sizes until it fits. Throws if a single item does not. */
@@ -32,6 +37,7 @@ export class PartSize {
         return result;
       } catch (error) {
         if (this.#size === 1 || !isTooLarge(error)) throw error;
+        this.#wasRejected = true;
         this.#size = Math.ceil(this.#size / 2);
       }
     }
@@ -43,20 +49,6 @@ export async function writeInParts<T>(items: readonly T[], write: (part: T[]) =>
   const parts = new PartSize(items.length);
   for (let done = 0; done < items.length; ) {
     done += await parts.fit((size) => write(items.slice(done, done + size)).then(() => size));
-  }
-}
-
-/** All pages of a range. A page has fewer entries than `limit` if their bytes would exceed a limit of the map. */
-export async function* pagesOf<R extends Omit<KvRange, 'type'>, P extends Pick<KvPage, 'next'>>(
-  range: R,
-  read: (range: R) => Promise<P>,
-): AsyncGenerator<P, void> {
-  const parts = new PartSize(range.limit ?? defaultLimit);
-  for (let rest = range; ; ) {
-    const page = await parts.fit((limit) => read({ ...rest, limit }));
-    yield page;
-    if (page.next === null) return;
-    rest = { ...rest, after: page.next };
   }
 }
 

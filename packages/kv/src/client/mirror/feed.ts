@@ -3,7 +3,7 @@ import { Backoff } from '@raft/core/internal';
 import type { KvEvent, KvPage, KvRange } from '../../types.js';
 import { fromWire } from '../bytes.js';
 import { type KvNode, query } from '../node.js';
-import { pagesOf } from '../parts.js';
+import { pagesOf } from '../pages.js';
 import { Contents } from './contents.js';
 
 export interface FeedOptions<V> {

@@ -5,7 +5,7 @@ import { contains, type KeyRange, overlapOf, rangeOf } from '../../store/key-ran
 import type { KvOperation } from '../../txn-types.js';
 import type { KvEntry, KvKeys, KvPage } from '../../types.js';
 import { notProposed } from '../node.js';
-import { pagesOf } from '../parts.js';
+import { pagesOf } from '../pages.js';
 import { storedCopy } from '../plain-value.js';
 import type { PageQuery, Snapshot } from './snapshot.js';
 

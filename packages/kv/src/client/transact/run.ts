@@ -1,4 +1,4 @@
-import { pageKeysOf } from '../../native/compile.js';
+import { defaultLimit, pageKeysOf } from '../../native/compile.js';
 import { keyAfter } from '../../store/key-range.js';
 import type { KvCondition, KvOperation } from '../../txn-types.js';
 import type { KvEntry, KvKeys, KvPage } from '../../types.js';
@@ -6,7 +6,7 @@ import { rules } from '../arguments.js';
 import { txnToWire } from '../bytes.js';
 import { withCompleteGuards } from '../lock-guard.js';
 import { checked, notProposed } from '../node.js';
-import { pagesOf } from '../parts.js';
+import { pagesOf } from '../pages.js';
 import { withOwnValue } from '../plain-value.js';
 import { countWith, getWith, pageWith } from './own-writes.js';
 import type { PageQuery, Snapshot } from './snapshot.js';
@@ -120,8 +120,11 @@ export class Run {
    * keys does not iterate over them.
    */
   async *#scan(steps: readonly KvOperation<unknown>[], range: PageQuery): AsyncGenerator<KvEntry<unknown>, void> {
-    for await (const page of pagesOf(range, (rest) => this.#read('scan()', () => this.#page(steps, rest))))
+    // Pages must not grow while the transaction can still commit. Its own writes fill pages, but do not count as reads.
+    const keys = steps.length === 0 ? range : { ...range, limit: range.limit ?? defaultLimit };
+    for await (const page of pagesOf(keys, (rest) => this.#read('scan()', () => this.#page(steps, rest)))) {
       yield* page.entries;
+    }
   }
 
   #read<T>(call: string, start: (steps: readonly KvOperation<unknown>[]) => Promise<T>): Promise<T> {

@@ -1,0 +1,84 @@
+import { expect, it, vi } from 'vitest';
+import { all, LoneMap, set, times } from './lone-map.ts';
+
+/** A map with `count` keys, and the limits of the pages that are requested from it. */
+async function filled(count: number, valueAt: (i: number) => unknown = () => 1) {
+  const map = new LoneMap();
+  const keys = times(count, (i) => `p/${100_000 + i}`);
+  for (let at = 0; at < count; at += 100) {
+    await map.apply({ type: 'txn', then: times(100, (i) => set(keys[at + i], valueAt(at + i))) });
+  }
+  const read = vi.spyOn(map, 'read');
+  return { map, kv: map.kv, keys, read, limits: () => read.mock.calls.map(([{ limit }]) => limit) };
+}
+
+async function take(count: number, entries: AsyncIterator<unknown>): Promise<void> {
+  for (let i = 0; i < count; i++) await entries.next();
+}
+
+const firstPages = times(10, () => 100);
+
+it('a scan of 100,000 small keys takes at most 120 reads', async () => {
+  const { map, keys, limits } = await filled(100_000);
+  expect((await map.keys()).join()).toBe(keys.join());
+  expect(limits().length).toBeLessThanOrEqual(120);
+});
+
+it('pages also grow in reverse, in a namespace and at a past revision', async () => {
+  const { map, kv, keys, limits } = await filled(3_000);
+  const revision = map.index;
+  await kv.delete(keys[5]);
+  const entries = await all(kv.namespace('p/').scan({ reverse: true, revision }));
+  expect(entries.map(({ key }) => `p/${key}`)).toEqual(keys.toReversed());
+  expect(limits()).toEqual([...firstPages, 1_000, 1_000]);
+});
+
+it('a scan with a limit keeps its pages', async () => {
+  const { map, limits } = await filled(2_000);
+  await map.keys({ limit: 100 });
+  expect(limits()).toEqual(times(20, () => 100));
+});
+
+it.each([1, 101, 1_000])('a caller who stops after %i keys reads only pages of 100', async (count) => {
+  const { kv, limits } = await filled(2_000);
+  await take(count, kv.scan());
+  expect(limits()).toEqual(firstPages.slice(0, Math.ceil(count / 100)));
+});
+
+it('large values after small ones give one page at the bound of the map, and then pages of 100', async () => {
+  const { map, keys, read } = await filled(1_400, (i) => (i < 1_000 ? 1 : 'x'.repeat(16_000)));
+  expect(await map.keys()).toEqual(keys);
+  const lengths = read.mock.settledResults.map(({ value: page }) => page.value.entries.length);
+  expect(lengths).toEqual([...firstPages, 132, 100, 100, 68]);
+});
+
+it.each([{ maxBytesTouched: 128 * 1024 }, { maxBytesTouched: 64 * 1024 }])(
+  'under %o a scan gives every key, and few of its pages are rejected',
+  async (limits) => {
+    const { map, kv, keys, read } = await filled(5_000, () => 'x'.repeat(200));
+    await kv.setLimits(limits);
+    expect(await map.keys()).toEqual(keys);
+    const rejected = read.mock.settledResults.filter(({ type }) => type === 'rejected');
+    expect(rejected.length).toBeGreaterThan(0);
+    expect(rejected.length).toBeLessThan(8);
+  },
+);
+
+it('the pages of a transaction that only reads grow', async () => {
+  const { kv, limits } = await filled(3_000);
+  expect(await kv.transact((tx) => all(tx.scan()))).toHaveLength(3_000);
+  expect(limits()).toEqual([...firstPages, 1_000, 1_000]);
+});
+
+it.each([
+  { written: 0, taken: 900 },
+  { written: 600, taken: 1_100 },
+])('a transaction that writes $written keys and stops its scan after $taken commits', async ({ written, taken }) => {
+  const { kv } = await filled(3_000);
+  await kv.transact(async (tx) => {
+    for (let i = 0; i < written; i++) tx.set(`a/${i}`, 1);
+    await take(taken, tx.scan());
+    tx.set('done', true);
+  });
+  expect(await kv.get('done')).toMatchObject({ value: true });
+});
