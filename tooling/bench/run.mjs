@@ -38,7 +38,7 @@ npm run bench -- --suite cluster                 runs one and prints a table; se
   --rounds 5  --seconds 2                        how many windows each, and how long
   --transport tcp  --storage sqlite              other parts, several separated by commas
   --nodes 5  --sync-ms 5  --network-ms 2         more nodes, slower syncs, longer round trips
-  --keys 1000000                                 the sizes of the state in large-state and pauses
+  --keys 1000000                                 the sizes of the state in large-state and pauses; the missed writes in catch-up
   --megabytes 100,1000                           the sizes of the state in database
   --data /mnt/disk                               where the members keep their data: the disk to measure
   --against ../other                             the build of another checkout beside this one
@@ -75,7 +75,7 @@ checkArguments({ 'sync-ms': values['sync-ms'], 'network-ms': values['network-ms'
 checkArguments({ seconds }, forms.positive, usage);
 const checkouts = [{ suffix: '', root }, ...values.against.map(otherCheckout)];
 
-const suitesWithConditions = ['cluster', 'conditions', 'large-state', 'stacks', 'stores'];
+const suitesWithConditions = ['catch-up', 'cluster', 'conditions', 'large-state', 'round-trips', 'stacks', 'stores'];
 const conditions = Object.fromEntries(
   Object.entries({ nodes: values.nodes, syncMs: values['sync-ms'], networkMs: values['network-ms'] }).flatMap(
     ([name, value]) => numbers(value)?.map((number) => [name, number]) ?? [],

@@ -18,6 +18,7 @@ import { nobody, privileges } from './privileges.mjs';
  * @property {Record<string, string>} [files]  Content by path, relative to the server's folder, which it runs in. Written
  *   before the first start, over those that it would have.
  * @property {NodeJS.ProcessEnv} [env]  Further environment variables.
+ * @property {string[]} [launcher]  A command that runs the server in its own process, such as `strace -D`.
  */
 
 const readyWithinMs = 120_000;
@@ -65,9 +66,9 @@ export class Service {
   /** Starts it on its data and ports, and waits until it answers. */
   async start() {
     const log = openSync(join(this.folder, 'server.log'), 'a');
-    const { args } = this.#options;
+    const { args, launcher = [] } = this.#options;
     const { file, env, loader = [] } = locate(this.name);
-    const command = [...loader, file, ...this.#server.args(this), ...(args?.(this) ?? [])];
+    const command = [...launcher, ...loader, file, ...this.#server.args(this), ...(args?.(this) ?? [])];
     const [first = file, ...rest] = [...privileges(this.#dropsRoot), ...command];
     const { child } = new Program(first, rest, {
       cwd: this.folder,

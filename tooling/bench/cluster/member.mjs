@@ -2,6 +2,7 @@
 import { loaderOf } from '../../compat/checkout.mjs';
 import { serve } from '../../processes/serve.mjs';
 import { until } from '../../processes/until.mjs';
+import { callerMethods } from '../distance/callers.mjs';
 import { instruments } from '../lib/instruments.mjs';
 import { runLoad } from '../lib/load.mjs';
 import { Counter } from './counter.mjs';
@@ -18,6 +19,7 @@ import { delayMessages } from './slow-network.mjs';
  * @property {'counter' | 'kv'} machine the counter takes raw bytes, and `kv` JSON
  * @property {string} [dsn] of the server, for the storage that needs one
  * @property {number} [networkMs] added to each round trip
+ * @property {number} [hiddenPort] where the member listens if a proxy has its port
  */
 
 /** A large snapshot can take long on a slow machine. That is a result, not a failure. */
@@ -35,8 +37,14 @@ function requiredMap() {
 
 const methods = {
   ...instruments,
+  ...callerMethods({
+    write: (key, value) => requiredMap().set(key, value),
+    read: (key) => requiredMap().get(key),
+  }),
+  /** Whether this member has applied a write of the key. @param {string} key */
+  has: async (key) => (await requiredMap().get(key, { consistency: 'local' })) !== null,
   /** @param {import('../../processes/cluster.mjs').MemberPlan & Stack} plan */
-  async start({ root, id, port, peers, folder, transport, storage, dsn, machine, networkMs }) {
+  async start({ root, id, port, peers, folder, transport, storage, dsn, machine, networkMs, hiddenPort }) {
     const load = loaderOf(root);
     const { RaftNode, rawCodec } = await load('core/index');
     const options = {
@@ -44,8 +52,9 @@ const methods = {
       clusterId: 'bench',
       peers,
       storage: await partOf(storages, storage)(load, { folder, dsn, schema: id }),
-      transport: await partOf(transports, transport)(load, port),
+      transport: await partOf(transports, transport)(load, hiddenPort ?? port),
     };
+    if (hiddenPort) options.transport.address = () => ({ address: '127.0.0.1', port });
     if (networkMs) delayMessages(options.transport, networkMs);
     if (machine === 'kv') {
       const { KvClient, KvStateMachine } = await load('kv/index');
@@ -76,8 +85,6 @@ const methods = {
   },
   /** @param {Parameters<typeof fillMap>[1]} range */
   fill: (range) => fillMap(requiredMap(), range),
-  setKey: () => requiredMap().set('key', 'value'),
-  getKey: () => requiredMap().get('key'),
   /** After a garbage collection, if the process has `--expose-gc`. */
   memory() {
     globalThis.gc?.();

@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { Etcd3, EtcdLockFailedError } from 'etcd3';
 import { serve } from '../../processes/serve.mjs';
+import { callerMethods } from '../distance/callers.mjs';
 import { instruments } from '../lib/instruments.mjs';
 import { runLoad } from '../lib/load.mjs';
 import { runWatchLoad } from '../service/operations.mjs';
@@ -14,6 +15,10 @@ let leaderUrl = '';
 
 const methods = {
   ...instruments,
+  ...callerMethods({
+    write: (key, value) => /** @type {Etcd3} */ (leader).put(key).value(value).exec(),
+    read: (key) => /** @type {Etcd3} */ (leader).get(key).string(),
+  }),
   /** @param {string} url */
   start(url) {
     leader = new Etcd3({ hosts: url });

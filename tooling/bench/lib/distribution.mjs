@@ -1,5 +1,5 @@
 import { short } from './numbers.mjs';
-import { median } from './statistics.mjs';
+import { median, quantile } from './statistics.mjs';
 
 /**
  * @typedef {{ count: number, min: number, median: number, p90: number, max: number }} Distribution
@@ -8,7 +8,7 @@ import { median } from './statistics.mjs';
 /** @param {readonly number[]} values @returns {Distribution} */
 export function distributionOf(values) {
   const sorted = [...values].sort((a, b) => a - b);
-  const at = (/** @type {number} */ share) => sorted[Math.ceil(share * sorted.length) - 1] ?? Number.NaN;
+  const at = (/** @type {number} */ share) => quantile(sorted, share);
   return { count: sorted.length, min: sorted[0] ?? Number.NaN, median: median(sorted), p90: at(0.9), max: at(1) };
 }
 

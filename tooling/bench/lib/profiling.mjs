@@ -35,7 +35,7 @@ export async function profile(subject, point, { folder, windowMs, quick }) {
 }
 
 /** The sum, and the most expensive ones. @param {string} title @param {string} unit @param {Cost[] | undefined} all @param {number} operations */
-function tableOf(title, unit, all, operations) {
+export function tableOf(title, unit, all, operations) {
   const costs = all ?? [];
   const total = costs.reduce((sum, { amount }) => sum + amount, 0);
   return {

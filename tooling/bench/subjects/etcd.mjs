@@ -43,18 +43,28 @@ export async function startEtcd(folder, client, settings = 'defaults') {
   };
 }
 
-/** @param {string} folder @param {'defaults' | 'tuned'} [settings] */
-export async function startEtcdMembers(folder, settings = 'defaults') {
+/**
+ * @param {string} folder
+ * @param {'defaults' | 'tuned'} [settings]
+ * @param {{ routes?: import('../distance/network.mjs').Route[], launcher?: string[] }} [surroundings]
+ */
+export async function startEtcdMembers(folder, settings = 'defaults', { routes, launcher = [] } = {}) {
   const { args, env } = settings === 'tuned' ? tuning : { args: [], env: {} };
-  const peers = (await freePorts(3)).map((port, index) => ({ name: `e${index + 1}`, url: `http://127.0.0.1:${port}` }));
+  const ports = routes ?? (await freePorts(3)).map((port) => ({ port, hiddenPort: port }));
+  const peers = ports.map(({ port, hiddenPort }, index) => ({
+    name: `e${index + 1}`,
+    url: `http://127.0.0.1:${port}`,
+    hiddenPort,
+  }));
   const cluster = peers.map(({ name, url }) => `${name}=${url}`).join(',');
   return Promise.all(
-    peers.map(({ name, url }) =>
+    peers.map(({ name, url, hiddenPort }) =>
       startService('etcd-3.5', {
         env,
+        launcher,
         args: () => [
           ...[`--name=${name}`, `--data-dir=${join(folder, name)}`, `--initial-cluster=${cluster}`],
-          ...[`--listen-peer-urls=${url}`, `--initial-advertise-peer-urls=${url}`],
+          ...[`--listen-peer-urls=http://127.0.0.1:${hiddenPort}`, `--initial-advertise-peer-urls=${url}`],
           ...args,
         ],
       }),
