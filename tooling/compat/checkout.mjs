@@ -95,6 +95,7 @@ export const hasMachines = (checkout) => existsSync(join(checkout, 'packages/nod
  *   'storage-lmdb/index': typeof import('@raft/storage-lmdb'),
  *   'storage-postgres/index': typeof import('@raft/storage-postgres'),
  *   'storage-sqlite/index': typeof import('@raft/storage-sqlite'),
+ *   'transport-grpc/checksums': typeof import('../../packages/transport-grpc/src/checksums.js'),
  *   'transport-grpc/frame': typeof import('../../packages/transport-grpc/src/frame.js'),
  *   'transport-grpc/index': typeof import('@raft/transport-grpc'),
  *   'transport-grpc/service': typeof import('../../packages/transport-grpc/src/service.js'),

@@ -30,6 +30,7 @@ import {
 } from './checkout.mjs';
 import { writeClientFrames } from './client-frames.mjs';
 import { writeFrames } from './frames.mjs';
+import { writeGrpcElements } from './grpc-elements.mjs';
 import { socketOf, writeLocalFrames } from './local-frames.mjs';
 import { publicNames } from './names.mjs';
 import { writeRecords } from './records.mjs';
@@ -71,7 +72,11 @@ async function pin() {
   const draft = join(scratch, 'release');
   write(join(draft, 'commit'), `${commit}\n`);
   write(join(draft, 'names.json'), json(await publicNames(checkout, load)));
-  write(join(draft, 'frames.json'), json(await writeFrames(load)));
+  const frames = await writeFrames(load);
+  write(join(draft, 'frames.json'), json(frames));
+  if (existsSync(join(checkout, 'packages/transport-grpc/src/checksums.ts'))) {
+    write(join(draft, 'grpc-elements.json'), json(await writeGrpcElements(load, frames)));
+  }
   for (const [path, text] of readDeclarations(checkout)) write(join(scratch, 'declarations', 'packages', path), text);
   await pack(join(scratch, 'declarations'), join(draft, 'declarations.tar.gz'));
   if (!values['without-stores']) {

@@ -13,6 +13,7 @@ import { FrameReader as GrpcReader } from '../../../packages/transport-grpc/src/
 import { FrameReader as TcpReader } from '../../../packages/transport-tcp/src/frame-reader.js';
 import { loaderOf } from '../../compat/checkout.mjs';
 import { base64, type GoldenFrame, plain } from '../../compat/frames.mjs';
+import { writeGrpcElements } from '../../compat/grpc-elements.mjs';
 import { readPinned, releasesWith } from '../../compat/releases.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
@@ -62,4 +63,13 @@ describe.each(releasesWith('frames.json'))('the frames of release %s', (release)
       expect(plain(decodeHandshakeReply(bytes(payload)))).toMatchObject(value as object);
     }
   });
+});
+
+test.each(releasesWith('grpc-elements.json'))('the checksums of gRPC are those of release %s', async (release) => {
+  const elements = readPinned(release, 'grpc-elements.json') as string[];
+  const frames = readPinned(release, 'frames.json') as GoldenFrame[];
+  expect(await writeGrpcElements(loaderOf(root, 'src'), frames)).toEqual(elements);
+  const checksums = new Checksums();
+  for (const element of elements) expect(checksums.verify(bytes(element))).toBe(true);
+  expect(checksums.verify(bytes(elements[1]))).toBe(false);
 });
