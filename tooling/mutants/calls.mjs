@@ -4,13 +4,13 @@ export const calls = [
     name: 'reads do not wait for an entry of the own term',
     fast: true,
     file: 'consensus/rules/read-index.ts',
-    find: 'if (replica.commit < leadership.firstIndex || !leadership.reads.wantsRound) return;',
-    replace: 'if (!leadership.reads.wantsRound) return;',
+    find: 'if (replica.commit < leadership.firstIndex || !leadership.reads.wantsRound(replica.time.now)) return;',
+    replace: 'if (!leadership.reads.wantsRound(replica.time.now)) return;',
     also: [
       {
         file: 'consensus/rules/heartbeats.ts',
-        find: 'if (commit >= leadership.firstIndex) leadership.reads.begin(leadership.round, commit);',
-        replace: 'leadership.reads.begin(leadership.round, commit);',
+        find: 'if (commit >= leadership.firstIndex) leadership.reads.begin(leadership.round, commit, time.now);',
+        replace: 'leadership.reads.begin(leadership.round, commit, time.now);',
       },
     ],
     only: ['partitions', 'transfers', 'handovers', 'slow-disks', 'crashes'],
@@ -27,8 +27,8 @@ export const calls = [
     name: 'a read index is confirmed by a round that began before it',
     fast: true,
     file: 'consensus/rules/heartbeats.ts',
-    find: 'leadership.reads.begin(leadership.round, commit);',
-    replace: 'leadership.reads.begin(leadership.round - 1, commit);',
+    find: 'leadership.reads.begin(leadership.round, commit, time.now);',
+    replace: 'leadership.reads.begin(leadership.round - 1, commit, time.now);',
     only: ['partitions', 'handovers', 'links'],
   },
   {

@@ -1,6 +1,13 @@
 /** @type {import('./mutant.mjs').Mutant[]} */
 export const reads = [
   {
+    name: 'the reads of an overlapping round are confirmed by the earlier round',
+    file: 'consensus/state/read-queue.ts',
+    find: 'this.batches.push({ round, ',
+    replace: 'this.batches.push({ round: this.batches[0]?.round ?? round, ',
+    test: 'consensus/reads/overlapping-rounds.test.ts',
+  },
+  {
     name: 'shortcut: a hint ends a stickiness that was promised',
     file: 'consensus/rules/peer-down.ts',
     find: 'if (time.now < replica.promisedUntil) return;',

@@ -73,10 +73,11 @@ export class Replica extends RaftState {
   get deadline(): number {
     const { leadership } = this;
     if (leadership === null) return this.electionDeadline;
-    const { heartbeatDeadline, quorumDeadline, transfer, leavesAt, commitNotice } = leadership;
+    const { heartbeatDeadline, quorumDeadline, transfer, leavesAt, commitNotice, reads } = leadership;
     const stall = this.writes.writingSince + this.options.diskStallTimeoutMs;
     const transferDeadline = transfer?.deadline ?? Number.POSITIVE_INFINITY;
-    const deadline = Math.min(heartbeatDeadline, stall, leavesAt, transferDeadline, commitNotice.deadline);
+    const roundDeadline = Math.min(heartbeatDeadline, reads.overlapDeadline);
+    const deadline = Math.min(roundDeadline, stall, leavesAt, transferDeadline, commitNotice.deadline);
     return this.options.checkQuorum ? Math.min(deadline, quorumDeadline) : deadline;
   }
 

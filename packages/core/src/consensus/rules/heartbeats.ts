@@ -11,7 +11,7 @@ export function broadcastHeartbeat(replica: RaftState, leadership: Leadership): 
   const { term, commit, time, options } = replica;
   leadership.beginRound(time.now);
   leadership.heartbeatDeadline = time.now + options.heartbeatIntervalMs;
-  if (commit >= leadership.firstIndex) leadership.reads.begin(leadership.round, commit);
+  if (commit >= leadership.firstIndex) leadership.reads.begin(leadership.round, commit, time.now);
   for (const [id, progress] of leadership.progress) {
     const known = Math.min(progress.match, commit);
     const request = { type: 'heartbeatRequest', term, commit: known, round: leadership.round } as const;

@@ -39,7 +39,7 @@ export function respondToRead(replica: RaftState, reader: Reader, index: number 
 export function advanceReads(replica: RaftState, leadership: Leadership): void {
   if (!leadership.reads.pending) return;
   confirmReads(replica, leadership);
-  if (replica.commit < leadership.firstIndex || !leadership.reads.wantsRound) return;
+  if (replica.commit < leadership.firstIndex || !leadership.reads.wantsRound(replica.time.now)) return;
   broadcastHeartbeat(replica, leadership);
   confirmReads(replica, leadership);
 }

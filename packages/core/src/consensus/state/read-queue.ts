@@ -8,8 +8,17 @@ export interface Reader {
   readonly id: number;
 }
 
+/**
+ * How long reads wait for the round in flight before they start another. Between regions, waiting for its end would
+ * cost a second round trip. On a fast network it ends sooner, and more rounds would only cost processor time.
+ */
+const overlapAfterMs = 8;
+/** Enough for round trips of half a second. It ends the extra rounds of a leader that gets no responses. */
+const maxRoundsInFlight = 64;
+
 interface ReadBatch {
   readonly round: number;
+  readonly startedAt: number;
   readonly index: number;
   readonly readers: readonly Reader[];
 }
@@ -26,9 +35,16 @@ export class ReadQueue {
     this.waiting.push(reader);
   }
 
-  /** Whether to start a round: reads are waiting, and no round for reads is in flight. */
-  get wantsRound(): boolean {
-    return this.waiting.length > 0 && this.batches.length === 0;
+  /** Whether to start a round: reads are waiting, and no recent round for reads is in flight. */
+  wantsRound(now: number): boolean {
+    return this.waiting.length > 0 && (this.batches.length === 0 || now >= this.overlapDeadline);
+  }
+
+  /** When the waiting reads start a round beside those in flight; Infinity if they do not. */
+  get overlapDeadline(): number {
+    const { waiting, batches } = this;
+    const mayOverlap = waiting.length > 0 && batches.length > 0 && batches.length < maxRoundsInFlight;
+    return mayOverlap ? batches.at(-1)!.startedAt + overlapAfterMs : Number.POSITIVE_INFINITY;
   }
 
   get pending(): boolean {
@@ -36,9 +52,9 @@ export class ReadQueue {
   }
 
   /** Assigns the waiting reads to `round`, which starts now. They get `index` when it is confirmed. */
-  begin(round: number, index: number): void {
+  begin(round: number, index: number, now: number): void {
     if (this.waiting.length === 0) return;
-    this.batches.push({ round, index, readers: this.waiting });
+    this.batches.push({ round, startedAt: now, index, readers: this.waiting });
     this.waiting = [];
   }
 

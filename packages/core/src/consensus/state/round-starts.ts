@@ -1,6 +1,6 @@
 /**
- * How many rounds keep their start time. Far fewer are ever in flight, because a round for reads starts only when the
- * previous one is confirmed.
+ * How many rounds keep their start time. Far fewer ever wait for a quorum, because `ReadQueue` limits the rounds that
+ * reads start.
  */
 const remembered = 1_024;
 
