@@ -4,7 +4,8 @@ import { tuningKeys } from '../schema/tuning-keys.js';
 export const autopilot = group('Promotion of learners and removal of dead members.', {
   ...tuningKeys('autopilot', {
     stabilization_time: 'How long a learner must have been healthy before it is promoted to voter.',
-    max_trailing_entries: 'A learner that lags the leader by more than this is unhealthy.',
+    max_trailing_entries:
+      'A learner that lags the leader by more than this is unhealthy. Entries in transit do not count.',
     last_contact_threshold: 'A learner whose response is overdue by more than this is unhealthy.',
     dead_server_cleanup: 'Remove members that have failed, as long as the others can do without them.',
     auto_remove_after: 'How long a member must have been silent before it is removed. 0: until it counts as failed.',

@@ -164,7 +164,7 @@ export const tuningOptions = {
   healthyThreshold: { key: 'health.healthy_threshold', type: 'count', default: 2, live: true },
   /** How long a learner must be healthy before it is promoted automatically; 0 means no wait. Default 10 000. */
   stabilizationTimeMs: { key: 'autopilot.stabilization_time', type: 'duration', default: 10_000, min: 0, live: true },
-  /** A learner that is further behind than this is not healthy. Default 250 entries. */
+  /** A learner that is further behind than this is not healthy. Entries in transit do not count. Default 250 entries. */
   maxTrailingEntries: { key: 'autopilot.max_trailing_entries', type: 'count', default: 250, live: true },
   /** A learner whose heartbeat response is overdue by more than this is not healthy. Default 200. */
   lastContactThresholdMs: { key: 'autopilot.last_contact_threshold', type: 'duration', default: 200, live: true },

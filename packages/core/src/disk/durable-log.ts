@@ -2,6 +2,7 @@ import type { LogWrite } from '../consensus/state/effects.js';
 import { EntryBlock } from '../contracts/entry-block.js';
 import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { BatchOp, KeyValue, Storage } from '../contracts/storage.js';
+import type { SizeIndex } from '../log/size-index.js';
 import type { LogPosition } from '../log/terms.js';
 import {
   divergedKey,
@@ -63,12 +64,16 @@ export class DurableLog {
   /**
    * Consecutive entries from `from` on within the limits: at least one, or none when entry `from` is not on the disk.
    * Ends before a gap, so that the next read starts at it.
+   *
+   * The records are fetched at once, because each fetch can wait behind a sync. `sizes` says how many of them fit.
+   * Without it, only `maxEntries` bounds the memory.
    */
-  async read(from: number, maxEntries: number, maxBytes: number): Promise<EntryBlock[]> {
+  async read(from: number, maxEntries: number, maxBytes: number, sizes?: SizeIndex): Promise<EntryBlock[]> {
+    const last = sizes?.endOfRead(from, maxEntries, maxBytes) ?? from + maxEntries - 1;
     const result: EntryBlock[] = [];
     let entries = 0;
     let bytes = 0;
-    for await (const block of this.records(from, 8)) {
+    for (const block of await this.fetch(from, last)) {
       if (result.length === 0 ? block.firstIndex > from : !continues(result.at(-1)!, block)) break;
       const part = result.length === 0 ? block.within(from, maxEntries, maxBytes) : block;
       entries += part.count;
@@ -83,7 +88,7 @@ export class DurableLog {
   /** Every block that holds entries from `from` on, of a log that is not being written. Throws at a gap. */
   async *blocks(from: number): AsyncGenerator<EntryBlock> {
     let previous: EntryBlock | undefined;
-    for await (const block of this.records(from, pageRecords)) {
+    for await (const block of this.records(from)) {
       if (previous === undefined ? block.firstIndex > from : !continues(previous, block)) {
         throw corruptRecord(this.storage, `log entry ${previous === undefined ? from : previous.lastIndex + 1}`);
       }
@@ -92,13 +97,24 @@ export class DurableLog {
     }
   }
 
+  /** The stored blocks that hold the entries from `first` to `last`, gaps included. */
+  private async fetch(first: number, last: number): Promise<EntryBlock[]> {
+    const end = Math.min(last + 1, this.distrusted);
+    if (first >= end) return [];
+    const records = await this.storage.getRange(logKey(first), logKey(end));
+    const blocks = records.map(({ key, value }) => this.decode(key, value));
+    if (blocks[0]?.firstIndex === first) return blocks;
+    const holder = await this.blockAt(first);
+    return holder === undefined ? [] : [holder, ...blocks];
+  }
+
   /** The stored blocks from the one that holds `from` on, gaps included. */
-  private async *records(from: number, page: number): AsyncGenerator<EntryBlock> {
+  private async *records(from: number): AsyncGenerator<EntryBlock> {
     const first = await this.blockAt(from);
     if (first !== undefined) yield first;
     let next = first === undefined ? logKey(from) : logKey(first.lastIndex + 1);
     for (;;) {
-      const { records, isLast } = await this.page(next, page);
+      const { records, isLast } = await this.page(next, pageRecords);
       for (const { key, value } of records) yield this.decode(key, value);
       if (isLast) return;
       next = Buffer.concat([records.at(-1)!.key, Buffer.alloc(1)]);

@@ -13,8 +13,18 @@ export interface StoredSnapshot {
   readonly stateBytes?: number;
 }
 
+interface Chunk {
+  /** Its offset in the snapshot. */
+  readonly start: number;
+  readonly data: Buffer;
+}
+
 /** Bytes of a snapshot removed per batch. */
 const removedAtOnce = 4 * 1024 * 1024;
+
+/** Bytes that a stream fetches at once. It is the default size of a chunk. */
+const streamedAtOnce = 1024 * 1024;
+const maxChunksAtOnce = 1_024;
 
 /**
  * Stores snapshots in checksummed chunks. A snapshot exists once its pointer record is written.
@@ -47,14 +57,42 @@ export class SnapshotStore {
     throw corruptRecord(this.storage, `snapshot ${metadata.index}, byte ${offset} of ${metadata.size}`);
   }
 
+  /**
+   * Returns a `readFrom` for reading in order, which fetches about `aheadBytes` at once and keeps them. Each fetch can
+   * wait behind a sync, and a caller may take a chunk in several parts.
+   */
+  reader(snapshot: StoredSnapshot, aheadBytes: number): (offset: number) => Promise<Buffer> {
+    let chunks: readonly Chunk[] = [];
+    const holding = (offset: number): Chunk | undefined =>
+      chunks.find(({ start, data }) => start <= offset && offset < start + data.length);
+    return async (offset) => {
+      if (holding(offset) === undefined) chunks = await this.fetch(snapshot, offset, aheadBytes);
+      const { start, data } = holding(offset)!;
+      return data.subarray(offset - start);
+    };
+  }
+
+  /** The chunk that holds `offset`, and the intact ones that begin within `bytes` after it. */
+  private async fetch(snapshot: StoredSnapshot, offset: number, bytes: number): Promise<Chunk[]> {
+    const end = chunkKey(snapshot.key, offset + bytes);
+    const records = await this.storage.getRange(chunkKey(snapshot.key, offset), end, { limit: maxChunksAtOnce });
+    const chunks = records.flatMap(({ key, value }) => {
+      const data = unframe(value);
+      return data === null || data.length === 0 ? [] : [{ start: chunkOffset(key), data }];
+    });
+    if (chunks[0]?.start === offset) return chunks;
+    return [{ start: offset, data: await this.readFrom(snapshot, offset) }, ...chunks];
+  }
+
   /** The whole snapshot, checked against its size and checksum. */
   async *stream(snapshot: StoredSnapshot): AsyncGenerator<Uint8Array> {
     const { size, checksum, index } = snapshot.metadata;
     let offset = 0;
     let crc = 0;
     const pause = this.pace?.begin();
+    const read = this.reader(snapshot, streamedAtOnce);
     while (offset < size) {
-      const data = await this.readFrom(snapshot, offset);
+      const data = await read(offset);
       crc = crc32(data, crc);
       offset += data.length;
       yield data;

@@ -20,34 +20,43 @@ export interface Inspection {
 
 /** Verifies a few log records, from the one that holds `from` up to the first corrupt one, or to entry `end`. */
 export async function inspectLog(storage: Storage, from: number, end: number): Promise<Inspection> {
-  const holder = await readOne(storage, logStart, logKey(from + 1), true);
-  const records = await readPage(storage, holder?.key ?? logKey(from));
+  const records = await readPageAt(storage, from);
   let next = from;
   let bytes = 0;
   for (const [at, { key, value }] of records.entries()) {
-    if (next > end || at === pageRecords) return { next, bytes, damaged: null };
+    if (next > end) return { next, bytes, damaged: null };
     bytes += value.length;
     const block = decoded(key, value);
     if (block !== null && block.firstIndex <= next && block.lastIndex >= next) {
       next = block.lastIndex + 1;
       continue;
     }
+    // The damage ends where the following record begins, which only the next page has.
+    if (at === pageRecords - 1) break;
     const following = indexIn(key) > next ? key : records[at + 1]?.key;
     const last = following === undefined ? end : Math.min(end, indexIn(following) - 1);
     return { next: last + 1, bytes, damaged: { first: next, last } };
   }
+  if (records.length === pageRecords) return { next, bytes, damaged: null };
   return { next: end + 1, bytes, damaged: next > end ? null : { first: next, last: end } };
 }
 
+/** A page from the record that holds `index` on. In a scan, that record begins at `index`, and one read is enough. */
+async function readPageAt(storage: Storage, index: number): Promise<KeyValue[]> {
+  const records = await readPage(storage, logKey(index));
+  if (records[0] !== undefined && indexIn(records[0].key) === index) return records;
+  const holder = await readOne(storage, logStart, logKey(index + 1), true);
+  return holder === undefined ? records : readPage(storage, holder.key);
+}
+
 async function readPage(storage: Storage, start: Uint8Array): Promise<KeyValue[]> {
-  const limit = pageRecords + 1;
   try {
-    return await storage.getRange(start, logEnd, { limit });
+    return await storage.getRange(start, logEnd, { limit: pageRecords });
   } catch (error) {
     if (corruptKey(error) === null) throw error;
   }
   const records: KeyValue[] = [];
-  for (let from = start; records.length < limit; ) {
+  for (let from = start; records.length < pageRecords; ) {
     const record = await readOne(storage, from, logEnd);
     if (record === undefined) break;
     records.push(record);

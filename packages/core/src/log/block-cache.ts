@@ -64,21 +64,9 @@ export class BlockCache {
 
   /** Blocks from `index` on within the limits, at least one entry; undefined when `index` is not held intact. */
   from(index: number, maxEntries: number, maxBytes: number): EntryBlock[] | undefined {
-    let at = this.positionOf(index);
+    const at = this.positionOf(index);
     if (at === undefined || !this.blocks[at]!.isIntact) return undefined;
-    const first = this.blocks[at]!.within(index, maxEntries, maxBytes);
-    const result = [first];
-    if (first.lastIndex < this.blocks[at]!.lastIndex) return result;
-    let entries = first.count;
-    let bytes = first.byteLength;
-    for (at++; at < this.blocks.length; at++) {
-      const block = this.blocks[at]!;
-      entries += block.count;
-      bytes += block.byteLength;
-      if (entries > maxEntries || bytes > maxBytes || !block.isIntact) break;
-      result.push(block);
-    }
-    return result;
+    return takeBlocks(this.blocks, at, index, maxEntries, maxBytes);
   }
 
   private positionOf(index: number): number | undefined {
@@ -97,4 +85,27 @@ export class BlockCache {
     }
     return low;
   }
+}
+
+/** The entries from `index` on within the limits, and at least one. `blocks` are contiguous, and `blocks[at]` holds `index`. */
+export function takeBlocks(
+  blocks: readonly EntryBlock[],
+  at: number,
+  index: number,
+  maxEntries: number,
+  maxBytes: number,
+): EntryBlock[] {
+  const first = blocks[at]!.within(index, maxEntries, maxBytes);
+  const result = [first];
+  if (first.lastIndex < blocks[at]!.lastIndex) return result;
+  let entries = first.count;
+  let bytes = first.byteLength;
+  for (let next = at + 1; next < blocks.length; next++) {
+    const block = blocks[next]!;
+    entries += block.count;
+    bytes += block.byteLength;
+    if (entries > maxEntries || bytes > maxBytes || !block.isIntact) break;
+    result.push(block);
+  }
+  return result;
 }

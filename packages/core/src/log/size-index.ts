@@ -4,13 +4,21 @@ interface Mark {
   readonly total: number;
   /** The number of blocks up to this position in the log, counted since the `SizeIndex` was created. */
   readonly blocks: number;
+  /** The position one block earlier. It separates a large block from the small ones before it. */
+  readonly before: Boundary;
 }
+
+/** A position between two blocks. */
+type Boundary = Omit<Mark, 'before'>;
 
 /**
  * The minimum number of log bytes between two stored running totals (marks). It sets the precision of the size
  * estimates.
  */
 const markBytes = 64 * 1024;
+
+/** The blocks of one read are decoded without a pause, during which writes wait. */
+const maxBlocksPerRead = 2_048;
 
 /**
  * Estimates how many bytes of the log follow a given entry. It stores running totals (marks) at intervals, so a result
@@ -22,6 +30,7 @@ export class SizeIndex {
   private total = 0;
   private originBlocks = 0;
   private totalBlocks = 0;
+  private lastIndex = 0;
 
   /** Bytes of the whole log. */
   get bytes(): number {
@@ -37,8 +46,10 @@ export class SizeIndex {
     this.total += bytes;
     this.totalBlocks++;
     if (this.total - (this.marks.at(-1)?.total ?? this.origin) >= markBytes) {
-      this.marks.push({ lastIndex, total: this.total, blocks: this.totalBlocks });
+      const before = { lastIndex: this.lastIndex, total: this.total - bytes, blocks: this.totalBlocks - 1 };
+      this.marks.push({ lastIndex, total: this.total, blocks: this.totalBlocks, before });
     }
+    this.lastIndex = lastIndex;
   }
 
   /**
@@ -46,6 +57,7 @@ export class SizeIndex {
    * have left the log cache.
    */
   truncateFrom(index: number, bytes: number): void {
+    this.lastIndex = index - 1;
     let most = this.total - bytes;
     while (this.marks.length > 0 && this.marks.at(-1)!.lastIndex >= index)
       most = Math.min(most, this.marks.pop()!.total);
@@ -66,6 +78,7 @@ export class SizeIndex {
     this.total = 0;
     this.originBlocks = 0;
     this.totalBlocks = 0;
+    this.lastIndex = 0;
   }
 
   bytesAfter(index: number): number {
@@ -88,6 +101,35 @@ export class SizeIndex {
   indexAfter(bytes: number): number {
     if (this.bytes < bytes) return Number.POSITIVE_INFINITY;
     return this.marks.find((mark) => mark.total - this.origin >= bytes)?.lastIndex ?? Number.POSITIVE_INFINITY;
+  }
+
+  /**
+   * Where to end a read that begins at entry `from`, so that it fetches only blocks that it can use. The range exceeds
+   * `maxBytes` only if it is a single block, or has less than 64 KiB.
+   */
+  endOfRead(from: number, maxEntries: number, maxBytes: number): number {
+    const at = this.markAt(from - 1);
+    const lastWanted = from + maxEntries - 1;
+    let start: Boundary = this.marks[at] ?? { lastIndex: 0, total: this.origin, blocks: this.originBlocks };
+    let end: number | undefined;
+    for (const boundary of this.boundariesAfter(at)) {
+      const { lastIndex, total, blocks } = boundary;
+      const fits = total - start.total <= maxBytes && blocks - start.blocks <= maxBlocksPerRead;
+      if (lastIndex < from) start = boundary;
+      else if (fits && lastIndex <= lastWanted) end = lastIndex;
+      else return end ?? Math.min(lastIndex, lastWanted);
+    }
+    return end ?? from;
+  }
+
+  /** The known positions after the mark `at`, up to the end of the log. */
+  private *boundariesAfter(at: number): Generator<Boundary> {
+    for (let next = at + 1; next < this.marks.length; next++) {
+      const mark = this.marks[next]!;
+      yield mark.before;
+      yield mark;
+    }
+    yield { lastIndex: this.lastIndex, total: this.total, blocks: this.totalBlocks };
   }
 
   /** The last mark at or before `index`; -1 for none. */

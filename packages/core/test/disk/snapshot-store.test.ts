@@ -1,5 +1,5 @@
 import { crc32 } from 'node:zlib';
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { SnapshotKey } from '../../src/disk/keys.js';
 import { SnapshotStore, type StoredSnapshot } from '../../src/disk/snapshot-store.js';
 import { memoryStorage } from '../../src/index.js';
@@ -42,4 +42,20 @@ it('after a crash, the chunks of all snapshots but the latest are removed', asyn
   expect(await textOf(store, stored(kept))).toBe('onetwo');
   for (const key of [keys[0]!, keys[2]!, received])
     await expect(textOf(store, stored(key))).rejects.toMatchObject(damage);
+});
+
+it('a reader fetches small chunks together, and each once, however its caller divides them', async () => {
+  const key: SnapshotKey = { origin: 'own', index: 5, term: 1 };
+  const storage = memoryStorage();
+  await storage.open();
+  const store = new SnapshotStore(storage);
+  const text = 'abcdefghijklmnopqrstuvwx';
+  for (let at = 0; at < text.length; at += 3) await store.putChunk(key, at, Buffer.from(text.slice(at, at + 3)));
+  const getRange = vi.spyOn(storage, 'getRange');
+  const read = store.reader(stored(key, text), 12);
+  for (const [at, letter] of [...text].entries()) expect(String(await read(at))[0]).toBe(letter);
+  expect(getRange.mock.settledResults.map(({ value }) => value.length)).toEqual([4, 4]);
+  // A send that resumes goes back, even into the middle of a chunk.
+  expect(String(await read(4))).toBe('ef');
+  await expect(read(text.length)).rejects.toMatchObject(damage);
 });

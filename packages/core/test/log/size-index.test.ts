@@ -6,6 +6,32 @@ const markBytes = 64 * 1024;
 const sizes = fc.array(fc.integer({ min: 1, max: 50_000 }), { minLength: 1, maxLength: 40 });
 
 describe('the size index of a log', () => {
+  it('ends each read within its limit, for any mix of sizes, and after a truncation and a compaction', () => {
+    const size = fc.oneof(fc.integer({ min: 1, max: 30_000 }), fc.integer({ min: 500_000, max: 1_000_000 }));
+    const mix = fc.array(size, { minLength: 1, maxLength: 60, size: 'max' });
+    fc.assert(
+      fc.property(mix, mix, fc.nat(), fc.nat(), (first, later, cut, compacted) => {
+        const index = new SizeIndex();
+        for (const [at, bytes] of first.entries()) index.append(at + 1, bytes);
+        const blocks = first.slice(0, cut % first.length);
+        index.truncateFrom(blocks.length + 1, 0);
+        for (const bytes of later) index.append(blocks.push(bytes), bytes);
+        index.compactTo(compacted % blocks.length);
+        for (let from = 1 + (compacted % blocks.length); from <= blocks.length; from++) {
+          const read = blocks.slice(from - 1, index.endOfRead(from, 20, 1_000_000));
+          expect(read.length >= 1 && read.length <= 20).toBe(true);
+          expect(read.reduce((sum, bytes) => sum + bytes)).toBeLessThanOrEqual(1_000_000);
+        }
+      }),
+    );
+  });
+
+  it('ends a read of small blocks after about 2,000 of them', () => {
+    const index = new SizeIndex();
+    for (let last = 1; last <= 10_000; last++) index.append(last, 256);
+    expect(index.endOfRead(1, 10_000, 4_000_000)).toBe(2_048);
+  });
+
   it('overestimates by less than 64 KiB, and never underestimates', () => {
     fc.assert(
       fc.property(sizes, (blocks) => {

@@ -13,7 +13,7 @@ it('a failed read of a snapshot chunk stops the node only if that snapshot is st
     contextWith({
       capabilities,
       replica: { term: 1, leadership: null },
-      store: { readFrom: () => new Promise((_, reject) => (fail = () => reject(new Error('gone')))) },
+      store: { reader: () => () => new Promise((_, reject) => (fail = () => reject(new Error('gone')))) },
       clock: { now: () => 0, setTimer: () => ({ cancel: () => {} }) },
       logger: { info: () => {} },
       options: { electionTimeoutMaxMs: 1_000 },

@@ -1,8 +1,12 @@
 import { blockHeaderBytes, EntryBlock, entrySize, type Proposal } from '../../contracts/entry-block.js';
 import type { AppendRequest } from '../../contracts/messages.js';
+import { takeBlocks } from '../../log/block-cache.js';
 import type { Leadership } from '../state/leader-state.js';
 import type { Progress } from '../state/progress.js';
 import type { RaftState } from '../state/raft-state.js';
+
+/** Each read of the log can wait behind a sync, so one read serves several appends of a follower that catches up. */
+const readAheadBytes = 4 * 1024 * 1024;
 
 export type ProposeOutcome =
   | { readonly accepted: true; readonly firstIndex: number; readonly term: number }
@@ -130,12 +134,20 @@ function sendCommit(replica: RaftState, leadership: Leadership, peer: string, pr
 /** The blocks for the next append; undefined while they are read from disk. */
 function blocksFor(replica: RaftState, peer: string, progress: Progress): readonly EntryBlock[] | undefined {
   const { next, fetched } = progress;
-  if (fetched[0]?.firstIndex === next) return fetched;
   const { maxAppendEntries: maxEntries, maxAppendBytes: maxBytes } = replica.options;
+  if (fetched.length > 0 && fetched[0]!.firstIndex <= next) {
+    const at = fetched.findIndex(({ lastIndex }) => lastIndex >= next);
+    if (at >= 0) return takeBlocks(fetched, at, next, maxEntries, maxBytes);
+  }
   const blocks = replica.log.cache.from(next, maxEntries, maxBytes);
   if (blocks !== undefined) return blocks;
   progress.readingFrom = next;
-  replica.outbox.logReads.push({ peer, from: next, maxEntries, maxBytes });
+  // A probe may be rejected, and what was read ahead of it would then be read again.
+  const limits =
+    progress.state === 'probe'
+      ? { maxEntries, maxBytes }
+      : { maxEntries: Number.POSITIVE_INFINITY, maxBytes: Math.max(maxBytes, readAheadBytes) };
+  replica.outbox.logReads.push({ peer, from: next, ...limits });
   return undefined;
 }
 
@@ -162,7 +174,7 @@ function sendAppend(replica: RaftState, peer: string, progress: Progress, messag
     if (progress.window.count === 0) progress.progressAt = now;
     progress.window.add(message.blocks.at(-1)!.lastIndex, bytes);
     progress.next = message.blocks.at(-1)!.lastIndex + 1;
-    progress.fetched = [];
+    progress.releaseFetched();
   }
   progress.commitSent = message.commit;
   progress.sentAt = now;

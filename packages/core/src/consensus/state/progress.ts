@@ -87,11 +87,13 @@ export class Progress {
   leaseUntil = Number.NEGATIVE_INFINITY;
   /** The start of the latest heartbeat round that the follower has confirmed. */
   confirmedRoundAt = Number.NEGATIVE_INFINITY;
+  /** How long the latest heartbeat response took; Infinity if the start of its round is no longer known. */
+  roundTripMs = 0;
   /** The commit index last sent to the follower in an append. */
   commitSent = 0;
   /** Entries from here on are being read from the disk for this follower; 0 when none are. */
   readingFrom = 0;
-  /** Blocks read from disk, starting at `next`, that wait for room in the window. */
+  /** Contiguous blocks that were read from disk, and wait to be sent. They stay valid, since a leader's log only grows. */
   fetched: readonly EntryBlock[] = [];
   /** In `snapshot`: the snapshot's index. */
   snapshotIndex = 0;
@@ -135,13 +137,19 @@ export class Progress {
     this.state = 'snapshot';
     this.snapshotIndex = index;
     this.next = index + 1;
+    this.fetched = [];
     this.startOver();
+  }
+
+  /** Frees the fetched blocks once all of them were sent. */
+  releaseFetched(): void {
+    if (this.fetched.length > 0 && this.fetched.at(-1)!.lastIndex < this.next) this.fetched = [];
   }
 
   /** Discards the appends in flight and pending reads. */
   private startOver(): void {
     this.window.clear();
     this.readingFrom = 0;
-    this.fetched = [];
+    this.releaseFetched();
   }
 }

@@ -64,14 +64,14 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
 
 /** Replays the entries that the state machine applied since the snapshot, on the sessions and the application version only. */
 async function replaySessions<R>(
-  { options, durable, runner }: RecoverStateParts<R>,
+  { options, durable, runner, state }: RecoverStateParts<R>,
   sessions: Sessions<R>,
   from: number,
   to: number,
 ): Promise<void> {
   const resultAt = options.stateMachine.resultAt?.bind(options.stateMachine);
   for (let next = from; next <= to; ) {
-    const blocks = await durable.read(next, maxEntries, maxBytes);
+    const blocks = await durable.read(next, maxEntries, maxBytes, state.log.sizes);
     if (blocks.length === 0) throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is not in the log`);
     for (const block of blocks) {
       if (block.firstIndex > to) break;

@@ -64,7 +64,7 @@ export class Autopilot {
 
   /**
    * Whether the learner responds to heartbeats in time, and is within `maxTrailingEntries` of the leader's log one
-   * heartbeat ago.
+   * heartbeat and two round trips ago.
    */
   hasCaughtUp(id: string, now: number): boolean {
     const { replica, options, logTimes } = this.parts;
@@ -75,7 +75,10 @@ export class Autopilot {
     if (!this.healthySince.has(id) && progress.match < replica.log.configurationIndex) return false;
     const { heartbeatIntervalMs, lastContactThresholdMs, maxTrailingEntries } = options;
     if (now - progress.lastContact > heartbeatIntervalMs + lastContactThresholdMs) return false;
-    return progress.match + maxTrailingEntries >= logTimes.at(now - heartbeatIntervalMs);
+    // An entry can wait one round trip for room in the window, and its acknowledgement takes another. The allowance is
+    // capped, because a link that is too slow for the load has ever longer round trips.
+    const distanceMs = Math.min(2 * progress.roundTripMs, options.electionTimeoutMinMs / 2);
+    return progress.match + maxTrailingEntries >= logTimes.at(now - heartbeatIntervalMs - distanceMs);
   }
 
   /**

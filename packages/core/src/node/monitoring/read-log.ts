@@ -32,7 +32,7 @@ export async function readLog(
     if (next < log.firstIndex) throw compacted(next, log.firstIndex);
     const term = next <= writes.durableIndex ? log.termAt(next) : undefined;
     if (term === undefined) break;
-    const blocks = await durable.read(next, limit - entries.length, maxBytes - bytes);
+    const blocks = await durable.read(next, limit - entries.length, maxBytes - bytes, log.sizes);
     // An empty result means corruption, unless the entry was truncated or compacted during the read.
     if (blocks.length === 0 && log.matches(next, term)) throw corruptRecord(storage, `log entry ${next}`);
     for (const block of blocks) {

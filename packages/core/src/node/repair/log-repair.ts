@@ -29,7 +29,7 @@ export class LogRepair {
     const { durable, replica } = this.parts;
     for (let before = 0; ; ) {
       try {
-        const blocks = await durable.read(from, maxEntries, maxBytes);
+        const blocks = await durable.read(from, maxEntries, maxBytes, replica.log.sizes);
         if (blocks.length > 0 || !this.shouldHold(from)) return blocks;
       } catch (error) {
         if (!isCorruption(error)) throw error;
@@ -38,7 +38,7 @@ export class LogRepair {
       // A snapshot has replaced the entries.
       if (from < replica.log.firstIndex || from <= replica.compactableTo) return [];
       // The record was repaired for another reader meanwhile, or rewriting it does not help.
-      if (damaged === null || damaged === before) return durable.read(from, maxEntries, maxBytes);
+      if (damaged === null || damaged === before) return durable.read(from, maxEntries, maxBytes, replica.log.sizes);
       before = damaged;
     }
   }

@@ -55,6 +55,7 @@ export class PeerFetch {
       after.index + 1,
       upTo.index - after.index,
       Math.min(responseBytes, maxBytes),
+      log.sizes,
     );
     if ((read[0]?.byteLength ?? 0) > maxBytes) return [];
     const blocks = cutAt(read, upTo.index);

@@ -8,6 +8,8 @@ import type { SnapshotReaders } from './ref-counts.js';
 
 /** Chunks sent ahead of the receiver's responses. */
 const chunksAhead = 4;
+/** Bytes fetched from the storage at once: that many chunks of the default size. */
+const readAheadBytes = chunksAhead * 1024 * 1024;
 /** Attempts without a response before the send is abandoned. */
 const maxAttempts = 5;
 
@@ -20,6 +22,7 @@ const headerOverheadBytes = 16 * 1024;
 interface SnapshotSend {
   readonly peer: string;
   readonly snapshot: StoredSnapshot;
+  readonly read: (offset: number) => Promise<Uint8Array>;
   readonly term: number;
   /** The bytes acknowledged by the receiver, and the bytes sent. */
   acknowledged: number;
@@ -62,6 +65,7 @@ export class SnapshotSender {
     const send: SnapshotSend = {
       peer,
       snapshot,
+      read: this.parts.store.reader(snapshot, readAheadBytes),
       term,
       acknowledged: 0,
       sent: 0,
@@ -155,14 +159,14 @@ export class SnapshotSender {
   }
 
   private async sendChunks(send: SnapshotSend): Promise<void> {
-    const { replica, store, transport } = this.parts;
+    const { replica, transport } = this.parts;
     const { metadata } = send.snapshot;
     let { ahead } = send;
     while (ahead > 0 && (send.sent < metadata.size || metadata.size === 0)) {
       await this.untilPaid(send);
       const offset = send.sent;
       // The snapshot may have been taken with larger chunks than are wanted now.
-      const chunk = metadata.size === 0 ? new Uint8Array(0) : await store.readFrom(send.snapshot, offset);
+      const chunk = metadata.size === 0 ? new Uint8Array(0) : await send.read(offset);
       const data = chunk.subarray(0, this.chunkBytes(metadata));
       const { leadership, term } = replica;
       if (this.sends.get(send.peer) !== send || leadership === null || term !== send.term) return;

@@ -67,7 +67,7 @@ describe('the progress of a follower', () => {
     expect(new Progress(8, 0, new InflightWindow(4, 100))).toMatchObject({ state: 'probe', match: 0, next: 8 });
   });
 
-  it('discards appends in flight and fetched entries whenever it is reset', () => {
+  it('discards appends in flight and pending reads whenever it is reset', () => {
     for (const startOver of [
       (progress: Progress) => progress.becomeProbe(),
       (progress: Progress) => progress.becomeReplicate(),

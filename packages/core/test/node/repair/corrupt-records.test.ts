@@ -1,6 +1,7 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { DurableLog } from '../../../src/disk/durable-log.js';
 import { logEnd, logKey, logStart, outcomeKey } from '../../../src/disk/keys.js';
+import { inspectLog } from '../../../src/disk/verify-log.js';
 import { EntryBlock, EntryType } from '../../../src/index.js';
 import { OutcomeJournal } from '../../../src/sessions/outcome-journal.js';
 import { type CorruptRecordStorage, corruptRecordStorage } from '../support/corrupt-record-storage.js';
@@ -66,4 +67,25 @@ it('a corrupt stored response of one session command leaves the other responses 
   const found: (number | undefined)[] = [];
   for (let index = 1; index <= 5; index++) found.push((await again.read(index))?.index);
   expect(found).toEqual([1, 2, undefined, 4, 5]);
+});
+
+async function scan(storage: CorruptRecordStorage) {
+  const found = [];
+  for (let from = 1; from <= 80; ) {
+    const { next, damaged } = await inspectLog(storage, from, 80);
+    if (damaged !== null) found.push(damaged);
+    from = next;
+  }
+  return found;
+}
+
+it.each([1, 7, 8, 9, 80])('a scan of the log finds exactly the corrupt record %d', async (index) => {
+  expect(await scan(await logWith(index))).toEqual([{ first: index, last: index }]);
+});
+
+it('a scan of an intact log reads each record once', async () => {
+  const storage = await logWith(81);
+  const getRange = vi.spyOn(storage, 'getRange');
+  expect(await scan(storage)).toEqual([]);
+  expect(getRange.mock.settledResults.flatMap(({ value }) => value)).toHaveLength(80);
 });

@@ -16,7 +16,7 @@ function bench() {
       capabilities,
       replica,
       // Taken when chunks were larger.
-      store: { readFrom: async () => Buffer.alloc(9) },
+      store: { reader: () => async () => Buffer.alloc(9) },
       transport: { send: (_: string, { offset }: SnapshotRequest) => offsets.push(offset) },
       readers: { add: () => {}, leave: () => {} },
       options: { electionTimeoutMaxMs: 200, snapshotBytesPerSecond: 0, snapshotChunkBytes: 4 },
