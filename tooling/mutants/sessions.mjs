@@ -43,8 +43,8 @@ export const sessions = [
     name: 'the sessions of an installed snapshot are left out',
     fast: true,
     file: 'node/apply/applier.ts',
-    find: 'sessions.restore(state.sessions);',
-    replace: 'void sessions;',
+    find: 'await sessions.restore(state.sessions);',
+    replace: 'for await (const _ of state.sessions) void sessions;',
     only: ['crashes', 'partitions'],
   },
   {
@@ -113,7 +113,7 @@ export const sessions = [
   },
   {
     name: 'a snapshot forgets which numbers a takeover has left out',
-    file: 'sessions/session-table.ts',
+    file: 'sessions/table-reader.ts',
     find: 'session.skippedUpTo = image.skippedUpTo;',
     replace: '',
   },

@@ -11,7 +11,7 @@ import type { DurableLog } from './durable-log.js';
 import type { Identity } from './identity.js';
 import { formationKey, hardStateKey, identityKey, logStartKey, logTailKey, promiseKey, snapshotKey } from './keys.js';
 import { corruptRecord, isCorruption, readRecord } from './record.js';
-import { readThrough, splitState } from './snapshot-format.js';
+import { readThrough, readThroughSessions } from './snapshot-format.js';
 import type { SnapshotStore, StoredSnapshot } from './snapshot-store.js';
 
 /** The intact part of a node's stored state. */
@@ -157,7 +157,7 @@ export class StoredStateReader {
     const { index } = snapshot.metadata;
     const stream = streamEither(this.parts.snapshots, snapshot);
     try {
-      const reading = this.parts.machineApplied >= index ? splitState(stream) : readThrough(stream);
+      const reading = this.parts.machineApplied >= index ? readThroughSessions(stream) : readThrough(stream);
       await reading.catch(async (error: unknown) => {
         if (RaftError.from(error).code === 'RAFT_UNSUPPORTED_VERSION')
           await checkNotOverwritten(this.parts.snapshots, snapshot);

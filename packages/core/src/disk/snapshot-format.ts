@@ -23,11 +23,13 @@ const keepsEvictedVersion = 2;
  */
 const withApplicationVersion = 3;
 const headerBytes = 5;
+/** How much of the session table is written before the event loop gets a turn. */
+const bytesPerTurn = 256 * 1024;
 
 /** The state of a node at one index. */
 export interface State {
-  /** The text of a `SessionTable`. */
-  readonly sessions: string;
+  /** The text of a `SessionTable`. Read it to its end before `machine`. */
+  readonly sessions: AsyncIterable<Uint8Array>;
   readonly applicationVersion: number;
   /** The state machine's own bytes. */
   readonly machine: AsyncIterable<Uint8Array>;
@@ -60,7 +62,8 @@ export function startStream(stream: AsyncIterable<Uint8Array>): AsyncIterable<Ui
 export const begun: typeof startStream = startStream;
 
 /**
- * Builds the stream of a snapshot. The session table may be large, so this yields to the event loop after each piece.
+ * Builds the stream of a snapshot. The session table may be large, so this yields to the event loop between pieces, and
+ * keeps none of them. It iterates `sessions` twice, because the header states their length.
  */
 export async function* joinState(
   sessions: Iterable<string>,
@@ -69,9 +72,9 @@ export async function* joinState(
   keepsEvicted = false,
   applicationVersion = 1,
 ): AsyncGenerator<Uint8Array> {
-  const pieces: Buffer[] = [];
+  let sessionBytes = 0;
   for (const piece of sessions) {
-    pieces.push(Buffer.from(piece));
+    sessionBytes += Buffer.byteLength(piece);
     await turn();
   }
   const header = Buffer.alloc(applicationVersion > 1 ? headerBytes + 4 : headerBytes);
@@ -80,12 +83,16 @@ export async function* joinState(
     header[0] = withApplicationVersion;
     header.writeUInt32LE(applicationVersion, headerBytes);
   }
-  header.writeUInt32LE(
-    pieces.reduce((bytes, { length }) => bytes + length, 0),
-    1,
-  );
+  header.writeUInt32LE(sessionBytes, 1);
   yield header;
-  yield* pieces;
+  let sinceTurn = 0;
+  for (const piece of sessions) {
+    yield Buffer.from(piece);
+    sinceTurn += piece.length;
+    if (sinceTurn < bytesPerTurn) continue;
+    sinceTurn = 0;
+    await turn();
+  }
   yield* machine;
 }
 
@@ -110,35 +117,44 @@ export async function readThrough(snapshot: AsyncIterable<Uint8Array>): Promise<
   }
 }
 
+/** Verifies a snapshot only up to the end of its sessions. */
+export async function readThroughSessions(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
+  for await (const _chunk of (await splitState(snapshot)).sessions);
+}
+
 /** Splits the stream of a snapshot. The caller reads or closes the remainder through `machine`. */
 export async function splitState(stream: AsyncIterable<Uint8Array>): Promise<State> {
   const chunks = stream[Symbol.asyncIterator]();
-  let read: Uint8Array = new Uint8Array(0);
-  const atLeast = async (bytes: number): Promise<Buffer> => {
-    const parts = [read];
-    for (let length = read.length; length < bytes; length += parts.at(-1)!.length) {
-      const { done, value } = await chunks.next();
-      if (done === true)
-        throw new RaftError('RAFT_STORAGE_CORRUPT', 'a snapshot is truncated before its state machine data');
-      parts.push(value);
+  let unread: Uint8Array = new Uint8Array(0);
+  async function* section(bytes: number): AsyncGenerator<Uint8Array> {
+    for (let left = bytes; left > 0; ) {
+      if (unread.length === 0) unread = await nextChunk(chunks);
+      const part = unread.subarray(0, left);
+      unread = unread.subarray(part.length);
+      left -= part.length;
+      yield part;
     }
-    const joined = Buffer.concat(parts);
-    read = joined;
-    return joined;
-  };
-  const header = await atLeast(headerBytes);
+  }
+  async function take(bytes: number): Promise<Buffer> {
+    const parts: Uint8Array[] = [];
+    for await (const part of section(bytes)) parts.push(part);
+    return Buffer.concat(parts);
+  }
+  async function* rest(): AsyncGenerator<Uint8Array> {
+    if (unread.length > 0) yield Buffer.from(unread);
+    yield* { [Symbol.asyncIterator]: () => chunks };
+  }
+  const header = await take(headerBytes);
   checkStateVersion(header);
-  const start = header[0] === withApplicationVersion ? headerBytes + 4 : headerBytes;
-  const end = start + header.readUInt32LE(1);
-  const section = await atLeast(end);
   return {
-    applicationVersion: start > headerBytes ? section.readUInt32LE(headerBytes) : 1,
-    sessions: section.toString('utf8', start, end),
-    machine: rest(section.subarray(end), chunks),
+    applicationVersion: header[0] === withApplicationVersion ? (await take(4)).readUInt32LE() : 1,
+    sessions: section(header.readUInt32LE(1)),
+    machine: rest(),
   };
 }
 
-async function* rest(first: Uint8Array, chunks: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
-  if (first.length > 0) yield first;
-  yield* { [Symbol.asyncIterator]: () => chunks };
+async function nextChunk(chunks: AsyncIterator<Uint8Array>): Promise<Uint8Array> {
+  const { done, value } = await chunks.next();
+  if (done !== true) return value;
+  throw new RaftError('RAFT_STORAGE_CORRUPT', 'a snapshot is truncated before its state machine data');
 }

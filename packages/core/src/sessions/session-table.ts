@@ -2,6 +2,8 @@ import { crc32 } from 'node:zlib';
 import type { SessionRequest } from '../log/session-entry.js';
 import { LruList } from './lru.js';
 import { lengthOf, type Outcome, outcomeBytes, Session } from './session.js';
+import { TableReader } from './table-reader.js';
+import { columnsOf, piecesOf } from './table-writer.js';
 import { Tombstones } from './tombstones.js';
 
 /**
@@ -44,21 +46,6 @@ const maxTableBytes = 64 * 1024 * 1024;
 /** Memory limit for cached responses. */
 const maxResponseBytes = 64 * 1024 * 1024;
 
-type SessionImage = Pick<
-  Session,
-  'id' | 'holder' | 'expiresAt' | 'acknowledged' | 'highest' | 'expiredUpTo' | 'skippedUpTo'
-> & {
-  readonly outcomes: readonly (readonly [sequence: number, outcome: Outcome])[];
-};
-
-interface TableImage {
-  readonly ended: Tombstones['generations'];
-  /** Present once the table keeps evicted sessions. */
-  readonly keptUntil?: Tombstones['keptUntil'];
-  /** Least recently used first. */
-  readonly sessions: readonly SessionImage[];
-}
-
 /**
  * The client sessions and their cached responses (thesis 6.3). The table depends only on the log, including cluster
  * time, so it is the same on every node at the same index.
@@ -69,12 +56,12 @@ export class SessionTable {
    * 50,000 more sessions have ended. All members must behave alike, so a log entry switches this on, and it is never
    * switched off.
    */
-  keepsEvicted: boolean;
+  keepsEvicted = false;
   private readonly sessions = new Map<string, Session>();
   /** Cluster time of the entry being applied. */
   private time = 0;
   private readonly recency = new LruList();
-  private readonly ended: Tombstones;
+  private ended = new Tombstones();
   private sessionBytes = 0;
   private responseBytes = 0;
 
@@ -83,10 +70,19 @@ export class SessionTable {
     private readonly onEnded: (id: string) => void,
     text?: string,
   ) {
-    const image = text === undefined ? undefined : (JSON.parse(text) as TableImage);
-    this.ended = new Tombstones(image?.ended, image?.keptUntil);
-    this.keepsEvicted = image?.keptUntil !== undefined;
-    for (const session of image?.sessions ?? []) this.add(restored(session));
+    if (text === undefined) return;
+    const reader = this.reader();
+    reader.write(Buffer.from(text));
+    reader.end();
+  }
+
+  /** Creates a table from the bytes of `pieces`, without holding all of them at once. */
+  static async read(onEnded: (id: string) => void, chunks: AsyncIterable<Uint8Array>): Promise<SessionTable> {
+    const table = new SessionTable(onEnded);
+    const reader = table.reader();
+    for await (const chunk of chunks) reader.write(chunk);
+    reader.end();
+    return table;
   }
 
   get size(): number {
@@ -181,17 +177,26 @@ export class SessionTable {
     return [...this.pieces()].join('');
   }
 
-  /** Captures the table now, and serializes it lazily, piece by piece. */
+  /** Captures the table now. Each iteration of the result serializes that capture lazily, piece by piece. */
   pieces(): Iterable<string> {
-    const sessions = [...this.recency].map((session): SessionImage => {
-      const { id, holder, expiresAt, acknowledged, highest, expiredUpTo, skippedUpTo, outcomes } = session;
-      const numbers = { acknowledged, highest, expiredUpTo, skippedUpTo };
-      return { id, holder, expiresAt, ...numbers, outcomes: [...outcomes] };
-    });
-    return piecesOf({
+    const image = {
       ended: this.ended.generations,
-      ...(this.keepsEvicted && { keptUntil: this.ended.keptUntil }),
-      sessions,
+      keptUntil: this.keepsEvicted ? this.ended.keptUntil : undefined,
+      sessions: columnsOf(this.recency),
+    };
+    return { [Symbol.iterator]: () => piecesOf(image) };
+  }
+
+  /** Returns a reader that fills this table, which must be new. */
+  private reader(): TableReader {
+    this.ended = new Tombstones([]);
+    return new TableReader({
+      generation: (tombstones) => this.ended.addGeneration(tombstones),
+      keptUntil: (times) => {
+        this.keepsEvicted = true;
+        this.ended.keptUntil = times;
+      },
+      session: (session) => this.add(session),
     });
   }
 
@@ -204,7 +209,7 @@ export class SessionTable {
     const opens = sequence === 0 || (holder === 0 && sequence <= openingNumbers && usedBefore === undefined);
     if (!opens) return 'expired';
     if (this.ended.isFull) return 'full';
-    this.ended.delete(id);
+    if (usedBefore !== undefined) this.ended.delete(id);
     const session = new Session(id, holder, time + ttlMs);
     session.highest = usedBefore ?? 0;
     session.acknowledged = session.highest;
@@ -249,37 +254,4 @@ export class SessionTable {
     this.ended.add(session.id, session.highest, this.time, keepUntil);
     this.onEnded(session.id);
   }
-}
-
-/** Sessions per piece of a snapshot: few enough to serialize in a few milliseconds. */
-const sessionsPerPiece = 1_000;
-const maxPieceLength = 4 * 1024 * 1024;
-
-function* piecesOf({ ended, keptUntil, sessions }: TableImage): Generator<string> {
-  for (const [i, generation] of ended.entries()) yield `${i === 0 ? '{"ended":[' : ','}${JSON.stringify(generation)}`;
-  yield `]${keptUntil === undefined ? '' : `,"keptUntil":${JSON.stringify(keptUntil)}`},"sessions":[`;
-  for (let from = 0; from < sessions.length; from += sessionsPerPiece) {
-    const some = sessions.slice(from, from + sessionsPerPiece);
-    const length = some.reduce((sum, { outcomes }) => outcomes.reduce((own, [, one]) => own + lengthOf(one), sum), 0);
-    if (length <= maxPieceLength) yield `${from === 0 ? '' : ','}${JSON.stringify(some).slice(1, -1)}`;
-    else for (const [i, session] of some.entries()) yield* largePiecesOf(session, from + i === 0 ? '' : ',');
-  }
-  yield ']}';
-}
-
-/** Serializes a session with large responses, yielding one piece of text per response. */
-function* largePiecesOf(session: SessionImage, separator: string): Generator<string> {
-  yield separator + JSON.stringify({ ...session, outcomes: [] }).slice(0, -']}'.length);
-  for (const [i, outcome] of session.outcomes.entries()) yield `${i === 0 ? '' : ','}${JSON.stringify(outcome)}`;
-  yield ']}';
-}
-
-function restored(image: SessionImage): Session {
-  const session = new Session(image.id, image.holder, image.expiresAt);
-  for (const [sequence, outcome] of image.outcomes) session.keep(sequence, outcome);
-  session.acknowledged = image.acknowledged;
-  session.highest = image.highest;
-  session.expiredUpTo = image.expiredUpTo;
-  session.skippedUpTo = image.skippedUpTo;
-  return session;
 }

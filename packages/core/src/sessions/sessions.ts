@@ -18,6 +18,7 @@ export class Sessions<R> {
   private table: SessionTable;
   /** The index of the entry that is being applied. */
   private index = 0;
+  private isRestoring = false;
   private readonly onExpired: (id: string) => void;
 
   constructor(
@@ -53,9 +54,9 @@ export class Sessions<R> {
     return this.journal?.written;
   }
 
-  /** Whether a `ClientSession` has opened this session. */
+  /** Whether a `ClientSession` has opened this session. During a restore it is assumed, which keeps more responses. */
   hasOwner(id: string): boolean {
-    return this.table.hasOwner(id);
+    return this.isRestoring || this.table.hasOwner(id);
   }
 
   /**
@@ -145,8 +146,12 @@ export class Sessions<R> {
     return this.table.pieces();
   }
 
-  restore(text: string): void {
-    this.table = new SessionTable(this.onExpired, text);
+  /** The old table is freed first, so that two are never held. After a failure, no entry may be applied. */
+  async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
+    this.isRestoring = true;
+    this.table = new SessionTable(this.onExpired);
+    this.table = await SessionTable.read(this.onExpired, chunks);
+    this.isRestoring = false;
   }
 
   private outcomeOf(done: Position, result: R | Rejection): Outcome {

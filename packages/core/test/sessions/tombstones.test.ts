@@ -11,3 +11,14 @@ it('remembers the last 50,000 sessions that have ended, also after serialization
     expect(ids.highestOf('s0')).toBeUndefined();
   }
 });
+
+it('a capture keeps its tombstones and their order, whatever is deleted or added afterwards', () => {
+  const generations = [Object.entries({ b: 2 ** 47, ab: 0, a: 1 }), Object.entries({ c: 3 })];
+  const ended = new Tombstones(generations);
+  const before = ended.generations;
+  for (const id of ['a', 'c', 'unknown']) ended.delete(id);
+  ended.add('d', 4);
+  expect(['b', 'ab', 'a', 'c', 'd'].map((id) => ended.highestOf(id))).toEqual([2 ** 47, 0, undefined, undefined, 4]);
+  expect(before.map((generation) => [...generation])).toEqual(generations);
+  expect(ended.generations.map(Object.fromEntries)).toEqual([{ b: 2 ** 47, ab: 0 }, { d: 4 }]);
+});

@@ -413,6 +413,7 @@ export class Applier<C, R, Q, A> {
     const { stateMachine, sessions, store, applied, proposals, onRestored, runner } = this.parts;
     await this.capturer.closeStreams();
     const state = await splitState(store.stream(snapshot));
+    await sessions.restore(state.sessions);
     await applied.holdAfterQueries();
     if (this.stopped) return;
     runner.setVersion(state.applicationVersion);
@@ -420,7 +421,6 @@ export class Applier<C, R, Q, A> {
     runner.warnOfRestoredState();
     runner.outcomes.startAfter(snapshot.metadata.index);
     runner.readWakeTime();
-    sessions.restore(state.sessions);
     this.parts.replayGuard?.restored();
     this.machineApplied = 0;
     this.replayMs = 0;

@@ -52,10 +52,10 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
   }
   if (snapshot !== null) {
     const { sessions: clients, machine, applicationVersion: version } = await splitState(streamEither(store, snapshot));
+    await sessions.restore(clients);
     parts.runner.setVersion(version);
     if (machineApplied < snapshotIndex) await stateMachine.restore(machine, restoreContext(snapshot.metadata, version));
     parts.runner.warnOfRestoredState();
-    sessions.restore(clients);
   }
   const applied = Math.max(snapshotIndex, Math.min(machineApplied, log.lastIndex));
   await replaySessions(parts, sessions, snapshotIndex + 1, applied);
