@@ -27,6 +27,11 @@ export class Memory {
     return this.bytes + bytes <= (isUrgent ? 1 : admittedShare) * this.parts.options.maxMemoryBytes;
   }
 
+  /** Whether these bytes fit, and leave half of the reserve for urgent commands. */
+  admitsToHalfReserve(bytes: number): boolean {
+    return this.bytes + bytes <= ((1 + admittedShare) / 2) * this.parts.options.maxMemoryBytes;
+  }
+
   /** Samples the size of the transport's queues. Called periodically. */
   poll(): void {
     const { transport } = this.parts;

@@ -93,3 +93,6 @@ export function commandBytes({ data, type }: Proposal): number {
  * urgent commands overtake others and may use the memory and queue space that is held in reserve.
  */
 export const maxUrgentBytes = 1_024;
+
+/** A leader of any release lets a forwarded batch of such commands use all of its reserve, up to this size. */
+export const smallBatchBytes: number = 16 * maxUrgentBytes;

@@ -4,7 +4,7 @@ import type { ProposeRequest } from '../../contracts/messages.js';
 import type { Sender } from '../../contracts/transport.js';
 import { fenced, memoryIsShort, notLeader, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { commandBytes, maxUrgentBytes } from './commands.js';
+import { commandBytes, maxUrgentBytes, smallBatchBytes } from './commands.js';
 
 /** Handles commands forwarded by a peer. A request is appended or rejected as a whole. */
 export class ForwardedProposals {
@@ -23,17 +23,27 @@ export class ForwardedProposals {
     });
   }
 
+  /**
+   * The request does not say whether its commands are urgent, but only small ones can be. A large batch of them may be
+   * thousands of renewals or a flood of ordinary writes, so it must not use up the reserve.
+   */
+  private hasMemoryFor(commands: ProposeRequest['commands'], bytes: number): boolean {
+    const { memory } = this.parts;
+    const mayBeUrgent = commands.every(({ data }) => data.length <= maxUrgentBytes);
+    return mayBeUrgent && bytes > smallBatchBytes
+      ? memory.admitsToHalfReserve(bytes)
+      : memory.admits(bytes, mayBeUrgent);
+  }
+
   private propose({
     term,
     commands,
   }: ProposeRequest): RaftError | { readonly term: number; readonly firstIndex: number } {
-    const { replica, driver, options, memory, capabilities } = this.parts;
+    const { replica, driver, options, capabilities } = this.parts;
     if (replica.leadership === null) return notLeader(replica);
     if (term !== 0 && term !== replica.term) return fenced(term, replica.term);
     const bytes = commands.reduce((sum, { data }) => sum + data.length, 0);
-    // The request does not say whether its commands are urgent, but only small ones can be.
-    const mayBeUrgent = commands.every(({ data }) => data.length <= maxUrgentBytes) && bytes <= 16 * maxUrgentBytes;
-    if (!memory.admits(bytes, mayBeUrgent)) return overloaded(memoryIsShort, options.heartbeatIntervalMs);
+    if (!this.hasMemoryFor(commands, bytes)) return overloaded(memoryIsShort, options.heartbeatIntervalMs);
     const proposals = commands.map(({ data, trace, session }) => {
       return { type: session ? EntryType.session : EntryType.normal, data, trace };
     });

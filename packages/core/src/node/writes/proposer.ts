@@ -8,7 +8,7 @@ import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } fr
 import type { ContextWith } from '../shared/shared-parts.js';
 import { AppendedProposals, type Batch } from './appended-proposals.js';
 import { Backlog } from './backlog.js';
-import { commandBytes, maxUrgentBytes } from './commands.js';
+import { commandBytes, maxUrgentBytes, smallBatchBytes } from './commands.js';
 import { type Forwarded, Forwarder } from './forwarder.js';
 import { type ApplyCall, unsettled } from './proposal.js';
 import { ProposalQueue } from './proposal-queue.js';
@@ -32,6 +32,8 @@ interface Lane<R> {
 const longWait = { ms: 5_000, share: 1 / 6 };
 /** Urgent calls may exceed `maxPendingProposals` by this factor. */
 const urgentReserve = 1.1;
+/** How long urgent batches stay small after the leader had no room for a large one. Each takes a round trip. */
+const smallBatchesMs = 1_000;
 
 function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
   return giveUpAt === Number.POSITIVE_INFINITY;
@@ -71,6 +73,7 @@ export class Proposals<R> {
   private gated = 0;
   /** When settled calls are next dropped. */
   private sweepAt = 0;
+  private smallBatchesUntil = 0;
 
   constructor(private readonly parts: ProposalsParts) {
     const { calls, clock, options, driver, proposalMetrics } = parts;
@@ -215,7 +218,8 @@ export class Proposals<R> {
     for (const lane of this.lanes) {
       lane.queue.rejectLocal(notLeader);
       if (leader === null || time.now < this.holdUntil) continue;
-      const calls = this.take(lane, maxBytes);
+      const isSmall = lane === this.urgent && time.now < this.smallBatchesUntil;
+      const calls = this.take(lane, isSmall ? Math.min(maxBytes, smallBatchBytes) : maxBytes);
       if (calls.length === 0) continue;
       this.staging.pin();
       lane.forwarder.send(leader, term, calls);
@@ -298,6 +302,12 @@ export class Proposals<R> {
       case 'RAFT_NOT_LEADER':
         // A former leader's rejection is no reason to back off from the current one.
         return this.requeue(calls, term < this.parts.replica.term ? 0 : undefined);
+      case 'RAFT_OVERLOADED': {
+        const urgentBytes = calls.reduce((sum, { isUrgent, data }) => sum + (isUrgent ? data.length : 0), 0);
+        if (urgentBytes <= smallBatchBytes) return this.rejectBatch(calls, rejection);
+        this.smallBatchesUntil = this.parts.clock.now() + smallBatchesMs;
+        return this.requeue(calls, 0);
+      }
       default:
         return this.rejectBatch(calls, rejection);
     }
