@@ -108,3 +108,17 @@ it.each([
   await expect(kv.txn({ then: [step] }, options)).rejects.toMatchObject({ code });
   expect(await kv.get('k')).toBeNull();
 });
+
+it('a long list stores what a short one does, if values have a toJSON method that is not enumerable', async () => {
+  const hiding = (toJSON) => Object.defineProperty({ password: 'x' }, 'toJSON', { value: toJSON });
+  const user = hiding(() => ({ name: 'Ada' }));
+  const omitted = hiding(() => undefined);
+  const keyed = hiding((key) => key);
+  const values = [user, { user, omitted, keyed }, [omitted, keyed], { toJSON: 1 }];
+  const large = 'x'.repeat(300_000);
+  await using one = await alone();
+  for (const list of [values, [...values, large, large]]) {
+    await one.jobs.pushMany(list);
+    expect(await drain(one.jobs, values.length)).toEqual(JSON.parse(JSON.stringify(values)));
+  }
+});

@@ -42,21 +42,29 @@ const fewParts = 16;
 export function withOwnValues<T extends { readonly value: unknown }>(items: readonly T[]): T[] {
   const copies = new Map<object, unknown>();
   let parts = 0;
-  function copy(value: unknown): unknown {
+  function copy(value: unknown, key: string | number): unknown {
     const partsBefore = parts++;
     if (typeof value !== 'object' || value === null) return value;
     if (copies.has(value)) return copies.get(value);
-    // An array may have a `toJSON` method, which decides what is stored.
-    const isOpaque = isUint8Array(value) || (Array.isArray(value) && 'toJSON' in value);
-    const made = isOpaque ? storedCopy(value) : copyParts(value);
-    if (isOpaque || parts - partsBefore > fewParts) copies.set(value, made);
+    // A `toJSON` method decides what is stored, even one that is not enumerable. If it takes the key, no copy is shared.
+    const { toJSON } = value as { readonly toJSON?: unknown };
+    const isOpaque = isUint8Array(value) || typeof toJSON === 'function';
+    const made = isOpaque ? storedAt(key, value) : copyParts(value);
+    const takesKey = typeof toJSON === 'function' && toJSON.length > 0;
+    if (isOpaque ? !takesKey : parts - partsBefore > fewParts) copies.set(value, made);
     return made;
   }
   function copyParts(value: object): object {
-    if (Array.isArray(value)) return Array.from(value, copy);
-    return Object.fromEntries(Object.entries(value).map(([name, field]) => [name, copy(field)]));
+    if (Array.isArray(value)) return Array.from(value, (item, i) => copy(item, i) ?? null);
+    const fields = Object.entries(value).map(([name, field]) => [name, copy(field, name)]);
+    return Object.fromEntries(fields.filter(([, field]) => field !== undefined));
   }
-  return items.map((item) => ({ ...item, value: copy(item.value) }));
+  return items.map((item) => ({ ...item, value: copy(item.value, 'value') }));
+}
+
+/** What is stored for a field; undefined if JSON leaves it out. */
+function storedAt(key: string | number, value: object): unknown {
+  return isUint8Array(value) ? storedCopy(value) : Object.values(JSON.parse(JSON.stringify({ [key]: value })))[0];
 }
 
 /** Applies `plainValue` to the conditions and steps. Whatever is malformed is left to the check of the command. */
