@@ -18,9 +18,10 @@ export { applyOneByOne, type CommandBatch } from './node/writes/command-batch.js
 export { clusterUuidOfBackup } from './offline/backup-format.js';
 export { isGeneratedId, openingNumbers } from './sessions/session-table.js';
 export { Backoff } from './util/backoff.js';
-export { type ByteAccount, ByteBudget, type ByteLimits, heapSizeOf } from './util/byte-budget.js';
+export { type ByteAccount, ByteBudget, type ByteLimits } from './util/byte-budget.js';
 export { callRules } from './util/call-rules.js';
 export { heapBytes } from './util/heap-limit.js';
+export { heapSizeOf } from './util/heap-size.js';
 export { invalidArgument } from './util/invalid-argument.js';
 export { defineJsonText } from './util/json-text.js';
 export { OptionRules } from './util/option-rules.js';

@@ -17,6 +17,7 @@ export { queryFailure } from './sessions/rejection.js';
 export { boundedLogger } from './util/bounded-logger.js';
 export { detached } from './util/detached.js';
 export { heapBytesWithin } from './util/heap-limit.js';
+export { heapSizeWithoutGaps } from './util/heap-size.js';
 export { parentMemoryLimitBytes } from './util/memory-limit.js';
 export { onAbort } from './util/on-abort.js';
 export { reduceError, withoutCredentials } from './util/reduce-error.js';

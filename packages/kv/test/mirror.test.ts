@@ -189,6 +189,12 @@ it('turns stale when its user loses read access, and catches up when access retu
   expect(mirror.get('f/a')).toBe(3);
 });
 
+it.each([1_000, 1_000_000])('counts numeric ids from %i like other names towards maxBytes', async (first) => {
+  await kv.set('ids/flag', Object.fromEntries(Array.from({ length: 1_000 }, (_, i) => [first + 30 * i, true])));
+  using mirror = await kv.mirror('ids/', { maxBytes: 47_200 });
+  expect(mirror.size).toBe(1);
+});
+
 it('keeps its last state while the keys exceed maxBytes', async () => {
   const tooLarge = { code: 'RAFT_LIMIT_EXCEEDED' };
   using mirror = await kv.mirror('n/', { maxBytes: 2_000 });

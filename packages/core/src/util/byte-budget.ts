@@ -64,40 +64,6 @@ const backloggedShare = 0.85;
 const starvedMs = 2_000;
 
 /**
- * Estimates the heap size of parsed JSON. With many small objects it is twenty to fifty times the size of the text.
- *
- * @internal
- */
-export function heapSizeOf(value: unknown): number {
-  let bytes = 0;
-  // A client chooses the depth, so this does not recurse.
-  for (const rest = [value]; rest.length > 0; ) {
-    const next = rest.pop();
-    if (typeof next === 'string') bytes += 24 + next.length;
-    else if (typeof next !== 'object' || next === null) bytes += 16;
-    else if (ArrayBuffer.isView(next)) bytes += 128 + next.byteLength;
-    else {
-      bytes += 64;
-      if (Array.isArray(next)) for (const item of next) rest.push(item);
-      else bytes += pushFields(next as Record<string, unknown>, rest);
-    }
-  }
-  return bytes;
-}
-
-/** Returns the extra bytes for keys that are integers: V8 keeps those in a list with gaps, so `{"34":0}` has 35 slots. */
-function pushFields(object: Record<string, unknown>, rest: unknown[]): number {
-  let [count, slots] = [0, 0];
-  for (const name in object) {
-    rest.push(name, object[name]);
-    // Such keys come first, in ascending order.
-    if (name.charCodeAt(0) <= 57 && Number(name) >= slots) [count, slots] = [count + 1, Number(name) + 1];
-  }
-  // With more gaps it uses a hash table.
-  return 8 * Math.min(slots, 36 * count);
-}
-
-/**
  * Bounds the bytes that a server holds for its clients: requests until they are answered, and responses until they have
  * left the socket. It also spreads the work of producing responses over event-loop iterations, and serves the
  * connections round-robin.

@@ -1,5 +1,6 @@
 import { isUint8Array } from 'node:util/types';
-import { heapSizeOf, RaftError } from '@raft/core';
+import { RaftError } from '@raft/core';
+import { heapSizeWithoutGaps } from '@raft/core/internal';
 import type { KvEvent } from '../../types.js';
 
 interface Item<V> {
@@ -62,12 +63,12 @@ export function exposed<V>(value: V): V {
 
 function itemOf<V>({ type, key, value, version }: KvEvent<V>): Item<V> | undefined {
   if (type === 'delete') return undefined;
-  const bytes = bytesPerItem + heapSizeOf(key);
+  const bytes = bytesPerItem + heapSizeWithoutGaps(key);
   // Copy the bytes. A small Buffer is a slice of Node's shared pool, and storing it would keep the whole pool in
   // memory.
   if (isUint8Array(value)) return { value: new Uint8Array(value) as V, version, bytes: bytes + value.length };
   freeze(value);
-  return { value, version, bytes: bytes + heapSizeOf(value) };
+  return { value, version, bytes: bytes + heapSizeWithoutGaps(value) };
 }
 
 function freeze(value: unknown): void {
