@@ -1,6 +1,7 @@
 /** Property tests that take a valid input, and replace one of its fields at a time by a wrong value. */
 import { inspect } from 'node:util';
 import fc from 'fast-check';
+import { forgedLength, refuseForgedLengths } from './forged-length.ts';
 
 /** Named, so that a failure says which value caused it. Each use gets a new value, because the code may change it. */
 type Values = Readonly<Record<string, () => unknown>>;
@@ -15,12 +16,14 @@ export const jsonValues: Values = {
   null: () => null,
   fraction: () => 1.5,
   unprintable: () => ({ toString: 1, valueOf: 1, constructor: null }),
+  forgedLength: () => ({ length: forgedLength }),
   absent: () => undefined,
   true: () => true,
   false: () => false,
   zero: () => 0,
   negative: () => -1,
   tiny: () => 1e-7,
+  forgedCount: () => forgedLength,
   beyondTimers: () => 2 ** 31,
   beyondUint32: () => 2 ** 32,
   largestSafe: () => Number.MAX_SAFE_INTEGER,
@@ -67,7 +70,7 @@ export const anyValues: Values = {
 };
 
 /** Every field gets these, whatever the seed: most faults show with one of them. */
-const always = ['null', 'fraction', 'unprintable'];
+const always = ['null', 'fraction', 'unprintable', 'forgedLength'];
 
 /** `RAFT_SPOIL_VALUES=100` draws that many values for each field, from a fresh seed unless `RAFT_SPOIL_SEED` names one. */
 const { RAFT_SPOIL_VALUES: longRun, RAFT_SPOIL_SEED: givenSeed } = process.env;
@@ -108,7 +111,8 @@ export interface SpoilOptions {
 
 /**
  * Calls `check` several times for each field of `sample`, at any depth. `check` gets a function that copies a valid input
- * of the sample's shape, with a wrong value in that field. It fails if `check` does, or if an error is left unhandled.
+ * of the sample's shape, with a wrong value in that field. It fails if `check` does, if an error is left unhandled,
+ * or if a forged length is allocated.
  */
 export async function spoilEachField<T extends object>(
   sample: T,
@@ -126,7 +130,8 @@ export async function spoilEachField<T extends object>(
   for (const path of pathsOf(sample)) {
     const property = fc.asyncProperty(wrongValues, async (drawn) => {
       const wrong = (): unknown => (typeof drawn === 'string' ? values[drawn]() : JSON.parse(drawn.json));
-      await check((valid) => replaced(valid, path, wrong()));
+      const run = (): unknown => check((valid) => replaced(valid, path, wrong()));
+      await (drawn === 'forgedLength' || drawn === 'forgedCount' ? refuseForgedLengths(run) : run());
       await unhandled.check();
     });
     // Fields get different values. A failure is not shrunk, because it may have ended what the test runs on.

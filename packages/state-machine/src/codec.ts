@@ -1,4 +1,5 @@
 import { parse, stringify } from 'devalue';
+import { maxRepeatedBytes } from './values/check.js';
 import { copyLeaf } from './values/kinds.js';
 
 const base64 = (bytes: Uint8Array): [string] => [Buffer.from(bytes).toString('base64')];
@@ -9,16 +10,52 @@ const reducers = {
   Bytes: (value: unknown) => value instanceof Uint8Array && base64(value),
 };
 
-const revivers = {
-  Buffer: ([text]: [string]) => copyLeaf(Buffer.from(text, 'base64')),
-  Bytes: ([text]: [string]) => new Uint8Array(Buffer.from(text, 'base64')),
-};
-
 /** Commands, cached results and snapshots are devalue's JSON text, in UTF-8. */
 export function encode(value: unknown): Uint8Array {
   return Buffer.from(stringify(value, reducers));
 }
 
+/** Decodes what a member has written: a snapshot or a cached result. */
 export function decode<T>(bytes: Uint8Array): T {
-  return parse(new TextDecoder().decode(bytes), revivers);
+  return parse(new TextDecoder().decode(bytes), reviversOf(bytesOf));
+}
+
+/** Decodes a call. Equal buffers share one text, so a short call can describe any number of large ones. */
+export function decodeCall<T>(bytes: Uint8Array): T {
+  let room = bytes.length;
+  const limited = (fields: unknown): Buffer => {
+    const made = bytesOf(fields);
+    const hadRoom = room >= 0;
+    room -= made.length;
+    // Only a call that repeats a text has more bytes than its own length. It is measured before the rest is allocated.
+    if (hadRoom && room < 0) checkRepeats(text);
+    return made;
+  };
+  const text = new TextDecoder().decode(bytes);
+  return parse(text, reviversOf(limited));
+}
+
+function checkRepeats(text: string): void {
+  let bytes = 0;
+  const count = (fields: unknown): void => {
+    bytes += Buffer.byteLength(base64In(fields), 'base64');
+  };
+  parse(text, { Buffer: count, Bytes: count });
+  if (bytes <= text.length + maxRepeatedBytes) return;
+  throw new RangeError(`the call repeats more than ${maxRepeatedBytes} bytes: send a large value once`);
+}
+
+function reviversOf(read: (fields: unknown) => Buffer): Record<keyof typeof reducers, (fields: unknown) => unknown> {
+  return { Buffer: (fields) => copyLeaf(read(fields)), Bytes: (fields) => new Uint8Array(read(fields)) };
+}
+
+function bytesOf(fields: unknown): Buffer {
+  return Buffer.from(base64In(fields), 'base64');
+}
+
+/** Given anything but text, `Buffer.from` would fill whatever `length` that claims. */
+function base64In(fields: unknown): string {
+  const [text] = fields as Iterable<unknown>;
+  if (typeof text !== 'string') throw new TypeError('bytes must be encoded as base64 text');
+  return text;
 }

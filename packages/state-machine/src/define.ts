@@ -1,6 +1,6 @@
 import { type ApplyOptions, type Codec, RaftError, type ReadOptions } from '@raft/core';
 import type { StandardSchemaV1 } from '@standard-schema/spec';
-import { decode, encode } from './codec.js';
+import { decode, decodeCall, encode } from './codec.js';
 import { type AnyDefinition, isStrictAt, Machine, own } from './machine.js';
 import type { Client, DefinedStateMachine, Definition, Message } from './types.js';
 import { checkValue } from './values/check.js';
@@ -71,8 +71,23 @@ function encodeRemote(value: unknown, isStrict: boolean): Uint8Array {
     checkValue((value as Message | null)?.payload, 'payload', { isStrict });
     return encode(value);
   } catch (cause) {
-    throw new RaftError('RAFT_INVALID_COMMAND', `the call is invalid: ${(cause as Error).message}`, { cause });
+    throw invalidCall(cause);
   }
+}
+
+/** Repeats the sender's check, because a few bytes can describe a sparse array or shared values of any size. */
+function decodeRemote(bytes: Uint8Array): unknown {
+  try {
+    const value = decodeCall<Message | null>(bytes);
+    checkValue(value?.payload, 'payload', { isStrict: false });
+    return value;
+  } catch (cause) {
+    throw invalidCall(cause);
+  }
+}
+
+function invalidCall(cause: unknown): RaftError {
+  return new RaftError('RAFT_INVALID_COMMAND', `the call is invalid: ${(cause as Error).message}`, { cause });
 }
 
 /**
@@ -93,12 +108,16 @@ export function defineStateMachine<S extends object, C, Q = unknown, V = unknown
     });
   }
   const isStrict = isStrictAt(definition, 1);
-  const remote: Codec<unknown> = { encode: (value) => encodeRemote(value, isStrict), decode, encodesAnyValue: true };
+  const remote: Codec<unknown> = {
+    encode: (value) => encodeRemote(value, isStrict),
+    decode: decodeRemote,
+    encodesAnyValue: true,
+  };
   return {
     ...(definition.module !== undefined && { module: definition.module }),
     create: () => ({
       stateMachine: new Machine(untyped),
-      codec: { encode: (command) => encodeCommand(command, schemas, isStrict), decode, remote },
+      codec: { encode: (command) => encodeCommand(command, schemas, isStrict), decode: decodeCall, remote },
       resultCodec: { encode, decode },
     }),
     client: (node) =>

@@ -12,6 +12,7 @@ import { decode, encode } from './codec.js';
 import type { Owned } from './drafts/commit.js';
 import { Transaction } from './drafts/transaction.js';
 import type { Commands, Definition, Message, Queries } from './types.js';
+import { checkValue } from './values/check.js';
 import { copyOf } from './values/copy.js';
 import { digestOf } from './values/digest.js';
 import { missingFields } from './values/missing-fields.js';
@@ -22,11 +23,16 @@ export type AnyDefinition<S> = Omit<Definition<S, Commands<S>, Queries<S>, unkno
 
 /** The own property `name`: a message's type is its sender's text, and may be `constructor`. */
 export function own<T>(table: Readonly<Record<string, T>> | undefined, name: string): T | undefined {
-  return table !== undefined && Object.hasOwn(table, name) ? table[name] : undefined;
+  return table !== undefined && Object.hasOwn(table, nameOf(name)) ? table[name] : undefined;
+}
+
+/** Like `String`, but it does not join a list, which a few bytes can make as long as they like. */
+function nameOf(type: unknown): string {
+  return Array.isArray(type) && (type.length > 1 || Array.isArray(type[0])) ? '[object Array]' : String(type);
 }
 
 function unknownType(kind: string, message: Message, known: object = {}): string {
-  return `unknown ${kind} '${String(message?.type)}'; send { type, payload } with one of: ${Object.keys(known).join(', ')}`;
+  return `unknown ${kind} '${nameOf(message?.type)}'; send { type, payload } with one of: ${Object.keys(known).join(', ')}`;
 }
 
 /** Whether values that a snapshot keeps only in part are rejected at an application version. */
@@ -84,6 +90,12 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
   }
 
   validate(command: Message): void {
+    this.#checkType(command);
+    // Beside the map, a command arrives as bytes that its sender may not have checked.
+    checkValue(command.payload, 'payload', { isStrict: false });
+  }
+
+  #checkType(command: Message): void {
     const { commands } = this.#definition;
     if (own(commands, command?.type) === undefined)
       throw new CommandRejected(unknownType('command', command, commands));
@@ -94,7 +106,7 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
   }
 
   apply({ command, wallTime = 0, version = this.version, ...entry }: AppliedEntry<Message>): unknown {
-    this.validate(command);
+    this.#checkType(command);
     const handler = this.#definition.commands[command.type]!;
     using transaction = this.#begin(version);
     try {

@@ -27,6 +27,7 @@ import {
   type Packed,
   pack,
   unpack,
+  unpackRequest,
 } from './messages.js';
 import type { StateMachineParts } from './source.js';
 
@@ -87,7 +88,7 @@ export class HostedMachine {
 
   check(data: Packed): CommandNeeds {
     const { machine } = this;
-    const command = unpack(data, this.#codecs.commands);
+    const command = unpackRequest(data, this.#codecs.commands);
     if (machine.validate?.(command) === false) throw new Error('validate() returned false');
     const type = this.commandTypes && commandTypeOf(command);
     return { part: this.name, version: machine.versionOf?.(command) ?? 1, type };
@@ -146,13 +147,13 @@ export class HostedMachine {
 
   #answer(data: Packed): Packed | Promise<Packed> {
     const { values } = this.#codecs;
-    const answer = this.machine.query(unpack(data, values));
+    const answer = this.machine.query(unpackRequest(data, values));
     return isPromiseLike(answer) ? Promise.resolve(answer).then((value) => pack(value, values)) : pack(answer, values);
   }
 
   openWatch(data: Packed, context: WatchContext): Watcher {
     const { values } = this.#codecs;
-    const watcher = this.machine.openWatch?.(unpack(data, values), context);
+    const watcher = this.machine.openWatch?.(unpackRequest(data, values), context);
     if (watcher === undefined)
       throw new RaftError('RAFT_INVALID_COMMAND', `the state machine '${this.name}' has no openWatch`);
     return {

@@ -1,5 +1,5 @@
 /** A call of a state machine beside the map travels as one of the map's JSON commands or queries. */
-import { type Codec, jsonCodec } from '@raft/core';
+import { type Codec, jsonCodec, RaftError } from '@raft/core';
 
 export interface MachineCall {
   readonly type: 'machine';
@@ -36,4 +36,18 @@ export function pack(value: unknown, codec: Codec<unknown>): Packed {
 
 export function unpack(data: Packed, codec: Codec<unknown>): unknown {
   return data === null ? undefined : codec.decode(Buffer.from(data, 'base64'));
+}
+
+/**
+ * Unpacks what a caller has sent, which may be any JSON. `Buffer.from` also takes lists of bytes, and would fill whatever
+ * `length` an object claims. A command in the log is not checked again, because its result must never change.
+ */
+export function unpackRequest(data: Packed, codec: Codec<unknown>): unknown {
+  if (!hasForgedLength(data)) return unpack(data, codec);
+  throw new RaftError('RAFT_INVALID_COMMAND', 'the data of a call to a state machine must be base64 text, or null');
+}
+
+function hasForgedLength(data: unknown): boolean {
+  if (typeof data !== 'object' || data === null || Array.isArray(data) || ArrayBuffer.isView(data)) return false;
+  return 'length' in data && typeof data.length === 'number' && data.length > Object.keys(data).length;
 }

@@ -136,7 +136,7 @@ export function resolveOptions<C, R, Q, A>(
     clock: systemClock,
     random: systemRandom,
     ...given,
-    silentEvents: typeof silentEvents === 'string' ? [silentEvents] : Array.from(silentEvents || []),
+    silentEvents: eventsIn(silentEvents || []),
     applicationVersion: applicationVersionOf(given.stateMachine ?? {}),
     code: new NodeCode(given.stateMachine ?? {}, hooks),
     hooks,
@@ -149,6 +149,13 @@ export function resolveOptions<C, R, Q, A>(
   const problems = findProblems(resolved);
   if (problems.length > 0) throw invalidOptions(problems, fatal);
   return resolved;
+}
+
+/** Copies a name or any collection of names. `Array.from` would fill whatever `length` an object claims. */
+function eventsIn(given: RaftEventType | readonly RaftEventType[]): RaftEventType[] {
+  if (typeof given === 'string') return [given];
+  if (Symbol.iterator in Object(given)) return [...given];
+  return given.length > 0 ? Object.values(given).filter((name) => typeof name === 'string') : [];
 }
 
 /** The size limit for large commands. If the user has changed `maxCommandBytes`, that limit applies to them too. */
