@@ -3,7 +3,7 @@ import type { SnapshotMetadata } from '../contracts/messages.js';
 import type { BatchOp, Storage } from '../contracts/storage.js';
 import type { ChorePace } from '../util/chore-pace.js';
 import { chunkKey, chunkOffset, type SnapshotKey, snapshotDataEnd, snapshotDataStart, snapshotKey } from './keys.js';
-import { corruptRecord, encodeRecord, frame, unframe } from './record.js';
+import { corruptRecord, encodeRecord, frame, isCorruption, unframe } from './record.js';
 
 /** The record that identifies a completely stored snapshot: the key of its chunks, and its metadata. */
 export interface StoredSnapshot {
@@ -75,7 +75,13 @@ export class SnapshotStore {
   /** The chunk that holds `offset`, and the intact ones that begin within `bytes` after it. */
   private async fetch(snapshot: StoredSnapshot, offset: number, bytes: number): Promise<Chunk[]> {
     const end = chunkKey(snapshot.key, offset + bytes);
-    const records = await this.storage.getRange(chunkKey(snapshot.key, offset), end, { limit: maxChunksAtOnce });
+    const records = await this.storage
+      .getRange(chunkKey(snapshot.key, offset), end, { limit: maxChunksAtOnce })
+      .catch((error: unknown) => {
+        // A storage with its own checksums fails the whole range for one chunk, which the caller may never need.
+        if (isCorruption(error)) return [];
+        throw error;
+      });
     const chunks = records.flatMap(({ key, value }) => {
       const data = unframe(value);
       return data === null || data.length === 0 ? [] : [{ start: chunkOffset(key), data }];

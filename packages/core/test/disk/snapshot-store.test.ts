@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import { expect, it, vi } from 'vitest';
 import type { SnapshotKey } from '../../src/disk/keys.js';
 import { SnapshotStore, type StoredSnapshot } from '../../src/disk/snapshot-store.js';
-import { memoryStorage } from '../../src/index.js';
+import { memoryStorage, RaftError } from '../../src/index.js';
 import { snapshotAt } from '../consensus/harness/index.js';
 
 async function storeOf(...keys: readonly SnapshotKey[]): Promise<SnapshotStore> {
@@ -58,4 +58,21 @@ it('a reader fetches small chunks together, and each once, however its caller di
   // A send that resumes goes back, even into the middle of a chunk.
   expect(String(await read(4))).toBe('ef');
   await expect(read(text.length)).rejects.toMatchObject(damage);
+});
+
+it('a corrupt chunk does not keep a reader from those before it, in a storage with its own checksums', async () => {
+  const key: SnapshotKey = { origin: 'own', index: 5, term: 1 };
+  const storage = memoryStorage();
+  await storage.open();
+  const store = new SnapshotStore(storage);
+  for (const [at, text] of ['one', 'two'].entries()) await store.putChunk(key, 3 * at, Buffer.from(text));
+  const getRange = storage.getRange.bind(storage);
+  storage.getRange = async (...args) => {
+    const records = await getRange(...args);
+    if (!records.some(({ value }) => Buffer.from(value).includes('two'))) return records;
+    throw new RaftError('RAFT_STORAGE_CORRUPT', 'a record fails its checksum');
+  };
+  const chunks = store.stream(stored(key));
+  expect(String((await chunks.next()).value)).toBe('one');
+  await expect(chunks.next()).rejects.toMatchObject(damage);
 });
