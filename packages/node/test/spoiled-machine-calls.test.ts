@@ -75,6 +75,12 @@ describe.each(['apply', 'read'])('%s of a state machine beside the map', (method
   });
 });
 
+it('a command that an earlier release has logged still decodes, although a new call like it is rejected', async () => {
+  const listOfBytes = withPayload(['Buffer', 3], [4], [5, 5], 7);
+  expect(lists.create().codec.decode(bytesOf(listOfBytes)).payload).toEqual(Buffer.of(7, 7));
+  await expect(node.apply(callOf(listOfBytes))).rejects.toMatchObject({ code: 'RAFT_INVALID_COMMAND' });
+});
+
 it('a wrong field in the watch of a state machine fails only that watch', async () => {
   const valid = callOf({}, 'alarm');
   async function watch(query): Promise<void> {

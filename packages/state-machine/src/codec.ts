@@ -15,16 +15,16 @@ export function encode(value: unknown): Uint8Array {
   return Buffer.from(stringify(value, reducers));
 }
 
-/** Decodes what a member has written: a snapshot or a cached result. */
+/** Decodes what is stored: a logged command, a snapshot or a cached result. It accepts all that any release has. */
 export function decode<T>(bytes: Uint8Array): T {
-  return parse(new TextDecoder().decode(bytes), reviversOf(bytesOf));
+  return parse(new TextDecoder().decode(bytes), reviversOf(storedBytes));
 }
 
 /** Decodes a call. Equal buffers share one text, so a short call can describe any number of large ones. */
 export function decodeCall<T>(bytes: Uint8Array): T {
   let room = bytes.length;
   const limited = (fields: unknown): Buffer => {
-    const made = bytesOf(fields);
+    const made = Buffer.from(base64In(fields), 'base64');
     const hadRoom = room >= 0;
     room -= made.length;
     // Only a call that repeats a text has more bytes than its own length. It is measured before the rest is allocated.
@@ -49,8 +49,9 @@ function reviversOf(read: (fields: unknown) => Buffer): Record<keyof typeof redu
   return { Buffer: (fields) => copyLeaf(read(fields)), Bytes: (fields) => new Uint8Array(read(fields)) };
 }
 
-function bytesOf(fields: unknown): Buffer {
-  return Buffer.from(base64In(fields), 'base64');
+function storedBytes(fields: unknown): Buffer {
+  const [text] = fields as [string];
+  return Buffer.from(text, 'base64');
 }
 
 /** Given anything but text, `Buffer.from` would fill whatever `length` that claims. */

@@ -76,9 +76,9 @@ function encodeRemote(value: unknown, isStrict: boolean): Uint8Array {
 }
 
 /** Repeats the sender's check, because a few bytes can describe a sparse array or shared values of any size. */
-function decodeRemote(bytes: Uint8Array): unknown {
+function decodeRemote(bytes: Uint8Array): Message {
   try {
-    const value = decodeCall<Message | null>(bytes);
+    const value = decodeCall<Message>(bytes);
     checkValue(value?.payload, 'payload', { isStrict: false });
     return value;
   } catch (cause) {
@@ -117,7 +117,12 @@ export function defineStateMachine<S extends object, C, Q = unknown, V = unknown
     ...(definition.module !== undefined && { module: definition.module }),
     create: () => ({
       stateMachine: new Machine(untyped),
-      codec: { encode: (command) => encodeCommand(command, schemas, isStrict), decode: decodeCall, remote },
+      codec: {
+        encode: (command) => encodeCommand(command, schemas, isStrict),
+        decode,
+        decodeRequest: decodeRemote,
+        remote,
+      },
       resultCodec: { encode, decode },
     }),
     client: (node) =>

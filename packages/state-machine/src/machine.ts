@@ -12,7 +12,6 @@ import { decode, encode } from './codec.js';
 import type { Owned } from './drafts/commit.js';
 import { Transaction } from './drafts/transaction.js';
 import type { Commands, Definition, Message, Queries } from './types.js';
-import { checkValue } from './values/check.js';
 import { copyOf } from './values/copy.js';
 import { digestOf } from './values/digest.js';
 import { missingFields } from './values/missing-fields.js';
@@ -90,12 +89,6 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
   }
 
   validate(command: Message): void {
-    this.#checkType(command);
-    // Beside the map, a command arrives as bytes that its sender may not have checked.
-    checkValue(command.payload, 'payload', { isStrict: false });
-  }
-
-  #checkType(command: Message): void {
     const { commands } = this.#definition;
     if (own(commands, command?.type) === undefined)
       throw new CommandRejected(unknownType('command', command, commands));
@@ -106,7 +99,7 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
   }
 
   apply({ command, wallTime = 0, version = this.version, ...entry }: AppliedEntry<Message>): unknown {
-    this.#checkType(command);
+    this.validate(command);
     const handler = this.#definition.commands[command.type]!;
     using transaction = this.#begin(version);
     try {

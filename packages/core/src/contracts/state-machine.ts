@@ -185,4 +185,10 @@ export interface Codec<T> {
    * command. The node still passes each command that it receives to `encode`. Default: this codec.
    */
   readonly remote?: Codec<unknown>;
+  /**
+   * Like `decode`, for a command that a caller has encoded and that is not in the log yet. It may reject more.
+   *
+   * @internal
+   */
+  decodeRequest?(bytes: Uint8Array): T;
 }

@@ -43,8 +43,11 @@ export function unpack(data: Packed, codec: Codec<unknown>): unknown {
  * `length` an object claims. A command in the log is not checked again, because its result must never change.
  */
 export function unpackRequest(data: Packed, codec: Codec<unknown>): unknown {
-  if (!hasForgedLength(data)) return unpack(data, codec);
-  throw new RaftError('RAFT_INVALID_COMMAND', 'the data of a call to a state machine must be base64 text, or null');
+  if (hasForgedLength(data)) {
+    throw new RaftError('RAFT_INVALID_COMMAND', 'the data of a call to a state machine must be base64 text, or null');
+  }
+  if (data === null || codec.decodeRequest === undefined) return unpack(data, codec);
+  return codec.decodeRequest(Buffer.from(data, 'base64'));
 }
 
 function hasForgedLength(data: unknown): boolean {
