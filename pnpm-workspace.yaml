@@ -20,6 +20,7 @@ allowBuilds:
   "@parcel/watcher": false
 
 # Keyv's conformance suite imports neither, and its SQLite driver would be compiled with ours.
+# pnpm 9 does not read this file's settings, so `resolutions` in package.json repeats these.
 overrides:
   "@keyv/test-suite>sqlite3": "-"
   "@keyv/test-suite>@vitest/coverage-v8": "-"
