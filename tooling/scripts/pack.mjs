@@ -1,7 +1,7 @@
 /** `npm run pack`: installs packages into a project, or writes a tarball of each package. */
 import { existsSync, readdirSync } from 'node:fs';
 import { delimiter, join, resolve, sep } from 'node:path';
-import { outputOf, runInherited } from '../processes/command.mjs';
+import { outputOf, runStep } from '../processes/command.mjs';
 import {
   inspectProject,
   installArguments,
@@ -45,8 +45,8 @@ async function install(project) {
       delimiter,
     ),
   };
-  const code = await runInherited({ file: manager, args, env, cwd: project }).catch((error) => {
-    process.stderr.write(`${manager} cannot be started: ${error.message}\n`);
+  const code = await runStep({ file: manager, args, env, cwd: project }).catch((error) => {
+    process.stderr.write(`${manager}: ${error.message}\n`);
   });
   if (code !== 0)
     throw new Error('The tarballs are written, but not installed. Fix the cause, and run that line in the project.');

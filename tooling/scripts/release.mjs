@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readArguments, rejectArguments } from './lib/arguments.mjs';
 import { build } from './lib/build.mjs';
-import { packages } from './lib/packages.mjs';
+import { packages, requireBuilt } from './lib/packages.mjs';
 import { inPublishingOrder, isPublished, publish, registryOf } from './lib/publishing.mjs';
 import { applyVersions, planVersions } from './lib/versions.mjs';
 import { root } from './lib/workspace.mjs';
@@ -40,6 +40,7 @@ async function release() {
   requireCommittedSources();
   // What is published is compiled from these sources, whatever the cache holds.
   await build(['--force']);
+  for (const source of missing) requireBuilt(source);
   await applyVersions(plan);
   for (const source of missing) await publish(source, scope);
   const next = plan.changesets.length > 0 ? ' Commit the versions and changelogs, then run: npx changeset tag' : '';

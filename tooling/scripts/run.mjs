@@ -45,6 +45,7 @@ async function runTarget(name, targetArgs) {
     optimization: target.optimization,
     afterInstall: target.needsBuild ? build : undefined,
   });
+  if (target.run !== undefined) return target.run(targetArgs);
   const command = target.command?.(targetArgs);
   return command === undefined ? 0 : runInherited(command);
 }

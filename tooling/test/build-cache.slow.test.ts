@@ -1,7 +1,8 @@
-import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCaptured } from '../processes/command.mjs';
+import { familyOf, signal as send } from '../processes/family.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { newFolder } from '../vitest/folders.ts';
 
@@ -26,9 +27,10 @@ function smallWorkspace() {
   write('package.json', { name: 'one', type: 'module', scripts });
   write('tsconfig.json', { extends: '../../tooling/tsconfig/library.json', compilerOptions: { types: [] } });
   write('src/index.ts', 'export {};');
-  const build = (hook = '', args: string[] = []) => {
+  const build = (hook = '', args: string[] = [], name = 'build') => {
     write('hook.cjs', `const fs = require('node:fs'); ${hook}`);
-    const program = `import('./tooling/scripts/lib/build.mjs').then(({ build }) => build(${JSON.stringify(args)}))`;
+    const call = `import('./tooling/scripts/lib/build.mjs').then(({ ${name} }) => ${name}(${JSON.stringify(args)}))`;
+    const program = `process.env.RAFT_SCRIPT_PID = process.pid; ${call}`;
     return runCaptured({ file: process.execPath, args: ['-e', program], cwd });
   };
   return { pathOf, write, build };
@@ -60,4 +62,20 @@ test('a forced build, as for a release, does not use the cache', async () => {
   await build();
   expect(await build('process.exit(1)')).toMatchObject({ code: 0 });
   expect(await build('process.exit(1)', ['--force'])).toMatchObject({ code: 1 });
+});
+
+test.each([
+  ['build', 'each process', 'SIGINT', 'was interrupted'],
+  ['buildAloud', 'the script', 'SIGTERM', 'was interrupted'],
+  ['build', 'Turbo alone', 'SIGTERM', 'after 0 of 1 tasks'],
+  ['buildAloud', 'Turbo alone', 'SIGTERM', 'after 0 of 1 tasks'],
+])('%s fails if %s gets %s', async (name, receiver, signal, reason) => {
+  const { pathOf, build } = smallWorkspace();
+  const hook = `fs.writeFileSync('pid.tmp', process.env.RAFT_SCRIPT_PID); fs.renameSync('pid.tmp', 'pid'); setTimeout(() => {}, 50_000)`;
+  const building = build(hook, [], name);
+  await expect.poll(() => existsSync(pathOf('pid'))).toBe(true);
+  const family = familyOf(Number(readFileSync(pathOf('pid'), 'utf8')));
+  const receivers = { 'each process': family, 'the script': [family[0]], 'Turbo alone': [family[1]] };
+  for (const { pid } of receivers[receiver]) send(pid, signal);
+  expect(await building).toMatchObject({ code: 1, output: expect.stringContaining(reason) });
 });

@@ -1,6 +1,6 @@
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInherited } from '../../processes/command.mjs';
+import { runStep } from '../../processes/command.mjs';
 import { bundle, isBundled } from './bundles.mjs';
 import { afterCompiling, beforeCompiling, runGenerator } from './generated.mjs';
 import { compiler } from './local-tools.mjs';
@@ -18,7 +18,7 @@ export async function buildPackage(path, compilerArgs = []) {
   await runGenerator(beforeCompiling[manifest.name]);
   // Packages are built in parallel already. One thread and fewer garbage collections save about 40 % of the processor time.
   const command = { ...compiler(['--project', path, '--singleThreaded', ...compilerArgs]), env: { GOGC: '400' } };
-  if ((await runInherited(command)) !== 0) {
+  if ((await runStep(command)) !== 0) {
     throw new Error(
       `${manifest.name} does not compile. To build what it depends on too, run: npm run build -- --filter=${manifest.name}`,
     );

@@ -1,7 +1,9 @@
 import { availableParallelism } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { runCaptured } from '../../processes/command.mjs';
 import { localTool } from './local-tools.mjs';
+import { runWithProgress } from './progress.mjs';
 import { root } from './workspace.mjs';
 
 /**
@@ -27,6 +29,23 @@ export function buildCommand(args) {
  */
 export async function build(args = []) {
   process.stderr.write('building the packages\n');
-  const { code, output } = await runCaptured(buildCommand(args));
+  const { code, output } = await runWithProgress('building', buildCommand(args));
   if (code !== 0) throw new Error(`${output}The build failed.`);
+  requireAllTasks(output);
+}
+
+/**
+ * `npm run build`, which shows Turbo's output, and resolves with its exit code.
+ * @param {string[]} args Those of `turbo run`.
+ */
+export async function buildAloud(args) {
+  const { code, output } = await runCaptured(buildCommand(args), (chunk, stream) => process[stream].write(chunk));
+  if (code === 0) requireAllTasks(output);
+  return code;
+}
+
+/** Turbo also exits with 0 if a signal reaches it alone. Only its summary shows that. @param {string} output */
+function requireAllTasks(output) {
+  const [, done, total] = /Tasks:\s+(\d+) successful, (\d+) total/.exec(stripVTControlCharacters(output)) ?? [];
+  if (done !== total) throw new Error(`The build ended after ${done} of ${total} tasks. Run the command again.`);
 }

@@ -38,7 +38,9 @@ const kept = ['name', 'version', 'description', 'license', 'type', 'engines', 's
  * @param {string} destination
  * @param {object} [fields]
  */
-export function copyPackage({ path, manifest }, destination, fields = {}) {
+export function copyPackage(source, destination, fields = {}) {
+  requireBuilt(source);
+  const { path, manifest } = source;
   mkdirSync(destination, { recursive: true });
   for (const name of [...manifest.files, 'README.md'].flatMap((entry) => filesOf(path, entry))) {
     if (/(?:tsbuildinfo|\.map|\.d\.c?ts|\.test\.[^/\\]*)$/.test(name)) continue;
@@ -57,6 +59,18 @@ export function copyPackage({ path, manifest }, destination, fields = {}) {
   const common = Object.fromEntries(Object.entries(manifest).filter(([field]) => kept.includes(field)));
   const copy = { ...common, exports: manifest.publishConfig.exports, ...fields };
   writeFileSync(join(destination, 'package.json'), `${JSON.stringify(copy, null, 2)}\n`);
+}
+
+/** Throws unless each file that the manifest names exists. @param {Package} source */
+export function requireBuilt({ path, manifest }) {
+  const exported = Object.values(manifest.publishConfig.exports).flatMap((target) =>
+    typeof target === 'string' ? target : Object.values(target),
+  );
+  // The first release of a package writes its changelog.
+  const listed = manifest.files.filter((entry) => !entry.startsWith('!') && entry !== 'CHANGELOG.md');
+  const named = [...exported, ...Object.values(manifest.bin ?? {}), ...listed];
+  const missing = named.find((name) => !existsSync(join(path, name)));
+  if (missing !== undefined) throw new Error(`${manifest.name} lacks ${missing}. Run: npm run build -- --force`);
 }
 
 /** The files at or below an entry of `files`. @param {string} path @param {string} entry @returns {string[]} */

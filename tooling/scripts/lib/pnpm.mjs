@@ -7,16 +7,6 @@ import { manifest } from './workspace.mjs';
 const version = manifest.packageManager.replace(/^pnpm@/, '').replace(/\+.*$/, '');
 
 /**
- * Runs the pinned pnpm and keeps what it prints.
- * @param {string[]} args
- * @param {NodeJS.ProcessEnv} [env]
- */
-export async function pnpm(args, env) {
-  const command = await pnpmCommand(args);
-  return runCaptured({ ...command, env: { ...command.env, ...env } });
-}
-
-/**
  * The pinned pnpm: the one on PATH when it has that very version, or else a copy fetched by npx.
  * @param {string[]} args
  * @returns {Promise<import('../../processes/command.mjs').Command>}

@@ -1,7 +1,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runCaptured, runInherited } from '../../processes/command.mjs';
+import { runCaptured, runStep } from '../../processes/command.mjs';
 import { copyPackage, exportedFile, packages, publishedRange } from './packages.mjs';
 
 /** @typedef {import('./packages.mjs').Package} Package */
@@ -39,7 +39,7 @@ export async function publish(source, scope) {
   try {
     stage(source, folder, scope);
     // With the terminal, where npm may ask for a one-time password.
-    if ((await runInherited({ file: 'npm', args: ['publish', folder, '--loglevel=warn'] })) !== 0) {
+    if ((await runStep({ file: 'npm', args: ['publish', folder, '--loglevel=warn'] })) !== 0) {
       throw new Error(`npm did not publish ${scope}/${source.folder}. Fix the cause and repeat the command to resume.`);
     }
   } finally {

@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { withLock } from './lock.mjs';
-import { pnpm } from './pnpm.mjs';
+import { pnpmCommand } from './pnpm.mjs';
+import { runWithProgress } from './progress.mjs';
 import { root } from './workspace.mjs';
 
 /** Records the last installation. It is in node_modules, so that it is removed with it. */
@@ -12,6 +13,9 @@ const unoptimizedFile = join(root, 'node_modules', '.unoptimized');
 
 /** SQLite compiles in less than half the time. pnpm must not keep this slower build for other checkouts. */
 const withoutOptimization = { CFLAGS: '-O0', CXXFLAGS: '-O0', pnpm_config_side_effects_cache_readonly: 'true' };
+
+const lockfileAdvice =
+  'If another version of pnpm has rewritten pnpm-lock.yaml, run "git stash -- pnpm-lock.yaml". If you have changed a dependency, run "npm run pnpm -- install".';
 
 /**
  * Brings the workspace up to date, one process at a time: installs when the manifests or the lockfile have changed
@@ -43,7 +47,7 @@ export async function setUp({ force = false, drivers, optimization, afterInstall
 
 /** @param {string[]} drivers @param {boolean} optimizes */
 async function install(drivers, optimizes) {
-  const note = drivers.length > 0 ? `; ${drivers.join(' and ')} may compile, which takes a minute or more` : '';
+  const note = drivers.length > 0 ? `; ${drivers.join(' and ')} may compile, which can take some minutes` : '';
   process.stderr.write(`installing dependencies${note}\n`);
   mkdirSync(join(root, 'node_modules'), { recursive: true });
   if (!optimizes) writeFileSync(unoptimizedFile, '');
@@ -51,8 +55,12 @@ async function install(drivers, optimizes) {
     pnpm_config_allow_builds: JSON.stringify(allowedBuilds(drivers)),
     ...(!optimizes && withoutOptimization),
   };
-  const { code, output } = await pnpm(['install', '--frozen-lockfile'], env);
-  if (code !== 0) throw new Error(`${output}\nThe installation failed (exit code ${code}).`);
+  const command = await pnpmCommand(['install', '--frozen-lockfile']);
+  const { code, output } = await runWithProgress('installing', { ...command, env: { ...command.env, ...env } });
+  if (code !== 0) {
+    const advice = output.includes('LOCKFILE') ? ` ${lockfileAdvice}` : '';
+    throw new Error(`${output}\nThe installation failed (exit code ${code}).${advice}`);
+  }
   writeFileSync(stampFile, [fingerprint(), ...drivers].join('\n'));
 }
 

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { buildCommand } from './build.mjs';
+import { buildAloud } from './build.mjs';
 import { compiler, localTool } from './local-tools.mjs';
 import { withProjects } from './test-arguments.mjs';
 import { root } from './workspace.mjs';
@@ -13,6 +13,7 @@ import { root } from './workspace.mjs';
  * @property {string[] | ((args: string[]) => string[])} [drivers] The SQLite drivers that it needs, which may have to be compiled.
  * @property {'skipped' | 'required'} [optimization] Of the drivers. By default, an existing build is kept, and a new one is optimized.
  * @property {(args: string[]) => Command} [command]
+ * @property {(args: string[]) => Promise<number>} [run] In place of a command. It resolves with the exit code.
  */
 
 const oneDriver = ['better-sqlite3'];
@@ -47,7 +48,7 @@ export const targets = {
     needsBuild: true,
     command: (args) => compiler(['-b', 'tsconfig.json', 'tsconfig.check.json', ...args]),
   },
-  build: { needsBuild: false, command: buildCommand },
+  build: { needsBuild: false, run: buildAloud },
   services: { ...script('tooling/services/run.mjs'), needsBuild: false },
   gates: script('tooling/scripts/release-gates.mjs'),
   docs: script('tooling/scripts/api-docs.mjs'),
