@@ -102,6 +102,11 @@ describe('commands and queries', () => {
     expect((await ask('POST', '/read', bounded)).body.value).toBe(7);
   });
 
+  it('at a level that only the middleware has, are rejected with the level to write', async () => {
+    const { status, body } = await ask('POST', '/read', { query: 'x', consistency: 'strong' });
+    expect([status, body.detail]).toEqual([400, expect.stringContaining('Write linearizable for strong')]);
+  });
+
   it('with a session and a number, are applied once however often they are sent', async () => {
     const command = { type: 'set', payload: { key: 'once', value: 1 }, session: 'client-1', sequence: 1 };
     const first = await ask('POST', '/apply', command);

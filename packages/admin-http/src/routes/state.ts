@@ -75,7 +75,12 @@ export const stateRoutes: readonly Route[] = [
       .strictObject({
         query: z.unknown().optional().describe('The query: any JSON value.'),
         query_base64: bytes.optional().describe('The query as bytes.'),
-        consistency: z.enum(['linearizable', 'lease', 'bounded', 'local']).optional(),
+        consistency: z
+          .enum(
+            ['linearizable', 'lease', 'bounded', 'local'],
+            'must be linearizable, lease, bounded or local. Write linearizable for strong, and local for eventual',
+          )
+          .optional(),
         max_staleness: z
           .union([z.number().min(0), duration])
           .optional()

@@ -1,6 +1,6 @@
 import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
-import { type Command, Option } from 'commander';
+import { type Command, InvalidArgumentError, Option } from 'commander';
 import { checkAcceptsWrites, checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
 import { Invocation } from '../invocation.js';
@@ -29,6 +29,12 @@ function example(line: string): string {
 
 const levels = ['linearizable', 'lease', 'bounded', 'local'] as const;
 
+function levelOf(text: string): string {
+  if (levels.some((level) => level === text)) return text;
+  const advice = 'Write linearizable for strong, and local for eventual.';
+  throw new InvalidArgumentError(`Allowed choices are ${levels.join(', ')}. ${advice}`);
+}
+
 /** Commands for the state machine. */
 export function addStateCommands(program: Command, { io, act }: Shell): void {
   program
@@ -54,7 +60,10 @@ export function addStateCommands(program: Command, { io, act }: Shell): void {
     .command('read')
     .argument('[query]', 'JSON')
     .addOption(
-      new Option('--consistency <level>', 'how current the result must be').choices(levels).default('linearizable'),
+      new Option('--consistency <level>', 'how current the result must be')
+        .choices(levels)
+        .argParser(levelOf)
+        .default('linearizable'),
     )
     .description('query the state machine')
     .addHelpText('after', example(`raft read '{"type":"get","key":"greeting"}'`))

@@ -40,6 +40,12 @@ export interface State {
  * returns. A node does this with the stream of `StateMachine.snapshot`, and tests can do the same.
  */
 export function startStream(stream: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
+  if (typeof stream?.[Symbol.asyncIterator] !== 'function') {
+    throw new TypeError(
+      "the state machine's snapshot() must return an async iterable of bytes, and not the bytes themselves. " +
+        'Write: async *snapshot() { yield Buffer.from(JSON.stringify(state)); }',
+    );
+  }
   const parts = stream[Symbol.asyncIterator]();
   let first: Promise<IteratorResult<Uint8Array>> | null = parts.next();
   // Avoids an unhandled rejection. The reader of the stream still gets the error.

@@ -2,6 +2,9 @@ import { OptionRules } from './option-rules.js';
 
 const consistencies: readonly unknown[] = ['linearizable', 'lease', 'bounded', 'local'];
 
+/** `strong` and `eventual` are levels of the middleware, and so a likely mistake. */
+export const consistencyAdvice = 'Write linearizable for strong, and local for eventual';
+
 const none = new OptionRules({});
 
 const signal = none.with({
@@ -38,7 +41,8 @@ const apply = call.with({
 
 const read: OptionRules = call.with({
   types: {
-    consistency: (value) => (consistencies.includes(value) ? undefined : `one of ${consistencies.join(', ')}`),
+    consistency: (value) =>
+      consistencies.includes(value) ? undefined : `one of ${consistencies.join(', ')}. ${consistencyAdvice}`,
     maxStalenessMs(value, { consistency }) {
       if (consistency === 'local')
         read.warn('local', "ignores maxStalenessMs, because a local read has no bound. Use consistency 'bounded'");

@@ -7,6 +7,7 @@ import {
   RaftError,
   type SnapshotContext,
   type StateMachine,
+  startStream,
   type WatchContext,
   type Watcher,
 } from '@raft/core';
@@ -199,6 +200,8 @@ export class HostedMachine {
 /** Reads a stream into one buffer. Each chunk is copied, because the stream may reuse its memory. */
 async function copyOf(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
   const chunks: Buffer[] = [];
-  for await (const chunk of stream) chunks.push(Buffer.from(chunk));
+  // `for await` also takes an array of chunks. Bytes in place of a stream get the advice of `startStream`.
+  const isBytes = ArrayBuffer.isView(stream) && stream.byteLength > 0;
+  for await (const chunk of isBytes ? startStream(stream) : stream) chunks.push(Buffer.from(chunk));
   return Buffer.concat(chunks);
 }

@@ -1,4 +1,4 @@
-import { CommandRejected, type StateMachine } from '@raft/core';
+import { CommandRejected, type StateMachine, startStream } from '@raft/core';
 import { canonical } from '../linearizability/index.js';
 import { difference } from './answers.js';
 import { contextOf } from './subject.js';
@@ -27,7 +27,7 @@ export async function* pieces(bytes: Uint8Array, size: number): AsyncGenerator<U
 
 export async function collect(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
   const parts: Uint8Array[] = [];
-  for await (const part of stream) parts.push(Uint8Array.from(part));
+  for await (const part of startStream(stream)) parts.push(Uint8Array.from(part));
   return Buffer.concat(parts);
 }
 

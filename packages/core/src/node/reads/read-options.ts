@@ -1,6 +1,7 @@
 import type { ReadOptions } from '../../api/types.js';
 import type { Gate } from '../../contracts/gate.js';
 import { shown, shownNumber } from '../../contracts/shown.js';
+import { consistencyAdvice } from '../../util/call-rules.js';
 import { invalidArgument, toNumber } from '../../util/invalid-argument.js';
 
 type Consistency = NonNullable<ReadOptions['consistency']>;
@@ -25,7 +26,7 @@ export function readSettingsOf(options: ReadOptions): ReadSettings {
   checkIndex('minIndex', minIndex);
   if (!isConsistency(consistency)) {
     const message = `consistency '${shown(consistency)}' is not known: use linearizable, lease, bounded or local`;
-    throw invalidArgument(message, { code: 'RAFT_INVALID_CONFIG' });
+    throw invalidArgument(`${message}. ${consistencyAdvice}`, { code: 'RAFT_INVALID_CONFIG' });
   }
   const isBound = consistency === 'bounded' && given !== undefined;
   const maxStalenessMs = isBound ? toNumber('maxStalenessMs', given) : defaultStalenessMs;
