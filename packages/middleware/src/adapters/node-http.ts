@@ -7,6 +7,8 @@ import type { MiddlewareContext } from '../middleware.js';
 /** Express keeps the full path here when a router has removed a prefix. */
 type Incoming = IncomingMessage & { readonly originalUrl?: string };
 
+const signals = new WeakMap<ServerResponse, AbortSignal>();
+
 /** Converts Node's request to a web `Request`. The body stays in `message` until it is read, which fails if a parser has taken it. */
 export function requestOf(message: Incoming, response: ServerResponse): Request {
   const { method = 'GET', headers: given, socket } = message;
@@ -17,15 +19,23 @@ export function requestOf(message: Incoming, response: ServerResponse): Request 
     if (name.startsWith(':')) continue;
     for (const one of [value ?? []].flat()) headers.append(name, one);
   }
-  const aborted = new AbortController();
-  response.once('close', () => {
-    if (!response.writableFinished) aborted.abort();
-  });
-  const { signal } = aborted;
+  const signal = signalOf(response);
   const host = given.host ?? given[':authority'];
   const url = urlOf(originOf(scheme, String(host ?? '')), message.originalUrl ?? message.url ?? '/');
   if (method === 'GET' || method === 'HEAD') return new Request(url, { method, headers, signal });
   return new Request(url, { method, headers, signal, body: lazily(message), duplex: 'half' });
+}
+
+/** Aborts when the client goes away. All rules of a request share it, because Node warns of more than ten listeners. */
+function signalOf(response: ServerResponse): AbortSignal {
+  const known = signals.get(response);
+  if (known !== undefined) return known;
+  const aborted = new AbortController();
+  response.once('close', () => {
+    if (!response.writableFinished) aborted.abort();
+  });
+  signals.set(response, aborted.signal);
+  return aborted.signal;
 }
 
 /** The URL for the target of a request line, which is a path or a whole URL (RFC 9112, 3.2). */
