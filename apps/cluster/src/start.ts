@@ -43,7 +43,15 @@ async function describe({ cluster, leader, existed, checked }: Running<LocalClus
   ]);
   const { members } = cluster;
   const at = (i: number): string => members[i % members.length]!.url;
-  const { host, adminPort } = members[0]!.member;
+  // The console of a follower goes on when the leader is killed.
+  const follower = members.find((member) => member !== leader) ?? leader;
+  const { host, adminPort } = follower.member;
+  const kill = process.platform === 'win32' ? 'taskkill /f /pid' : 'kill -9';
+  const failover = `
+See a failover: open the console, which ${follower.id} serves, and kill the leader, ${leader.id}:
+  ${kill} ${leader.pid}
+`;
+  const survivesLoss = members.length > cluster.quorum;
   const operators = `http://${host}:${adminPort}/consensus`;
   return `
 ${table(['id', 'role', 'raft', 'url', 'pid', 'data'], rows)}
@@ -59,7 +67,7 @@ Any node takes any request:
 Operators ask any node at /consensus, with curl or the raft command:
   curl ${operators}/why
   node packages/cli/dist/cli.js --endpoint ${operators} status
-
+${survivesLoss ? failover : ''}
 Ctrl-C stops all nodes. The data stays; npm start -- --fresh starts over.
 `;
 }

@@ -73,6 +73,22 @@ describe('npm start', () => {
     });
   });
 
+  test("prints a follower's console, which shows the next leader after the printed kill", async () => {
+    await inFolder(async (folder) => {
+      const program = startNew(folder);
+      await program.prints(serving);
+      const [, leader, pid] = /(node-\d) +leader +\S+ +\S+ +(\d+)/.exec(program.stdout);
+      const [, operators] = /console: (\S+)\/dashboard/.exec(program.stdout);
+      expect(program.stdout).toContain(`kill the leader, ${leader}:\n  kill -9 ${pid}\n`);
+      process.kill(Number(pid), 'SIGKILL');
+      const nextLeader = async () => (await requestJson(`${operators}/leader`)).leaderId;
+      await expect.poll(nextLeader, { timeout: 30_000 }).not.toBe(leader);
+      expect((await fetch(`${operators}/dashboard`)).status).toBe(200);
+      program.signal('SIGINT');
+      await program.exited;
+    });
+  });
+
   test('rejects a second run on the same data, also a fresh one, and the first goes on', async () => {
     await inFolder(async (folder) => {
       const first = startNew(folder);
