@@ -26,6 +26,7 @@ export const targets = {
   start: { ...script('apps/cluster/dist/start.js'), drivers: (args) => (opensSqliteData(args) ? oneDriver : []) },
   demo: script('apps/cluster/dist/demo.js'),
   example: { ...script('examples/service/start.mjs'), drivers: ifOldNode },
+  'example:kv': script('examples/kv/start.mjs'),
   'example:sqlite': { ...script('examples/sqlite/start.mjs'), drivers: ifOldNode },
   observe: script('examples/observability/start.mjs'),
   sim: script('packages/testing/dist/simulator/cli.js'),

@@ -6,6 +6,7 @@
  *   npm run verify -- install WORD…      the checks whose names contain all these words, such as `git pnpm`
  */
 import { packages } from '../../scripts/lib/packages.mjs';
+import { copiedExample } from '../install/example.mjs';
 import { readmeOf, runReadme } from '../install/readmes.mjs';
 import {
   allTarballs,
@@ -46,6 +47,7 @@ const all = [
       checkOf('tarballs', allTarballs, manager, major),
       checkOf('git', gitUrl, manager, major),
     ]),
+    checkOf('example', copiedExample, 'npm', major),
     checkOf('loaders', loaders, 'npm', major),
     ...[...packages.values()].map((source) =>
       checkOf(`alone ${source.folder}`, (route) => alone(route, source), major === lts ? 'npm' : 'pnpm', major),
