@@ -12,6 +12,7 @@ const here = process.cwd();
 afterEach(() => {
   process.chdir(here);
   vi.unstubAllEnvs();
+  vi.restoreAllMocks();
 });
 
 it('the quick start of the README is test/quick-start.ts, and works with its file', async () => {
@@ -23,8 +24,10 @@ it('the quick start of the README is test/quick-start.ts, and works with its fil
   vi.stubEnv('RAFT_BIND_PORT', '0');
   vi.stubEnv('RAFT_ADMIN_API__BIND_PORT', '0');
   const log = vi.spyOn(console, 'log').mockReturnValue();
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   await import('./quick-start.js');
   expect(log.mock.calls).toEqual([['hello']]);
+  expect(write.mock.calls.join('')).toContain('"message":"started"');
 }, 60_000);
 
 it('the error messages in the reference are exact', async () => {

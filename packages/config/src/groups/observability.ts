@@ -35,7 +35,7 @@ const tracing = group('OpenTelemetry spans, through the SDK that the application
   ),
 });
 
-const logging = group('The log output of the node.', {
+const logging = group('The log output of the node. `createNode` logs only if it is given `logTo` or a `logger`.', {
   level: key(
     'The minimum log level.',
     choice(['trace', 'debug', 'info', 'warn', 'error', 'silent'], { warning: 'warn', off: 'silent', none: 'silent' }),

@@ -26,9 +26,8 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     snapshot_interval: 'The interval between snapshots, if there are new entries. 0 turns this off.',
     snapshot_threshold: 'Entries since the last snapshot that trigger a new one. 0 turns this off.',
     snapshot_min_bytes:
-      'How much the log must grow before `snapshot_threshold` applies. Raise it for fewer snapshots. The required growth is this value or ' +
-      'the size of the last snapshot, whichever is larger; from 8,192 batches on, each batch counts as at least 8 KiB. A snapshot is taken ' +
-      'regardless of the threshold at twice that growth, or once the entries have taken 2 s to apply for each 64 MiB of it.',
+      'How much the log must grow before `snapshot_threshold` applies. Raise it for fewer snapshots. ' +
+      'See [When a snapshot is taken](stores.md#when-a-snapshot-is-taken).',
     snapshot_chunk_size: { about: 'Bytes of a snapshot in one message and one record on disk.', min: 1_024 },
     snapshot_rate_limit: 'Bytes of snapshots sent per second to one node. 0 is no limit.',
     trailing_logs: 'Entries kept after a snapshot, so that a follower a little behind needs no snapshot.',
