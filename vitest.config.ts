@@ -5,6 +5,7 @@ import { defineConfig } from 'vitest/config';
 import { testedFolders, testFiles } from './tooling/scripts/lib/test-files.mjs';
 import { root } from './tooling/scripts/lib/workspace.mjs';
 import preset from './tooling/vitest/preset.ts';
+import { ShortReporter } from './tooling/vitest/short-reporter.ts';
 
 // Projects with one root share compiled modules. Otherwise each would compile the packages that it imports again.
 const fsModuleCachePath = mkdtempSync(join(tmpdir(), 'raft-test-modules-'));
@@ -43,5 +44,6 @@ export default defineConfig({
     projects: process.argv.some((arg) => arg.startsWith('--project')) ? byPackage() : byIsolation(),
     experimental,
     maxWorkers: preset.test?.maxWorkers,
+    ...(process.env.RAFT_TESTS === 'quick' && { reporters: [new ShortReporter()] }),
   },
 });

@@ -1,10 +1,15 @@
-import { afterAll, vi } from 'vitest';
+import { afterAll, beforeAll, vi } from 'vitest';
+import { disableAsyncContexts } from './async-contexts.ts';
 import { removeFolders } from './folders.ts';
+import { makeExportsPlain } from './plain-exports.ts';
 import { dropTimers } from './virtual-clock.ts';
+
+beforeAll(makeExportsPlain);
 
 // Files share workers. A node that one of them has left running would use a processor for as long as its timers fire.
 afterAll(() => {
   dropTimers();
+  disableAsyncContexts();
   vi.useRealTimers();
   vi.unstubAllEnvs();
   removeFolders();

@@ -7,6 +7,15 @@ import { defineConfig } from 'vitest/config';
  */
 const conditions = ['@raft/source', 'node', 'development|production'];
 
+const isQuick = process.env.RAFT_TESTS === 'quick';
+
+const quickFlags = [
+  // In short tests, inlining costs the optimizing compiler more time than it saves.
+  '--no-turbo-inlining',
+  // Tests pass wrong options, let the listeners of jobs fail, and use the fake timers of `node:test`.
+  ...['RaftOptionWarning', 'RaftQueueWarning', 'ExperimentalWarning'].map((name) => `--disable-warning=${name}`),
+];
+
 /** What every package's tests share. */
 export default defineConfig({
   resolve: { conditions },
@@ -16,11 +25,13 @@ export default defineConfig({
   test: {
     include: ['test/**/*.test.ts', 'src/**/*.test.ts'],
     // `npm test` leaves out the slow files: see docs/internals/testing.md.
-    exclude: process.env.RAFT_TESTS === 'quick' ? ['**/*.slow.test.ts'] : [],
+    exclude: isQuick ? ['**/*.slow.test.ts'] : [],
     environment: 'node',
     pool: 'forks',
     // Many tests make a node without a logger fail.
-    execArgv: ['--disable-warning=RaftNodeFailedWarning'],
+    execArgv: ['--disable-warning=RaftNodeFailedWarning', ...(isQuick ? quickFlags : [])],
+    // Node loads this large file as it is, which is much faster than compiling it for the tests.
+    server: { deps: { external: [/\/wire\/generated\/raft\.js$/] } },
     // Tests trust only their own certificates. Loading a system's bundle triples the time that Node takes to start.
     env: { NODE_EXTRA_CA_CERTS: '' },
     testTimeout: 60_000,
