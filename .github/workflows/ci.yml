@@ -29,7 +29,10 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm run lint
       - run: npm run typecheck
-      - run: npm test
+      # `npm test`, and the slow files with its further variants.
+      - run: node tooling/scripts/ci-tests.mjs quick
+        env:
+          RAFT_ALL_ROUNDS: 0
 
   ci:
     runs-on: ubuntu-latest

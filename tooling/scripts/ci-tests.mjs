@@ -1,12 +1,13 @@
 /**
  * Runs the quick or the slow tests, and writes their report to `.cache/test-NAME.json`. Slow tests wait for real processes, so a
  * busy machine can fail them: their failed files run once more, one at a time, and what passes then is reported as flaky.
+ * The slow files that only hold variants of quick tests run with those: on each version of Node, and only once.
  */
 import { rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runInherited } from '../processes/command.mjs';
 import { vitest } from './lib/targets.mjs';
-import { testFiles } from './lib/test-files.mjs';
+import { testFiles, variantFiles } from './lib/test-files.mjs';
 import { readReport, reportFileOf, totalsOf, withRerun } from './lib/test-totals.mjs';
 
 const [set, name] = process.argv.slice(2);
@@ -17,8 +18,8 @@ const maxReruns = 12;
 /** Its tests of proxies are skipped on Node 20, which cannot use one. */
 const needsNewerNode = 'tooling/test/secrets.slow.test.ts';
 
-const slowFiles = testFiles.filter((file) => file.endsWith('.slow.test.ts'));
-let report = await (set === 'quick' ? run(npmRun('test', [])) : runSlow(slowFiles, []));
+const slowFiles = testFiles.filter((file) => file.endsWith('.slow.test.ts') && !variantFiles.includes(file));
+let report = await (set === 'quick' ? runQuick() : runSlow(slowFiles, []));
 // The first report stays in place during the rerun, in case that is killed.
 writeFileSync(reportFile, JSON.stringify(report));
 const failed = new Set(report.tests.filter(({ status }) => status === 'failed').map(({ file }) => file));
@@ -27,6 +28,12 @@ if (set === 'slow' && failed.size > 0 && failed.size <= maxReruns) {
   writeFileSync(reportFile, JSON.stringify(report));
 }
 process.exitCode = totalsOf(report).failed === 0 ? 0 : 1;
+
+async function runQuick() {
+  const quick = await run(npmRun('test', []));
+  // Not through `npm run test:all`, which would install the other SQLite drivers.
+  return joined([quick, await run(vitest('all', variantFiles))]);
+}
 
 /** Runs each file on its version of Node. @param {string[]} files @param {string[]} flags */
 async function runSlow(files, flags) {
@@ -38,6 +45,11 @@ async function runSlow(files, flags) {
     // Not through `npm run`, which has built the workspace by now, and would install the drivers again for this Node.
     reports.push(await run({ ...vitest('all', [...newer, ...flags]), file: node }));
   }
+  return joined(reports);
+}
+
+/** @param {import('./lib/test-totals.mjs').Report[]} reports */
+function joined(reports) {
   return { tests: reports.flatMap(({ tests }) => tests), errors: reports.flatMap(({ errors }) => errors) };
 }
 

@@ -1,12 +1,11 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { repeatableFiles, testFiles } from '../scripts/lib/test-files.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
+import { apps, packages } from './workspace-setup.ts';
 
-const packages = membersOf('packages');
-const apps = membersOf('apps');
 const folderByName = new Map([...packages, ...apps].map((folder) => [manifestOf(folder).name, folder]));
 
 describe.each(packages)('%s', (folder) => {
@@ -96,17 +95,6 @@ test("the tooling's README names every folder, and no other", () => {
   expect(new Set(named)).toEqual(new Set(files.match(/^[^/\n]+\//gm)));
 });
 
-test('every test file is either quick or slow, and every package has quick ones', () => {
-  const linesOf = (file: string, args: string[], env = {}) =>
-    execFileSync(file, args, { cwd: root, encoding: 'utf8', env: { ...process.env, ...env } }).match(/\S+$/gm);
-  const listed = (RAFT_TESTS: string, ...filter: string[]) =>
-    linesOf(process.execPath, ['node_modules/vitest/vitest.mjs', 'list', ...filter, '--filesOnly'], { RAFT_TESTS });
-  const files = linesOf('git', ['ls-files', '-co', '--exclude-standard', '*.test.*[jt]s', '*.test.tsx']);
-  const [quick, slow] = [listed('quick'), listed('all', '.slow.test.ts')];
-  expect([...quick, ...slow].sort()).toEqual(files.filter((file) => existsSync(join(root, file))).sort());
-  expect([...packages, ...apps].filter((folder) => !quick.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
-});
-
 test('every slow file that is listed as repeatable exists', () => {
   expect(repeatableFiles.filter((file) => !testFiles.includes(file))).toEqual([]);
 });
@@ -117,12 +105,6 @@ test('no test file replaces nextTick or emit of its own process', () => {
   const files = testFiles.filter((file) => replaces.test(readFileSync(join(root, file), 'utf8')));
   expect(files, 'move that code to a program, and run it in a child process').toEqual([]);
 });
-
-function membersOf(folder: string): string[] {
-  return readdirSync(join(root, folder))
-    .map((name) => `${folder}/${name}`)
-    .filter((path) => existsSync(join(root, path, 'package.json')));
-}
 
 function manifestOf(folder: string) {
   return JSON.parse(readFileSync(join(root, folder, 'package.json'), 'utf8'));

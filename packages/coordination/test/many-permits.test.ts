@@ -2,11 +2,6 @@ import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { semaphore } from '../src/index.ts';
-import { bytesOfHandover } from './many-permits.ts';
-
-it('with three times the permits, a handover reads about three times as much', async () => {
-  expect(await bytesOfHandover(60, 60)).toBeLessThan(4 * (await bytesOfHandover(20, 20)));
-});
 
 it('a waiter for one of many permits notices that its key was removed, and joins again', async () => {
   await using cluster = await KvCluster.start(['a']);

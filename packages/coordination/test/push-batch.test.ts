@@ -1,6 +1,5 @@
 import { KvClient } from '@raft/kv';
 import { expect, it } from 'vitest';
-import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { LoneMap } from '../../kv/test/lone-map.ts';
 import { queue } from '../src/index.ts';
@@ -60,20 +59,6 @@ it('the quota rejects only the pushes that do not fit, within the same entry', a
   const { bytes } = await map.kv.usage();
   await map.restart();
   expect((await map.kv.usage()).bytes).toBe(bytes);
-});
-
-it('low limits on work and on the size of a command fail no push, and keep their order', async () => {
-  await using cluster = await KvCluster.start(['a'], { maxCommandBytes: 4_096 });
-  await cluster.kv().setLimits({ maxKeysVisited: 100 });
-  const jobs = queue(cluster.kv(), 'q');
-  await Promise.all(times(700, (i) => jobs.push(i, { attempts: 2 })));
-  expect(await valuesOf(jobs)).toEqual(times(700, (i) => i));
-
-  const map = new LoneMap();
-  await map.kv.setLimits({ maxKeysVisited: 100 });
-  const { index } = map;
-  await Promise.all(times(300, (i) => queue(map.kv, 'q').push(i, { attempts: 2 })));
-  expect(map.index).toBe(index + 2);
 });
 
 it.each([false, true])(

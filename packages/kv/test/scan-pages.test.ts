@@ -1,28 +1,12 @@
-import { expect, it, vi } from 'vitest';
-import { all, LoneMap, set, times } from './lone-map.ts';
-
-/** A map with `count` keys, and the limits of the pages that are requested from it. */
-async function filled(count: number, valueAt: (i: number) => unknown = () => 1) {
-  const map = new LoneMap();
-  const keys = times(count, (i) => `p/${100_000 + i}`);
-  for (let at = 0; at < count; at += 100) {
-    await map.apply({ type: 'txn', then: times(100, (i) => set(keys[at + i], valueAt(at + i))) });
-  }
-  const read = vi.spyOn(map, 'read');
-  return { map, kv: map.kv, keys, read, limits: () => read.mock.calls.map(([{ limit }]) => limit) };
-}
+import { expect, it } from 'vitest';
+import { all, times } from './lone-map.ts';
+import { filled } from './scan-pages-setup.ts';
 
 async function take(count: number, entries: AsyncIterator<unknown>): Promise<void> {
   for (let i = 0; i < count; i++) await entries.next();
 }
 
 const firstPages = times(10, () => 100);
-
-it('a scan of 100,000 small keys takes at most 120 reads', async () => {
-  const { map, keys, limits } = await filled(100_000);
-  expect((await map.keys()).join()).toBe(keys.join());
-  expect(limits().length).toBeLessThanOrEqual(120);
-});
 
 it('pages also grow in reverse, in a namespace and at a past revision', async () => {
   const { map, kv, keys, limits } = await filled(3_000);

@@ -1,31 +1,9 @@
 import { crc32 } from 'node:zlib';
-import { RaftError } from '@raft/core';
-import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { KvStateMachine } from '../src/index.ts';
 import { applyAt, bytesOf, cut, machineWith } from './helpers.ts';
 import { LoneMap } from './lone-map.ts';
-
-/** Several blocks, with keys and values that do not fit one byte each. */
-function someMachine(): KvStateMachine {
-  const machine = machineWith(Array.from({ length: 3_000 }, (_, i) => `schlüssel/${i}/😀`));
-  applyAt(machine, 2 ** 40 + 7, { type: 'set', key: 'late', value: 'x'.repeat(200_000) });
-  applyAt(machine, 2 ** 40 + 8, { type: 'set', key: '語', value: { text: '語'.repeat(50_000) } });
-  return machine;
-}
-
-async function rejects(bytes: Uint8Array): Promise<void> {
-  const machine = machineWith(['kept']);
-  const before = await machine.stateHash();
-  const error: unknown = await machine.restore(cut(bytes, [1_000])).then(
-    () => undefined,
-    (reason: unknown) => reason,
-  );
-  expect(error).toBeInstanceOf(RaftError);
-  expect(error).toMatchObject({ code: 'RAFT_SNAPSHOT_FAILED', retryable: false });
-  expect((error as RaftError).message).toMatch(/corrupt/);
-  expect(await machine.stateHash()).toBe(before);
-}
+import { rejects, someMachine } from './snapshot-setup.ts';
 
 describe('a snapshot', () => {
   test('with the right checksum and a record that is not valid JSON is rejected as corrupt', async () => {
@@ -35,14 +13,6 @@ describe('a snapshot', () => {
     block.write('!', block.indexOf('[{'));
     block.writeUInt32LE(crc32(block.subarray(8), crc32(block.subarray(0, 4), crc32(bytes.subarray(0, 8)))), 4);
     await expect(machine.restore(cut(bytes, [1_000]))).rejects.toThrow('is corrupt: a record is malformed');
-  });
-
-  test.each([[[1]], [[7, 1, 64]], [[65_536]], [[1_048_576]]])('is restored from pieces of %j bytes', async (sizes) => {
-    const machine = someMachine();
-    const restored = new KvStateMachine();
-    await restored.restore(cut(await bytesOf(machine.snapshot()), sizes));
-    expect(await restored.stateHash()).toBe(await machine.stateHash());
-    expect(restored.query({ type: 'get', key: 'late' })?.version).toBe(2 ** 40 + 7);
   });
 
   test('is restored from pieces of which some are empty', async () => {
@@ -80,28 +50,6 @@ describe('a snapshot', () => {
     for (let length = 0; length < bytes.length; length++) await rejects(bytes.subarray(0, length));
     await rejects(Buffer.concat([bytes, Buffer.from([0])]));
     await rejects(Buffer.concat([bytes, bytes]));
-  });
-
-  test('with any bit changed is rejected', async () => {
-    const bytes = await bytesOf(machineWith(['a', 'b', 'c']).snapshot());
-    for (let bit = 0; bit < 8 * bytes.length; bit++) {
-      const corrupt = Buffer.from(bytes);
-      corrupt[bit >>> 3]! ^= 1 << (bit & 7);
-      await rejects(corrupt);
-    }
-  });
-
-  test('with bytes changed, removed or repeated anywhere is rejected', async () => {
-    const bytes = await bytesOf(someMachine().snapshot());
-    const place = fc.nat(bytes.length - 1);
-    const property = fc.asyncProperty(place, fc.integer({ min: 1, max: 5_000 }), fc.nat(2), async (at, count, how) => {
-      const end = Math.min(bytes.length, at + count);
-      const piece = Buffer.from(bytes.subarray(at, end));
-      for (let i = 0; how === 0 && i < piece.length; i++) piece[i]! ^= 0xff;
-      const middle = how === 0 ? [piece] : how === 1 ? [] : [piece, piece];
-      await rejects(Buffer.concat([bytes.subarray(0, at), ...middle, bytes.subarray(end)]));
-    });
-    await fc.assert(property, { numRuns: 60 });
   });
 
   test('whose blocks are in another order is rejected although each is intact', async () => {

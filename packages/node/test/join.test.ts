@@ -9,8 +9,8 @@ import { newFolder, quiet } from './support/setting.ts';
 
 it('two joinCluster calls on one long directory path share a member, and the second keeps the data and its lock when the first stops', async () => {
   const dir = join(newFolder(), 'deep'.repeat(40));
-  const first = await joinCluster({ dir });
-  await using second = await joinCluster({ dir });
+  const first = await joinCluster({ dir, config: quiet });
+  await using second = await joinCluster({ dir, config: quiet });
   expectMode(join(dir, 'local'), 0o700);
   const [own, other] = [await lock(first.kv, 'own'), await lock(second.kv, 'other', { ttlMs: 600_000 })];
   const large = 'é'.repeat(400_000);
@@ -36,7 +36,7 @@ it('two joinCluster calls on one long directory path share a member, and the sec
   expect(await tryLock(second.kv, 'other')).toBeNull();
   await (await tryLock(second.kv, 'own')).release();
   await expect(first.kv.get('count')).rejects.toMatchObject({ code: 'RAFT_STOPPED' });
-  const third = await joinCluster({ dir });
+  const third = await joinCluster({ dir, config: quiet });
   const contenders = () => second.kv.count('_coordination/lock/other/');
   const waiting = lock(third.kv, 'other', { ttlMs: 600_000 }).catch((error) => error);
   await expect.poll(contenders, { timeout: 20_000 }).toBe(2);
@@ -81,7 +81,7 @@ describe('wrong options', () => {
 
 it('listeners do not inherit the async context of the joinCluster call', async () => {
   const request = new AsyncLocalStorage();
-  await using cluster = await request.run('request', () => joinCluster({ dir: newFolder() }));
+  await using cluster = await request.run('request', () => joinCluster({ dir: newFolder(), config: quiet }));
   const stores = [];
   cluster.on('log.committed', () => stores.push(request.getStore()));
   while (stores.length === 0) await cluster.kv.set('a', 1);

@@ -1,29 +1,6 @@
-import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
-import { defineStateMachine } from '@raft/state-machine';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { forgedLength, refuseForgedLengths } from '../../../tooling/vitest/forged-length.ts';
 import { spoilEachField } from '../../../tooling/vitest/spoil.ts';
-import { MapWithMachines } from '../src/machines/map-with-machines.ts';
-import Alarm from './support/alarm.mjs';
-
-const count = (_, list) => Array.from(Array.isArray(list) ? list : []).length;
-const lists = defineStateMachine({ initial: {}, commands: { count }, queries: { count } });
-const bytesOf = (json) => Buffer.from(JSON.stringify(json));
-const callOf = (json, name = 'lists') => ({ type: 'machine', name, data: bytesOf(json).toString('base64') });
-
-/** In the codec's form, a number refers to another item of this list. The payload is at 2. */
-const withPayload = (...items) => [{ type: 1, payload: 2 }, 'count', ...items];
-const twoBuffers = withPayload([3, 4], ['Buffer', 5], ['Bytes', 5], [6], 'AAAA'.repeat(100));
-const sparseList = [-7, forgedLength];
-const times = (length, make) => Array.from({ length }, (_, i) => make(i));
-
-const node = new RaftNode({
-  nodeId: 'a',
-  peers: [{ id: 'a', address: 'memory', port: 1 }],
-  stateMachine: new MapWithMachines({ lists: lists.create(), alarm: { stateMachine: new Alarm() } }),
-  storage: memoryStorage(),
-  transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
-});
+import { bytesOf, callOf, lists, node, twoBuffers, withPayload } from './spoiled-machine-calls-setup.ts';
 
 beforeAll(async () => {
   await node.start();
@@ -51,27 +28,6 @@ describe.each(['apply', 'read'])('%s of a state machine beside the map', (method
     for (const data of [[...bytes], bytes.toJSON(), { ...bytes, length: bytes.length }]) {
       expect((await node[method]({ ...call, data })).value).toEqual(value);
     }
-  });
-
-  it.each([
-    ['bytes with a forged length', /base64/, withPayload(['Buffer', 3], [4], { length: 5 }, forgedLength)],
-    ['bytes from a sparse list', /base64/, withPayload(['Bytes', 3], [4], sparseList)],
-    ['a sparse list', /too large/, withPayload(sparseList)],
-    ['a sparse list as its type', /^.{0,99}unknown .{0,99}$/, [{ type: 1 }, sparseList]],
-    ['a list that doubles 40 times', /too large/, withPayload(...times(40, (i) => [i + 3, i + 3]), 0)],
-    [
-      'thousands of buffers from one text',
-      /repeats/,
-      withPayload(
-        times(4_000, (i) => i + 5),
-        [4],
-        'A'.repeat(100_000),
-        ...times(4_000, () => ['Buffer', 3]),
-      ),
-    ],
-  ])('rejects %s', async (_, reason, json) => {
-    const invalid = { code: 'RAFT_INVALID_COMMAND', message: expect.stringMatching(reason) };
-    await refuseForgedLengths(() => expect(node[method](callOf(json))).rejects.toMatchObject(invalid));
   });
 });
 

@@ -1,23 +1,11 @@
-import { EntryBlock, RaftError } from '@raft/core';
+import { EntryBlock } from '@raft/core';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { raft } from '../generated/raft.js';
-import { decodeHandshake, decodeHandshakeReply, decodeMessage, encodeMessage, wireLimits } from '../src/index.js';
+import { decodeMessage, encodeMessage, wireLimits } from '../src/index.js';
 import { anyMessage } from './arbitraries.js';
-
-const decoders = { decodeMessage, decodeHandshake, decodeHandshakeReply };
-
-/** Decoding any bytes must return a value or throw `RAFT_CONNECTION_FAILED`. */
-function expectOrderly(decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array): void {
-  try {
-    decode(bytes);
-  } catch (error) {
-    expect(error).toBeInstanceOf(RaftError);
-    expect((error as RaftError).code).toBe('RAFT_CONNECTION_FAILED');
-    expect((error as RaftError).fatal).toBe(false);
-  }
-}
+import { expectOrderly } from './hostile-setup.js';
 
 function envelope(body: Parameters<typeof raft.v1.Envelope.encode>[0]): Uint8Array {
   return raft.v1.Envelope.encode(body).finish();
@@ -26,25 +14,6 @@ function envelope(body: Parameters<typeof raft.v1.Envelope.encode>[0]): Uint8Arr
 const malformed = expect.objectContaining({ code: 'RAFT_CONNECTION_FAILED', details: { malformed: true } });
 
 describe('hostile bytes', () => {
-  it.each(Object.entries(decoders))('%s throws only RAFT_CONNECTION_FAILED on random bytes', (_name, decode) => {
-    fc.assert(
-      fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => expectOrderly(decode, bytes)),
-      { numRuns: rounds(2000) },
-    );
-  });
-
-  it('a message with changed bytes decodes to another message or throws RAFT_CONNECTION_FAILED', () => {
-    const change = fc.record({ at: fc.nat(), to: fc.nat(255) });
-    fc.assert(
-      fc.property(anyMessage, fc.array(change, { minLength: 1, maxLength: 5 }), (message, changes) => {
-        const bytes = Buffer.from(encodeMessage(message));
-        for (const { at, to } of changes) bytes[at % bytes.length] = to;
-        expectOrderly(decodeMessage, bytes);
-      }),
-      { numRuns: rounds(3000) },
-    );
-  });
-
   it('a truncated message decodes to a shorter message or throws RAFT_CONNECTION_FAILED', () => {
     fc.assert(
       fc.property(anyMessage, fc.nat(), (message, cut) => {

@@ -16,7 +16,10 @@ export const testFiles = testedFolders.flatMap((folder) =>
   filesIn(join(root, folder, 'test'), /\.test\.ts$/).map((name) => `${folder}/test/${name.replaceAll('\\', '/')}`),
 );
 
-/** By package, the slow files that take only seconds and need no server. */
+/** Further seeds and variants of the quick tests. They need no more than those do. */
+export const variantFiles = testFiles.filter((file) => file.endsWith('.more.slow.test.ts'));
+
+/** By package, the other slow files that take only seconds and need no server. */
 const shortSlowFiles = {
   cli: ['directory', 'dry-run', 'files', 'operations', 'recovery', 'wait'],
   client: ['access', 'failover', 'guarantees', 'order'],
@@ -39,6 +42,7 @@ const shortSlowFiles = {
 /** The files that `tooling/test/forms` and mutation testing choose from, to run them many times. */
 export const repeatableFiles = [
   ...testFiles.filter((file) => !file.endsWith('.slow.test.ts')),
+  ...variantFiles,
   ...Object.entries(shortSlowFiles).flatMap(([folder, names]) =>
     names.map((name) => `packages/${folder}/test/${name}.slow.test.ts`),
   ),

@@ -1,20 +1,9 @@
 import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { blockHeaderBytes, EntryBlock, EntryType, entrySize, type Proposal } from '../../src/contracts/entry-block.js';
+import { blockHeaderBytes, EntryBlock, EntryType, type Proposal } from '../../src/contracts/entry-block.js';
 import { isFatal } from '../../src/contracts/errors.js';
-
-const types = fc.constantFrom(...Object.values(EntryType));
-const proposals: fc.Arbitrary<Proposal> = fc.record(
-  {
-    type: types,
-    data: fc.uint8Array({ maxLength: 40 }),
-    trace: fc.string({ unit: 'binary-ascii', maxLength: 60 }),
-  },
-  { requiredKeys: ['type', 'data'] },
-);
-const batches = fc.array(proposals, { minLength: 1, maxLength: 12 });
-const times = { clusterTime: 12.5, wallTime: 1_700_000_000_000 };
+import { batches, corrupt, times } from './entry-block-setup.js';
 
 /** The same bytes with a valid checksum: corruption that only the structure reveals. */
 function resealed(bytes: Buffer): Buffer {
@@ -22,47 +11,7 @@ function resealed(bytes: Buffer): Buffer {
   return bytes;
 }
 
-function corrupt(bytes: Uint8Array): unknown {
-  try {
-    EntryBlock.decode(bytes);
-  } catch (error) {
-    return error;
-  }
-  return undefined;
-}
-
 describe('a block of entries', () => {
-  it('is unchanged after encoding and decoding', () => {
-    const places = fc.record({
-      index: fc.integer({ min: 1, max: 2 ** 52 }),
-      term: fc.integer({ min: 0, max: 2 ** 52 }),
-    });
-    fc.assert(
-      fc.property(batches, places, fc.double({ noNaN: true }), (batch, { index, term }, clusterTime) => {
-        const block = EntryBlock.encode(index, term, { ...times, clusterTime }, batch);
-        const read = EntryBlock.decode(Uint8Array.from(block.bytes));
-        expect(read).toMatchObject({
-          firstIndex: index,
-          term,
-          count: batch.length,
-          lastIndex: index + batch.length - 1,
-        });
-        expect(read.entries()).toEqual(
-          batch.map(({ type, data, trace = '' }, i) => ({
-            index: index + i,
-            term,
-            type,
-            data: Buffer.from(data),
-            trace,
-            clusterTime,
-            wallTime: times.wallTime,
-          })),
-        );
-        expect(read.byteLength).toBe(blockHeaderBytes + batch.reduce((sum, entry) => sum + entrySize(entry), 0));
-      }),
-    );
-  });
-
   it('gives the same bytes for the same entries', () => {
     fc.assert(
       fc.property(batches, (batch) => {
@@ -115,17 +64,6 @@ describe('corruption', () => {
     { type: EntryType.noop, data: Buffer.alloc(0) },
   ];
   const { bytes } = EntryBlock.encode(5, 3, times, batch);
-
-  it('of any single byte is detected, whatever its new value', () => {
-    for (let at = 0; at < bytes.length; at++) {
-      for (let flip = 1; flip < 256; flip++) {
-        const damaged = Buffer.from(bytes);
-        damaged[at]! ^= flip;
-        if (corrupt(damaged) === undefined) expect.fail(`byte ${at} with ${flip} went unnoticed`);
-      }
-    }
-    expect(corrupt(bytes)).toBeUndefined();
-  });
 
   it('by missing or extra bytes at the end is detected', () => {
     for (let length = 0; length < bytes.length; length++) expect(corrupt(bytes.subarray(0, length))).toBeDefined();

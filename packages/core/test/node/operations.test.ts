@@ -137,25 +137,6 @@ it('a dry run of a membership change runs the checks, and changes nothing', asyn
   expect(cluster.node('a').configuration().index).toBe(index);
 });
 
-it('dead-server cleanup waits long enough for a reboot, and keeps three voters', async () => {
-  const timing = {
-    heartbeatIntervalMs: 10_000,
-    electionTimeoutMinMs: 30_000,
-    electionTimeoutMaxMs: 60_000,
-    healthCheckIntervalMs: 0,
-  };
-  await using cluster = await TestCluster.start([...ids, 'd', 'e'], { deadServerCleanup: true, ...timing });
-  const node = await cluster.leader();
-  await cluster.node('d').stop();
-  await cluster.node('e').stop();
-  await after(20 * 60_000);
-  expect(configurationOf(node).voters).toHaveLength(5);
-  await after(15 * 60_000);
-  await cluster.node('c').stop();
-  await after(60 * 60_000);
-  expect(configurationOf(node).voters).toEqual(ids);
-});
-
 describe('logging', () => {
   it('gives no warning during a healthy start and restart', async () => {
     const logger = { ...silentLogger, warn: vi.fn(), error: vi.fn(), child: () => logger };

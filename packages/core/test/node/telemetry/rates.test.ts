@@ -42,16 +42,6 @@ describe('the recorded times of a growing index', () => {
     expect(times.since(5, 9_000)).toBe(8_000);
   });
 
-  it('are bounded in number, at the cost of precision', () => {
-    const times = new IndexTimes();
-    for (let index = 1; index <= 100_000; index++) times.poll(index, index);
-    for (const lag of [1, 10, 1_000, 50_000, 99_000]) {
-      const told = times.since(100_000 - lag, 100_000);
-      expect(told).toBeLessThanOrEqual(lag);
-      expect(told).toBeGreaterThanOrEqual(0.85 * lag - 1);
-    }
-  });
-
   it('are reset when a log was replaced by a shorter one', () => {
     const times = new IndexTimes();
     times.poll(100, 0);
