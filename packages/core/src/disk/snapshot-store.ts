@@ -75,19 +75,23 @@ export class SnapshotStore {
   /** The chunk that holds `offset`, and the intact ones that begin within `bytes` after it. */
   private async fetch(snapshot: StoredSnapshot, offset: number, bytes: number): Promise<Chunk[]> {
     const end = chunkKey(snapshot.key, offset + bytes);
-    const records = await this.storage
-      .getRange(chunkKey(snapshot.key, offset), end, { limit: maxChunksAtOnce })
-      .catch((error: unknown) => {
-        // A storage with its own checksums fails the whole range for one chunk, which the caller may never need.
-        if (isCorruption(error)) return [];
-        throw error;
-      });
+    const records = await this.rangeUnlessCorrupt(chunkKey(snapshot.key, offset), end);
     const chunks = records.flatMap(({ key, value }) => {
       const data = unframe(value);
       return data === null || data.length === 0 ? [] : [{ start: chunkOffset(key), data }];
     });
     if (chunks[0]?.start === offset) return chunks;
     return [{ start: offset, data: await this.readFrom(snapshot, offset) }, ...chunks];
+  }
+
+  /** A storage with its own checksums fails the whole range for one chunk, which the caller may never need. */
+  private async rangeUnlessCorrupt(start: Uint8Array, end: Uint8Array): ReturnType<Storage['getRange']> {
+    try {
+      return await this.storage.getRange(start, end, { limit: maxChunksAtOnce });
+    } catch (error) {
+      if (isCorruption(error)) return [];
+      throw error;
+    }
   }
 
   /** The whole snapshot, checked against its size and checksum. */

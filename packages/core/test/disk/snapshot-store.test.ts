@@ -1,6 +1,6 @@
 import { crc32 } from 'node:zlib';
 import { expect, it, vi } from 'vitest';
-import type { SnapshotKey } from '../../src/disk/keys.js';
+import { chunkKey, type SnapshotKey } from '../../src/disk/keys.js';
 import { SnapshotStore, type StoredSnapshot } from '../../src/disk/snapshot-store.js';
 import { memoryStorage, RaftError } from '../../src/index.js';
 import { snapshotAt } from '../consensus/harness/index.js';
@@ -75,4 +75,15 @@ it('a corrupt chunk does not keep a reader from those before it, in a storage wi
   const chunks = store.stream(stored(key));
   expect(String((await chunks.next()).value)).toBe('one');
   await expect(chunks.next()).rejects.toMatchObject(damage);
+});
+
+it('a snapshot is read from a storage whose getRange returns no promise', async () => {
+  const key: SnapshotKey = { origin: 'own', index: 5, term: 1 };
+  const storage = memoryStorage();
+  await storage.open();
+  const store = new SnapshotStore(storage);
+  await store.putChunk(key, 0, Buffer.from('one'));
+  const records = await storage.getRange(chunkKey(key, 0), chunkKey(key, 1));
+  storage.getRange = () => records;
+  expect(String(await store.reader(stored(key), 16)(0))).toBe('one');
 });
