@@ -12,3 +12,12 @@ it('the rules of a request share one listener, and all learn that the client has
   response.emit('close');
   expect(requests.every(({ signal }) => signal.aborted)).toBe(true);
 });
+
+it('a rule that begins after the client has gone is not aborted because an earlier rule ran', () => {
+  const message = Object.assign(new IncomingMessage(new Socket()), { method: 'DELETE' });
+  const response = new ServerResponse(message);
+  const earlier = nodeRequest(message, response);
+  response.emit('close');
+  expect(earlier.signal.aborted).toBe(true);
+  expect(nodeRequest(message, response).signal.aborted).toBe(false);
+});

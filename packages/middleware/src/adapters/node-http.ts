@@ -29,7 +29,8 @@ export function requestOf(message: Incoming, response: ServerResponse): Request 
 /** Aborts when the client goes away. All rules of a request share it, because Node warns of more than ten listeners. */
 function signalOf(response: ServerResponse): AbortSignal {
   const known = signals.get(response);
-  if (known !== undefined) return known;
+  // A client need not wait for the response, so a rule that begins after it has gone still runs.
+  if (known?.aborted === false) return known;
   const aborted = new AbortController();
   response.once('close', () => {
     if (!response.writableFinished) aborted.abort();
