@@ -57,6 +57,16 @@ test('generated sources and dates in the future do not fail a build', async () =
   expect(await build("fs.mkdirSync('src/generated')")).toMatchObject({ code: 0 });
 });
 
+test('a build goes on when its output is no longer read', async () => {
+  const { pathOf, write } = smallWorkspace();
+  write('hook.cjs', '');
+  const program = "import('./tooling/scripts/lib/build.mjs').then(({ buildAloud }) => buildAloud([]))";
+  const args = ['-c', '"$0" -e "$1" | true', process.execPath, program];
+  const { output } = await runCaptured({ file: 'sh', args, cwd: pathOf('../..') });
+  expect(output).not.toContain('EPIPE');
+  expect(existsSync(pathOf('dist/index.js'))).toBe(true);
+});
+
 test('a forced build, as for a release, does not use the cache', async () => {
   const { build } = smallWorkspace();
   await build();

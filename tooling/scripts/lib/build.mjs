@@ -39,6 +39,8 @@ export async function build(args = []) {
  * @param {string[]} args Those of `turbo run`.
  */
 export async function buildAloud(args) {
+  // The build goes on if its reader stops early, as `head` does.
+  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => {});
   const { code, output } = await runCaptured(buildCommand(args), (chunk, stream) => process[stream].write(chunk));
   if (code === 0) requireAllTasks(output);
   return code;
