@@ -7,13 +7,13 @@ import { redirectSources } from './public-tests.mjs';
 
 /** Fault scenarios and randomized searches take minutes, and show nothing about the API. */
 const scenarios = [
-  /\.slow\.|simulat|linearizability-(brute|speed|wing|kv)|conformance|hostile|hanging-up|slow-disk|damage|corruption|lost-writes/,
+  /(?<!\.more)\.slow\.|simulat|linearizability-(brute|speed|wing|kv)|conformance|hostile|hanging-up|slow-disk|damage|corruption|lost-writes/,
   /^packages\/core\/.*(regressions|bootstrap|discovery|identity|repair|upkeep|autopilot|availability|watchdogs|overload|settling)/,
   /^packages\/core\/.*(power-cut|restart|stop-during|foreign-data|pace|task-drain|disk-reserve|capabilities)/,
   /^packages\/(storage|transport|testing)[^/]*\/(?!.*(readme|guide|options|dsn|own-store|models))/,
 ];
 /** These examine the files of their checkout. */
-const ofCheckout = /\/(generated|packages|types|go-names\/names|sources\/(events|errors))\.test/;
+const ofCheckout = /\/(generated|packages|types|go-names\/names|sources\/(events|errors))\.(test|more)/;
 
 /**
  * @param {string} version  Of the release's `@raft/core`.
