@@ -12,6 +12,8 @@ const isQuick = process.env.RAFT_TESTS === 'quick';
 const quickFlags = [
   // In short tests, inlining costs the optimizing compiler more time than it saves.
   '--no-turbo-inlining',
+  // For the same reason, a function must run for longer before it is optimized. Later versions of Node lack this flag.
+  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=1000000'] : []),
   // Tests pass wrong options, let the listeners of jobs fail, and use the fake timers of `node:test`.
   ...['RaftOptionWarning', 'RaftQueueWarning', 'ExperimentalWarning'].map((name) => `--disable-warning=${name}`),
 ];
