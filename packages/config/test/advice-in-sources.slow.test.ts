@@ -14,6 +14,7 @@ const libraryNames = /\b\w+\((?:'[^']*'|\w+, \{[^}]*\})?\)|\b[a-z]+(?:[A-Z][a-z]
 /** Names in messages about mistakes in a program, which no configuration or command can cause. */
 const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/util/chunks.ts': ['snapshot()', 'from()'],
+  'core/src/disk/snapshot-format.ts': ['snapshot()'],
   'core/src/memory/storage.ts': ['open()'],
   'core/src/node/loop/pending-calls.ts': ['timeoutMs'],
   'core/src/node/node-membership.ts': ['replaceNodes', 'expectedIndex', 'configuration()'],
