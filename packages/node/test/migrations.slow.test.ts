@@ -1,3 +1,4 @@
+import { json } from 'node:stream/consumers';
 import { systemClock } from '@raft/core';
 import { KvClient } from '@raft/kv';
 import { defineStateMachine } from '@raft/state-machine';
@@ -18,6 +19,32 @@ const user = (more = {}) =>
     queries: { all: (state) => state },
     ...more,
   });
+
+/** Like `user`, but a plain state machine, which has no trial of its own. */
+const mailClass = (version) => ({
+  ...user(),
+  create() {
+    let mail = '';
+    const stateMachine = {
+      version,
+      apply: ({ command }) => {
+        mail = command.payload;
+      },
+      query: () => mail,
+      onVersionChange: () => {
+        mail = mail.toLowerCase();
+      },
+      tryVersionChange: async () => void mail.toLowerCase(),
+      async *snapshot() {
+        yield Buffer.from(JSON.stringify(mail));
+      },
+      async restore(chunks) {
+        mail = await json(chunks);
+      },
+    };
+    return { ...user().create(), stateMachine };
+  },
+});
 
 describe.each(['machines', 'stateMachine'])('with %s', (form) => {
   it('a migration that throws leaves the old version, until the state is corrected', () =>
@@ -48,6 +75,20 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       );
       await cluster.at(0).apply('set', 'Ann');
       await allHave({ mail: 'ann', totals: { runs: 1 } });
+    }));
+
+  it('a class with tryVersionChange keeps the old version too, until the state is corrected', () =>
+    inVirtualTime(async () => {
+      await using cluster = new DeployedCluster(3, form);
+      const logger = { ...recordingLogger(), error: vi.fn() };
+      await cluster.joinAll(mailClass(1));
+      await cluster.at(0).apply('set', null);
+      for (const i of cluster.all) await cluster.stop(i).then(() => cluster.join(i, mailClass(2), { logger }));
+      await sleep(2_000);
+      expect(logger.error.mock.calls[0][1]).toMatch(/'seats' stays at version 1.*version 2 fails.*toLowerCase/);
+      await cluster.at(0).apply('set', 'Ann');
+      await sleep(2_000);
+      for (const i of cluster.all) expect((await cluster.at(i).read('all')).value).toBe('ann');
     }));
 
   it.each([1, 3])(

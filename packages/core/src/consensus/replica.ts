@@ -234,6 +234,15 @@ export class Replica extends RaftState {
     if (progress?.state === 'snapshot') progress.becomeProbe();
   }
 
+  /** There is no snapshot for the empty `peer`: sends it the log instead. Returns false if the log is compacted. */
+  sendWholeLog(peer: string): boolean {
+    const progress = this.leadership?.progress.get(peer);
+    if (progress?.state !== 'snapshot' || progress.takesWholeLog || this.log.start.index > 1) return false;
+    progress.takesWholeLog = true;
+    progress.becomeProbe(2);
+    return true;
+  }
+
   /** The snapshot is stored up to `offset`: requests the next chunk. */
   snapshotChunkStored(from: string, snapshotIndex: number, offset: number, time: Time): void {
     this.advance(time);

@@ -101,6 +101,17 @@ export interface VersionedParts {
   digests?(): Readonly<Record<string, string>>;
   /** The parts in which two results of `StateMachine.digest` differ. */
   differing?(digest: string, other: string): readonly string[];
+  /** Default: a part's migrations are not tried. */
+  trialsOf?(part: string): Trials;
+}
+
+/** The ways to try the migrations of one state machine. The first that it has is used. @internal */
+export interface Trials {
+  /** As in `StateMachine`, except that `previousVersion` is 0 for a part that has not started. */
+  readonly tryVersionChange?:
+    | ((entry: EntryContext & { readonly previousVersion: number }) => void | Promise<void>)
+    | undefined;
+  readonly tryMigration?: MachineHooks['tryMigration'] | undefined;
 }
 
 /**

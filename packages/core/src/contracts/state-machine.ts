@@ -148,6 +148,13 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
    */
   onVersionChange?(entry: EntryContext & { readonly previousVersion: number }): void | Promise<void>;
   /**
+   * Throws what `onVersionChange` would throw on the current state, and changes nothing: for example, it migrates in a
+   * transaction and rolls that back. The leader calls it before it appends the entry, and applies no entry and starts no
+   * query until it has ended. After a throw, the cluster serves at the old version, and the leader logs the error and
+   * tries again after a later command. Default: a migration is not tried.
+   */
+  tryVersionChange?(entry: EntryContext & { readonly previousVersion: number }): void | Promise<void>;
+  /**
    * The cluster time at which `onWake` is to be called; undefined for never. Must depend only on the state, and be cheap: it
    * is called after every batch of entries.
    */

@@ -18,6 +18,7 @@ import {
   commandTypesOf,
   isPromiseLike,
   type OwnCall,
+  type Trials,
   UnknownCommand,
 } from '@raft/core/internal';
 import {
@@ -164,6 +165,21 @@ export class HostedMachine {
       },
       close: () => watcher.close(),
     };
+  }
+
+  get trials(): Trials {
+    const { raftHooks, tryVersionChange } = this.machine;
+    return {
+      tryVersionChange: tryVersionChange && ((entry) => this.#tryVersionChange(entry)),
+      tryMigration: raftHooks?.tryMigration?.bind(raftHooks),
+    };
+  }
+
+  async #tryVersionChange(entry: EntryContext & { readonly previousVersion: number }): Promise<void> {
+    const previousVersion = Math.max(1, entry.previousVersion);
+    // A query has already had the initial state migrated, which shows whether that works.
+    if (this.#initial !== undefined) await this.#initial;
+    else if (entry.version > previousVersion) await this.machine.tryVersionChange?.({ ...entry, previousVersion });
   }
 
   /**

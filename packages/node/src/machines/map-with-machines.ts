@@ -56,7 +56,6 @@ export class MapWithMachines implements StateMachine {
       keepRejected: (index, error) => {
         for (const { machine } of this.#active) machine.raftHooks?.keepRejected?.(index, error);
       },
-      tryMigration: (entry, part) => this.#hooksOf(part)?.tryMigration?.(entry, part),
       missingFields: (part) => this.#hooksOf(part)?.missingFields?.(part) ?? [],
       access: Object.assign(Object.create(this.map.access), {
         describe: (call: unknown) => {
@@ -80,6 +79,7 @@ export class MapWithMachines implements StateMachine {
         },
         digests: () => tableOf(this.#active, (one) => String(one.digest() ?? '') || undefined),
         differing: (digest, other) => this.#differing(digest.split(' '), other.split(' ')),
+        trialsOf: (part) => this.#all.find(({ name }) => name === part)?.trials ?? {},
         raise: async (versions, entry) => {
           for (const one of this.#all) await one.raise(versions[one.name] ?? 0, entry);
           this.#versionsChanged();

@@ -45,6 +45,8 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
   readonly version: number;
   readonly versionOf?: (tagged: TaggedCommand) => number;
   readonly validate?: (tagged: TaggedCommand) => unknown;
+  /** Only the leader runs it, so a trial that changes the state shows as a difference between the nodes. */
+  readonly tryVersionChange?: NonNullable<StateMachine['tryVersionChange']>;
 
   constructor(
     private readonly host: Host,
@@ -59,6 +61,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
     this.version = contextOf(inner).version;
     if (inner.versionOf !== undefined) this.versionOf = (tagged) => inner.versionOf!(decode(tagged));
     if (inner.validate !== undefined) this.validate = (tagged) => inner.validate!(decode(tagged));
+    if (inner.tryVersionChange !== undefined) this.tryVersionChange = (entry) => inner.tryVersionChange!(entry);
   }
 
   onVersionChange(entry: EntryContext & { readonly previousVersion: number }): Promise<void> {

@@ -94,6 +94,7 @@ function sendNext(replica: RaftState, leadership: Leadership, peer: string, prog
   const { shared } = leadership;
   if (progress.state === 'snapshot' || progress.readingFrom > 0 || progress.probing) return false;
   if (progress.next - 1 < log.start.index) return needSnapshot(replica, peer, progress);
+  if (prefersSnapshot(replica, progress)) return needSnapshot(replica, peer, progress);
   if (progress.asks) return sendAppend(replica, peer, progress, appendRequest(replica, leadership, progress.next, []));
   if (progress.next > log.lastIndex) return sendCommit(replica, leadership, peer, progress);
   const ready = shared.get(progress.next);
@@ -184,7 +185,15 @@ function sendAppend(replica: RaftState, peer: string, progress: Progress, messag
   return !progress.probing;
 }
 
-/** The follower needs compacted entries, so it gets a snapshot first. */
+/**
+ * Whether an empty follower gets a snapshot in place of the log, whose old commands it would apply with the current code.
+ * An empty follower may have entry 1, which is the first configuration.
+ */
+function prefersSnapshot({ options, log }: RaftState, { next, takesWholeLog }: Progress): boolean {
+  return next <= 2 && options.sendsSnapshotToEmpty === true && !takesWholeLog && next <= (log.snapshot?.index ?? 0);
+}
+
+/** The follower gets a snapshot first, usually because it needs compacted entries. */
 function needSnapshot(replica: RaftState, peer: string, progress: Progress): false {
   const { log, time, options } = replica;
   const { snapshot } = log;

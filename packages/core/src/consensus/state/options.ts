@@ -35,6 +35,8 @@ export interface ReplicaOptions extends ConsensusTuning {
   readonly promisedStickinessMs: number;
   /** 0 to 100 with priority elections: the lower the value, the later this node campaigns. Null: no priorities. */
   readonly electionPriority: number | null;
+  /** Whether a follower with an empty log gets a snapshot, although the leader still has every entry. Default false. */
+  readonly sendsSnapshotToEmpty?: boolean;
 }
 
 /** The time at which an input arrives, on both clocks. */

@@ -99,6 +99,8 @@ export class Progress {
   snapshotIndex = 0;
   /** The snapshot offset that the follower last requested. */
   snapshotOffset = 0;
+  /** No snapshot could be made for this follower, so it gets the log from its start. */
+  takesWholeLog = false;
   readonly window: InflightWindow;
 
   constructor(next: number, now: number, window: InflightWindow) {

@@ -72,6 +72,7 @@ export class Applier<C, R, Q, A> {
   /** The log was replaced by a snapshot that is not durable yet: nothing is applied until it is restored. */
   private awaitsRestore = false;
   private captures: CaptureRequest[] = [];
+  private tasks: (() => Promise<void>)[] = [];
   private running: Promise<void> | null = null;
   /** An apply, capture or restore is in progress: synchronously, or in `running`. */
   private busy = false;
@@ -97,6 +98,7 @@ export class Applier<C, R, Q, A> {
     this.clusterTime = clusterTime;
     this.parts.runner.outcomes.startAfter(index);
     this.parts.runner.readWakeTime();
+    this.parts.runner.changedAt = Math.max(index, machineApplied);
     this.parts.applied.advance(index);
   }
 
@@ -150,6 +152,12 @@ export class Applier<C, R, Q, A> {
     });
   }
 
+  /** Runs `task` between two applies, while no query runs. It must not reject. A stop drops a task that has not begun. */
+  betweenEntries(task: () => Promise<void>): void {
+    this.tasks.push(task);
+    this.run();
+  }
+
   /** Starts no new work, and resolves when the current work has finished. */
   async stop(): Promise<void> {
     this.stopped = true;
@@ -164,7 +172,11 @@ export class Applier<C, R, Q, A> {
     if (this.stopped) return false;
     if (this.restore !== null) return true;
     if (this.awaitsRestore) return false;
-    return this.captures.length > 0 || this.parts.applied.current < this.target;
+    return this.hasRequests || this.parts.applied.current < this.target;
+  }
+
+  private get hasRequests(): boolean {
+    return this.captures.length > 0 || this.tasks.length > 0;
   }
 
   private run(): void {
@@ -201,7 +213,7 @@ export class Applier<C, R, Q, A> {
   private applyAtOnce(): Promise<void> | undefined {
     const { clock, applied, log } = this.parts;
     const until = clock.now() + sliceMs;
-    while (this.hasWork && this.restore === null && this.captures.length === 0 && !applied.hasQueries) {
+    while (this.hasWork && this.restore === null && !this.hasRequests && !applied.hasQueries) {
       const block = log.cache.holding(applied.current + 1);
       if (block === undefined) return undefined;
       const rest = this.applyBlock(block, this.target);
@@ -216,9 +228,17 @@ export class Applier<C, R, Q, A> {
     while (this.hasWork) {
       if (this.restore !== null) await this.restoreNow(this.restore);
       else if (this.captures.length > 0) await this.captureNow();
+      else if (this.tasks.length > 0) await this.runTask(this.tasks.shift()!);
       else await this.applyNext();
       await this.yieldIfDue();
     }
+  }
+
+  private async runTask(task: () => Promise<void>): Promise<void> {
+    const { applied } = this.parts;
+    await applied.holdAfterQueries();
+    if (!this.stopped) await task();
+    applied.advance(applied.current);
   }
 
   /** Yields to the event loop after each time slice, so that heartbeats are not delayed. */
@@ -419,6 +439,7 @@ export class Applier<C, R, Q, A> {
     runner.setVersion(state.applicationVersion);
     await stateMachine.restore(state.machine, restoreContext(snapshot.metadata, runner.version));
     runner.warnOfRestoredState();
+    runner.changedAt = snapshot.metadata.index;
     runner.outcomes.startAfter(snapshot.metadata.index);
     runner.readWakeTime();
     this.parts.replayGuard?.restored();

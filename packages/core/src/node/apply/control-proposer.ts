@@ -6,11 +6,13 @@ import { FeatureLevel } from '../../log/feature-level.js';
 import { wholeMachine } from '../config/machine-code.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { ClockProposer } from './clock-proposer.js';
-import { MigrationTrial } from './migration-trial.js';
+import { MigrationTrial, type MigrationTrialParts } from './migration-trial.js';
 
-export interface ControlProposerParts extends ContextWith<'driver' | 'applied' | 'capabilities' | 'memberCodes'> {
+export interface ControlProposerParts
+  extends ContextWith<'driver' | 'capabilities' | 'memberCodes'>,
+    MigrationTrialParts {
   readonly clockProposer: Pick<ClockProposer, 'dateAt'>;
-  readonly runner: { readonly version: number; readonly wakeTime: number | undefined };
+  readonly runner: { readonly version: number; readonly wakeTime: number | undefined; readonly changedAt: number };
   /** The application version of a member's code; null while the member is unreachable. */
   versionOf(id: string): number | null;
 }
@@ -32,7 +34,7 @@ export class ControlProposer {
   private readonly trial: MigrationTrial;
 
   constructor(private readonly parts: ControlProposerParts) {
-    this.trial = new MigrationTrial(parts);
+    this.trial = new MigrationTrial(parts, () => this.poll());
   }
 
   /** Appends an entry that raises a version or wakes the state machine, if one is due. Call it on every tick. */
@@ -92,13 +94,13 @@ export class ControlProposer {
     if (options.applicationVersion > runner.version) {
       // A member that is down prevents a higher version, because it may return with older code.
       const version = Math.min(...[replica.id, ...replica.others()].map((id) => versionOf(id) ?? 1));
-      if (version > runner.version && this.trial.passes(wholeMachine, runner.version, version, time))
-        return { kind: 'version', version };
+      const migration = { part: wholeMachine, previousVersion: runner.version, version };
+      if (version > runner.version && this.trial.passes(migration, time)) return { kind: 'version', version };
     }
     const { since = options.applicationVersion } = options.hooks.parts ?? {};
     const rising = runner.version < since ? undefined : memberCodes.risingParts();
     const parts = Object.entries(rising ?? {}).filter(([part, version]) =>
-      this.trial.passes(part, options.hooks.parts?.current()[part] ?? 0, version, time),
+      this.trial.passes({ part, previousVersion: options.hooks.parts?.current()[part] ?? 0, version }, time),
     );
     return parts.length === 0 ? null : { kind: 'version', version: runner.version, parts: Object.fromEntries(parts) };
   }

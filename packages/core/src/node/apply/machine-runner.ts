@@ -34,6 +34,8 @@ export class MachineRunner<C, R> {
   version = 1;
   /** The state machine's `nextWakeTime` at the applied index. */
   wakeTime: number | undefined;
+  /** The state has not changed after this index. */
+  changedAt = 0;
   readonly outcomes: Outcomes;
   /**
    * Whether an earlier process may have applied the entry. `ReplayCheck` then decides whether an unknown command stops
@@ -109,6 +111,7 @@ export class MachineRunner<C, R> {
     const { stateMachine, hooks, codec, skipEntries } = this.options;
     const { version } = this;
     this.appliedCommands++;
+    this.changedAt = index;
     if (skipEntries?.includes(`${index}:${term}`) === true) return this.skip(entry);
     try {
       const decoded = sharesMemory(codec) ? undefined : (hooks.decodeCommand?.(data, stateMachine) as C | undefined);
@@ -186,6 +189,7 @@ export class MachineRunner<C, R> {
 
   private call(entry: LogEntry, hook: (context: EntryContext) => void | Promise<void>): undefined | Promise<undefined> {
     const { index, term, clusterTime, wallTime } = entry;
+    this.changedAt = index;
     const fail = (error: unknown): never => {
       throw failure(entry, error, fixAdvice);
     };

@@ -1,58 +1,156 @@
 import type { Time } from '../../consensus/state/options.js';
 import { RaftError } from '../../contracts/errors.js';
-import { TimeBudget } from '../../util/time-budget.js';
+import type { Trials } from '../../contracts/machine-hooks.js';
+import type { EntryContext } from '../../contracts/state-machine.js';
+import { wholeMachine } from '../config/machine-code.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { type TrialResult, TrialResults } from './trial-results.js';
+
+export interface MigrationTrialParts extends ContextWith<'applied' | 'peerRpc'> {
+  readonly runner: { readonly changedAt: number };
+  /** Runs `work` while nothing else uses the state machine. */
+  betweenEntries(work: () => Promise<void>): void;
+}
+
+/** One migration of the state machine `part`. `previousVersion` is 0 for a part that has not started. */
+interface Migration {
+  readonly part: string;
+  readonly previousVersion: number;
+  readonly version: number;
+}
+
+/** Later commands can break a migration, so a trial that has passed counts only for this many times its duration. */
+const validFor = 30;
+/** A failed trial is repeated only after this many times its duration, so that trials leave time to serve. */
+const pauseFor = 20;
 
 /**
  * On the leader: tries a migration before its entry is appended. Once the entry is committed, a migration that throws
  * stops every member.
  */
 export class MigrationTrial {
-  /**
-   * For each state machine, the version whose trial has passed, and until when that result is valid.
-   *
-   * A slow trial can block the leader until it is deposed, and its migration entry is then lost. If every election led
-   * to another trial, no leader would ever commit the entry. So a re-elected leader reuses its result.
-   */
-  readonly #passed = new Map<string, { readonly version: number; readonly until: number }>();
-  /** For each state machine, the applied index at which its migration last failed. */
-  readonly #failedAt = new Map<string, number>();
-  readonly #budget: TimeBudget;
-  readonly #parts: ContextWith<'applied'>;
+  readonly #parts: MigrationTrialParts;
+  readonly #results: TrialResults;
+  readonly #onProgress: () => void;
+  #isRunning = false;
+  /** The migration that `passes` may accept without a time limit, because its trial has only just ended. */
+  #justPassed: Migration | null = null;
+  /** When this node first wanted to migrate as the leader of `term`. */
+  #leading = { term: 0, since: 0 };
+  /** For each state machine, the version whose failure was logged. */
+  readonly #logged = new Map<string, number>();
 
-  constructor(parts: ContextWith<'applied'>) {
+  /** `onProgress` is called when `passes` may give another answer. */
+  constructor(parts: MigrationTrialParts, onProgress: () => void) {
     this.#parts = parts;
-    this.#budget = new TimeBudget(parts.clock);
+    this.#onProgress = onProgress;
+    this.#results = new TrialResults(parts, onProgress);
   }
 
-  passes(part: string, previousVersion: number, version: number, time: Time): boolean {
-    const { replica, applied, options, clock, logger } = this.#parts;
-    const passed = this.#passed.get(part);
-    if (passed?.version === version && time.now < passed.until) return true;
-    const failedAt = this.#failedAt.get(part);
-    // A migration that has failed is retried only when every appended command has been applied. A pending command could
-    // make it fail again after the trial has passed.
-    const isSettled = applied.current === replica.log.lastIndex;
-    if (failedAt !== undefined && (failedAt === applied.current || !isSettled || !this.#budget.hasTime)) return false;
-    const startedAt = clock.now();
-    const position = { index: replica.log.lastIndex + 1, term: replica.term };
-    const times = { clusterTime: replica.leadership!.clusterTime(time.now), wallTime: time.wall };
+  /** Whether the migration's entry may be appended now. If that is unknown, this starts a trial. */
+  passes(migration: Migration, time: Time): boolean {
+    const { part, previousVersion, version } = migration;
+    const { replica } = this.#parts;
+    const { tryVersionChange, tryMigration } = this.#trialsOf(part);
+    if (tryVersionChange === undefined && tryMigration === undefined) return true;
+    if (this.#justPassed?.part === part && this.#justPassed.version === version) return true;
+    if (this.#isRunning) return false;
+    if (this.#leading.term !== replica.term) this.#leading = { term: replica.term, since: time.now };
+    // The start of a state machine does not wait for members that are down.
+    const others = previousVersion === 0 ? [] : this.#results.ofOthers(part, version);
+    if (others === null) return false;
+    const own = this.#results.own.get(part);
+    const known = own?.version === version ? [own, ...others] : [...others];
+    const last = known.sort((a, b) => a.endedAt - b.endedAt).at(-1);
+    if (last?.error === null && time.now < last.endedAt + validFor * last.durationMs) return true;
+    if (last !== undefined && last.error !== null) {
+      this.#log(migration, last.error);
+      if (!this.#mayRepeat(last, time.now)) return false;
+    }
+    const entry = {
+      index: replica.log.lastIndex + 1,
+      term: replica.term,
+      clusterTime: replica.leadership!.clusterTime(time.now),
+      wallTime: time.wall,
+      version,
+      previousVersion,
+    };
+    if (tryVersionChange === undefined) return this.#tryAtOnce(migration, () => tryMigration!(entry, part));
+    this.#tryBetweenEntries(migration, entry, tryVersionChange);
+    return false;
+  }
+
+  #trialsOf(part: string): Trials {
+    const { stateMachine, hooks } = this.#parts.options;
+    if (part !== wholeMachine) return hooks.parts?.trialsOf?.(part) ?? {};
+    return {
+      tryVersionChange: stateMachine.tryVersionChange?.bind(stateMachine),
+      tryMigration: hooks.tryMigration?.bind(hooks),
+    };
+  }
+
+  #mayRepeat(failed: TrialResult, now: number): boolean {
+    const { replica, applied, runner } = this.#parts;
+    // A command that is appended but not applied could make the migration fail again after the trial has passed.
+    if (runner.changedAt <= failed.index || applied.current < replica.log.lastIndex) return false;
+    return now >= Math.max(failed.endedAt, this.#leading.since) + pauseFor * failed.durationMs;
+  }
+
+  /** For a trial on a copy of the state, which needs no lock. */
+  #tryAtOnce(migration: Migration, trial: () => void): boolean {
+    const startedAt = this.#parts.clock.now();
     try {
-      options.hooks.tryMigration?.({ ...position, ...times, version, previousVersion }, part);
-      // Later commands can break the migration, so the result expires. It lasts 30 times as long as the trial took,
-      // which leaves the other members time to run their own trials as leader.
-      this.#passed.set(part, { version, until: startedAt + 30 * (clock.now() - startedAt) });
+      trial();
+      this.#record(migration, startedAt, null);
       return true;
     } catch (error) {
-      this.#budget.charge(clock.now() - startedAt);
-      this.#failedAt.set(part, applied.current);
-      if (failedAt !== undefined) return false;
-      const stays = previousVersion === 0 ? 'does not start' : `stays at version ${previousVersion}`;
-      logger.error(
-        { version, err: error },
-        `${options.code.describe(part)} ${stays}, because its migration to version ${version} fails: ${RaftError.from(error).message}. Nothing was changed. Correct the state with a command and pause all writes for a moment, or roll every member back and then deploy a corrected migration`,
-      );
+      this.#record(migration, startedAt, { error });
       return false;
     }
+  }
+
+  #tryBetweenEntries(
+    migration: Migration,
+    entry: EntryContext & { readonly previousVersion: number },
+    trial: NonNullable<Trials['tryVersionChange']>,
+  ): void {
+    const { clock, replica, betweenEntries } = this.#parts;
+    this.#isRunning = true;
+    betweenEntries(async () => {
+      const startedAt = clock.now();
+      try {
+        if (replica.leadership === null) return;
+        await trial(entry);
+        this.#record(migration, startedAt, null);
+      } catch (error) {
+        this.#record(migration, startedAt, { error });
+        return;
+      } finally {
+        this.#isRunning = false;
+      }
+      this.#justPassed = migration;
+      this.#onProgress();
+      this.#justPassed = null;
+    });
+  }
+
+  #record(migration: Migration, startedAt: number, failure: { readonly error: unknown } | null): void {
+    const { clock, applied } = this.#parts;
+    const { part, version } = migration;
+    const endedAt = clock.now();
+    const error = failure && RaftError.from(failure.error).message;
+    this.#results.own.set(part, { version, index: applied.current, durationMs: endedAt - startedAt, endedAt, error });
+    if (error !== null) this.#log(migration, error, failure?.error);
+  }
+
+  #log({ part, previousVersion, version }: Migration, reason: string, err?: unknown): void {
+    const { options, logger } = this.#parts;
+    if (this.#logged.get(part) === version) return;
+    this.#logged.set(part, version);
+    const stays = previousVersion === 0 ? 'does not start' : `stays at version ${previousVersion}`;
+    logger.error(
+      { version, err },
+      `${options.code.describe(part)} ${stays}, because its migration to version ${version} fails: ${reason}. Nothing was changed. Correct the state with a command and pause all writes for a moment, or roll every member back and then deploy a corrected migration`,
+    );
   }
 }

@@ -181,6 +181,7 @@ function withState<C, R, Q, A>(
   const controls = new ControlProposer({
     ...below,
     clockProposer,
+    betweenEntries: (work) => applier.betweenEntries(work),
     versionOf: (id) => later().nodeMonitor.applicationVersionOf(id),
   });
   options.code.onChange = () => {
@@ -306,7 +307,8 @@ function withCluster<C, R, Q, A>(
 }
 
 function consensusOptions(
-  options: RaftTuning & Pick<ReplicaOptions, 'nodeId' | 'random'>,
+  options: RaftTuning &
+    Pick<ReplicaOptions, 'nodeId' | 'random'> & { readonly stateMachine: { readonly lastApplied?: unknown } },
   { incarnation }: Identity,
   promisedStickinessMs: number,
 ): ReplicaOptions {
@@ -316,6 +318,8 @@ function consensusOptions(
     incarnation,
     maxInflightAppends: disablePipeline ? 1 : maxInflightAppends,
     electionPriority: priorityElection ? priority : null,
+    // A state machine in memory gets the same by compacting the log when it starts: see `dropCoveredEntries`.
+    sendsSnapshotToEmpty: options.stateMachine.lastApplied !== undefined && options.compactionIntervalMs > 0,
     promisedStickinessMs,
   };
 }

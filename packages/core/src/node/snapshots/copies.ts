@@ -13,6 +13,8 @@ export interface CopiesParts extends ContextWith<'driver' | 'store'> {
   readonly sender: Pick<SnapshotSender, 'start'>;
   /** Resolves when the snapshots without a reader have been removed. Rejects if a copy is known not to fit. */
   makeRoom(): Promise<void>;
+  /** Returns false if the log lacks entries that `peer` needs. */
+  sendLogInstead(peer: string): boolean;
 }
 
 /** How long a copy without a reader is kept, for a send that resumes and for further members. */
@@ -50,7 +52,7 @@ export class Copies {
 
   /** Sends `peer` a copy from which the log continues. */
   async send(peer: string): Promise<void> {
-    const { replica, driver, clock, sender, readers } = this.parts;
+    const { replica, driver, clock, sender, readers, sendLogInstead } = this.parts;
     const { leadership, log, compactableTo } = replica;
     const whileLeader = (change: () => void): void => {
       if (replica.leadership === leadership) driver.input(change);
@@ -61,7 +63,10 @@ export class Copies {
       readers.leave(copy);
     } catch {
       // The snapshotter has reported the failure.
-      clock.setTimer(() => whileLeader(() => replica.snapshotFailed(peer, driver.time())), retryAfterMs);
+      whileLeader(() => {
+        if (sendLogInstead(peer)) return;
+        clock.setTimer(() => whileLeader(() => replica.snapshotFailed(peer, driver.time())), retryAfterMs);
+      });
     }
   }
 

@@ -72,7 +72,11 @@ export class Snapshots {
       onFailed: (peer) => driver.input(() => replica.snapshotFailed(peer, driver.time())),
       onCorrupt: (peer, snapshot) => {
         const startOver = (): void => driver.input(() => replica.snapshotFailed(peer, driver.time()));
-        if (snapshot.key.origin !== 'copy') return this.renew(startOver);
+        if (snapshot.key.origin !== 'copy') {
+          // A new snapshot needs a new entry, which may need this peer.
+          driver.input(() => this.sendLogInstead(peer));
+          return this.renew(startOver);
+        }
         this.copies.corrupt(snapshot);
         clock.setTimer(startOver, options.electionTimeoutMaxMs);
       },
@@ -103,7 +107,14 @@ export class Snapshots {
       await this.removing;
       await this.room?.require(this.latest?.stateBytes ?? 0);
     };
-    this.copies = new Copies({ ...parts, snapshotter, readers, sender, makeRoom });
+    this.copies = new Copies({
+      ...parts,
+      snapshotter,
+      readers,
+      sender,
+      makeRoom,
+      sendLogInstead: (peer) => this.sendLogInstead(peer),
+    });
     // A restart may have interrupted a compaction.
     const soonMs = parts.latest === null ? Number.POSITIVE_INFINITY : 5 * options.electionTimeoutMaxMs;
     this.compactLater(Math.min(options.compactionIntervalMs, soonMs));
@@ -147,6 +158,17 @@ export class Snapshots {
     }
     for (const chunk of chunks) this.receiver.receive(chunk);
     this.receiver.committed(this.parts.replica.commit);
+  }
+
+  /** Call inside an input of the driver. Serves an empty member from the log, if no snapshot can be sent to it. */
+  private sendLogInstead(peer: string): boolean {
+    const { replica, logger } = this.parts;
+    if (!replica.sendWholeLog(peer)) return false;
+    logger.warn(
+      { peer },
+      'the new member cannot get a copy of the state, so it applies the whole log with its own code. If a deploy has changed what an earlier command does, correct the failure of the snapshot, and then replace that member',
+    );
+    return true;
   }
 
   /** Streams a snapshot that covers `index`, through `encode`. The snapshot is kept for as long as it is read. */

@@ -11,12 +11,13 @@ it.each([1, 60_000])(
     const trial = new MigrationTrial({
       clock: { now: () => now },
       applied: { current: 1 },
-      replica: { term: 1, log: { lastIndex: 1 }, leadership: { clusterTime: () => now } },
-      options: { hooks: { tryMigration } },
+      peerRpc: { on() {} },
+      replica: { term: 1, others: () => [], log: { lastIndex: 1 }, leadership: { clusterTime: () => now } },
+      options: { stateMachine: {}, hooks: { tryMigration } },
     });
     const trialsAt = (lengths) => {
       now = lengths * ms;
-      trial.passes('', 1, 2, { now, wall: now });
+      trial.passes({ part: '', previousVersion: 1, version: 2 }, { now, wall: now });
       return tryMigration.mock.calls.length;
     };
     expect([0, 10, 60].map(trialsAt)).toEqual([1, 1, 2]);

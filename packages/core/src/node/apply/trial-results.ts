@@ -1,0 +1,80 @@
+import type { ContextWith } from '../shared/shared-parts.js';
+
+/** What a member found when it tried the migration of a state machine to `version`. */
+export interface TrialResult {
+  readonly version: number;
+  /** The applied index of the state that it tried. */
+  readonly index: number;
+  readonly durationMs: number;
+  /** When the trial ended. Between members, this counts from the time of the response, so it is negative. */
+  readonly endedAt: number;
+  /** What the migration threw; null if it passed. */
+  readonly error: string | null;
+}
+
+interface Survey {
+  readonly term: number;
+  readonly version: number;
+  askedAt: number;
+  readonly responses: Map<string, TrialResult | null>;
+}
+
+/**
+ * Keeps this member's last trial of each state machine, and fetches the slow trials of the others.
+ *
+ * A slow trial blocks the leader until it is deposed. If each successor ran its own, they would all be deposed in turn.
+ */
+export class TrialResults {
+  readonly own = new Map<string, TrialResult>();
+  readonly #surveys = new Map<string, Survey>();
+  readonly #parts: ContextWith<'peerRpc'>;
+  readonly #onComplete: () => void;
+
+  /** `onComplete` is called when all members have responded. */
+  constructor(parts: ContextWith<'peerRpc'>, onComplete: () => void) {
+    this.#parts = parts;
+    this.#onComplete = onComplete;
+    parts.peerRpc.on('trial', (_, part: string) => {
+      const result = this.own.get(part);
+      // A leader can run a quick trial again, on the later state that it has.
+      if (result === undefined || result.durationMs < parts.options.heartbeatIntervalMs) return null;
+      return { ...result, endedAt: result.endedAt - parts.clock.now() };
+    });
+  }
+
+  /**
+   * The slow trials of the other members, which it asks once in each term. Null until all have responded: one that is
+   * silent may still be blocked by its trial.
+   */
+  ofOthers(part: string, version: number): readonly TrialResult[] | null {
+    const { replica, clock, options } = this.#parts;
+    let survey = this.#surveys.get(part);
+    if (survey?.term !== replica.term || survey.version !== version) {
+      survey = { term: replica.term, version, askedAt: Number.NEGATIVE_INFINITY, responses: new Map() };
+      this.#surveys.set(part, survey);
+    }
+    const silent = this.#silentIn(survey);
+    if (silent.length === 0) {
+      return [...survey.responses.values()].filter((result): result is TrialResult => result?.version === version);
+    }
+    if (clock.now() - survey.askedAt >= options.electionTimeoutMaxMs) {
+      survey.askedAt = clock.now();
+      for (const id of silent) this.#ask(id, part, survey);
+    }
+    return null;
+  }
+
+  #silentIn({ responses }: Survey): string[] {
+    return this.#parts.replica.others().filter((id) => !responses.has(id));
+  }
+
+  #ask(id: string, part: string, survey: Survey): void {
+    const { peerRpc, clock } = this.#parts;
+    const responded = (result: TrialResult | null): void => {
+      survey.responses.set(id, result && { ...result, endedAt: clock.now() + result.endedAt });
+      if (this.#silentIn(survey).length === 0) clock.defer(this.#onComplete);
+    };
+    // Releases before 0.10 respond with an error.
+    peerRpc.ask(id, 'trial', part, responded, () => responded(null));
+  }
+}
