@@ -118,7 +118,7 @@ describe('changing', () => {
     await cluster.leader.node.removeNode('y');
     expect([code === 0, notes]).toEqual([
       false,
-      expect.stringContaining('c is still a member: run `raft member remove c`'),
+      expect.stringContaining('c is still a member: run `raft member remove c` once `raft member promote y`'),
     ]);
   });
 

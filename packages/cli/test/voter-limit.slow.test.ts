@@ -1,5 +1,7 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { RaftError } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Cluster, startCluster } from './support/cluster.js';
 import { raft } from './support/shell.js';
 
@@ -42,14 +44,38 @@ describe('at the limit of voters', () => {
     const replaced = run('member', 'replace', id, id, 'memory:5', '--wait');
     await expect.poll(() => members().voters, { timeout: 30_000 }).toContain('d');
     await start(id, 5);
-    expect(await replaced).toMatchObject({ code: 0 });
+    expect(await replaced).toMatchObject({ code: 0, notes: expect.stringContaining(`passes the vote of ${id}`) });
     expect(members().learners).toEqual([id]);
   });
 
-  it('member replace with a new id ends, and three members vote', async () => {
-    await start('e', 6);
+  it('member replace with a new id gives the vote to that member, although another learner waits', async () => {
+    const { learners } = members();
+    const { storage } = (await start('e', 6)).node.options;
+    // The learner that stores an entry first would win a vacancy.
+    const batch = storage.batch.bind(storage);
+    using _slow = vi.spyOn(storage, 'batch').mockImplementation((...args) => delay(100).then(() => batch(...args)));
     expect(await run('member', 'replace', 'd', 'e', 'memory:6')).toMatchObject({ code: 0, out: 'e has replaced d\n' });
     expect(await run('wait')).toMatchObject({ code: 0 });
-    expect([members().voters.length, members().learners.length]).toEqual([3, 1]);
+    expect(members().voters).toContain('e');
+    expect([members().voters.length, members().learners]).toEqual([3, learners]);
+  });
+
+  it('member replace goes on when an automatic change comes between its steps', async () => {
+    const { node } = cluster.leader;
+    const old = members().voters.find((id) => id !== node.nodeId);
+    const busy = new RaftError('RAFT_CONFIG_CHANGE_IN_PROGRESS', 'another change is in progress');
+    using _promote = vi.spyOn(node, 'promoteNode').mockRejectedValueOnce(busy);
+    using _remove = vi.spyOn(node, 'removeNode').mockRejectedValueOnce(busy);
+    await start('g', 8);
+    expect(await run('member', 'replace', old, 'g', 'memory:8')).toMatchObject({ code: 0 });
+    expect(members().voters).toEqual(expect.arrayContaining([node.nodeId, 'g']));
+    expect(members().voters).toHaveLength(3);
+  });
+
+  it('member replace gives no vote to the successor of a learner', async () => {
+    const { voters, learners } = members();
+    await start('f', 7);
+    expect(await run('member', 'replace', learners[0], 'f', 'memory:7')).toMatchObject({ code: 0 });
+    expect(members()).toMatchObject({ voters, learners: ['f'] });
   });
 });

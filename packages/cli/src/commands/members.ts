@@ -1,6 +1,7 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type { NodeStatus } from '@raft/admin-http';
 import { isIndeterminate, RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import { Backoff, invalidArgument } from '@raft/core/internal';
 import type { Command } from 'commander';
 import { checkRole } from '../dry-run.js';
 import { ExitCode } from '../exit-codes.js';
@@ -26,6 +27,10 @@ function notAMember(id: string, { cluster }: NodeStatus): RaftError | null {
   if (members.includes(id)) return null;
   const message = `'${id}' is not a member, and nothing was changed; the members are ${members.join(', ')}`;
   return new RaftError('RAFT_NODE_NOT_FOUND', message);
+}
+
+function isVoter(id: string, { cluster }: NodeStatus): boolean {
+  return cluster.nodes.some((one) => one.id === id && one.suffrage === 'voter');
 }
 
 /** Makes a change once it is confirmed; with `--dry-run`, has the leader check it. Null when nothing was changed. */
@@ -133,6 +138,10 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
         const unknown = notAMember(old, status);
         if (unknown !== null) throw unknown;
         if (old === id) {
+          if (isVoter(id, status) && status.cluster.nodes.some((one) => one.waitsForVacancy)) {
+            const back = `run \`raft member promote ${id}\` once it runs, and demote that member`;
+            io.noteLine(`a reset passes the vote of ${id} to a waiting learner: to get it back, ${back}`);
+          }
           const reset = await change(invocation, `reset ${id} for empty storage at ${where}`, (guard) =>
             client.replaceNode(target, { ...guard, wait }),
           );
@@ -140,15 +149,19 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
           if (reset !== null) invocation.print.one('change', reset, `${id} was reset${next}`);
           return ExitCode.healthy;
         }
-        if (status.cluster.nodes.some((one) => one.id === id && one.suffrage === 'voter')) {
+        if (isVoter(id, status)) {
           const next = `to shrink the cluster, run \`raft member remove ${old}\``;
           throw new RaftError('RAFT_INVALID_PEER', `${id} is a voter already, and nothing was changed: ${next}`);
         }
+        const passesVote = isVoter(old, status);
+        const explain = (error: unknown): never => unfinished(error, { old, id, passesVote });
         const done = await change(invocation, `replace ${old} by ${id} at ${where}`, async (guard) => {
-          const added = await client.addNode(target, { ...guard, wait }).catch((error) => unfinished(error, old, id));
+          const added = await client.addNode(target, { ...guard, wait }).catch(explain);
           if (guard.dryRun) return added;
+          // At the limit of voters, the new member is still a learner, and the vacancy could go to another one.
+          if (passesVote) await afterOtherChanges(invocation, () => client.promoteNode(id, { wait })).catch(explain);
           io.noteLine(`${id} has joined; removing ${old}`);
-          return client.removeNode(old);
+          return afterOtherChanges(invocation, () => client.removeNode(old));
         });
         if (done !== null) invocation.print.one('change', done, `${id} has replaced ${old}`);
         return ExitCode.healthy;
@@ -157,11 +170,35 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
   addLeaderCommands(program, { io, act });
 }
 
-/** The cluster promotes a slow new member by itself, but nothing would remove the old one. */
-function unfinished(error: unknown, old: string, id: string): never {
+/** Each step of a replacement can set off an automatic change, which must not leave the replacement half done. */
+async function afterOtherChanges<T>({ io, options }: Invocation, step: () => Promise<T>): Promise<T> {
+  const deadline = performance.now() + options.timeout;
+  const backoff = new Backoff(performance, { firstMs: 50, maxMs: 1_000 });
+  for (;;) {
+    try {
+      return await step();
+    } catch (error) {
+      const isBusy = RaftError.from(error).code === 'RAFT_CONFIG_CHANGE_IN_PROGRESS';
+      if (!isBusy || io.signal.aborted || performance.now() >= deadline) throw error;
+    }
+    await delay(backoff.nextMs());
+  }
+}
+
+interface Replacement {
+  readonly old: string;
+  readonly id: string;
+  readonly passesVote: boolean;
+}
+
+/** A slow new member goes on catching up, but nothing would remove the old one, or pass its vote on at the limit of voters. */
+function unfinished(error: unknown, { old, id, passesVote }: Replacement): never {
   const failure = RaftError.from(error);
   if (failure.code !== 'RAFT_CATCH_UP_TIMEOUT' && !isIndeterminate(failure)) throw error;
-  const next = `${old} is still a member: run \`raft member remove ${old}\` once \`raft status\` shows that ${id} has caught up`;
+  const when = passesVote
+    ? `\`raft member promote ${id}\` has succeeded`
+    : `\`raft status\` shows that ${id} has caught up`;
+  const next = `${old} is still a member: run \`raft member remove ${old}\` once ${when}`;
   throw RaftError.fromJSON({ ...failure.toJSON(), message: `${failure.message}. ${next}` });
 }
 
