@@ -172,9 +172,9 @@ async function lostQuorum(deployment, [survivor, ...lost]) {
   rmSync(join(deployment.folder, 'data'), { recursive: true });
 
   await deployment.raft('restore');
-  const seed = await deployment.start({ INSTANCE_ID: 'seed' }, false);
+  const seed = await deployment.start({ INSTANCE_ID: '0-seed' }, false);
   const other = await deployment.start({}, false);
-  expect(idsOf(await seed.members())).toEqual(idsOf([{ id: 'seed' }, other]));
+  expect(idsOf(await seed.members())).toEqual(idsOf([{ id: '0-seed' }, other]));
   return other;
 }
 

@@ -23,6 +23,23 @@ const badRelease =
     });
   };
 
+/**
+ * An instance crashes, and then its successor or another, several times over. No crash comes in the moment between a
+ * successor's promotion and the removal of the failed voter, which the guide states as a limit.
+ */
+async function crashesInARow(fleet: RandomFleet): Promise<void> {
+  let victim = fleet.pick(fleet.ready);
+  for (let crashes = fleet.pick([2, 3, 4]); crashes > 0; crashes--) {
+    await fleet.lose(victim);
+    await after(fleet.pick([0, 3_000, 8_000]));
+    const successor = await fleet.deploy();
+    const lifeMs = fleet.pick([2_000, 6_000, 13_000, 16_000]);
+    await after(lifeMs + 2_000 * fleet.random());
+    // Before the successor votes, the crash of another instance would be a second failure at the same time.
+    victim = lifeMs < 10_000 ? successor : fleet.pick([successor, fleet.pick(fleet.ready)]);
+  }
+}
+
 const deploys: Record<string, Step> = {
   async oneByOne(fleet) {
     for (const id of [...fleet.live]) {
@@ -105,12 +122,15 @@ const first = Number(process.env.RAFT_FLEET_SEEDS_FROM ?? 1);
 const seeds = Array.from({ length: Number(process.env.RAFT_FLEET_SEEDS ?? rounds(30)) }, (_, i) => first + i);
 
 it.each(seeds)(
-  'a fleet with the settings of the guide keeps its data through random deploys: seed %i',
+  'a fleet with the settings of the guide keeps its data through random deploys and crashes: seed %i',
   async (seed) => {
     await using fleet = await RandomFleet.ofSeed(seed);
     const steps: string[] = [];
     try {
       for (let round = 0; round < 3; round++) await deployWithFault(fleet, steps);
+      steps.push('crashes in a row');
+      await crashesInARow(fleet);
+      await fleet.recovers();
     } catch (cause) {
       const { voters, oldVoters, learners } = fleet.configuration;
       const state = JSON.stringify({ voters, oldVoters, learners, running: [...fleet.live] });

@@ -11,7 +11,7 @@ const { heartbeatIntervalMs, electionTimeoutMinMs, electionTimeoutMaxMs } = defa
 export const leaving = { leaveOnStop: true, removeUnlistedAfterMs: 15_000 };
 
 /** The settings of docs/guides/replaced-instances.md. */
-export const ofGuide = { ...leaving, maxVoters: 5, deadServerCleanup: true, autoRemoveAfterMs: 25_000 };
+export const ofGuide = { ...leaving, maxVoters: 5, deadServerCleanup: true, autoRemoveAfterMs: 10_000 };
 
 /** Instances i1, i2, … with a registry, the default timing, and disks whose syncs take virtual time. */
 export class Fleet extends TestCluster {
