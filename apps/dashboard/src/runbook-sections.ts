@@ -6,8 +6,9 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
       steps: [
         'Start the voters that are unreachable. Writes resume by themselves once a majority runs.',
         'If they are running, open the console of one of them: this node may be the one that is cut off.',
+        'Before you stop or restart a survivor, run `raft backup FILE --stale` against it, and copy the backup to another machine.',
         'If their addresses changed, correct `peers` on each node and restart it.',
-        'Only if a majority is lost for good: stop the survivors, and follow "Disaster recovery" in the manual.',
+        'Only if a majority is lost for good: keep the survivors running, and follow "Disaster recovery" in the manual.',
       ],
     },
     'a-member-is-down-or-lags': {
@@ -59,7 +60,7 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
     'the-map-is-full': {
       title: 'The map is full',
       steps: [
-        'Delete keys. Reads and deletes go on, and writes resume as soon as there is room.',
+        'Make a backup, then delete keys. Reads and deletes go on, and writes resume as soon as there is room.',
         'Or give every member more heap, and restart one at a time. The default quota is a quarter of the smallest heap.',
         '`raft kv limits` shows the size and the quota, and changes a quota that was set for the cluster.',
       ],

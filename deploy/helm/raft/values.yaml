@@ -83,6 +83,8 @@ maintenance: false
 
 # A pod needs 256 MiB and eight times the map's quota, and at least 768Mi. So 1Gi gives a quota of 96 MiB. Set `limits.memory` too:
 # a member sizes itself by it, and without it by the machine's memory. Before you add or lower it, compare the map's size with the new quota.
+# If you set no limit, but the running pods have one that equals their memory request, the limit follows the request when you keep or
+# raise it. Lowering the request removes that limit.
 resources:
   requests: { cpu: 250m, memory: 1Gi }
 runAsUser: 1000

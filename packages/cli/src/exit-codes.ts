@@ -17,7 +17,7 @@ export const ExitCode = Object.freeze({
 export type ExitCode = (typeof ExitCode)[keyof typeof ExitCode];
 
 export const withoutQuorum =
-  'Start the stopped members. If they run, `raft why` names the cause. If a majority is lost for good, stop the survivors and run `raft recover -c FILE` on one: see docs/guides/operations.md#disaster-recovery';
+  'Start the stopped members. If they run, `raft why` names the cause. If a majority is lost for good, first run `raft backup FILE --stale` against each survivor and copy the backup to another machine. Then stop the survivors and run `raft recover -c FILE` on one, or restore the newest backup if their disks are gone: see docs/guides/operations.md#disaster-recovery';
 
 export function exitCodeOf(error: unknown): ExitCode {
   if (isNoQuorumError(error) || isNoLeaderError(error)) return ExitCode.noQuorum;

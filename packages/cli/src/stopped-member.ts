@@ -29,7 +29,10 @@ async function configure(
   env: Io['env'],
   existing: boolean,
 ): Promise<ConfiguredStorage> {
-  if (await isRunningIn(dir)) throw invalidArgument(`the member in ${dir} is running: first stop all its processes`);
+  if (await isRunningIn(dir)) {
+    const backup = `run \`raft --dir ${dir} backup FILE --stale\` and copy the backup to another machine`;
+    throw invalidArgument(`the member in ${dir} is running: first ${backup}, then stop all its processes`);
+  }
   // Unlike `raft start`, `joinCluster` never falls back to LevelDB.
   const [type = 'sqlite'] = storeTypesIn(dir);
   const source = { node_id: nodeId ?? 'a', cluster_id: clusterId ?? 'default', storage: { type, path: resolve(dir) } };

@@ -11,6 +11,7 @@ it('the failure of a member of joinCluster advises commands, and keeps its code'
   expect(code).toBe('RAFT_IDENTITY_CONFLICT');
   expect(message.match(/`.*?`|\w+\(/g)).toEqual([
     '`raft --dir DIR member replace b b HOST:PORT`',
+    '`raft --dir DIR backup FILE --stale`',
     '`raft --dir DIR recover`',
   ]);
 });

@@ -127,6 +127,10 @@ async function sourceOf(invocation: Invocation, stale: boolean): Promise<Source>
   };
 }
 
+/** A copy of a stopped node is the more reliable one, but a stop can take the disk with it. */
+const copyAdvice =
+  'copy its data directory (storage.path) to another machine while it runs. If its disk outlasts it, then stop it and make a second copy';
+
 async function* download(
   client: AdminClient,
   { node, cluster }: NodeStatus,
@@ -141,7 +145,7 @@ async function* download(
     if (!stale && cluster.hasQuorum) throw error;
     // A node that has applied nothing since its start, or is of an older release, cannot make a stale backup.
     const next = stale
-      ? `To keep the data of ${node.nodeId}, stop it and copy its storage.path`
+      ? `To keep the data of ${node.nodeId}, ${copyAdvice}`
       : `Without a quorum, --stale backs up the state that ${node.nodeId} has applied`;
     throw RaftError.fromJSON({ ...error.toJSON(), message: `${error.message}. ${next}` });
   }
@@ -150,7 +154,7 @@ async function* download(
 function whatIsMissing({ index, nodeId }: BackupInfo, { stats: { lastLogIndex } }: NodeStatus): string {
   const state = `this is the state of ${nodeId} at entry ${index}, which may lack acknowledged writes`;
   if (lastLogIndex <= index) return state;
-  return `${state}. Its log goes on to entry ${lastLogIndex}: to keep that too, stop the node and copy its storage.path`;
+  return `${state}. Its log goes on to entry ${lastLogIndex}: to keep that too, ${copyAdvice}`;
 }
 
 /** False if unknown, as for a node without a configuration file. */

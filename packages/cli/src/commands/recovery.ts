@@ -130,7 +130,8 @@ function dirOf({ options: { dir } }: Invocation): string {
 /** An irreversible action is confirmed by typing the node's id. */
 async function confirmByName({ io, options }: Invocation, nodeId: string): Promise<void> {
   if (options.yes) return;
-  const typed = await io.ask(`This cannot be undone. Type the node's id to continue: `).catch(() => '');
+  const question = "This cannot be undone, so copy the data directory first. Type the node's id to continue: ";
+  const typed = await io.ask(question).catch(() => '');
   if (typed.trim() === nodeId) return;
   throw invalidArgument(`nothing was changed: '${typed.trim()}' is not '${nodeId}'; to skip the prompt, pass --yes`);
 }

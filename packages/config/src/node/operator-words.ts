@@ -41,6 +41,7 @@ const phrases: readonly (readonly [string, string])[] = [
   ['make a new RaftNode over its storage to run it again', 'start its process again'],
   ['make a new RaftNode', 'restart its process'],
   ['encryptedStorage(storage, { key }), or ', ''],
+  ["backup({ consistency: 'local' })", '`raft backup FILE --stale`'],
   ['raise maxStalenessMs', 'allow more staleness'],
   // The peer transport has an option of the same name.
   [

@@ -42,7 +42,8 @@ export function rejectChangedType({ storage }: ResolvedConfig): void {
     'RAFT_INVALID_CONFIG',
     `storage.type is ${storage.type}, but storage.path (${storage.path}) holds data of type ${found.join(' and ')}. ` +
       `Nothing was changed. Set storage.type back to ${found[0]}. To change the type, do it for one node at a time: ` +
-      'move its data aside or choose another storage.path, and let it catch up from the other members',
+      'move its data aside or choose another storage.path, and let it catch up from the other members. ' +
+      'A cluster of one needs a backup and a restore instead',
   );
 }
 

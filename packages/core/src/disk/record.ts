@@ -79,7 +79,7 @@ export function corruptRecord(storage: Storage, record: string, cause?: unknown)
   return corruptionError(
     storage,
     record,
-    'If other members are intact, move this data directory aside and run replaceNode() for it; otherwise restore a backup, or keep what is readable with recoverCluster()',
+    'If other members are intact, move this data directory aside and run replaceNode() for it; otherwise restore a backup, or copy the directory and then keep what is readable with recoverCluster()',
     cause,
   );
 }

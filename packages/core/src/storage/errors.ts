@@ -61,7 +61,8 @@ export class StoreErrors {
   }
 
   inUse(cause?: unknown): RaftError {
-    const message = 'in use by another store or process. Stop that one, or choose another place';
+    const message =
+      'in use by another store or process. Choose another place, or stop that one, after a backup if its disk would vanish with it';
     return this.make('RAFT_STORAGE_UNAVAILABLE', message, { cause, details: { inUse: true } });
   }
 

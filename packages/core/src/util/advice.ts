@@ -3,11 +3,22 @@
  * `@raft/config` rewrites these into commands and configuration keys for operators.
  */
 
-export const recoverAdvice =
-  'if they are lost permanently, stop the survivors and run recoverCluster() on the one with the longest log';
+/**
+ * The step before any that stops a node which may have the last copy of its data. The disk can vanish with the process,
+ * so the backup goes elsewhere. There may be no quorum, which only a local backup does without.
+ */
+export function backupAdvice(whom: string): string {
+  return `back up ${whom} with backup({ consistency: 'local' }) and copy the backup to another machine`;
+}
+
+const recovery =
+  `first ${backupAdvice('each survivor')}, then stop the survivors and run recoverCluster() on the one with the longest log, ` +
+  'or restore the newest backup if their disks are gone (see docs/guides/operations.md#disaster-recovery)';
+
+export const recoverAdvice = `if they are lost permanently, ${recovery}`;
 
 /** The advice for a member whose data cannot be used any more. */
 export function replaceAdvice(id: string): string {
   const replace = `move its data directory aside, run replaceNode('${id}') on a running member, and start it`;
-  return `To reset the member: ${replace}. If the others have no quorum without it, run recoverCluster() on one of them instead`;
+  return `To reset the member: check that the others have a quorum without it, ${replace}. If they cannot get one, keep its data: ${recovery}`;
 }

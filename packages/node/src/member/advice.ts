@@ -1,7 +1,8 @@
 import { forOperators } from '@raft/config';
 import type { RaftError } from '@raft/core';
 
-const calls = /\b(?:why|recoverCluster|(?:add|remove|update|replace|promote|demote)Node)\((?:'[^']*')?\)/g;
+const calls =
+  /\b(?:why|backup|recoverCluster|(?:add|remove|update|replace|promote|demote)Node)\((?:'[^']*'|\{[^}]*\})?\)/g;
 
 /** The core's advice names methods of `RaftNode`. A user of `joinCluster` has the command `raft` instead. */
 export function withCommands(text: string): string {

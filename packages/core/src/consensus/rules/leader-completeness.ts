@@ -14,6 +14,7 @@ export function assertLeaderCompleteness({ log, commit }: RaftState, index: numb
   if (own === undefined ? term <= log.start.term : own === term) return;
   const what = `entry ${index} was committed here, but the leader has a different entry of term ${term} at that index`;
   const why = 'a majority has lost acknowledged writes, as a power cut with syncWrites off can cause';
-  const next = 'Restart this node; if it stops again, move its data directory aside and run replaceNode() for it';
+  const next =
+    'Copy the data directory of this node elsewhere, because it may have the last copy of those writes. Then restart the node; if it stops again, move its data directory aside and run replaceNode() for it';
   throw new RaftError('RAFT_LOG_INCONSISTENT', `${what}: ${why}. ${next}`, { details: { index, term } });
 }

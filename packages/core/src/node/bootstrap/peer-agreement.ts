@@ -1,6 +1,7 @@
 import type { ClusterWarning } from '../../api/types.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
+import { backupAdvice } from '../../util/advice.js';
 import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Probes } from '../identity/probes.js';
@@ -86,7 +87,7 @@ export class PeerAgreement {
     const [ours, theirs = ''] = [originOf(replica), report?.origin];
     if (ours === '' || theirs === '' || ours === theirs) return null;
     const call = memberOf(replica.configuration, peer) === undefined ? `addNode('${peer}')` : `replaceNode('${peer}')`;
-    const nextStep = `decide which cluster's data to keep; to keep this cluster's, stop ${peer}, move its data directory aside, run ${call} here, and start it`;
+    const nextStep = `decide which cluster's data to keep; to keep this cluster's, first ${backupAdvice(peer)}, then stop ${peer}, move its data directory aside, run ${call} here, and start it`;
     return { ...warning, message: `peer ${peer} belongs to another cluster, with data of its own`, nextStep };
   }
 

@@ -2,6 +2,7 @@ import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
+import { backupAdvice } from '../../util/advice.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Place } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
@@ -76,7 +77,7 @@ export class Rejoining {
     const member = memberOf(replica.configuration, id);
     if (member !== undefined && [incarnation, ''].includes(member.incarnation)) return '';
     if (data !== null && (data.origin !== originOf(replica) || !isSameEpoch(data.term, replica.term))) {
-      return `node '${id}' has the data of another cluster: start it with its own data, or with empty storage`;
+      return `node '${id}' has the data of another cluster: first ${backupAdvice('it')}, then start it with its own data, or with empty storage`;
     }
     if (member !== undefined || replica.wasRemoved(id)) {
       const call = `${member === undefined ? 'addNode' : 'replaceNode'}('${id}')`;

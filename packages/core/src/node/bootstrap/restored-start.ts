@@ -3,6 +3,7 @@ import { unstartedKey } from '../../disk/keys.js';
 import type { HeldStart } from '../../disk/unstarted.js';
 import { sourceOf } from '../../log/origin.js';
 import { isAfter } from '../../log/terms.js';
+import { backupAdvice } from '../../util/advice.js';
 import type { PeerReport, Probes } from '../identity/probes.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { removalAdvice } from './search.js';
@@ -133,7 +134,7 @@ export class RestoredStart {
     }
     const running = peers.filter((id) => reportOf(id)?.leader != null);
     if (running.length > 0 && !this.isChosen) {
-      const next = `to join it, move this node's data directory aside and run replaceNode('${replica.id}') there; to replace it, stop its nodes`;
+      const next = `to join it, move this node's data directory aside and run replaceNode('${replica.id}') there; to replace it, first ${backupAdvice('its leader')}, then stop its nodes`;
       return {
         reason: `cannot start, because another cluster is running on ${running.join(', ')}: ${next}`,
         isConflict: true,

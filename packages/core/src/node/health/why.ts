@@ -2,7 +2,7 @@ import type { NodeState } from '../../api/types.js';
 import { laggingVoters, stalledForMs } from '../../consensus/rules/check-commit-stall.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
 import type { RaftError } from '../../contracts/errors.js';
-import { recoverAdvice } from '../../util/advice.js';
+import { backupAdvice, recoverAdvice } from '../../util/advice.js';
 import type { Bootstrapper } from '../bootstrap/manager.js';
 import { removalAdvice } from '../bootstrap/search.js';
 import { cannotCommit, quorumLack, silenceOf, statusOf } from '../loop/failure-detector.js';
@@ -144,15 +144,20 @@ const installing: Explanation = ({ replica }) => {
   return `was far behind and is installing a snapshot up to entry ${replica.installing.index}: wait until it is restored`;
 };
 
-/** A node asks only the members that it knows to take it back, and all of those may have been replaced. */
+/**
+ * A node asks only the members that it knows to take it back, and all of those may have been replaced. The last survivor
+ * of a cluster sees the same once a platform has started empty instances in place of the lost ones.
+ */
 const outlived: Explanation = ({ replica, bootstrapper, options }) => {
   const listed = bootstrapper.registered.map(({ id }) => id);
   const known = replica.others();
   if (options.leaveOnStop !== true || replica.leader !== null || known.length === 0) return null;
   if (listed.length === 0 || known.some((id) => listed.includes(id))) return null;
   const cause = `the registry lists ${listed.join(', ')}, but none of the members that it knows (${known.join(', ')})`;
-  const next = 'if those were replaced and the cluster works, move its data directory aside and start it again';
-  return `cannot rejoin with its data, because ${cause}: ${next}; otherwise start them`;
+  const keep = `it may have the last copy, so first ${backupAdvice('this node')}`;
+  const rejoin = 'If the listed nodes serve your data, move its data directory aside and start it again';
+  const recover = 'if they are lost permanently, see docs/guides/replaced-instances.md#a-lost-quorum';
+  return `cannot rejoin with its data, because ${cause}: ${keep}. ${rejoin}. Otherwise start the members that it knows; ${recover}`;
 };
 
 const outside: Explanation = (running) => {

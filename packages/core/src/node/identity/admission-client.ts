@@ -299,7 +299,7 @@ const rejections = { otherData, otherCluster };
 
 function otherCluster(id: string, witnesses: readonly string[]): RaftError {
   const what = `the data of node '${id}' belong to another cluster, or date from before this one was recovered or restored`;
-  const next = `To join the cluster of ${witnesses.join(', ')}, move this node's data directory aside, run addNode('${id}') there (replaceNode('${id}') if it is a member), and start it`;
+  const next = `To join the cluster of ${witnesses.join(', ')}, first copy them to another machine, then move this node's data directory aside, run addNode('${id}') there (replaceNode('${id}') if it is a member), and start it`;
   return new RaftError('RAFT_CLUSTER_MISMATCH', `${what}. ${next}`, { details: { nodeId: id, witnesses } });
 }
 

@@ -97,7 +97,7 @@ export class Membership {
   ): Promise<MembershipResult> {
     const { replica } = this.parts;
     if (id === replica.id) {
-      const message = `'${id}' is the leader and has its data, so nothing was changed: stop it before replacing its storage`;
+      const message = `'${id}' is the leader and has its data, so nothing was changed: run transferLeadership() before replacing its storage`;
       throw new RaftError('RAFT_INVALID_PEER', message);
     }
     const reset = await this.change(planReset(id, place), timeoutMs, options);

@@ -1,5 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
+import { backupAdvice } from '../../util/advice.js';
 import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { Probe, Probes } from '../identity/probes.js';
@@ -43,7 +44,7 @@ export class NewMembers {
     const reached = this.isReached(id);
     let message = `node '${id}' is a learner, ${lag} entries behind; ${next}`;
     if (this.isForeign(probe)) {
-      message = `node '${id}' has the data of another cluster: stop it, move its data directory aside, and start it. It stays a learner; ${next}`;
+      message = `node '${id}' has the data of another cluster: check its address. To give up those data, first ${backupAdvice('it')}, then stop it, move its data directory aside, and start it. It stays a learner; ${next}`;
     } else if (!reached) {
       const what = `node '${id}' cannot be reached at ${member?.address}:${member?.port} (${probe.loss ?? 'no response'})`;
       message = `${what}: start it, or correct the address with updateNode('${id}'). It stays a learner; ${next}`;

@@ -1,6 +1,7 @@
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
 import { RaftError } from '../../../contracts/errors.js';
 import { healthCheckKey } from '../../../disk/keys.js';
+import { backupAdvice } from '../../../util/advice.js';
 import type { NodeContext } from '../../context/context.js';
 
 /** Writes, reads and removes a scratch record, synced like a log write. */
@@ -38,7 +39,7 @@ const unsynced: HealthFinding = {
 const differs: HealthFinding = {
   level: 'unhealthy',
   message: 'the storage returned different data than was written',
-  nextStep: 'replace the disk of this node, then run replaceNode() for it',
+  nextStep: `first ${backupAdvice('a member, if possible another one,')}, then replace the disk of this node, and run replaceNode() for it`,
 };
 
 function hangs(ms: number): HealthFinding {
