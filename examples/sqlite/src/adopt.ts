@@ -2,6 +2,7 @@ import { existsSync, renameSync, rmSync } from 'node:fs';
 import { dirname, resolve, sep } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MemoryNetwork, memoryTransport, RaftNode } from '@raft/core';
+import { quoted } from './machine/connection.js';
 import { databaseIn, draftOf, makeDirectory, type Settings, startNode, storageIn } from './member.js';
 import { type Application, connect, resetBookkeeping, type Sql, sync } from './sqlite-machine.js';
 
@@ -88,8 +89,6 @@ const varying = new RegExp(
   ].join('|'),
   'i',
 );
-/** Strings, quoted names and comments. One pass finds them all, because each can contain the start of another. */
-const quoted = /'[^']*'|"[^"]*"|`[^`]*`|\[[^\]]*\]|--[^\n]*|\/\*.*?\*\//gs;
 
 /** The words in a comment, or in a message of `RAISE`, do not count. */
 function varies(text: string): boolean {

@@ -8,7 +8,7 @@ const command = <Input>(definition: Command<Input>): Command => definition;
 const query = <Input>(definition: Query<Input>): Query => definition;
 
 const sku = z.string().regex(/^[\w-]{1,64}$/);
-// Drivers differ in what they make of a NUL or half a surrogate pair.
+// Many functions of SQLite stop at a NUL, and half a surrogate pair cannot be stored.
 const description = z
   .string()
   .max(2_000)
@@ -25,6 +25,7 @@ export const shop: Application = {
 
   commands: {
     restock: command({
+      since: 1,
       input: z.strictObject({ sku, description, quantity }),
       run(sql, { sku, description, quantity }) {
         const [product] = sql<{ stock: number }>('SELECT stock FROM products WHERE sku = ?', sku);
@@ -36,6 +37,7 @@ export const shop: Application = {
     }),
 
     order: command({
+      since: 1,
       input: z.strictObject({ sku, quantity }),
       run(sql, { sku, quantity }, { wallTime }) {
         const stock = sql<{ stock: number }>('SELECT stock FROM products WHERE sku = ?', sku)[0]?.stock ?? 0;

@@ -102,7 +102,19 @@ export async function compareWithPlainDatabase(seed, steps) {
   let machine = openIn(newFolder(), application);
   let [version, persisted] = [1, 0];
   const log = [];
-  const give = ({ index, texts, version, outcome }) => {
+  /** It has no faults, restarts or rejected commands, and commits each entry alone. The digests must equal its own. */
+  const calm = openIn(newFolder(), application);
+  const calmDigestAfter = ({ index, texts, version, outcome }) => {
+    if (texts === undefined) calm.onVersionChange({ index, version, wallTime: 0 });
+    else if (outcome !== 'rejected') calm.apply({ index, command: callOf(texts), wallTime: 0 });
+    calm.lastApplied();
+    return calm.digest();
+  };
+  const give = (entry) => {
+    run(entry);
+    expect(machine.digest(), `the digest at entry ${entry.index}`).toBe(entry.digest);
+  };
+  const run = ({ index, texts, version, outcome }) => {
     if (texts === undefined) return machine.onVersionChange({ index, version, wallTime: 0 });
     let found = 'rejected';
     try {
@@ -140,7 +152,11 @@ export async function compareWithPlainDatabase(seed, steps) {
     const expected = plainly(plain, (_, sql) => dump(sql));
     return underFaults(() => expect(machine.query(callOf(dump))).toEqual(expected));
   };
-  const append = (entry) => underFaults(() => give(log[log.push({ index: log.length + 1, ...entry }) - 1]));
+  const append = (fields) => {
+    const entry = { index: log.length + 1, ...fields };
+    log.push({ digest: calmDigestAfter(entry), ...entry });
+    return underFaults(() => give(log.at(-1)));
+  };
   const command = () => {
     const texts = Array.from(
       { length: 1 + below(3) },
@@ -160,6 +176,11 @@ export async function compareWithPlainDatabase(seed, steps) {
         persisted = log.length;
       }),
     () => restart(filesOf(machine)),
+    () => {
+      const entry = { index: log.length + 1, version: version + 1 + below(2), wallTime: 0 };
+      return underFaults(() => machine.tryVersionChange(entry), { isQuery: true });
+    },
+    () => underFaults(() => machine.validate(callOf([pick(writes)(below(9), below(9))])), { isQuery: true }),
     () => {
       const scripts = application.migrations.slice(version, version + 1 + below(2));
       for (const script of scripts) plainly(plain, (database) => database.exec(script));
@@ -185,5 +206,7 @@ export async function compareWithPlainDatabase(seed, steps) {
   await compare();
   restart(filesOf(machine));
   expect(machine.query(callOf(dump))).toEqual(plainly(plain, (_, sql) => dump(sql)));
+  expect(machine.digest()).toBe(calm.digest());
+  expect(new Set(log.map(({ digest }) => digest)).size).toBeGreaterThan(10);
   expect(faults).toBeGreaterThan(0);
 }

@@ -1,5 +1,6 @@
 /** A member that kills itself at a chosen point. */
 import { serve } from '../../../tooling/processes/serve.mjs';
+import { DatabaseFile } from '../dist/machine/database-file.js';
 import { startMember } from '../dist/member.js';
 import { shop } from '../dist/shop.js';
 import { SqliteMachine } from '../dist/sqlite-machine.js';
@@ -14,7 +15,7 @@ async function* afterEachChunk(point, stream) {
   for await (const chunk of stream) reach(point, yield chunk);
 }
 
-const { apply, persistThrough, snapshot, restore, close } = SqliteMachine.prototype;
+const { apply, persistThrough, snapshot, restore } = SqliteMachine.prototype;
 Object.assign(SqliteMachine.prototype, {
   apply(entry) {
     return reach('apply', apply.call(this, entry));
@@ -28,10 +29,11 @@ Object.assign(SqliteMachine.prototype, {
   async restore(stream, context) {
     reach('end of restore', await restore.call(this, afterEachChunk('restore', stream), context));
   },
-  close() {
-    reach('rename of restore', close.call(this));
-  },
 });
+const { close } = DatabaseFile.prototype;
+DatabaseFile.prototype.close = function () {
+  reach('rename of restore', close.call(this));
+};
 
 serve({
   dieAt(point) {

@@ -1,6 +1,7 @@
 import { chmodSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it } from 'vitest';
+import { CommandRejected } from '@raft/core';
+import { describe, expect, it } from 'vitest';
 import { newFolder } from '../../../tooling/vitest/folders.ts';
 import { connect } from '../src/sqlite-machine.js';
 import { applicationOf, callOf, filesOf, folders, openIn, watchStatements } from './machines.ts';
@@ -110,4 +111,94 @@ it('opens a file as release 0.8.0 wrote it', () => {
   close();
   const machine = openIn(folder, applicationOf(first));
   expect([machine.lastApplied(), machine.resultAt(5), rowsOf(machine)]).toEqual([5, { value: 7 }, before]);
+  machine.close();
+  expect(() => openIn(folder, applicationOf(drizzle))).toThrow(/migration 1 is not/);
+});
+
+it('does not start unless its migrations begin with those that have run', () => {
+  const second = 'ALTER TABLE users ADD age';
+  const third = 'ALTER TABLE users ADD role';
+  const machine = openIn(newFolder(), applicationOf(first, second, 'DROP TABLE missing'));
+  machine.onVersionChange({ index: 1, version: 2, wallTime: 0 });
+  machine.close();
+  const open = (...scripts) => openIn(folders.get(machine), applicationOf(...scripts));
+  expect(() => open(first, third, second)).toThrow(/migration 2 is not the one that has run/);
+  expect(() => open(first, `${second} TEXT`)).toThrow(/migration 2 is not/);
+  expect(() => open(first.replace('ann', 'bob'), second)).toThrow(/migration 1 is not/);
+  expect(() => open(second, third)).toThrow(/migration 1 is not/);
+  const corrected = open(first.replaceAll('\n', '\r\n'), second, third);
+  corrected.onVersionChange({ index: 2, version: 3, wallTime: 0 });
+  expect(rowsOf(corrected)[0]).toEqual([{ id: 1, name: 'ann', age: null, role: null }]);
+});
+
+it.each([
+  ['in place', 'CREATE UNIQUE INDEX names ON users (name); DELETE FROM notes'],
+  ['on a copy', `${drizzle} CREATE UNIQUE INDEX names ON users (name); DELETE FROM notes`],
+])('tries a migration %s, and keeps an open group and a running snapshot', async (_, script) => {
+  const application = applicationOf(first, script);
+  const machine = openIn(newFolder(), application);
+  const copy = openIn(newFolder(), application);
+  const apply = (index, text) => machine.apply({ index, command: callOf([text]), wallTime: 0 });
+  const trial = () => machine.tryVersionChange({ index: 9, version: 2, wallTime: 0 });
+  apply(1, 'CREATE TABLE filler AS SELECT zeroblob(1100000) AS bytes');
+  async function* underTrials() {
+    for await (const chunk of machine.snapshot({ index: 1 })) {
+      yield chunk;
+      if (machine.lastApplied() > 1) continue;
+      apply(2, "INSERT INTO users VALUES (2, 'ann')");
+      expect(trial).toThrow(/version 2 failed: UNIQUE/);
+      apply(3, "UPDATE users SET name = 'bob' WHERE id = 2");
+      const digest = machine.digest();
+      trial();
+      expect(machine.digest()).toBe(digest);
+    }
+  }
+  await copy.restore(underTrials(), { index: 1 });
+  expect(rowsOf(copy)).toEqual(before);
+  expect(readdirSync(folders.get(machine))).toEqual(['app.db', 'app.db-wal']);
+  const after = openIn(filesOf(machine), applicationOf(first));
+  expect([after.lastApplied(), rowsOf(after)]).toEqual([3, [[...before[0], { id: 2, name: 'bob' }], notes]]);
+});
+
+describe('while the code is ahead of the schema', () => {
+  const application = applicationOf(first, 'ALTER TABLE users ADD role');
+  const promote = "UPDATE users SET role = 'admin'";
+  const apply = (machine, index, input) => machine.apply({ index, command: callOf(input), wallTime: 0 });
+
+  function awaitedBy(machine, input) {
+    const call = callOf(input);
+    machine.validate(call);
+    return machine.versionOf(call);
+  }
+
+  it('a command waits if it needs the migration, or if the database is new', () => {
+    const machine = openIn(newFolder(), application);
+    expect(awaitedBy(machine, ['SELECT 1'])).toBe(2);
+    apply(machine, 1, ['DELETE FROM notes']);
+    const inputs = [['DELETE FROM users'], ['INSERT INTO users (id) VALUES (1)'], [promote], [`?${promote}`]];
+    expect(inputs.map((input) => awaitedBy(machine, input))).toEqual([1, 1, 2, 2]);
+    expect(rowsOf(machine)).toEqual([before[0], []]);
+  });
+
+  it('a command in the log that needs the migration stops the member, even if it wraps the error', () => {
+    const machine = openIn(newFolder(), application);
+    expect(() => apply(machine, 1, (sql) => sql('SELECT 1 WHERE 0')[0].id)).toThrow(CommandRejected);
+    const wrapping = (sql) => {
+      try {
+        sql(promote);
+      } catch {
+        throw new CommandRejected('that name is taken');
+      }
+    };
+    expect(() => apply(machine, 2, wrapping)).toThrow(/needs a later migration/);
+    expect(() => rowsOf(machine)).toThrow(/needs a later migration/);
+  });
+
+  it('an error of the disk in the trial of a command stops the member, and rejects nothing', () => {
+    watchStatements((text, fail) => text === 'DELETE FROM users' && fail({ rollsBack: true }));
+    const machine = openIn(newFolder(), application);
+    apply(machine, 1, ['DELETE FROM notes']);
+    expect(awaitedBy(machine, ['DELETE FROM users'])).toBe(1);
+    expect(() => apply(machine, 2, ['SELECT 1'])).toThrow(/full/);
+  });
 });

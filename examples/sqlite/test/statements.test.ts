@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { setImmediate as turn } from 'node:timers/promises';
 import { CommandRejected } from '@raft/core';
 import { describe, expect, it } from 'vitest';
@@ -11,6 +12,11 @@ const apply = (machine, index, input) => machine.apply({ index, command: callOf(
 const query = (machine, input) => machine.query(callOf(input));
 const idsIn = (machine) => query(machine, ['SELECT id FROM notes'])[0].map(({ id }) => id);
 const reopen = (machine) => openIn(filesOf(machine), application);
+const recurse = () => 1 + recurse();
+
+function throws(error) {
+  throw error;
+}
 
 /** Its first entry is applied, and not committed yet. */
 function started() {
@@ -27,7 +33,7 @@ function expectToContinue(machine, index) {
 
 describe('a query', () => {
   it('loses no write if it fails on a full disk', () => {
-    watchStatements((text, fail) => text.includes('ORDER BY') && fail({ rollsBack: true }));
+    watchStatements((text, fail) => text.includes('ORDER BY body') && fail({ rollsBack: true }));
     const machine = started();
     expect(() => query(machine, ['SELECT * FROM notes ORDER BY body'])).toThrow(/full/);
     expectToContinue(machine, 2);
@@ -85,15 +91,38 @@ describe('a command', () => {
   });
 
   it.each([
-    [['SELECT * FROM missing'], /no such table/],
-    [[add(2), 'COMMIT'], /must leave the transaction/],
-    [[add(2), 'RELEASE _raft'], /must leave the transaction/],
-    [['PRAGMA defer_foreign_keys = ON'], /must leave the transaction/],
-    [[`${add(2)}; ${add(3)}`], /more than one/],
-    [['CREATE TABLE temp.notes (id)'], /temporary/],
-    [['PRAGMA max_page_count = 1', '?CREATE TABLE big AS SELECT zeroblob(1e5)'], /full/],
-    [async (sql) => sql(add(await 2)), /synchronous/],
-  ])('stops the member, and stores nothing, with %s', (input, message) => {
+    ['a typo', [add(2), 'SELECT * FROM missing'], /no such table/],
+    ['COMMIT', [add(2), 'COMMIT'], /must leave the transaction/],
+    ["Raft's savepoint", [add(2), 'RELEASE _raft'], /must leave the transaction/],
+    ['a PRAGMA', ['PRAGMA defer_foreign_keys = ON'], /must leave the transaction/],
+    ['two statements', [`${add(2)}; ${add(3)}`], /more than one/],
+    ['a temporary table', ['CREATE TABLE temp.notes (id)'], /temporary/],
+    ['an await', async (sql) => sql(add(2)) && sql(add(await 3)), /synchronous/],
+    ['a missing row', (sql) => sql(add(2))[0].id, /undefined/],
+    ['a throw of null', (sql) => sql(add(2)) && throws(null), /null/],
+    ['an endless recursion', (sql) => sql(add(2)) && recurse(), /call stack/],
+    ['a result that is no JSON', (sql) => sql(add(2)) && 1n, /BigInt/],
+    ['a reason that is no JSON', (sql) => sql(add(2)) && throws(new CommandRejected('no', 1n)), /BigInt/],
+  ])('fails alone with %s, and its rejection survives a restart', (_, input, message) => {
+    const machine = started();
+    const rejection = expect.objectContaining({ name: 'CommandRejected', message: expect.stringMatching(message) });
+    expect(() => apply(machine, 2, input)).toThrow(rejection);
+    apply(machine, 3, [add(9)]);
+    machine.persistThrough(3);
+    const after = reopen(machine);
+    expect(() => after.resultAt(2)).toThrow(rejection);
+    expect(idsIn(after)).toEqual([1, 9]);
+  });
+
+  it.each([
+    [
+      'a full disk, even if it is caught',
+      ['PRAGMA max_page_count = 1', '?CREATE TABLE t AS SELECT zeroblob(1e5)'],
+      /full/,
+    ],
+    ['a lack of memory', () => new ArrayBuffer(2 ** 52), /allocation failed/],
+    ['an error of a file', () => readFileSync(newFolder()), /EISDIR/],
+  ])('stops the member, and stores nothing, with %s', (_, input, message) => {
     const machine = started();
     expect(() => apply(machine, 2, input)).toThrow(message);
     expect(() => machine.persistThrough(2)).toThrow(message);
