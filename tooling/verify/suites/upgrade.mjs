@@ -7,6 +7,7 @@ import { lastRelease, pinnedReleases } from '../../compat/releases.mjs';
 import { readArguments, rejectArguments } from '../../scripts/lib/arguments.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 import { upgradeChart } from '../upgrade/chart-values.mjs';
+import { rollDatabase } from '../upgrade/database.mjs';
 import { rehearseUpgrade } from '../upgrade/operator.mjs';
 import { copyWithTodaysBuild } from '../upgrade/release-copy.mjs';
 import { compileReleasedManual } from '../upgrade/released-manual.mjs';
@@ -14,7 +15,7 @@ import { runReleasedTests } from '../upgrade/released-tests.mjs';
 import { upgradeCluster, variants } from '../upgrade/rolling.mjs';
 import { shareQueue } from '../upgrade/shared-queue.mjs';
 
-const allParts = ['cluster', 'operator', 'jobs', 'manual', 'tests'];
+const allParts = ['cluster', 'operator', 'jobs', 'database', 'manual', 'tests'];
 const usage = `usage: npm run verify -- upgrade [options]
   --release R       a pinned version, a commit or a built checkout (default: every pinned release, built from git)
   --parts A,B       only these parts
@@ -26,6 +27,8 @@ parts:
              of its quota, a backlog, and a rollback halfway. No call may be rejected. The values of the release's
              chart must give the pods no less memory; that needs helm
   jobs       the release's producers and workers share a queue with today's, on a member of either
+  database   the release's SQLite example rolls to today's and back under writes, also with migrations.
+             It runs for releases from 0.9.0 on
   manual     the examples in the release's manual compile against today's declarations
   tests      the release's tests that import only public names, including the quick starts of its READMEs,
              pass against today's build`;
@@ -84,6 +87,8 @@ export async function run({ args, log }) {
       await runPart('jobs', `${release}, its member`, () => shareQueue(old, [old, root]));
       await runPart('jobs', `${release}, today's member`, () => shareQueue(root, [old, root]));
     }
+    const hasDatabase = existsSync(join(old, 'examples/sqlite/test/differential.ts'));
+    if (hasDatabase) await runPart('database', release, () => rollDatabase(old, log));
     const copy = realpathSync(mkdtempSync(join(tmpdir(), 'raft-release-')));
     try {
       copyWithTodaysBuild(realpathSync(old), copy);

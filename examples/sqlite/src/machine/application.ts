@@ -5,7 +5,6 @@ export type Parameter = string | number | bigint | boolean | Uint8Array | null |
 export type Sql = <Row = Record<string, string | number | null>>(text: string, ...parameters: Parameter[]) => Row[];
 export type Call = { readonly type: string; readonly input: unknown };
 
-/** A command or a query. */
 export interface Operation<Input = unknown> {
   /** Throws for bad input, as a schema of zod does. A command gets its input as it was sent, without defaults or transforms. */
   readonly input: { parse(input: unknown): Input };

@@ -35,8 +35,7 @@ export function connect(path: string, { readOnly = false, now = Date.now } = {})
   };
   /** Binds copies of the parameters, so that the statement can be run again later. */
   const bind = (text: string, parameters: unknown[]) => {
-    if (!prepared.has(text)) prepared.set(text, prepare(text));
-    const { statement, placeholders, hasRows } = prepared.get(text)!;
+    const { statement, placeholders, hasRows } = prepared.get(text) ?? prepared.set(text, prepare(text)).get(text)!;
     const values = valuesFor(placeholders, parameters);
     return { values, run: () => (hasRows ? statement.all(...values).map(toRow) : statement.run(...values) && []) };
   };
@@ -64,6 +63,8 @@ export function isLocal(error: unknown): boolean {
 /** Requires a value for each placeholder. Left to themselves, one driver would fail, and the other would bind NULL. */
 function valuesFor(placeholders: string[], parameters: unknown[]): unknown[] {
   const names = placeholders.filter((name) => name !== '?');
+  const isPlain = names.length === 0 && !parameters.some(Array.isArray);
+  if (isPlain && parameters.length === placeholders.length) return parameters.map(toValue);
   const record = parameters.find((parameter) => Object.prototype.toString.call(parameter) === '[object Object]');
   const listed = parameters.filter((parameter) => record === undefined || parameter !== record).flat();
   // Without an object of named values, `?1` is the first parameter.
@@ -71,8 +72,8 @@ function valuesFor(placeholders: string[], parameters: unknown[]): unknown[] {
   const keys = names.map((name) => (name in given ? name : name.slice(1)));
   const isComplete = listed.length + names.length === placeholders.length && keys.every((key) => key in given);
   if (!isComplete) throw new TypeError(`give one string, number, Buffer or null for each of (${placeholders})`);
-  const named = Object.fromEntries(names.map((name, at) => [name.slice(1), toValue(given[keys[at]!])]));
-  return names.length > 0 ? [named, ...listed.map(toValue)] : listed.map(toValue);
+  const named = keys.map((key) => [key.replace(/^[?:@$]/, ''), toValue(given[key])]);
+  return [Object.fromEntries(named), ...listed.map(toValue)];
 }
 
 function toValue(value: unknown): unknown {
@@ -86,11 +87,11 @@ function toValue(value: unknown): unknown {
 
 function toRow(row: object): object {
   const copy: Record<string, unknown> = { ...row };
-  for (const [name, value] of Object.entries(copy)) {
-    if (value instanceof Uint8Array) copy[name] = Buffer.from(value.buffer, value.byteOffset, value.length);
-    if (typeof value !== 'bigint') continue;
+  for (const name in copy) {
+    if (copy[name] instanceof Uint8Array) copy[name] = Buffer.from(copy[name]);
+    if (typeof copy[name] !== 'bigint') continue;
     // Left to themselves, one driver would round an integer above 2^53, and the other would fail.
-    copy[name] = Number(value);
+    copy[name] = Number(copy[name]);
     if (!Number.isSafeInteger(copy[name])) throw new CommandRejected(`${name} is too large: CAST it AS TEXT`);
   }
   return copy;

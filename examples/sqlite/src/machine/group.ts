@@ -70,7 +70,6 @@ export class Group {
 
   /** Commits the group, together with its results and this index. */
   commit(index = this.applied): void {
-    if (this.#results.size === 0) this.guard(() => this.file.db.sql('BEGIN'));
     this.guard(() => this.#end(index));
   }
 
@@ -121,6 +120,7 @@ export class Group {
 
   #end(index: number): void {
     const { sql } = this.file.db;
+    if (this.#results.size === 0) sql('BEGIN');
     const results = [...this.#results].map(([index, outcome]) => `"${index}":${JSON.stringify(outcome)}`);
     sql('INSERT INTO _raft_results SELECT key, value FROM json_each(?)', `{${results}}`);
     sql('DELETE FROM _raft_results WHERE entry <= ?', index - keptResults);
@@ -142,6 +142,6 @@ export function quietly(work: () => unknown): void {
 
 /** Estimates the memory that a statement's values take. */
 function bytesOf(value: unknown): number {
-  if (typeof value === 'string' || value instanceof Uint8Array) return value.length;
-  return Object.values(value ?? {}).reduce((sum: number, item) => sum + bytesOf(item), 64);
+  if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return Object(value).length ?? 8;
+  return Object.values(value).reduce((sum: number, item) => sum + bytesOf(item), 64);
 }
