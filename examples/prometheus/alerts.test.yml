@@ -90,7 +90,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/guides/operations.md#a-member-is-down-or-lags"
               summary: "Cluster c stops when it loses one more node"
-              next: "Restart the unreachable members, or replace them: raft member replace"
+              next: "Start the members that are down. Before you restart or replace one, run raft backup FILE --stale, and copy the file to another machine"
   - name: RaftReplicationLag fires
     interval: 15s
     input_series:
@@ -185,7 +185,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/guides/operations.md#the-map-is-full"
               summary: "The map of cluster c takes 80% of its quota"
-              next: "Delete keys, or give the members more heap. raft kv limits shows the size and the quota"
+              next: "Make a backup and delete keys, or give the members more heap. raft kv limits shows the size and the quota"
   - name: RaftQuotaFull fires
     interval: 15s
     input_series:
@@ -199,7 +199,7 @@ tests:
             exp_annotations:
               runbook_url: "docs/guides/operations.md#the-map-is-full"
               summary: "The map of cluster c is full: writes that grow it are rejected"
-              next: "Delete keys, or give the members more heap. Reads and deletes go on"
+              next: "Make a backup and delete keys, or give the members more heap. Reads and deletes go on"
   - name: RaftCertificateExpiring fires
     interval: 15s
     input_series:

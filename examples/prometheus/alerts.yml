@@ -71,7 +71,7 @@ groups:
         annotations:
           runbook_url: "docs/guides/operations.md#a-member-is-down-or-lags"
           summary: "Cluster {{ $labels.cluster }} stops when it loses one more node"
-          next: "Restart the unreachable members, or replace them: raft member replace"
+          next: "Start the members that are down. Before you restart or replace one, run raft backup FILE --stale, and copy the file to another machine"
       - alert: RaftReplicationLag
         expr: raft_replication_lag_entries > 10000
         for: 5m
@@ -131,7 +131,7 @@ groups:
         annotations:
           runbook_url: "docs/guides/operations.md#the-map-is-full"
           summary: "The map of cluster {{ $labels.cluster }} takes {{ $value | humanizePercentage }} of its quota"
-          next: "Delete keys, or give the members more heap. raft kv limits shows the size and the quota"
+          next: "Make a backup and delete keys, or give the members more heap. raft kv limits shows the size and the quota"
       # Writes are rejected before they exceed the quota, so a full map stays just below it.
       - alert: RaftQuotaFull
         expr: max without (instance, pod, node) (raft_state_bytes / raft_quota_bytes) >= 0.98
@@ -140,7 +140,7 @@ groups:
         annotations:
           runbook_url: "docs/guides/operations.md#the-map-is-full"
           summary: "The map of cluster {{ $labels.cluster }} is full: writes that grow it are rejected"
-          next: "Delete keys, or give the members more heap. Reads and deletes go on"
+          next: "Make a backup and delete keys, or give the members more heap. Reads and deletes go on"
       - alert: RaftCertificateExpiring
         expr: raft_health_status{check="certificates"} > 0
         labels: { severity: warning }
