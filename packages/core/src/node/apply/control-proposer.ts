@@ -64,9 +64,13 @@ export class ControlProposer {
     this.timer = { timer: clock.setTimer(fire, Math.max(1, Math.ceil(delayMs))), at };
   }
 
-  /** Whether this leader has applied an entry of its own term, and its last control entry. */
+  /**
+   * Whether this leader has applied an entry of its own term, and its last control entry. It is not ready during a
+   * trial, because a wake-up that it appended then would keep it from appending the migration once that has passed.
+   */
   private get isReady(): boolean {
     const { replica, applied } = this.parts;
+    if (this.trial.isRunning) return false;
     if (replica.leadership === null || replica.log.termAt(applied.current) !== replica.term) return false;
     return this.last.term !== replica.term || this.last.index <= applied.current;
   }

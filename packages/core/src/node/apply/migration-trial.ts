@@ -47,6 +47,10 @@ export class MigrationTrial {
     this.#results = new TrialResults(parts, onProgress);
   }
 
+  get isRunning(): boolean {
+    return this.#isRunning;
+  }
+
   /** Whether the migration's entry may be appended now. If that is unknown, this starts a trial. */
   passes(migration: Migration, time: Time): boolean {
     const { part, previousVersion, version } = migration;
@@ -122,13 +126,12 @@ export class MigrationTrial {
         if (replica.leadership === null) return;
         await trial(entry);
         this.#record(migration, startedAt, null);
+        this.#justPassed = migration;
       } catch (error) {
         this.#record(migration, startedAt, { error });
-        return;
       } finally {
         this.#isRunning = false;
       }
-      this.#justPassed = migration;
       this.#onProgress();
       this.#justPassed = null;
     });

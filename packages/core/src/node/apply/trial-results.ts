@@ -12,11 +12,17 @@ export interface TrialResult {
   readonly error: string | null;
 }
 
+interface TrialResponse {
+  /** The boot id of the member when it was asked. */
+  readonly life: string | undefined;
+  readonly result: TrialResult | null;
+}
+
 interface Survey {
   readonly term: number;
   readonly version: number;
   askedAt: number;
-  readonly responses: Map<string, TrialResult | null>;
+  readonly responses: Map<string, TrialResponse>;
 }
 
 /**
@@ -43,8 +49,8 @@ export class TrialResults {
   }
 
   /**
-   * The slow trials of the other members, which it asks once in each term. Null until all have responded: one that is
-   * silent may still be blocked by its trial.
+   * The slow trials of the other members, which it asks once in each term, and again when one has restarted, perhaps
+   * with a corrected migration. Null until all have responded: one that is silent may still be blocked by its trial.
    */
   ofOthers(part: string, version: number): readonly TrialResult[] | null {
     const { replica, clock, options } = this.#parts;
@@ -55,7 +61,8 @@ export class TrialResults {
     }
     const silent = this.#silentIn(survey);
     if (silent.length === 0) {
-      return [...survey.responses.values()].filter((result): result is TrialResult => result?.version === version);
+      const results = replica.others().map((id) => survey.responses.get(id)!.result);
+      return results.filter((result): result is TrialResult => result?.version === version);
     }
     if (clock.now() - survey.askedAt >= options.electionTimeoutMaxMs) {
       survey.askedAt = clock.now();
@@ -65,13 +72,20 @@ export class TrialResults {
   }
 
   #silentIn({ responses }: Survey): string[] {
-    return this.#parts.replica.others().filter((id) => !responses.has(id));
+    return this.#parts.replica
+      .others()
+      .filter((id) => !responses.has(id) || responses.get(id)!.life !== this.#lifeOf(id));
+  }
+
+  #lifeOf(id: string): string | undefined {
+    return this.#parts.replica.leadership?.progress.get(id)?.life;
   }
 
   #ask(id: string, part: string, survey: Survey): void {
     const { peerRpc, clock } = this.#parts;
+    const life = this.#lifeOf(id);
     const responded = (result: TrialResult | null): void => {
-      survey.responses.set(id, result && { ...result, endedAt: clock.now() + result.endedAt });
+      survey.responses.set(id, { life, result: result && { ...result, endedAt: clock.now() + result.endedAt } });
       if (this.#silentIn(survey).length === 0) clock.defer(this.#onComplete);
     };
     // Releases before 0.10 respond with an error.

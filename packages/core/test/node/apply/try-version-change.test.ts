@@ -93,6 +93,33 @@ describe('tryVersionChange', () => {
     expect(new Set(calls)).toEqual(new Set([false]));
   });
 
+  it('does not keep the version from rising while a wake-up is always due', async () => {
+    await using cluster = await deployed();
+    await until(() => cluster.errors.length > 0);
+    let wakeUps = 0;
+    for (const id of cluster.ids)
+      Object.assign(cluster.database(id), { nextWakeTime: () => wakeUps / 1e6, onWake: () => void wakeUps++ });
+    await add(cluster, 2);
+    await after(100);
+    // More than one for each heartbeat, although the trials between them fail.
+    expect(wakeUps / 3).toBeGreaterThan(20);
+    await add(cluster, 1);
+    await after(100);
+    expect(await totals(cluster)).toEqual([20, 20, 20]);
+  });
+
+  it('that blocks and throws is forgotten once its member has restarted with corrected code', async () => {
+    await using cluster = await deployed((id, blocked) => blocked.trials.length === 1 && block(id, blocked));
+    await until(() => cluster.errors.filter((message) => message.includes('the total is odd')).length === 2);
+    for (const id of cluster.ids) cluster.database(id).check = () => {};
+    cluster.kind.prototype.check = () => {};
+    await cluster.node(cluster.trials[0].id).stop();
+    await cluster.start(cluster.trials[0].id);
+    await until(() => cluster.trials.length === 2, { withinMs: 5_000 });
+    await after(100);
+    expect(await totals(cluster)).toEqual([14, 14, 14]);
+  });
+
   it('that blocks and passes deposes one leader, whose successor migrates without a trial', async () => {
     await using cluster = await deployed((id, blocked) => blocked.trials.length > 1 && block(id, blocked));
     await until(() => cluster.errors.length > 0);
