@@ -16,7 +16,7 @@ export function diskAdvice(error: unknown): string | undefined {
     const { code, errcode, cause } = next as { code?: unknown; errcode?: number; cause?: unknown };
     const isSqlite = code === 'ERR_SQLITE_ERROR' && sqliteNumbers.includes(Number(errcode) & 0xff);
     if (isSqlite || (typeof code === 'string' && diskCodes.test(code)))
-      return 'its disk is full or failing. Free some space, also for temporary files, and start it again. If the disk is faulty, replace the member: see docs/guides/database.md#when-a-member-stops';
+      return 'its disk is full or failing. Free some space, also for temporary files, and start it again. If the disk is faulty, copy its data elsewhere, and replace the member while the others have a quorum: see docs/guides/database.md#when-a-member-stops';
     next = cause;
   }
   return undefined;
