@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { MemoryNetwork, memoryTransport, RaftNode } from '@raft/core';
 import { quoted } from './machine/connection.js';
 import { databaseIn, draftOf, makeDirectory, type Settings, startNode, storageIn } from './member.js';
-import { type Application, connect, resetBookkeeping, type Sql, sync } from './sqlite-machine.js';
+import { type Application, connect, resetBookkeeping, type Sql, SqliteMachine, sync } from './sqlite-machine.js';
 
 /**
  * Makes a new cluster of one member from a copy of `file`. No entry of its log has those data, so the start of the log is
@@ -20,6 +20,7 @@ export async function adopt(application: Application, file: string, settings: Se
   try {
     copy(file, databaseIn(draft));
     prepare(application, databaseIn(draft));
+    migrate(application, databaseIn(draft));
     await bootstrap(application, { ...settings, dir: draft });
     checkDeterminism(databaseIn(draft), settings);
   } catch (cause) {
@@ -70,6 +71,16 @@ function prepare({ migrations }: Application, path: string): void {
   } finally {
     close();
     model.close();
+  }
+}
+
+/** Left to a node, a migration that fails would only be logged, and the adoption would wait for ever. */
+function migrate(application: Application, path: string): void {
+  const machine = new SqliteMachine(path, application);
+  try {
+    machine.onVersionChange({ index: 0, version: machine.version, wallTime: Date.now() });
+  } finally {
+    machine.close();
   }
 }
 
