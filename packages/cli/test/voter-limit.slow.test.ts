@@ -78,4 +78,20 @@ describe('at the limit of voters', () => {
     expect(await run('member', 'replace', learners[0], 'f', 'memory:7')).toMatchObject({ code: 0 });
     expect(members()).toMatchObject({ voters, learners: ['f'] });
   });
+
+  it('member replace keeps the limit if the old member is removed, and its vote taken, meanwhile', async () => {
+    const { node } = cluster.leader;
+    const old = members().voters.find((id) => id !== node.nodeId);
+    const addNode = node.addNode.bind(node);
+    using _add = vi.spyOn(node, 'addNode').mockImplementationOnce(async (...args) => {
+      await node.removeNode(old);
+      await expect.poll(() => members().voters, { timeout: 30_000 }).toContain('f');
+      await node.barrier();
+      return addNode(...args);
+    });
+    await start('h', 9);
+    const replaced = await run('member', 'replace', old, 'h', 'memory:9');
+    expect(replaced).toMatchObject({ code: 0, notes: expect.stringContaining('raft member promote h') });
+    expect([members().voters.length, members().learners]).toEqual([3, ['h']]);
+  });
 });

@@ -155,11 +155,21 @@ export function addMemberCommands(program: Command, { io, act }: Shell): void {
         }
         const passesVote = isVoter(old, status);
         const explain = (error: unknown): never => unfinished(error, { old, id, passesVote });
+        // At the limit of voters, the new member is still a learner, and the vacancy could go to another one.
+        const passVote = async (): Promise<void> => {
+          const { voters } = (await client.configuration()).configuration;
+          if (voters.includes(old)) {
+            await client.promoteNode(id, { wait });
+          } else if (!voters.includes(id)) {
+            // A promotion would leave the cluster above its limit.
+            const back = `run \`raft member promote ${id}\`, and demote that member`;
+            io.noteLine(`the vote of ${old} went to another member while ${id} caught up: to get it back, ${back}`);
+          }
+        };
         const done = await change(invocation, `replace ${old} by ${id} at ${where}`, async (guard) => {
           const added = await client.addNode(target, { ...guard, wait }).catch(explain);
           if (guard.dryRun) return added;
-          // At the limit of voters, the new member is still a learner, and the vacancy could go to another one.
-          if (passesVote) await afterOtherChanges(invocation, () => client.promoteNode(id, { wait })).catch(explain);
+          if (passesVote) await afterOtherChanges(invocation, passVote).catch(explain);
           io.noteLine(`${id} has joined; removing ${old}`);
           return afterOtherChanges(invocation, () => client.removeNode(old));
         });
