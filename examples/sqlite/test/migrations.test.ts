@@ -194,6 +194,14 @@ describe('while the code is ahead of the schema', () => {
     expect(() => rowsOf(machine)).toThrow(/needs a later migration/);
   });
 
+  it('a change of the schema that fails on the rows is rejected, and stops nobody', () => {
+    const machine = openIn(newFolder(), application);
+    const texts = ['CREATE TABLE tags AS VALUES (1), (1)', 'CREATE UNIQUE INDEX once ON tags (column1)'];
+    expect(() => apply(machine, 1, texts)).toThrow(CommandRejected);
+    expect(awaitedBy(machine, texts)).toBe(1);
+    expect(rowsOf(machine)).toEqual(before);
+  });
+
   it('an error of the disk in the trial of a command stops the member, and rejects nothing', () => {
     watchStatements((text, fail) => text === 'DELETE FROM users' && fail({ rollsBack: true }));
     const machine = openIn(newFolder(), application);

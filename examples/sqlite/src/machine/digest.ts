@@ -29,10 +29,10 @@ export function beginDigest({ sql, exec }: Connection): void {
 /** Runs a change of the schema without the triggers, which would miss a new column and keep an old one in use. */
 export function withoutTriggers<T>({ sql, exec, forgetStatements, inTransaction }: Connection, change: () => T): T {
   for (const { name } of sql(ownTriggers)) exec(`DROP TRIGGER temp.${name}`);
+  forgetStatements();
   try {
     return change();
   } finally {
-    forgetStatements();
     // They are temporary, so the file stays usable without the function. A rollback has brought the old ones back.
     for (const [at, { name, hash }] of (inTransaction() ? sql(tables) : []).entries()) {
       const hashes = { INSERT: hash, UPDATE: hash, DELETE: `~${String(hash).replaceAll('new."', 'old."')}` };
