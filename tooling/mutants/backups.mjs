@@ -4,7 +4,7 @@ const underLoad = { only: ['backups', 'bursts', 'snapshot-calls', 'delays'], saf
 export const backups = [
   {
     name: 'a backup takes any snapshot that is there',
-    file: 'node/snapshots/manager.ts',
+    file: 'node/snapshots/snapshots.ts',
     find: '(this.latest?.metadata.index ?? 0) < index)',
     replace: 'this.latest === null)',
     plan: underLoad,
@@ -12,21 +12,21 @@ export const backups = [
   },
   {
     name: 'a backup joins a snapshot that began before it',
-    file: 'node/snapshots/manager.ts',
+    file: 'node/snapshots/snapshots.ts',
     find: 'while ((this.latest?.metadata.index ?? 0) < index)',
     replace: 'if ((this.latest?.metadata.index ?? 0) < index)',
     test: 'offline/backup.test.ts',
   },
   {
     name: 'a backup does not hold its snapshot',
-    file: 'node/snapshots/manager.ts',
+    file: 'node/snapshots/snapshots.ts',
     find: 'const snapshot = this.latest!;\n    this.readers.add(snapshot);',
     replace: 'const snapshot = { ...this.latest! };\n    this.readers.add(snapshot);',
     test: 'offline/backup.test.ts',
   },
   {
     name: 'a backup never releases its snapshot',
-    file: 'node/snapshots/manager.ts',
+    file: 'node/snapshots/snapshots.ts',
     find: 'const snapshot = this.latest!;',
     replace: 'const snapshot = this.latest!;\n    this.readers.add(snapshot);',
     plan: underLoad,

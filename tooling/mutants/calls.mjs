@@ -41,14 +41,14 @@ export const calls = [
   {
     name: 'a call that may still be done is reported as failed',
     fast: true,
-    file: 'node/writes/proposal.ts',
+    file: 'node/writes/apply-call.ts',
     find: 'return new kind(message, { cause, indeterminate: true });',
     replace: 'return new kind(message, { cause, indeterminate: false });',
     only: ['partitions', 'drops'],
   },
   {
     name: 'forwarded commands are sent again when the leader changes',
-    file: 'node/writes/proposer.ts',
+    file: 'node/writes/proposals.ts',
     find: 'new Forwarder(parts, (lost) => this.loseAll(lost))',
     replace: 'new Forwarder(parts, (lost) => this.requeue(lost))',
     only: ['links', 'drops', 'transfers'],
@@ -87,7 +87,7 @@ export const calls = [
   },
   {
     name: 'commands that have left the queue are not counted against the limit',
-    file: 'node/writes/proposer.ts',
+    file: 'node/writes/proposals.ts',
     find: 'if (this.queued + this.inFlight < limit) return false;',
     replace: 'if (this.queued < limit) return false;',
     only: ['bursts', 'partitions', 'slow-disks'],

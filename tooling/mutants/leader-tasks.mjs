@@ -18,7 +18,7 @@ export const leaderTasks = [
   },
   {
     name: 'a leader removes itself before its tasks have finished',
-    file: 'node/membership/changer.ts',
+    file: 'node/membership/membership.ts',
     find: '!isDrained && ',
     replace: 'false && ',
     test,

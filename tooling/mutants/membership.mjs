@@ -63,7 +63,7 @@ export const membership = [
     replace: '',
     also: [
       {
-        file: 'node/membership/changer.ts',
+        file: 'node/membership/membership.ts',
         find: 'replica.leadership !== null && replica.commit >= replica.leadership.firstIndex',
         replace: 'replica.leadership !== null',
       },
@@ -73,7 +73,7 @@ export const membership = [
         replace: "if (replica.configuration.oldVoters !== null) return 'inProgress';",
       },
       {
-        file: 'node/membership/changer.ts',
+        file: 'node/membership/membership.ts',
         find: 'return configuration.oldVoters === null && log.configurationIndex <= commit;',
         replace: 'return configuration.oldVoters === null && log.configurationIndex <= commit + 1e9;',
       },
@@ -207,7 +207,7 @@ export const membership = [
   },
   {
     name: 'a change of the membership is done as soon as it is appended',
-    file: 'node/membership/changer.ts',
+    file: 'node/membership/membership.ts',
     find: '() => this.isSettled() && replica.committedConfigurationIndex >= index && !isLeaving(),',
     replace: '() => true,',
   },

@@ -82,7 +82,7 @@ export const sessions = [
   },
   {
     name: 'a command that is proposed again forgets that it may be done already',
-    file: 'node/writes/proposer.ts',
+    file: 'node/writes/proposals.ts',
     find: 'if (error.indeterminate) call.uncertain = true;',
     replace: '',
     only: ['partitions', 'delays', 'links'],

@@ -193,8 +193,13 @@ export { ClusterManager } from './node/helpers/cluster-manager.js';
 export { LeadershipChecker } from './node/helpers/leadership-checker.js';
 export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.js';
 export type { TransferResult } from './node/leadership/transfer.js';
-export type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './node/membership/changer.js';
 export type { NewMember } from './node/membership/changes.js';
+export type {
+  AddNodeOptions,
+  MembershipOptions,
+  MembershipResult,
+  ReachOptions,
+} from './node/membership/membership.js';
 export type { Change, ChangesOptions } from './node/monitoring/changes.js';
 export type { ReadLogOptions } from './node/monitoring/read-log.js';
 export { RaftNode } from './node/raft-node.js';

@@ -6,8 +6,8 @@ import { checkSignal } from '../util/on-abort.js';
 import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod } from './leadership/rpc-methods.js';
 import type { TransferResult } from './leadership/transfer.js';
 import { timeoutOf } from './loop/pending-calls.js';
-import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership/changer.js';
 import type { NewMember } from './membership/changes.js';
+import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership/membership.js';
 import { ReportingNode } from './node-status.js';
 
 /** The part of `RaftNode` that changes the membership and transfers leadership. */

@@ -45,10 +45,10 @@ import type { Runtime } from './runtime/runtime.js';
 import { SnapshotCall } from './snapshots/snapshotter.js';
 import { observedRead } from './telemetry/read-metrics.js';
 import { traceField } from './telemetry/trace-field.js';
+import { ApplyCall, checkedFence } from './writes/apply-call.js';
 import { ClientSession, type SessionOptions } from './writes/client-session.js';
 import { applyOneByOne, type CommandBatch } from './writes/command-batch.js';
 import { checkCommand, encodeCommand } from './writes/commands.js';
-import { ApplyCall, checkedFence } from './writes/proposal.js';
 import { SessionCalls } from './writes/session-proposer.js';
 
 /**

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { RaftError } from '../../src/index.js';
 import { Calls } from '../../src/node/loop/pending-calls.js';
-import { ApplyCall } from '../../src/node/writes/proposal.js';
+import { ApplyCall } from '../../src/node/writes/apply-call.js';
 import { after, clock } from '../node/support/clock.js';
 import { TestCluster } from '../node/support/cluster.js';
 

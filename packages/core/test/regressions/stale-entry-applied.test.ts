@@ -8,7 +8,7 @@ import { StateHashes } from '../../src/node/apply/state-hashes.js';
 import { jsonCodec, rawCodec } from '../../src/node/encoding/codecs.js';
 import { AppliedIndex } from '../../src/node/loop/applied-index.js';
 import type { Instrumentation } from '../../src/node/telemetry/instrumentation.js';
-import type { Proposals } from '../../src/node/writes/proposer.js';
+import type { Proposals } from '../../src/node/writes/proposals.js';
 import { Sessions } from '../../src/sessions/sessions.js';
 import { until } from '../node/support/clock.js';
 import { contextWith } from '../node/support/context.js';

@@ -11,7 +11,7 @@ import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import type { Proposals } from '../writes/proposer.js';
+import type { Proposals } from '../writes/proposals.js';
 import { type Capture, Capturer, type Position } from './capturer.js';
 import { withDiskAdvice } from './disk-advice.js';
 import type { MachineRunner } from './machine-runner.js';

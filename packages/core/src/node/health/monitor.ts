@@ -5,7 +5,7 @@ import type { NodeOptions } from '../context/context.js';
 import type { Emitter } from '../loop/emitter.js';
 import type { TlsListener } from './checks/certificates.js';
 import { runProbe } from './run-probe.js';
-import { HealthTracker, worstOf } from './thresholds.js';
+import { HealthTracker, worstOf } from './tracker.js';
 
 export type HealthResults = Pick<HealthStatus, 'status' | 'checks' | 'lastCheck'>;
 

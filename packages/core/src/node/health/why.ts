@@ -3,7 +3,7 @@ import { laggingVoters, stalledForMs } from '../../consensus/rules/check-commit-
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
 import type { RaftError } from '../../contracts/errors.js';
 import { backupAdvice, recoverAdvice } from '../../util/advice.js';
-import type { Bootstrapper } from '../bootstrap/manager.js';
+import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import { removalAdvice } from '../bootstrap/search.js';
 import { cannotCommit, quorumLack, silenceOf, statusOf } from '../loop/failure-detector.js';
 import { waitsForVacancy } from '../membership/changes.js';

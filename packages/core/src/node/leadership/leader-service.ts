@@ -4,9 +4,9 @@ import { LeadershipLostError, type RaftError, TimeoutError } from '../../contrac
 import { notLeader } from '../loop/error-factories.js';
 import { AutomaticChanges } from '../membership/automatic-changes.js';
 import { Autopilot, type AutopilotParts } from '../membership/autopilot.js';
-import { Membership } from '../membership/changer.js';
 import { planReadmit } from '../membership/changes.js';
 import { Departures } from '../membership/departures.js';
+import { Membership } from '../membership/membership.js';
 import { NewMembers, type NewMembersParts } from '../membership/new-members.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { Spans } from '../telemetry/spans.js';

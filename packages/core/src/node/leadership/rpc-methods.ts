@@ -1,7 +1,7 @@
 import { RaftError } from '../../contracts/errors.js';
-import type { Membership } from '../membership/changer.js';
 import type { NewMember } from '../membership/changes.js';
 import type { DepartureRequest, Departures } from '../membership/departures.js';
+import type { Membership } from '../membership/membership.js';
 import type { LeaderMethods } from './leader-rpc.js';
 import type { Transfers } from './transfer.js';
 

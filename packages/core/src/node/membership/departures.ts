@@ -4,8 +4,8 @@ import { memberOf } from '../../log/configuration.js';
 import { notLeader } from '../loop/error-factories.js';
 import { statusOf } from '../loop/failure-detector.js';
 import type { Autopilot } from './autopilot.js';
-import type { Membership } from './changer.js';
 import { isAtLimit, newcomersOf, planSwap } from './changes.js';
+import type { Membership } from './membership.js';
 import { appendTestEntry, storedIndex, type WriteCheckParts } from './write-check.js';
 
 /** A member's notice to the leader that it is about to stop. */

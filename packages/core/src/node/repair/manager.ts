@@ -1,6 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import type { Snapshots } from '../snapshots/manager.js';
+import type { Snapshots } from '../snapshots/snapshots.js';
 import { LogRepair } from './log-repair.js';
 import { PeerFetch } from './peer-fetch.js';
 import { Scrubber } from './scrubber.js';

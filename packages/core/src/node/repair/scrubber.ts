@@ -1,7 +1,7 @@
 import type { Timer } from '../../contracts/clock.js';
 import { inspectLog } from '../../disk/verify-log.js';
 import type { NodeContext } from '../context/context.js';
-import type { Snapshots } from '../snapshots/manager.js';
+import type { Snapshots } from '../snapshots/snapshots.js';
 import type { LogRepair } from './log-repair.js';
 
 /** The pause between two complete scans of the log and the snapshot. */

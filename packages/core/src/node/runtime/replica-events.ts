@@ -1,14 +1,14 @@
 import type { ReplicaEvent } from '../../consensus/state/effects.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
-import type { Bootstrapper } from '../bootstrap/manager.js';
+import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import { stallAdviceFor } from '../health/address-problems.js';
 import type { Admission } from '../identity/admission-client.js';
 import type { LeaderService } from '../leadership/leader-service.js';
 import type { Stalls } from '../monitoring/stalls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import type { Snapshots } from '../snapshots/manager.js';
-import type { Proposals } from '../writes/proposer.js';
+import type { Snapshots } from '../snapshots/snapshots.js';
+import type { Proposals } from '../writes/proposals.js';
 
 /** Elections of this node since the start. */
 export interface ElectionCounters {

@@ -1,6 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import type { Snapshots } from './manager.js';
+import type { Snapshots } from './snapshots.js';
 
 interface CompactionParts extends ContextWith<'driver' | 'conditions' | 'applied'> {
   readonly snapshots: Snapshots;

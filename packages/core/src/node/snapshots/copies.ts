@@ -2,7 +2,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { Applier } from '../apply/applier.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import type { SnapshotReaders } from './ref-counts.js';
+import type { SnapshotReaders } from './readers.js';
 import type { SnapshotSender } from './sender.js';
 import { noStateYet, retryAfterMs, type Snapshotter } from './snapshotter.js';
 

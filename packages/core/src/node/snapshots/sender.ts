@@ -4,7 +4,7 @@ import { isCorruption } from '../../disk/record.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import { configurationBytes } from '../../log/member-checks.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import type { SnapshotReaders } from './ref-counts.js';
+import type { SnapshotReaders } from './readers.js';
 
 /** Chunks sent ahead of the receiver's responses. */
 const chunksAhead = 4;

@@ -12,7 +12,7 @@ export interface Flight {
 const maxFlights = 1_024;
 
 /** The send times of unacknowledged appends, by peer. */
-export class Flights {
+export class AppendTimings {
   private readonly byPeer = new Map<string, Flight[]>();
 
   constructor(private readonly isMember: (peer: string) => boolean) {}

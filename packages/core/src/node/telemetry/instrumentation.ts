@@ -3,13 +3,15 @@ import type { EntryBlock } from '../../contracts/entry-block.js';
 import type { Message } from '../../contracts/messages.js';
 import { memberOf } from '../../log/configuration.js';
 import type { NodeContext } from '../context/context.js';
-import { Flights } from './append-timings.js';
+import { AppendTimings } from './append-timings.js';
 import { TracedEntries } from './traced-entries.js';
 
 /** Reports a node's activity to its observers. Without observers, each method costs only a field check. */
 export class Instrumentation {
   readonly traced: TracedEntries;
-  private readonly flights = new Flights((id) => memberOf(this.context.replica.configuration, id) !== undefined);
+  private readonly appendTimings = new AppendTimings(
+    (id) => memberOf(this.context.replica.configuration, id) !== undefined,
+  );
   private applyingSince = 0;
 
   constructor(private readonly context: NodeContext) {
@@ -29,7 +31,7 @@ export class Instrumentation {
     if (options.logRaftDetails) logger.debug({ peer, ...detailsOf(message) }, `received ${message.type}`);
     const { current } = observers;
     if (current === null || message.type !== 'appendResponse' || !message.accepted) return;
-    const flight = this.flights.acknowledged(peer, message.index);
+    const flight = this.appendTimings.acknowledged(peer, message.index);
     if (flight === null) return;
     const roundTripMs = clock.now() - flight.sentAt;
     current.appendAcknowledged?.({ peer, index: message.index, roundTripMs });
@@ -71,7 +73,7 @@ export class Instrumentation {
     if (observers.current === null || message.type !== 'appendRequest' || message.blocks.length === 0) return;
     const { blocks } = message;
     const lastIndex = blocks.at(-1)!.lastIndex;
-    this.flights.sent(peer, { firstIndex: blocks[0]!.firstIndex, lastIndex, sentAt: clock.now() });
+    this.appendTimings.sent(peer, { firstIndex: blocks[0]!.firstIndex, lastIndex, sentAt: clock.now() });
     let bytes = 0;
     for (const block of blocks) bytes += block.byteLength;
     observers.current.appendSent?.({ peer, bytes, entries: lastIndex - blocks[0]!.firstIndex + 1 });

@@ -2,7 +2,7 @@ import { LeadershipLostError, type RaftError } from '../../contracts/errors.js';
 import { Rejection } from '../../sessions/rejection.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
-import { type ApplyCall, unsettled } from './proposal.js';
+import { type ApplyCall, unsettled } from './apply-call.js';
 
 /** Calls whose commands are at consecutive indexes of one term. */
 export interface Batch<R> {

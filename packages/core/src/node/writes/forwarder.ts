@@ -1,7 +1,7 @@
 import { EntryType } from '../../contracts/entry-block.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { bytesOf } from './appended-proposals.js';
-import type { ApplyCall } from './proposal.js';
+import type { ApplyCall } from './apply-call.js';
 
 /** A batch that was sent to a leader, which has not responded. */
 export interface Forwarded<R> {

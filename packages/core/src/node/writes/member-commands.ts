@@ -1,7 +1,7 @@
 import type { NodeContext } from '../context/context.js';
+import { ApplyCall } from './apply-call.js';
 import { checkCommand, encodeCommand } from './commands.js';
-import { ApplyCall } from './proposal.js';
-import type { Proposals } from './proposer.js';
+import type { Proposals } from './proposals.js';
 
 export interface MemberCommandsParts<C, R> extends NodeContext<C, R> {
   readonly proposals: Pick<Proposals<R>, 'add'>;

@@ -2,7 +2,7 @@ import type { Clock } from '../../contracts/clock.js';
 import type { RaftError } from '../../contracts/errors.js';
 import { fenced } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
-import type { ApplyCall } from './proposal.js';
+import type { ApplyCall } from './apply-call.js';
 
 export interface QueueLimits {
   readonly replicationBatchSize: number;

@@ -13,10 +13,10 @@ import type { ReceivedCommand } from '../encoding/log-form.js';
 import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { traceField } from '../telemetry/trace-field.js';
+import { ApplyCall, checkedFence } from './apply-call.js';
 import type { CommandBatch } from './command-batch.js';
 import { bytesToPropose, checkCommand, EncodedCommand } from './commands.js';
-import { ApplyCall, checkedFence } from './proposal.js';
-import type { Proposals } from './proposer.js';
+import type { Proposals } from './proposals.js';
 import type { VersionGate } from './version-gate.js';
 
 /** Identifies a command within its session. */

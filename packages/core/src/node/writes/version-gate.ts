@@ -2,7 +2,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { wholeMachine } from '../config/machine-code.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import type { ApplyCall } from './proposal.js';
+import type { ApplyCall } from './apply-call.js';
 
 /**
  * How long a command waits for the version that it needs before it is rejected. This gives the members time to report

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
-import { ApplyCall } from '../../../src/node/writes/proposal.js';
+import { ApplyCall } from '../../../src/node/writes/apply-call.js';
 import { ProposalQueue } from '../../../src/node/writes/proposal-queue.js';
 import { after, clock } from '../support/clock.js';
 

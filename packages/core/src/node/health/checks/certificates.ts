@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
 import type { TlsCredentials, TlsSource } from '../../../contracts/tls.js';
 import type { NodeContext } from '../../context/context.js';
-import { worstOf } from '../thresholds.js';
+import { worstOf } from '../tracker.js';
 
 /** A server of this node that has TLS, apart from the transport. */
 export interface TlsListener {

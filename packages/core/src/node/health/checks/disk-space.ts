@@ -1,7 +1,7 @@
 import type { HealthProbe } from '../../../api/health.js';
 import type { NodeContext } from '../../context/context.js';
 import { reserveOf } from '../../limits/disk-reserve.js';
-import type { Snapshots } from '../../snapshots/manager.js';
+import type { Snapshots } from '../../snapshots/snapshots.js';
 
 export interface DiskSpaceCheckParts extends NodeContext {
   readonly snapshots?: Pick<Snapshots, 'latest' | 'room'>;

@@ -3,8 +3,8 @@ import { expect, it, vi } from 'vitest';
 import type { Effects, LogWrite } from '../../../src/consensus/state/effects.js';
 import { SnapshotStore, type StoredSnapshot } from '../../../src/disk/snapshot-store.js';
 import { memoryStorage } from '../../../src/index.js';
-import { Snapshots } from '../../../src/node/snapshots/manager.js';
 import { receivedKey, SnapshotReceiver } from '../../../src/node/snapshots/receiver.js';
+import { Snapshots } from '../../../src/node/snapshots/snapshots.js';
 import { snapshotAt, snapshotRequest } from '../../consensus/harness/index.js';
 import { contextWith } from '../support/context.js';
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { HealthLevel } from '../../../src/index.js';
-import { HealthTracker } from '../../../src/node/health/thresholds.js';
+import { HealthTracker } from '../../../src/node/health/tracker.js';
 
 const thresholds = { unhealthyThreshold: 3, healthyThreshold: 2 };
 

@@ -7,8 +7,8 @@ import { fenced, overloaded, tooLarge } from '../../../src/node/loop/error-facto
 import { Calls } from '../../../src/node/loop/pending-calls.js';
 import { RequestIds } from '../../../src/node/loop/request-ids.js';
 import type { ProposalMetrics } from '../../../src/node/telemetry/proposal-metrics.js';
-import { ApplyCall } from '../../../src/node/writes/proposal.js';
-import { Proposals } from '../../../src/node/writes/proposer.js';
+import { ApplyCall } from '../../../src/node/writes/apply-call.js';
+import { Proposals } from '../../../src/node/writes/proposals.js';
 import { capabilities, disk } from '../support/capabilities.js';
 import { after, clock } from '../support/clock.js';
 import { contextWith } from '../support/context.js';
