@@ -13,7 +13,8 @@ function stemOf(file: string): string {
 
 /** A name of its own under which a command can write `file`. Removes those that killed commands have left. */
 export async function newPartialFile(file: string): Promise<string> {
-  const [folder, stem] = [dirname(file), stemOf(file)];
+  const folder = dirname(file);
+  const stem = stemOf(file);
   for (const name of await readdir(folder).catch(() => [])) {
     if (!name.startsWith(stem) || !/^\.[0-9a-f]{8}\.part$/.test(name.slice(stem.length))) continue;
     await removeIfAbandoned(join(folder, name)).catch(() => {});

@@ -48,7 +48,8 @@ export function nullIfForbidden(error: unknown): null {
 
 /** Prefers a recipe that exists, and among those the one with exactly this name. */
 export async function locate({ kv, call }: MapUse, kind: RecipeKind, given: string): Promise<Located> {
-  const [literal, readings] = [{ kv, name: given }, readingsOf(kv, given)];
+  const literal = { kv, name: given };
+  const readings = readingsOf(kv, given);
   if (readings.length === 0) return literal;
   for (const one of [literal, ...readings])
     if (await one.kv.count(recipePrefix(kind, one.name), call).catch(nullIfForbidden)) return one;

@@ -207,7 +207,8 @@ export class Connection {
       if (message[0] !== 'read') this.#handle(message);
       else if (this.#admit(message[1], 1, hasRoom ? sizes[i]! : 0)) void this.#read(message, sizes[i]!);
     }
-    const [urgent, others]: [Batch[], Batch[]] = [[], []];
+    const urgent: Batch[] = [];
+    const others: Batch[] = [];
     for (const batch of batches) {
       if (this.#admit(batch.id, batch.count, hasRoom ? batch.bytesEach : 0))
         (batch.options.urgent ? urgent : others).push(batch);

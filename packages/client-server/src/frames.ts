@@ -71,7 +71,8 @@ export function parseFrame(frame: string | Uint8Array): Frame {
     throw malformed('a frame that is not JSON');
   }
   if (!Array.isArray(messages) || !messages.every(isMessage)) throw malformed('a malformed message');
-  let [count, bytes] = [0, 0];
+  let count = 0;
+  let bytes = 0;
   for (const message of messages) {
     if (message[0] !== 'commands') continue;
     count += message[4].lengths.length;

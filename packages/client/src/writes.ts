@@ -78,7 +78,8 @@ export class Writes {
   /** Adds one message for `first` and for the commands that can share its options. */
   #appendBatch(link: Link, first: WriteCall, next: () => WriteCall | null): void {
     const lengths: number[] = [];
-    let [bytes, lastId] = [0, 0];
+    let bytes = 0;
+    let lastId = 0;
     for (let call: WriteCall | null = first; call !== null; ) {
       lastId = this.#begin(call);
       link.attach(call.command);

@@ -40,7 +40,8 @@ export function causesText(error: unknown): string {
       if (cause !== undefined && found.size <= maxCauses) found.add(cause);
     }
   }
-  const [separator, causes] = ['; caused by ', [...found].slice(1)];
+  const separator = '; caused by ';
+  const causes = [...found].slice(1);
   const titles = causes.map((cause) => titleOf(cause, Math.floor(maxCausesLength / causes.length) - separator.length));
   return titles.map((title) => title && separator + title).join('');
 }

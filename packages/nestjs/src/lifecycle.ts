@@ -53,7 +53,8 @@ export class Lifecycle {
     await new Promise<void>((resolve) => {
       // The real timer ends the wait even if a test has faked the global one, and does not advance it.
       const { drainMs } = this.#connection.handlers;
-      const [timer, realTimer] = [setTimeout(resolve, drainMs), setRealTimeout(resolve, drainMs)];
+      const timer = setTimeout(resolve, drainMs);
+      const realTimer = setRealTimeout(resolve, drainMs);
       void stopped.then(() => {
         clearTimeout(timer);
         clearRealTimeout(realTimer);

@@ -9,8 +9,10 @@ import { maskedCrc32c } from './crc32c.js';
 const blockBytes = 32_768;
 const headerBytes = 7;
 
-/** The piece types: a full record, or its first, middle or last part. */
-const [whole, first, , last] = [1, 2, 3, 4];
+/** The piece types: a full record, or its first or last part. Type 3 is a part in the middle. */
+const whole = 1;
+const first = 2;
+const last = 4;
 
 /** A batch begins with its sequence number (8 bytes) and the count of its steps (4). */
 const batchHeaderBytes = 12;

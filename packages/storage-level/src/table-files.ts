@@ -25,7 +25,9 @@ function verifyBlocksOf(table: Buffer, stored: Buffer): void {
   const entries = new Cursor(index.subarray(0, index.length - 4 * (restarts + 1)));
   while (!entries.isAtEnd) {
     // Bytes of the key that are shared with the one before, bytes that are not, bytes of the value.
-    const [, keyBytes] = [entries.varint(), entries.varint(), entries.varint()];
+    entries.varint();
+    const keyBytes = entries.varint();
+    entries.varint();
     entries.skip(keyBytes);
     blockAt(table, entries);
   }

@@ -36,7 +36,8 @@ interface Bounds {
   readonly high?: Buffer | undefined;
 }
 
-const [used, free] = [1, 2];
+const used = 1;
+const free = 2;
 
 /** Follows every reference that LMDB would follow, using ordinary reads, and throws on an invalid one. */
 export class PageWalker {
@@ -99,13 +100,15 @@ export class PageWalker {
   #nodesOf(number: number, isLeaf: boolean): Node[] {
     const page = this.#claim(number, 1, isLeaf ? pageFlags.leaf : pageFlags.branch);
     const body = page.subarray(pageHeaderBytes);
-    const [lower, upper] = [page.readUInt16LE(20), page.readUInt16LE(22)];
+    const lower = page.readUInt16LE(20);
+    const upper = page.readUInt16LE(22);
     if (lower === 0 || lower % 2 !== 0 || lower > upper || upper > body.length) throw this.#corrupt(number);
     const extents: [number, number][] = [];
     const nodes = Array.from({ length: lower / 2 }, (_, index): Node => {
       const at = body.readUInt16LE(2 * index);
       if (at + nodeHeaderBytes > body.length) throw this.#corrupt(number);
-      const [size, flags] = [body.readUInt32LE(at), body.readUInt16LE(at + 4)];
+      const size = body.readUInt32LE(at);
+      const flags = body.readUInt16LE(at + 4);
       const dataAt = at + nodeHeaderBytes + body.readUInt16LE(at + 6);
       const end = dataAt + (isLeaf ? (flags & overflowNode ? overflowReferenceBytes : size) : 0);
       extents.push([at, end + (end % 2)]);
@@ -120,7 +123,8 @@ export class PageWalker {
 
   #valueOf({ flags, size, data }: Node): Buffer {
     if ((flags & overflowNode) === 0) return data;
-    const [first, count] = [numberAt(data, 0), numberAt(data, 16)];
+    const first = numberAt(data, 0);
+    const count = numberAt(data, 16);
     const pages = this.#claim(first, count, pageFlags.overflow);
     const isSound = pages.readUInt32LE(20) === count && numberAt(data, 8) <= this.#meta.transaction;
     if (!isSound || pageHeaderBytes + size > pages.length) throw this.#corrupt(first);

@@ -57,7 +57,8 @@ function recordsTree(entries: readonly Entry[], isUnchanged: boolean, errors: St
 /** A corrupt value is reported when it is read, and a node can repair it. A record under a corrupt key is never read. */
 function checkRecord({ key, flags, value }: Entry, errors: StoreErrors): void {
   if (flags !== 0 || key.length === 0 || value.length < sumBytes) throw errors.corrupt('a record is malformed');
-  const [sum, content] = [value.readDoubleLE(0), value.subarray(sumBytes)];
+  const sum = value.readDoubleLE(0);
+  const content = value.subarray(sumBytes);
   if (checksum(key, content) === sum) return;
   const candidate = Buffer.from(key);
   for (let bit = 0; bit < 8 * key.length; bit++) {
@@ -110,7 +111,8 @@ export function validateFile(descriptor: number, synced: number | undefined, err
   const metas = readMetas(descriptor, errors);
   const { pageBytes } = metas[0];
   const slot = metas[0].transaction >= metas[1].transaction ? 0 : 1;
-  const [meta, other] = [metas[slot], metas[1 - slot]!];
+  const meta = metas[slot];
+  const other = metas[1 - slot]!;
   const { transaction } = meta;
   const isSound =
     meta.pageBytes === pageBytes &&

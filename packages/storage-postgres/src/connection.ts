@@ -49,7 +49,8 @@ export class Connection {
   }
 
   async #connect(claimant: Claimant): Promise<void> {
-    const [client, context] = [this.#client, this.#context];
+    const client = this.#client;
+    const context = this.#context;
     await client.connect();
     this.#backend = await ownBackend(client, context.settings, context.errors);
     await prepareSchema(client, context, claimant.batches !== undefined);
@@ -92,7 +93,9 @@ export class Connection {
       { text: 'COMMIT' },
     ];
     const results = await Promise.allSettled(all.map((query) => this.#client.query(query)));
-    const [begin, count, commit] = [results[0], results.at(-2), results.at(-1)];
+    const begin = results[0];
+    const count = results.at(-2);
+    const commit = results.at(-1);
     const failure = results.find((result) => result.status === 'rejected');
     if (failure === undefined) {
       for (const result of results) {

@@ -37,7 +37,8 @@ export class Statements {
 
   constructor({ schema: name, sync }: PostgresSettings) {
     const schema = pg.escapeIdentifier(name);
-    const [kv, state] = [`${schema}.kv`, `${schema}.state`];
+    const kv = `${schema}.kv`;
+    const state = `${schema}.state`;
     this.names = { schema, kv, state, lostWrites: `${schema}.lost_writes` };
     this.#prefix = createHash('sha256').update(`${sync} ${name}`).digest('hex').slice(0, 16);
     const select = `SELECT ${columns} FROM ${kv} WHERE`;

@@ -26,7 +26,8 @@ export const isSamePair = (a: Pair, b: Pair): boolean => a[0] === b[0] && a[1] =
 
 function checksum(bytes: Buffer, [first, second]: Pair, isLittleEndian: boolean): Pair {
   const words = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
-  let [a, b] = [first | 0, second | 0];
+  let a = first | 0;
+  let b = second | 0;
   for (let at = 0; at < bytes.length; at += 8) {
     a = (a + words.getInt32(at, isLittleEndian) + b) | 0;
     b = (b + words.getInt32(at + 4, isLittleEndian) + a) | 0;

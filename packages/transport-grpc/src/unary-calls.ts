@@ -155,7 +155,8 @@ function readCall(bytes: Buffer, field: number): { readonly hello: Handshake; re
     if ((tag & 7) === 2) parts.set(tag >>> 3, reader.bytes());
     else reader.skipType(tag & 7);
   }
-  const [caller, request] = [parts.get(1), parts.get(2)];
+  const caller = parts.get(1);
+  const request = parts.get(2);
   if (caller === undefined || request === undefined) {
     throw new RaftError('RAFT_CONNECTION_FAILED', 'a call needs the fields caller and request');
   }

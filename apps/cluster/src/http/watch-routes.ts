@@ -56,7 +56,9 @@ export function watchRoutes(
 
 function watchOf(request: Request): KvWatchOptions & { readonly initial: boolean } {
   const query = queryOf(request, ['key', 'prefix', 'from', 'initial']);
-  const [key, prefix, initial = 'false'] = [query.get('key'), query.get('prefix'), query.get('initial')];
+  const key = query.get('key');
+  const prefix = query.get('prefix');
+  const initial = query.get('initial') ?? 'false';
   if ((key === undefined) === (prefix === undefined)) throw new HttpProblem('BAD_REQUEST', 'give either key or prefix');
   if (initial !== 'true' && initial !== 'false') throw new HttpProblem('BAD_REQUEST', 'initial must be true or false');
   if (initial === 'true' && query.has('from')) throw new HttpProblem('BAD_REQUEST', 'give either from or initial');

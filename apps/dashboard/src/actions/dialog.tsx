@@ -115,7 +115,8 @@ function DryRun({ plan }: { readonly plan: Plan }): VNode {
       spare: voters.length - missing - quorum,
     };
   };
-  const [now, after] = [toleranceOf(before), toleranceOf(plan.voters ?? before)];
+  const now = toleranceOf(before);
+  const after = toleranceOf(plan.voters ?? before);
   const trend = ['falls', 'stays the same', 'rises'][Math.sign(after.spare - now.spare) + 1];
   return (
     <div class="dry-run">

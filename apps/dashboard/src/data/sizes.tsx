@@ -11,7 +11,8 @@ import { dataLink } from './folders.js';
 import { isUnknownQuery } from './map.js';
 
 /** Measuring visits every key, so it is repeated rarely, and not for each letter that is typed. */
-const [pauseMs, typingMs] = [30_000, 300];
+const pauseMs = 30_000;
+const typingMs = 300;
 
 /** What takes the most space under a prefix. It is measured again when `revision` changes. */
 export function Sizes({ prefix: typed, revision }: { readonly prefix: string; readonly revision: number }): VNode {

@@ -30,7 +30,8 @@ interface BarsProps {
 /** A minute without jobs has a line, and one of which nothing is known has none. */
 function Bars({ title, tone, counts, axis }: BarsProps): VNode {
   const known = counts.filter((count) => count !== null);
-  const [total, peak] = [known.reduce((sum, count) => sum + count, 0), Math.max(0, ...known)];
+  const total = known.reduce((sum, count) => sum + count, 0);
+  const peak = Math.max(0, ...known);
   const clock = (i: number): string => time(axis.startsAt + i * axis.stepMs).slice(-8, -3);
   const since = total > 0 ? ` since ${clock(counts.length - known.length)}, at most ${number(peak)} a minute` : '';
   return (

@@ -23,7 +23,8 @@ function changeOfJob(queue: QueueRef, job: Job, action: keyof typeof outcomes, l
 
 /** What can be done with a job in its state. An unfinished job is cancelled, and a finished one is removed. */
 export function actionsOf(queue: QueueRef, job: Job): Change[] {
-  const [cancel, remove] = [changeOfJob(queue, job, 'cancel', 'Cancel'), changeOfJob(queue, job, 'remove', 'Remove')];
+  const cancel = changeOfJob(queue, job, 'cancel', 'Cancel');
+  const remove = changeOfJob(queue, job, 'remove', 'Remove');
   if (job.state === 'dead') return [changeOfJob(queue, job, 'retry', 'Retry'), remove];
   if (job.state === 'delayed') return [changeOfJob(queue, job, 'retry', 'Run now'), cancel];
   if (job.state !== 'completed') return [cancel];

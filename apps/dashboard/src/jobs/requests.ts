@@ -68,7 +68,8 @@ export async function act(queue: QueueRef, action: object): Promise<Outcome> {
 
 /** One command changes a bounded number of jobs. This repeats it for those that were there at the start, and returns their number. */
 export async function actOnAll(queue: QueueRef, action: object): Promise<number> {
-  let [done, total] = [0, Infinity];
+  let done = 0;
+  let total = Infinity;
   for (let after: string | undefined; done < total; ) {
     const { count = 0, left = 0, next } = await act(queue, { ...action, after });
     done += count;

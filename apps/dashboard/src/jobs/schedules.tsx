@@ -163,7 +163,8 @@ function LastRun({ parts }: Pick<Schedule, 'parts'>): VNode {
 function changesOf(schedule: Schedule): Change[] {
   const { name, prefix } = schedule;
   const subject = `schedule ${name}`;
-  const [control, request] = [`${prefix}control`, `${prefix}request`];
+  const control = `${prefix}control`;
+  const request = `${prefix}request`;
   const change = async (condition: object, step: object, done: string, otherwise: string): Promise<string> =>
     (await transact({ if: [{ key: `${prefix}tick`, exists: true }, condition], then: [step] })).ok ? done : otherwise;
   const setControl = (op: string, value: object, done: string): Promise<string> =>

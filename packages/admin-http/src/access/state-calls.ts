@@ -72,7 +72,8 @@ export class StateCalls {
   }
 
   #audit(command: unknown): Audit {
-    const [changes, changesOf] = [this.#changes, this.#identities.node.access?.describe(command) ?? (() => [])];
+    const changes = this.#changes;
+    const changesOf = this.#identities.node.access?.describe(command) ?? (() => []);
     const place = changes.push([]) - 1;
     return {
       succeeded({ value }) {

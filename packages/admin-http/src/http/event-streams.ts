@@ -133,7 +133,8 @@ export class EventStreams {
   #tick(): void {
     /** Clients at the same position share a chunk. */
     const chunks = new Map<string, Chunk>();
-    let [count, bytes] = [0, 0];
+    let count = 0;
+    let bytes = 0;
     for (const client of this.#ready) {
       if (count++ >= tick.chunks || bytes >= tick.bytes) break;
       this.#ready.delete(client);

@@ -18,7 +18,9 @@ async function exportKeys(use: MapUse, prefix: string, at?: number): Promise<und
   const { kv, call } = use;
   const { io } = use.invocation;
   const revision = at ?? (await kv.revision(call));
-  let [exported, leased, seen] = [0, 0, 0];
+  let exported = 0;
+  let leased = 0;
+  let seen = 0;
   await io.outBytes(Buffer.from(firstLine(prefix, revision)));
   for await (const page of kv.commands.scanText({ prefix, revision, limit: 1_000, values: 'text' }, call)) {
     // Without its lease, a copy of a lock or a session would never end.
@@ -38,7 +40,8 @@ const isEtcdKey = (key: string): boolean => /\p{Surrogate}/u.test(key) || Buffer
 
 /** Each unit has at most a few keys. */
 function* batchesOf(units: readonly Pair[][]): Generator<readonly Pair[][], void> {
-  let [batch, length] = [[] as Pair[][], 0];
+  let batch = [] as Pair[][];
+  let length = 0;
   for (const unit of units) {
     const own = isEtcdKey(unit[0]!.key) ? Number.POSITIVE_INFINITY : JSON.stringify(unit).length;
     if (batch.length === batchKeys / 2 || (batch.length > 0 && length + own > batchLength)) {

@@ -25,7 +25,8 @@ export function withCommandApart(args: readonly string[], program: Command, io: 
   const end = args.findIndex((word, at) => at > start && isOurs(word));
   if (end < 0) return args.toSpliced(start, 0, '--');
 
-  const [command, unclear] = [args[start]!, args[end]!];
+  const command = args[start]!;
+  const unclear = args[end]!;
   const next = `Put the options of raft first, and then -- before the command: raft lock [options] NAME -- ${command} …`;
   const late = flags.filter((at) => at > start).map((at) => args[at]!);
   const isForCommand = late.length > 0 && late.every((word) => ofOtherPrograms.test(word));

@@ -17,7 +17,9 @@ const pairOf = (path: string, { cert, key }: CertificateAndKey): Files => ({
 /** Every file of a new cluster. A node's folder has neither the key of the authority nor a key of another node. */
 export async function filesOf(nodes: readonly PlannedNode[], options: InitOptions): Promise<Files> {
   const authority = await createAuthority();
-  const [adminToken, metricsToken, backupKey] = [newKey(), newKey(), newKey()];
+  const adminToken = newKey();
+  const metricsToken = newKey();
+  const backupKey = newKey();
   const ofNodes = nodes.map(async (node): Promise<Files> => {
     const { id, host } = node;
     const credentials = await issueCertificate({ authority, nodeId: id, hosts: [host] });

@@ -35,7 +35,9 @@ export function pairLine({ key, value, encoding }: WireEntry): string {
 export async function readExport(lines: AsyncIterable<Buffer>, name: string): Promise<Export> {
   let sequence: number | undefined;
   const pairs: Pair[] = [];
-  let [number, isFramed, hasEnded] = [0, false, false];
+  let number = 0;
+  let isFramed = false;
+  let hasEnded = false;
   const fileError = (why: string): RaftError => invalidArgument(`nothing was sent: ${name} ${why}`);
   for await (const line of lines) {
     number++;

@@ -32,7 +32,8 @@ export function withOptions(config: ResolvedConfig, changes: OptionChanges): Res
 
 /** The options that differ between two configurations, with the values of the second; undefined stands for the default. */
 export function changedTuning(before: ResolvedConfig, after: ResolvedConfig): Partial<RaftTuning> {
-  const [old, next] = [tuningOf(before), tuningOf(after)];
+  const old = tuningOf(before);
+  const next = tuningOf(after);
   const options = [...new Set([...Object.keys(old), ...Object.keys(next)])] as Option[];
   // The cache is sized once, when the node is created.
   const isOther = (name: Option): boolean => old[name] !== next[name] && name !== 'logCacheBytes';

@@ -3,7 +3,8 @@ import type { CronFieldCollection } from 'cron-parser';
 import { loadCronParser } from './load-parser.cjs';
 
 const fieldNames = ['second', 'minute', 'hour', 'dayOfMonth', 'month', 'dayOfWeek'] as const;
-const [monthField, weekdayField] = [4, 5];
+const monthField = 4;
+const weekdayField = 5;
 const weekdayNames = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
 const maxLength = 1_024;
 const maxCached = 2_000;

@@ -52,7 +52,8 @@ export class Zone {
   }
 
   #between(start: number, end: number): ZoneOffsets {
-    const [before, after] = [this.#offsetAt(start), this.#offsetAt(end)];
+    const before = this.#offsetAt(start);
+    const after = this.#offsetAt(end);
     let changeAt = end;
     for (let earlier = start; before !== after && changeAt - earlier > 1_000; ) {
       const middle = Math.floor((earlier + changeAt) / 2_000) * 1_000;

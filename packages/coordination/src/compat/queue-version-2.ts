@@ -101,7 +101,8 @@ export class Version2Consumer implements Consumer {
   async #claim(id: string, { key, value }: KvEntry<unknown>, signal: AbortSignal | undefined): Promise<Claim | null> {
     signal?.throwIfAborted();
     const { kv, prefix } = this.#api;
-    const [claim, sentAt] = [`${prefix}claims/${id}`, kv.clock.now()];
+    const claim = `${prefix}claims/${id}`;
+    const sentAt = kv.clock.now();
     const sent = kv.txn({
       if: [
         { key, exists: true },
@@ -127,7 +128,9 @@ export class Version2Consumer implements Consumer {
  */
 function version2Txn(prefix: string, step: Ending, attempt: number): QueueTxn {
   const keyIn = (folder: string): string => `${prefix}${folder}/${step.id}`;
-  const [job, claim, attempts] = [keyIn('jobs'), keyIn('claims'), keyIn('attempts')];
+  const job = keyIn('jobs');
+  const claim = keyIn('claims');
+  const attempts = keyIn('attempts');
   const remove = (key: string): KvOperation => ({ type: 'delete', key });
   const isCurrent: KvCondition[] = [
     { key: attempts, version: step.token },

@@ -33,7 +33,8 @@ export function nextProof(
   { prefix, permits, markers }: { readonly prefix: string; readonly permits: number; readonly markers: string },
   [front, back, marked]: readonly [Page, Page, number],
 ): KvCondition<never> {
-  const [first, last] = [front.entries[0], back.entries[0]];
+  const first = front.entries[0];
+  const last = back.entries[0];
   if (first === undefined || last === undefined) return isEmpty(prefix);
   const permitsOf = ({ value }: KvEntry<unknown>): unknown =>
     (value as { permits?: number } | null)?.permits ?? permits;

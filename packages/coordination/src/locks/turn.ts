@@ -25,7 +25,8 @@ export async function waitForTurn(
   signal: AbortSignal,
 ): Promise<number> {
   const end = `${key}\0`;
-  let [ahead, revision] = [nearest, enteredAt];
+  let ahead = nearest;
+  let revision = enteredAt;
   while (ahead.length >= permits) {
     const start = ahead.at(-1)!.key;
     revision = await nextChange(kv, { start, end }, revision, signal);
@@ -48,10 +49,12 @@ export async function waitForPermit(
   signal: AbortSignal,
 ): Promise<number> {
   const earlier = { prefix, end: key };
-  let [ahead, revision] = [predecessors, enteredAt];
+  let ahead = predecessors;
+  let revision = enteredAt;
   const current = () => ({ consistency: 'local', minIndex: revision, signal }) as const;
   while (ahead >= permits) {
-    let [start, watched] = [prefix, ahead];
+    let start = prefix;
+    let watched = ahead;
     if (ahead > 2 * permits) {
       // Far back, it watches only the nearest. There are some spare ones, so that a waiter who gives up causes no new list.
       const { entries } = await kv.range({ ...earlier, reverse: true, limit: Math.ceil(permits * 1.125) }, current());

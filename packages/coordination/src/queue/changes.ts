@@ -36,7 +36,8 @@ function byJob(changes: readonly KvEvent<unknown>[], prefix: string): Iterable<W
 function* eventsIn({ sequence, revision, values }: Written, resultIn: ResultReader): Generator<QueueEvent> {
   const meta: JobMeta = Object(values.get('meta'));
   const stored: StoredOutcome = Object(values.get('results'));
-  const [claim, progress] = [Object(values.get('claims')), Object(values.get('progress'))];
+  const claim = Object(values.get('claims'));
+  const progress = Object(values.get('progress'));
   const job = { id: meta.id ?? stored.id ?? claim.id ?? progress.id ?? sequence, revision };
   const { event, error = '', dueAt = 0 } = meta;
   if (values.has('progress')) yield { type: 'progress', ...job, progress: progress.value };

@@ -60,7 +60,8 @@ export class Presence {
   }
 
   async #grant(): Promise<string> {
-    const [kv, ttlMs] = [this.#kv, this.#ttlMs];
+    const kv = this.#kv;
+    const ttlMs = this.#ttlMs;
     const renew = await kv.commands.renewals(ttlMs);
     const sentAt = kv.clock.now();
     const { id } = await kv.grant({ ttlMs });

@@ -167,7 +167,8 @@ class PushBatcher {
  */
 function batchAt(held: readonly HeldPush[], at: number, maxBytes: number): HeldPush[] {
   const { kv, name } = held[at]!.api;
-  let [end, bytes] = [at + 1, held[at]!.bytes];
+  let end = at + 1;
+  let bytes = held[at]!.bytes;
   for (; end < held.length; end++) {
     const next = held[end]!;
     bytes += next.bytes;

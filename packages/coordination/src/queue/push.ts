@@ -164,10 +164,12 @@ export async function pushMany(
 
 function split(steps: readonly Step[]): Step[][] {
   const writes: Step[][] = [];
-  let [bytes, others] = [Number.POSITIVE_INFINITY, 0];
+  let bytes = Number.POSITIVE_INFINITY;
+  let others = 0;
   for (const step of steps) {
     const { value, queue, group = '', dedupeKey = '', id = '' } = step;
-    const [size, names] = [sizeOf(value), Buffer.byteLength(queue + group + dedupeKey + id) + bytesPerStep];
+    const size = sizeOf(value);
+    const names = Buffer.byteLength(queue + group + dedupeKey + id) + bytesPerStep;
     const isFull = bytes + size > perWrite.bytes || others + names > perWrite.bytes / 2;
     if (isFull || writes.at(-1)!.length === perWrite.steps) {
       writes.push([]);

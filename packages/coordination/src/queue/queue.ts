@@ -186,7 +186,9 @@ class JobQueue<T> implements Queue<T> {
 
   async schedule(given: string, expression: string, value: unknown, options?: ScheduleOptions): Promise<void> {
     const api = this.#api;
-    const [id, call, now] = [checkId(given), rules.schedule.check(options), api.kv.clock.wallNow()];
+    const id = checkId(given);
+    const call = rules.schedule.check(options);
+    const now = api.kv.clock.wallNow();
     const rule = new Schedule(expression, call?.timeZone ?? 'UTC', id, now).toRule(now);
     const job = jobOptionsOf(this.#defaults, call);
     const action = { action: 'schedule', id, rule, job, value: stepOf(api, value, {}).value } as const;

@@ -39,7 +39,8 @@ export async function requestSettings(
     const entry = await kv.get(key, options);
     if (entry?.lease === undefined || !isValid(entry.value)) return false;
     const { version, lease, value: current } = entry;
-    const [paused, concurrency] = [changes.paused ?? current.paused, changes.concurrency ?? current.concurrency];
+    const paused = changes.paused ?? current.paused;
+    const concurrency = changes.concurrency ?? current.concurrency;
     const value = { ...current, paused, concurrency, isRequest: true };
     if ((await kv.txn({ if: [{ key, version }], then: [{ type: 'set', key, value, lease }] }, options)).ok) return true;
   }

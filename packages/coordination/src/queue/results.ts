@@ -50,7 +50,8 @@ export async function resultOf(api: QueueApi, id: string, keepMs: number, signal
   const { value: trace } = traced;
   if (trace.isDead === true) throw dead(trace.error);
   const record = trace.record ?? (isJobId(id) ? id : undefined);
-  let [key, revision] = [trace.key, traced.index];
+  let key = trace.key;
+  let revision = traced.index;
   const at = () => ({ revision, consistency: 'local', signal }) as const;
   while (record !== undefined) {
     if (key !== undefined) {

@@ -71,7 +71,8 @@ export class Taker<T> {
     const { kv } = this.#api;
     using _looping = kv.holdings.task();
     const consumer = this.#newConsumer();
-    let [isOpen, isInBody] = [true, false];
+    let isOpen = true;
+    let isInBody = false;
     const waitsAgain = (): boolean => isInBody && options.signal?.aborted !== true;
     try {
       for (;;) {

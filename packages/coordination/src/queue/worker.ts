@@ -84,7 +84,8 @@ export class Worker<T> {
         this.#abandon(reason);
       },
     };
-    const [forget, task] = [holdings.add(holding), holdings.task(holding)];
+    const forget = holdings.add(holding);
+    const task = holdings.task(holding);
     this.#done = Promise.all([this.#registration.keep(draining), this.#loop()]).finally(() => {
       this.#runner.close();
       forget();

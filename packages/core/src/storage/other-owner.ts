@@ -8,7 +8,8 @@ import { basename, dirname, join, resolve } from 'node:path';
  * @internal
  */
 export function otherOwnerAdvice(path: string, directory?: string): string | undefined {
-  const [uid, gid] = [process.geteuid?.(), process.getegid?.()];
+  const uid = process.geteuid?.();
+  const gid = process.getegid?.();
   if (uid === undefined) return undefined;
   const { folder, files } = filesAt(resolve(path));
   for (const file of [folder, ...files]) {

@@ -25,7 +25,9 @@ let source: TimeSource = { set: undefined, clear: clearTimeout, isFake: false, n
  */
 function currentSource(): TimeSource {
   if (source.set === setTimeout) return source;
-  const [set, clear, before] = [setTimeout, clearTimeout, source];
+  const set = setTimeout;
+  const clear = clearTimeout;
+  const before = source;
   const fakeTime = fakeTimeOf(set, clear);
   if (fakeTime !== undefined) source = { set, clear, isFake: true, now: following(fakeTime, before.now()) };
   else if (before.isFake) source = { set, clear, isFake: false, now: following(() => performance.now(), before.now()) };

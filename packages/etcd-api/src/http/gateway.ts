@@ -29,7 +29,8 @@ const httpStatuses: Readonly<Record<number, number>> = {
 
 /** The builds of etcd differ in the fields of an error, so it has those of all. */
 export function errorPage(error: GrpcError, isStreamed = false): Page {
-  const [code, message] = [error.status, error.message.slice(0, 1_000)];
+  const code = error.status;
+  const message = error.message.slice(0, 1_000);
   const status = httpStatuses[code] ?? 500;
   if (!isStreamed) return { status, type, text: JSON.stringify({ error: message, code, message }) };
   const inner = { grpc_code: code, http_code: status, message, http_status: STATUS_CODES[status], code };

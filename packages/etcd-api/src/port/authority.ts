@@ -37,7 +37,8 @@ export function withPlainAuthority(bytes: Buffer, start: number): Buffer | undef
     }
     const index = integer(first >= 0x40 ? 6 : 4);
     const name = index === 0 ? bytes.toString('latin1', skipString(), at) : '';
-    const [valueAt, isHuffman] = [at, bytes[at]! >= 0x80];
+    const valueAt = at;
+    const isHuffman = bytes[at]! >= 0x80;
     const textAt = skipString();
     if ((index !== authority.staticIndex && name !== authority.name) || !(at <= bytes.length)) continue;
     const length = isHuffman ? decodedLength(bytes.subarray(textAt, at)) : at - textAt;
@@ -53,7 +54,9 @@ export function withPlainAuthority(bytes: Buffer, start: number): Buffer | undef
 
 function decodedLength(huffman: Buffer): number {
   // `rank` is the position of the bits so far among the bit strings of their length that begin with no shorter code.
-  let [characters, bits, rank] = [0, 0, 0];
+  let characters = 0;
+  let bits = 0;
+  let rank = 0;
   for (const byte of huffman) {
     for (let shift = 7; shift >= 0; shift--) {
       rank = 2 * rank + ((byte >> shift) & 1) - codesByLength[bits++]!;

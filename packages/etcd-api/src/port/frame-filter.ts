@@ -67,9 +67,11 @@ export class FrameFilter extends Duplex {
   }
 
   #scan(bytes: Buffer): void {
-    let [from, at] = [0, this.#passing];
+    let from = 0;
+    let at = this.#passing;
     while (at + headBytes <= bytes.length) {
-      const [length, type] = [bytes.readUIntBE(at, 3), bytes[at + 3]];
+      const length = bytes.readUIntBE(at, 3);
+      const type = bytes[at + 3];
       const end = at + headBytes + length;
       const isHeaders = type === Type.headers && length <= maxPayloadBytes;
       const isReset = type === Type.reset && length === 4;

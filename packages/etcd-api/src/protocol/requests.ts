@@ -44,7 +44,8 @@ export function keyOf({ key }: Pick<Keys, 'key'>): string {
 
 export function rangeOf(request: RangeRequest): EtcdRange {
   const key = keyOf(request);
-  const [order, sortBy] = [orders[request.sort_order], sortTargets[request.sort_target]];
+  const order = orders[request.sort_order];
+  const sortBy = sortTargets[request.sort_target];
   if (order === undefined || sortBy === undefined) throw etcdError('invalidSort');
   return {
     op: 'range',
@@ -70,7 +71,8 @@ export function plainRange(keys: EtcdKeys): EtcdRange {
 }
 
 export function putOf(request: PutRequest): EtcdPut {
-  const [key, lease] = [keyOf(request), leaseOf(request.lease)];
+  const key = keyOf(request);
+  const lease = leaseOf(request.lease);
   if (request.ignore_value && request.value.length > 0) throw etcdError('valueProvided');
   if (request.ignore_lease && lease !== '') throw etcdError('leaseProvided');
   const text = request.ignore_value ? null : textOfBytes(bufferOf(request.value));
@@ -109,7 +111,8 @@ function nestedTxnOf({ compare, success, failure }: TxnRequest, limit: number, d
 
 function compareOf(compare: Compare): EtcdCompare {
   const key = keyOf(compare);
-  const [is, target] = [compareResults[compare.result], compareTargets[compare.target]];
+  const is = compareResults[compare.result];
+  const target = compareTargets[compare.target];
   if (is === undefined || target === undefined) throw etcdError('invalidCompare');
   const [field, name] = target;
   const operand = name === 'value' ? textOfBytes(bufferOf(compare.value ?? [])) : String(compare[name] ?? 0);
@@ -135,7 +138,8 @@ function writesOf(branch: readonly EtcdOperation[]): Writes {
   };
   for (const operation of branch) {
     if (operation.op !== 'txn') continue;
-    const [success, failure] = [writesOf(operation.success), writesOf(operation.failure)];
+    const success = writesOf(operation.success);
+    const failure = writesOf(operation.failure);
     for (const key of new Set([...success.puts, ...failure.puts])) add(key);
     for (const keys of [...success.deletes, ...failure.deletes]) deletes.push(keys);
   }

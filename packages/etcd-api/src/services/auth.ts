@@ -18,7 +18,8 @@ const isEmpty = ({ start, end }: Omit<Permission, 'access'>): boolean => end !==
 
 function permissionOf({ perm }: Requests['AuthGrantRequest']): Permission {
   if (!perm) throw etcdError('permissionNotGiven');
-  const [range, access] = [rangeOf(perm), accesses[perm.permType]];
+  const range = rangeOf(perm);
+  const access = accesses[perm.permType];
   if (range.start === '' || isEmpty(range) || access === undefined) throw etcdError('rootRequired');
   return { ...range, access };
 }

@@ -22,7 +22,8 @@ const failure = (text: string): GrpcError => new GrpcError(Status.unknown, text)
 
 export function electionMethods(context: Context): Methods {
   const { backend, messages } = context;
-  const [encodeWon, encodeLeader] = [messages.encoder('CampaignResponse'), messages.encoder('LeaderResponse')];
+  const encodeWon = messages.encoder('CampaignResponse');
+  const encodeLeader = messages.encoder('LeaderResponse');
   const leaderResponse = (pair: EtcdPair, revision: number): Body => ({
     parts: [encodeLeader({ header: backend.header(revision) }), pairList(2, [pair])],
     heldBytes: pair.key.length + pair.text.length,

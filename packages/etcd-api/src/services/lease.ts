@@ -18,11 +18,10 @@ const seconds = (ms: number): number => Math.floor(ms / 1_000);
 
 export function leaseMethods(context: Context): Methods {
   const { backend, messages } = context;
-  const [decode, encode] = [messages.decoder('LeaseRequest'), messages.encoder('LeaseResponse')];
-  const [encodeStatus, encodeLeases] = [
-    messages.encoder('LeaseTimeToLiveResponse'),
-    messages.encoder('LeaseLeasesResponse'),
-  ];
+  const decode = messages.decoder('LeaseRequest');
+  const encode = messages.encoder('LeaseResponse');
+  const encodeStatus = messages.encoder('LeaseTimeToLiveResponse');
+  const encodeLeases = messages.encoder('LeaseLeasesResponse');
   const keepAlive = async (message: Buffer, caller: Caller): Promise<Uint8Array> => {
     const { ID } = decode(message);
     const { ttlMs, revision } = await caller.write({ op: 'keepAlive', lease: leaseOf(ID) });

@@ -28,7 +28,8 @@ export function maintenanceMethods(context: Context): Methods {
   const hash = async (revision: number, { account, caller }: CallInfo): Promise<object> => {
     const outcome = await caller.read({ ...plainRange({ key: '\0', end: '\0' }), revision }, 'local', account);
     const pairs = outcome.op === 'txn' ? [] : outcome.pairs;
-    let [sum, bytes] = [0, 0];
+    let sum = 0;
+    let bytes = 0;
     account.hold(pairs.length * pairBytes);
     for (const { key, text, created, modified, writes, lease } of pairs) {
       const value = bytesOfText(text);

@@ -15,7 +15,8 @@ const keyBytesPerWatcher = 1_024;
 
 export function watchMethods(context: Context): Methods {
   const { messages, settings } = context;
-  const [decode, encode] = [messages.decoder('WatchRequest'), messages.encoder('WatchResponse')];
+  const decode = messages.decoder('WatchRequest');
+  const encode = messages.encoder('WatchResponse');
   const stream = async (call: Call, caller: Caller): Promise<void> => {
     const source = await caller.watchSource();
     if (!call.isOpen) return;

@@ -67,7 +67,8 @@ export class Watcher {
     if ('failure' in taken || 'oldest' in taken) return taken;
     const wanted = taken.events.filter(({ pair }) => !(pair === null ? this.#omits.deletes : this.#omits.puts));
     const portions: Portion[] = [];
-    let [first, bytes] = [0, 0];
+    let first = 0;
+    let bytes = 0;
     for (const [i, { key, revision, pair, previous }] of wanted.entries()) {
       bytes += 2 * key.length + (pair?.text.length ?? 0) + (this.withPrevious ? (previous?.text.length ?? 0) : 0) + 50;
       const following = wanted[i + 1];

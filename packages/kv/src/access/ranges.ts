@@ -57,7 +57,8 @@ export class RangeSet {
   }
 
   covers({ start, end }: KeyRange): boolean {
-    let [low, high] = [0, this.#ranges.length];
+    let low = 0;
+    let high = this.#ranges.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (this.#ranges[middle]!.start <= start) low = middle + 1;

@@ -125,7 +125,8 @@ export class MapCommands {
 
   /** Returns the function that renews a lease with this TTL in the background. */
   async renewals(ttlMs: number): Promise<(order: RenewalOrder) => Renewal> {
-    const [{ renewer }, client] = [this.#node, this.#client];
+    const { renewer } = this.#node;
+    const client = this.#client;
     await renewer?.prepare(ttlMs);
     return (order) =>
       renewer?.start(order) ??

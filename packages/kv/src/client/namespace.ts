@@ -35,7 +35,8 @@ export function namespaced(node: KvNode, namespace: string, holdings: Holdings):
     }
     return closing(inner(), () => batches.return(undefined));
   };
-  const [{ renewer }, inNamespace] = [node, { prefix: namespace, of: node }];
+  const { renewer } = node;
+  const inNamespace = { prefix: namespace, of: node };
   // The cast is needed because these methods handle all of the map's requests, and `KvNode` declares only the public
   // ones.
   return { apply, applyMany, read, holdings, renewer, inNamespace, ...(node.watch && { watch }) } as KvNode;

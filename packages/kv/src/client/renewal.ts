@@ -59,7 +59,8 @@ export function notRenewed(ttlMs: number): string {
 }
 
 function renewalAfter(sentAt: number, ttlMs: number): number {
-  const [latest, stepMs] = [sentAt + ttlMs / renewals, ttlMs * stepShare];
+  const latest = sentAt + ttlMs / renewals;
+  const stepMs = ttlMs * stepShare;
   return Math.min(latest, Math.floor((latest + earlyMs) / stepMs) * stepMs);
 }
 

@@ -63,7 +63,8 @@ export class Version3Quota implements Quota {
   }
 
   forAcceptedJobs<T>(step: () => T): T {
-    const [bytes, data] = [this.bytes, this.#data];
+    const bytes = this.bytes;
+    const data = this.#data;
     const result = step();
     this.#allowed.bytes += Math.max(0, this.bytes - bytes);
     this.#allowed.data += Math.max(0, this.#data - data);

@@ -160,7 +160,9 @@ export class Reading {
     const { limit, maxLength = Number.POSITIVE_INFINITY, within = none, sort } = step;
     const among = sort?.among ?? limit;
     let pairs: Pair[] = [];
-    let [valueLength, keyLength, more] = [0, 0, false];
+    let valueLength = 0;
+    let keyLength = 0;
+    let more = false;
     const collect = (pair: Pair): boolean => {
       const [key, record] = pair;
       const isFull = pairs.length === among || valueLength > maxLength || keyLength > maxLength;

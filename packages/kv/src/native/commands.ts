@@ -122,7 +122,8 @@ const maxReadLength = 8 * 1024 * 1024;
 
 /** Limits the size of a transaction's results, because every member computes them and caches them for retries. */
 function resultLimit(meter: Meter): NonNullable<Program['checkResult']> {
-  let [length, entries] = [0, 0];
+  let length = 0;
+  let entries = 0;
   return (pairs, step) => {
     for (const [, record] of pairs) length += meter.lengthOf(record);
     if (step.op === 'read' && step.keys.kind !== 'one') entries += pairs.length;

@@ -73,7 +73,8 @@ function* resultOf(map: ReadableMap, query: NativeQuery, guard: Guard | undefine
       if (guard !== undefined) throw guard.denial('read users or roles');
       return query[inProcess] === true ? map.access : withoutHashes(map.access);
   }
-  const [root, meter] = [compileQuery(query), map.queryMeter(false)];
+  const root = compileQuery(query);
+  const meter = map.queryMeter(false);
   guard?.step(root);
   return yield* answerOf(query.type, yield* new Reading(store, meter).query({ root }), meter, query.values);
 }
@@ -103,7 +104,8 @@ function* leasesAfter(
   after: string | undefined,
   guard: Guard | undefined,
 ): Sliced<unknown[]> {
-  const [page, meter]: [unknown[], Meter] = [[], new Meter(null)];
+  const page: unknown[] = [];
+  const meter = new Meter(null);
   // For a user, the scan may skip any number of other users' leases. It must then yield, and so needs an immutable
   // view.
   const view = guard === undefined ? leases.peek() : leases.view();

@@ -39,7 +39,9 @@ const maxParts = 10;
  * regularly. A queue's index already has the queue's size, so its keys are skipped.
  */
 export function* sizesUnder(map: Pick<ReadableMap, 'store' | 'queues'>, prefix: string): Sliced<MapSizes> {
-  const [view, meter, largest] = [map.store.tree.peek(), new Meter(null), new Largest()];
+  const view = map.store.tree.peek();
+  const meter = new Meter(null);
+  const largest = new Largest();
   let part: SizePart | undefined;
   for (let from: string | null = prefix; from !== null; ) {
     const pairs = view.entries(from);
@@ -75,7 +77,8 @@ function emptyPart(key: string, start: number): SizePart {
 }
 
 function queuePart(index: QueueIndex, version: number): SizePart {
-  const [{ prefix: name, keys }, account] = [index, new Account()];
+  const { prefix: name, keys } = index;
+  const account = new Account();
   index.charge(account, 1, version);
   const queue = { queue: recipeName(name), namespace: name.slice(0, namespaceLength(name)) };
   const bytes = account.data + account.deliveries + account.recipes + account.results;

@@ -52,7 +52,9 @@ export class CronTicks {
   #selects(day: number): boolean {
     const { months, days, weekdays, week } = this.#fields;
     const date = new Date(day);
-    const [month, number, weekday] = [date.getUTCMonth(), date.getUTCDate(), date.getUTCDay()];
+    const month = date.getUTCMonth();
+    const number = date.getUTCDate();
+    const weekday = date.getUTCDay();
     if (!months.includes(month + 1)) return false;
     if (days === null && weekdays === null) return true;
     const monthEndsWithin = (count: number): boolean => new Date(day + count * dayMs).getUTCMonth() !== month;
@@ -70,7 +72,8 @@ export class CronTicks {
       return local < end ? local - offset : Infinity;
     };
     if (before === after) return firstOf(day, Infinity, before);
-    const [left, entered] = [changeAt + before, changeAt + after];
+    const left = changeAt + before;
+    const entered = changeAt + after;
     if (this.#fields.hours.length === 24)
       return Math.min(firstOf(day, left, before), firstOf(entered, Infinity, after));
     let first = Math.min(firstOf(day, left, before), firstOf(Math.max(left, entered), Infinity, after));

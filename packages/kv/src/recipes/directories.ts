@@ -48,7 +48,8 @@ export class RecipeDirectories {
     guard: Guard | undefined,
   ): Generator<readonly [key: string, pair: readonly [string, KvRecord]]> {
     const { kind, namespace = '', name = '', after = '' } = query;
-    const [suffix, granted] = [kindPrefix(kind), guard?.readablePrefixes() ?? ['']];
+    const suffix = kindPrefix(kind);
+    const granted = guard?.readablePrefixes() ?? [''];
     const directories = [...this.#keyCounts.keys()].filter((one) => one.startsWith(namespace) && one.endsWith(suffix));
     for (const directory of directories.sort()) {
       const prefix = directory + name;

@@ -181,7 +181,8 @@ const laterEnd = (a: string | null, b: string | null): string | null =>
  */
 function partsOf(ranges: readonly KeyRange[]): (readonly KeyRange[])[] {
   const sharedAt = (i: number): number => {
-    const [a, b] = [ranges[i - 1]!.start, ranges[i]!.start];
+    const a = ranges[i - 1]!.start;
+    const b = ranges[i]!.start;
     let length = 0;
     while (length < a.length && a[length] === b[length]) length++;
     return a === b ? Number.POSITIVE_INFINITY : length;

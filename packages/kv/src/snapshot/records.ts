@@ -57,7 +57,9 @@ export function encodeRecords(map: MapState): Generator<Uint8Array> {
   const urls = [...store.clientUrls];
   const { shared, limits } = history;
   const header = [changeNumber, sequence, shared.read, shared.watch, shared.number, limits.maxChanges, limits.maxBytes];
-  const [keyView, leaseView, changes] = [tree.view(), leases.view(), history.sharedChanges()];
+  const keyView = tree.view();
+  const leaseView = leases.view();
+  const changes = history.sharedChanges();
   const candidates = history.olderChanges(Math.ceil(older.maxBytes / older.overheadBytes) + 1);
   const reach = { ...history.reach };
   const { marks } = map.queues.dates;
@@ -203,7 +205,10 @@ export class RecordsDecoder implements RecordDecoder {
     if (kind === Kind.key) this.#readPair(reader);
     else if (kind === Kind.change) this.#readChange(reader);
     else if (kind === Kind.lease) {
-      const [id, ttlMs, deadline, form] = [reader.text(), reader.number(), reader.number(), reader.number()];
+      const id = reader.text();
+      const ttlMs = reader.number();
+      const deadline = reader.number();
+      const form = reader.number();
       const lease = { id, ttlMs, deadline, kind: leaseKinds[form]! };
       store.leases.set(form === LeaseForm.owned ? { ...lease, owner: reader.text() } : lease);
     } else if (kind === Kind.etcd) {
@@ -257,7 +262,10 @@ export class RecordsDecoder implements RecordDecoder {
   }
 
   #readChange(reader: BlockReader): void {
-    const [key, version, number, form] = [readKey(reader), reader.number(), reader.number(), reader.number()];
+    const key = readKey(reader);
+    const version = reader.number();
+    const number = reader.number();
+    const form = reader.number();
     const dropped = form === Previous.dropped ? droppedRecord : undefined;
     this.#changes.push({
       key,

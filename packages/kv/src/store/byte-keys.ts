@@ -47,7 +47,8 @@ export function storedPrefix(bytePrefix: string): string {
  * non-ASCII character.
  */
 export function storedRange({ start, end }: KeyRange): KeyRange {
-  const [first, last] = [asciiLength(start), asciiLength(end ?? '')];
+  const first = asciiLength(start);
+  const last = asciiLength(end ?? '');
   return {
     start: first < 0 ? start : `${start.slice(0, first)}\x80`,
     end: end === null || last < 0 ? end : prefixEnd(end.slice(0, last)),

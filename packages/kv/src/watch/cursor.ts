@@ -98,7 +98,8 @@ export class Cursor {
     if (this.#held.length === 0) return this.#isLive ? { changes: [] } : this.#read();
     const { scale } = this.#options;
     const held = this.#held;
-    let [count, bytes] = [0, 0];
+    let count = 0;
+    let bytes = 0;
     for (const change of held) {
       if ((count >= perBatch.changes || bytes >= perBatch.bytes) && change[scale] !== held[count - 1]![scale]) break;
       count++;

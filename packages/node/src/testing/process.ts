@@ -69,7 +69,8 @@ export function startProcess(
 
   const stop = ({ graceful, timeoutMs, releaseAfterMs }: StopOptions): Promise<void> => {
     if (hasEnded()) return Promise.resolve();
-    const [own, reason] = [simulated, stoppedError()];
+    const own = simulated;
+    const reason = stoppedError();
     own.state = 'running';
     own.proceed();
     const windDown = async (): Promise<void> => {

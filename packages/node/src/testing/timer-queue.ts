@@ -31,7 +31,8 @@ export class TimerQueue {
   }
 
   #firstUpTo(at: number): number {
-    let [low, high] = [0, this.#timers.length];
+    let low = 0;
+    let high = this.#timers.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (this.#timers[middle]!.at > at) low = middle + 1;

@@ -210,7 +210,9 @@ export class Member implements OwnMember {
 
   /** Transfers the member to a process that serves more ports. This process then uses the member as a client. */
   async #yield({ pid, profile }: Hello, prepare: (signal: AbortSignal) => Promise<boolean>): Promise<void> {
-    const [node, server, successor] = [this.#node, this.#server, `${pid} ${profile?.fingerprint}`];
+    const node = this.#node;
+    const server = this.#server;
+    const successor = `${pid} ${profile?.fingerprint}`;
     if (server === undefined || this.#stopping.signal.aborted || this.#yieldedTo.has(successor)) return;
     // Keep the member if the application gave it instances. They could not be reused if this process had to take over
     // again.

@@ -12,7 +12,8 @@ export function networkOf(address: string): string {
   if (!isIPv6(address)) return address;
   const [before = '', after] = address.split('%', 1)[0]!.split('::', 2); // split gives at least one part
   const groups = (part: string | undefined): string[] => (part ? part.split(':') : []);
-  const [head, tail] = [groups(before), groups(after)];
+  const head = groups(before);
+  const tail = groups(after);
   const zeros = new Array<string>(Math.max(0, 8 - head.length - tail.length)).fill('0');
   const first = [...head, ...zeros, ...tail].slice(0, 4).map((group) => Number.parseInt(group, 16).toString(16));
   return `${first.join(':')}::/64`;

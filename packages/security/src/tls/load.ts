@@ -48,7 +48,8 @@ const isValidNow = ({ validFrom, validTo }: X509Certificate): boolean =>
 
 /** Throws if `next` would replace a valid certificate with an invalid one. */
 export function checkReplacement(current: TlsCredentials, next: TlsCredentials, { certFile }: CertificateFiles): void {
-  const [old, replacement] = [new X509Certificate(current.cert), new X509Certificate(next.cert)];
+  const old = new X509Certificate(current.cert);
+  const replacement = new X509Certificate(next.cert);
   if (isValidNow(replacement) || !isValidNow(old)) return;
   const period = `valid from ${replacement.validFrom} to ${replacement.validTo}`;
   throw new Error(`the certificate in ${certFile} is ${period}, and the current one is still valid`);

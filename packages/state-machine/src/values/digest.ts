@@ -11,7 +11,9 @@ function walk(value: unknown, emit: (text: string) => void): void {
 }
 
 function walkMembers(value: object, emit: (text: string) => void): void {
-  const [isMap, isSet, isArray] = [value instanceof Map, value instanceof Set, Array.isArray(value)];
+  const isMap = value instanceof Map;
+  const isSet = value instanceof Set;
+  const isArray = Array.isArray(value);
   emit(isMap ? 'map[' : isSet ? 'set[' : isArray ? '[' : '{');
   const entries = isMap || isSet || isArray ? (value as Map<unknown, unknown>).entries() : Object.entries(value);
   for (const [key, member] of entries) {

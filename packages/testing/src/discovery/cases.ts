@@ -42,7 +42,8 @@ export const cases: readonly Case[] = [
     name: 'shows a registered node with all its fields to others, but not to itself',
     needs: 'metadata',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       await a.register({ ...node('a', 7_001), metadata: { zone: 'one' } });
       assert.deepEqual(await b.getNodes(), [{ ...node('a', 7_001), metadata: { zone: 'one' } }]);
       assert.deepEqual(await a.getNodes(), []);
@@ -60,7 +61,8 @@ export const cases: readonly Case[] = [
   {
     name: 'treats a second registration as a change of address',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       await a.register(node('a', 7_001));
       await a.register(node('a', 7_002));
       assert.deepEqual(
@@ -73,7 +75,8 @@ export const cases: readonly Case[] = [
     name: 'shows a node another registration with its id',
     needs: 'register',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       await a.register(node('a', 7_001));
       await b.register(node('a', 7_002));
       assert.deepEqual(await a.getNodes(), [node('a', 7_002)]);
@@ -82,7 +85,8 @@ export const cases: readonly Case[] = [
   {
     name: 'drops a node that unregisters, and ignores unregistering without a registration',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       await b.unregister();
       await a.register(node('a'));
       await a.unregister();
@@ -94,7 +98,8 @@ export const cases: readonly Case[] = [
     name: 'drops a node that stops',
     needs: 'register',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       await a.register(node('a'));
       await a.stop();
       assert.deepEqual(await b.getNodes(), []);
@@ -103,7 +108,8 @@ export const cases: readonly Case[] = [
   {
     name: 'begins a watch with the nodes already registered',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       await a.register(node('a'));
       assert.equal((await next(b.watch(), 'added', 'a')).node.port, 7_000);
     },
@@ -111,7 +117,8 @@ export const cases: readonly Case[] = [
   {
     name: 'reports nodes that are added, updated and removed, in that order',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       const changes = b.watch();
       const added = next(changes, 'added', 'a');
       await a.register(node('a', 7_001));
@@ -127,7 +134,8 @@ export const cases: readonly Case[] = [
   {
     name: 'does not report a node to itself',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       const first = next(a.watch(), 'added', 'b');
       await a.register(node('a'));
       await b.register(node('b'));
@@ -137,7 +145,8 @@ export const cases: readonly Case[] = [
   {
     name: 'ends a watch whose signal aborts, and the others continue',
     async run(start) {
-      const [a, b] = [await start(), await start()];
+      const a = await start();
+      const b = await start();
       const controller = new AbortController();
       const aborted = drained(b.watch({ signal: controller.signal }));
       const other = next(b.watch(), 'added', 'a');
@@ -151,7 +160,8 @@ export const cases: readonly Case[] = [
     name: 'ends every watch when it stops',
     async run(start) {
       const a = await start();
-      const [one, two] = [drained(a.watch()), drained(a.watch())];
+      const one = drained(a.watch());
+      const two = drained(a.watch());
       await a.stop();
       await Promise.all([one, two]);
     },

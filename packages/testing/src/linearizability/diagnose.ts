@@ -64,7 +64,8 @@ function distinct<State, Input, Output>(
   for (const { state, applied = [], overwritten = [] } of starts) {
     const visible = (chosen: readonly Operation<Input, Output>[]) =>
       operations.flatMap((operation, position) => (chosen.includes(operation) ? [position] : []));
-    const [done, hidden] = [visible(applied), visible(overwritten)];
+    const done = visible(applied);
+    const hidden = visible(overwritten);
     const id = JSON.stringify([model.key?.(state) ?? canonical(state), done, hidden]);
     const named = (positions: readonly number[]) => positions.map((position) => operations[position]!);
     if (!shown.has(id)) shown.set(id, { state, applied: named(done), overwritten: named(hidden) });

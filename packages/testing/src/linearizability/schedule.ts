@@ -77,7 +77,8 @@ export function scheduleOf(entries: readonly Entry<unknown, unknown>[]): Schedul
       else if (isOverwrite) arrivals.push(flight.addOverwrite(arrived));
       else flight.addChange(arrived);
     }
-    const [changes, overwrites] = [flight.changes.toSorted(byReturn), flight.overwrites.toSorted(byReturn)];
+    const changes = flight.changes.toSorted(byReturn);
+    const overwrites = flight.overwrites.toSorted(byReturn);
     gates.push({ entry: returning, changes, overwrites, reads: flight.reads, arrivals, optionals: optionals.length });
     flight.remove(returning);
   }

@@ -49,7 +49,9 @@ export function timeline<State, Input, Output>(
     };
   });
   const width = (cell: 'client' | 'interval' | 'bar') => Math.max(0, ...rows.map((row) => row[cell].length));
-  const [client, interval, bar] = [width('client'), width('interval'), width('bar')];
+  const client = width('client');
+  const interval = width('interval');
+  const bar = width('bar');
   return rows.map(
     (row) => `${row.client.padEnd(client)}  ${row.interval.padEnd(interval)}  ${row.bar.padEnd(bar)}  ${row.what}`,
   );

@@ -17,7 +17,8 @@ export async function answersOf<C, R, Q, A>(
 
 /** The first line in which two texts of answers differ. */
 export function difference(expected: string, actual: string): string {
-  const [left, right] = [expected.split('\n'), actual.split('\n')];
+  const left = expected.split('\n');
+  const right = actual.split('\n');
   const at = left.findIndex((line, i) => line !== right[i]);
   return `${left[at] ?? 'nothing'} became ${right[at] ?? 'nothing'}`;
 }

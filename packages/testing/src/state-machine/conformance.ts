@@ -41,7 +41,8 @@ export function stateMachineConformance<C, R, Q, A>(
 
   describe('state machine', () => {
     it('gives the same results for the same commands', async () => {
-      const [one, other] = [subject.create(), subject.create()];
+      const one = subject.create();
+      const other = subject.create();
       for (const [i, command] of commands(1).entries()) {
         // Shift only some commands: a duration with both ends shifted would still agree.
         const run = (): Promise<string> => outcome(other, command, i + 1);
@@ -127,7 +128,8 @@ export function stateMachineConformance<C, R, Q, A>(
     });
 
     it('gives equal digests for equal states, if it has digest()', async () => {
-      const [machine, other] = [await applied(11), await applied(11)];
+      const machine = await applied(11);
+      const other = await applied(11);
       const digestOf = ({ digest }: StateMachine<C, R, Q, A>, self = machine): string => canonical(digest?.call(self));
       mustEqual(digestOf(machine), digestOf(other, other), 'the digests of the same commands');
       const copy = subject.create();

@@ -59,7 +59,8 @@ function* faultsOf(image: DiskImage, { copies, seed = 1 }: CensusOptions): Gener
       continue;
     }
     if (copy % 3 === 0) at = Math.min(at - (at % pageBytes) + (random() % 168), bytes.length - 1);
-    const [content, bit] = [Buffer.from(bytes), random() % 8];
+    const content = Buffer.from(bytes);
+    const bit = random() % 8;
     content[at]! ^= 1 << bit;
     yield { what: `bit ${bit} of byte ${at} of ${name} flipped`, name, content };
   }

@@ -20,7 +20,8 @@ export function realNow(): number {
 
 /** Returns a function that tells the milliseconds since this call: the real ones or the fake ones, whichever are more. */
 export function stopwatch(): () => number {
-  const [realStart, start] = [realNow(), systemClock.now()];
+  const realStart = realNow();
+  const start = systemClock.now();
   return () => Math.max(realNow() - realStart, systemClock.now() - start);
 }
 

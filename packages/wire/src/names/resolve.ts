@@ -78,7 +78,8 @@ async function checkNameServers(names: readonly string[], system: System, { know
   };
   const cancel = (): unknown => resolvers.map((resolver) => resolver.cancel());
   const began = performance.now();
-  let [hasFailed, hasTimedOut] = [false, false];
+  let hasFailed = false;
+  let hasTimedOut = false;
   signal.addEventListener('abort', cancel);
   try {
     for (const [i, name] of names.entries()) {

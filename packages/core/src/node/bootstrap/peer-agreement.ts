@@ -84,7 +84,8 @@ export class PeerAgreement {
       const nextStep = 'give all nodes the same clusterId, or correct the address in peers';
       return { ...warning, message: `peer ${peer} belongs to another cluster, with a different cluster id`, nextStep };
     }
-    const [ours, theirs = ''] = [originOf(replica), report?.origin];
+    const ours = originOf(replica);
+    const theirs = report?.origin ?? '';
     if (ours === '' || theirs === '' || ours === theirs) return null;
     const call = memberOf(replica.configuration, peer) === undefined ? `addNode('${peer}')` : `replaceNode('${peer}')`;
     const nextStep = `decide which cluster's data to keep; to keep this cluster's, first ${backupAdvice(peer)}, then stop ${peer}, move its data directory aside, run ${call} here, and start it`;

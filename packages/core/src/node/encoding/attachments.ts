@@ -77,7 +77,8 @@ export function encodeWithAttachments(
   const root = copyOf(command);
   let length = headerAt;
   const listed = attachments.map(({ path, form, prefix = '' }, i): Listed => {
-    let [holder, original] = [root, command as Holder];
+    let holder = root;
+    let original = command as Holder;
     for (const name of path.slice(0, -1)) {
       original = original[name] as Holder;
       if (holder[name] === original) holder[name] = copyOf(original);

@@ -17,10 +17,12 @@ interface PendingRequest {
 }
 
 /**
- * A request without a response is dropped once there are this many newer ones, and it has waited this long. Without
- * the time, a large cluster's requests could push each other out faster than a distant member responds.
+ * A request without a response is dropped once there are `remembered` newer ones, and it has waited `patienceMs`.
+ * Without the time, a large cluster's requests could push each other out faster than a distant member
+ * responds.
  */
-const [remembered, patienceMs] = [1_000, 5_000];
+const remembered = 1_000;
+const patienceMs = 5_000;
 
 /** The JSON of a request to another node. Its arguments may come from a caller. */
 export function requestBody(method: string, request: unknown): string {

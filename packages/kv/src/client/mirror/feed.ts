@@ -84,7 +84,8 @@ export class Feed<V> {
 
   async #list(): Promise<void> {
     const { node, prefix, maxBytes, call, advanced } = this.#options;
-    const [earlier, contents] = [this.contents, new Contents<V>(maxBytes)];
+    const earlier = this.contents;
+    const contents = new Contents<V>(maxBytes);
     let at: { readonly revision: number } | undefined;
     const read = async (range: KvRange): Promise<KvPage<V>> => {
       const { value, index } = await query<KvPage<V>>(node, { ...range, ...at }, call);

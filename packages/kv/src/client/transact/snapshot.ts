@@ -97,7 +97,8 @@ export class Snapshot {
       return page;
     }
     const border = asked.reverse === true ? next : keyAfter(next);
-    const [below, above] = [endingAt(keys, border), { start: border, end: keys.end }];
+    const below = endingAt(keys, border);
+    const above = { start: border, end: keys.end };
     const covered = asked.reverse === true ? above : below;
     this.ranges.push({ asked: keys, covered });
     this.#count(asked.prefix, covered, { count: entries.length });
@@ -140,7 +141,8 @@ export class Snapshot {
     const entry = await (node === this.#node ? this.#entry(condition.key) : this.#fetch(condition.key, node));
     if ('exists' in condition) return condition.exists === (entry !== null);
     if ('version' in condition) return compare(entry?.version ?? 0, op, condition.version);
-    const [stored, given] = [entry?.value, condition.value];
+    const stored = entry?.value;
+    const given = condition.value;
     if (op === '=' || op === '!=') return (entry !== null && isEqual(stored, given)) === (op === '=');
     return typeof stored === typeof given && compare(stored as number | string, op, given as number | string);
   }

@@ -12,7 +12,8 @@ export async function update(
   { ttlMs, lease, ...call }: KvTransactOptions & KvExpiry,
 ): Promise<unknown> {
   const hasExpiry = (ttlMs ?? lease) !== undefined;
-  let [kept, endedLease]: (string | undefined)[] = [];
+  let kept: string | undefined;
+  let endedLease: string | undefined;
   async function work(tx: KvTransaction<unknown>): Promise<unknown> {
     const read = await tx.get(key);
     const entry = read?.lease !== undefined && read.lease === endedLease ? null : read;

@@ -72,11 +72,13 @@ function take(editor: QueueEditor, step: Action<'claim'>, most: number, place: n
   const index = editor.queue.jobs;
   const room = roomOf(editor);
   const worker = editor.host.quota.keptOf('worker', step.worker, paidBytes.worker, most);
-  const [lease, holder] = [editor.grant(step.ttlMs, place), JSON.stringify({ worker })];
+  const lease = editor.grant(step.ttlMs, place);
+  const holder = JSON.stringify({ worker });
   const jobs: KvClaimedJob[] = [];
   const isAlone = stalled === 'alone' && isMarked(editor, index.next!);
   const stops = stalled === 'stop' || (stalled === 'alone' && !isAlone);
-  let [passes, isStalledNext] = [stalled === 'pass', false];
+  let passes = stalled === 'pass';
+  let isStalledNext = false;
   for (let bytes = 0; jobs.length < (isAlone ? 1 : most) && bytes < room.bytes; ) {
     const job = passes ? index.ready.first()?.[1] : index.next;
     if (job === undefined) break;

@@ -128,7 +128,8 @@ export class JobIndex {
 
   /** The first job in delivery order, from either `ready` or `suspects`. */
   get next(): Job | undefined {
-    const [ordinary, suspect] = [this.ready.first(), this.suspects.first()];
+    const ordinary = this.ready.first();
+    const suspect = this.suspects.first();
     return (ordinary === undefined || (suspect !== undefined && suspect[0] < ordinary[0]) ? suspect : ordinary)?.[1];
   }
 
@@ -137,7 +138,8 @@ export class JobIndex {
    * it. The result is for `Meta.behind`.
    */
   placeAfter(job: Job, count: number): number | undefined {
-    let [place, left] = [job.meta.behind, count];
+    let place = job.meta.behind;
+    let left = count;
     for (const [, { id, meta }] of this.ready.entries(keyAfter(readyKey(job)))) {
       if (left-- === 0 || (meta.priority ?? 0) !== (job.meta.priority ?? 0)) break;
       place = meta.behind ?? Number(id);

@@ -38,7 +38,8 @@ function jobsOfBulkStep(editor: QueueEditor, total: number): number {
 export function retryAll(editor: QueueEditor, { after = '' }: Action<'retryAll'>): KvQueueResult {
   const { dead } = editor.queue.jobs.byState;
   const room = { ...roomOf(editor), jobs: jobsOfBulkStep(editor, dead.size) };
-  let [count, last] = [0, after];
+  let count = 0;
+  let last = after;
   const next = (): Job | undefined => dead.first(keyAfter(last))?.[1];
   for (let seen = 0, bytes = 0; next() !== undefined && seen < room.jobs && bytes < room.bytes; seen++) {
     const job = next()!;
@@ -88,7 +89,8 @@ export function removeAll(editor: QueueEditor, { state }: Action<'removeAll'>): 
 export function retain(editor: QueueEditor, step: Action<'retain'>): KvQueueResult {
   const { retention } = editor.queue;
   const { completed = retention.completed, dead = retention.dead } = step;
-  const [since, evicted] = [retention.since || Math.floor(editor.now), completed ? retention.evicted : undefined];
+  const since = retention.since || Math.floor(editor.now);
+  const evicted = completed ? retention.evicted : undefined;
   if (completed === null && dead === null) editor.delete('retention');
   else editor.put('retention', JSON.stringify({ completed, dead, since, evicted }));
   return { ok: true };

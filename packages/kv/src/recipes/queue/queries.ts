@@ -151,7 +151,9 @@ function pageOf<V>(
   itemOf: (value: V) => readonly [item: object | null, bytes: number],
 ): { items: object[]; next: string | null } {
   const items: object[] = [];
-  let [seen, bytes, last] = [0, 0, ''];
+  let seen = 0;
+  let bytes = 0;
+  let last = '';
   for (const [key, value] of pairs) {
     if (seen++ === limit || bytes > bytesPerPage) return { items, next: last };
     const [item, size] = itemOf(value);

@@ -70,7 +70,8 @@ export class QueueIndex {
     this.keys += added;
     const path = key.slice(this.prefix.length);
     const slash = path.indexOf('/');
-    const [folder, name] = [path.slice(0, Math.max(0, slash)), path.slice(slash + 1)];
+    const folder = path.slice(0, Math.max(0, slash));
+    const name = path.slice(slash + 1);
     if (folder === 'workers') this.#registered += Number(takesJobs(record)) - Number(takesJobs(previous));
     if (jobFolders.includes(folder) && isJobId(name)) this.jobs.changed(folder, name, previous, record);
     else if (folder === 'waiters') {
@@ -238,7 +239,8 @@ export class QueueIndex {
     this.#bytes.waiters += (isPresent ? 1 : -1) * Math.max(waiterCostOf(this.jobs.keyCost, name), record.bytes);
     const { wants, woken, passes } = waiterOf(record);
     if (woken === 0) {
-      const [key, waiter] = [sortable(record.version) + name, { name, wants }];
+      const key = sortable(record.version) + name;
+      const waiter = { name, wants };
       this.asleep.toggle(key, waiter, isPresent);
       if (!passes) this.#unaware.toggle(key, waiter, isPresent);
     } else if (record.lease !== '') {

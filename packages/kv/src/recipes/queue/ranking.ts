@@ -17,7 +17,8 @@ export class Ranking {
 
   /** Call after each change of the queue. */
   update(queue: QueueIndex): void {
-    const [before, rank] = [queue.ranks[this.#name] ?? unranked, Math.clz32(Math.min(this.#bytesOf(queue), 2 ** 31))];
+    const before = queue.ranks[this.#name] ?? unranked;
+    const rank = Math.clz32(Math.min(this.#bytesOf(queue), 2 ** 31));
     if (rank === before) return;
     queue.ranks[this.#name] = rank;
     this.#queues.toggle(flatKey(String.fromCharCode(before), queue.prefix), queue, false);

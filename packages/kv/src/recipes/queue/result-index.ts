@@ -55,7 +55,8 @@ export class ResultIndex {
 
   /** The record or notice that expires first. */
   get first(): ResultEntry | undefined {
-    const [record, notice] = [this.byExpiry.first(), this.notices.first()];
+    const record = this.byExpiry.first();
+    const notice = this.notices.first();
     return (record === undefined || (notice !== undefined && notice[0] < record[0]) ? notice : record)?.[1];
   }
 
@@ -101,7 +102,8 @@ export class ResultIndex {
 
   /** The first of these records or the first notice, whichever is older. */
   #olderOf(records: Sorted<ResultEntry>): ResultEntry | undefined {
-    const [record, notice] = [records.first()?.[1], this.notices.first()?.[1]];
+    const record = records.first()?.[1];
+    const notice = this.notices.first()?.[1];
     return record === undefined || (notice !== undefined && notice.version < record.version) ? notice : record;
   }
 }

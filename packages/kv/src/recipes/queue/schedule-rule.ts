@@ -25,7 +25,8 @@ const objectOf =
 const isText: Test = (text) => typeof text === 'string' && text.length <= 1_024;
 const isDayList = listOf(32, (day) => within(0, 31)(day) || (typeof day === 'string' && /^\d?L$/.test(day)));
 const isDays: Test = (days) => days === null || isDayList(days);
-const [isOffset, isInterval] = [within(-1_439, 1_439), within(-1e8, 1e9)];
+const isOffset = within(-1_439, 1_439);
+const isInterval = within(-1e8, 1e9);
 
 const isRule = objectOf({
   expression: isText,

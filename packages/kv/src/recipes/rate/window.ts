@@ -64,7 +64,9 @@ export function applyRate(map: RateHost, command: RateCommand, moment: Moment): 
 
 /** Counts the keys that continue the prefix with a digit. `:` is the character after `9`. */
 function countKeys({ tree }: Store, prefix: string): number {
-  const [view, start, end] = [tree.peek(), `${prefix}0`, `${prefix}:`];
+  const view = tree.peek();
+  const start = `${prefix}0`;
+  const end = `${prefix}:`;
   return view.rank((key) => key < end) - view.rank((key) => key < start);
 }
 
@@ -106,7 +108,8 @@ function textWith(earlier: readonly Batch[], { windowMs, cost }: RateCommand, no
   const batches: Batch[] = [...earlier, [deadline, cost]];
   const sliceOf = (i: number): number => Math.floor((batches[i]![0] * slices) / windowMs);
   for (let i = batches.length - 1; i > 0; i--) {
-    const [older, newer] = [batches[i - 1]!, batches[i]!];
+    const older = batches[i - 1]!;
+    const newer = batches[i]!;
     if (older[0] === newer[0] || (batches.length > slices + 1 && sliceOf(i - 1) === sliceOf(i)))
       batches.splice(i - 1, 2, [newer[0], older[1] + newer[1]]);
   }

@@ -133,7 +133,8 @@ export class LeaderChecker {
     if (commit < leadership!.firstIndex)
       this.violate('own term first', `appends configuration ${index} before it has committed an entry of its term`);
     const isJoint = configuration.oldVoters !== null || before.configuration.oldVoters !== null;
-    const [now, then] = [votersOf(configuration), votersOf(before.configuration)];
+    const now = votersOf(configuration);
+    const then = votersOf(before.configuration);
     if (!isJoint && !areSame(now, then)) this.violate('joint consensus', `goes from ${then.join()} to ${now.join()}`);
     if (before.configuration.oldVoters === null || configuration.oldVoters !== null) return;
     const isAsked = ({ voters, learners }: Configuration): string => `${voters.join()} with ${learners.join()}`;

@@ -83,7 +83,9 @@ export class ReadIndexChecker {
 
   private begun(run: SimulatedProcess, term: number, round: number): void {
     if (this.rounds?.run !== run || this.rounds.term !== term) {
-      const [begun, answered, promised] = [new Map(), new Map(), new Map()];
+      const begun = new Map();
+      const answered = new Map();
+      const promised = new Map();
       this.rounds = { run, term, begun, answered, promised, handedOver: false };
     }
     if (!this.rounds.begun.has(round)) this.rounds.begun.set(round, this.host.world.now);

@@ -57,7 +57,8 @@ export class Clients implements Workload {
     const pendingNow = (): number => inspect(host.run!.node)?.proposals.pending ?? 0;
     const before = pendingNow();
     for (let i = 0; i < count; i++) this.write(1_000 + i, host, () => {});
-    const [pending, limit] = [pendingNow(), this.world.plan.tuning.maxPendingProposals];
+    const pending = pendingNow();
+    const limit = this.world.plan.tuning.maxPendingProposals;
     // Only urgent commands, such as the opening of a session, may use a tenth more.
     if (pending <= limit || (pending <= before && pending <= Math.ceil(1.1 * limit))) return;
     this.world.violate('pending is bounded', `${host.id} holds ${pending} commands of its callers`);

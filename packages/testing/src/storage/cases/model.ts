@@ -37,7 +37,8 @@ export function modelCases(test: DefineCase): void {
         const ops = Array.from({ length: random() % 12 }, randomOp);
         for (const op of ops) model.apply(op);
         await store.batch(ops, { sync: n % 25 === 0 });
-        const [start, end] = [key(), key()];
+        const start = key();
+        const end = key();
         assert.deepEqual(await asHex(store, start, end), model.range(start, end));
         if (n % 100 === 99) {
           await store.close();

@@ -18,7 +18,8 @@ export function ownershipCases(test: DefineCase): void {
   test('the ends of a range may be changed once the promise has settled', async ({ store }) => {
     await store.set(bytes('a'), bytes('1'));
     await store.set(bytes('c'), bytes('1'));
-    const [start, end] = [bytes('a'), bytes('b')];
+    const start = bytes('a');
+    const end = bytes('b');
     await store.batch([{ type: 'deleteRange', start, end }]);
     start.fill(0);
     end.fill(0xff);

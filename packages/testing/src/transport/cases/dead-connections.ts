@@ -74,7 +74,8 @@ export const deadConnectionCases: readonly Case[] = [
     needs: ['tcp'],
     async run(cluster) {
       const [a, b] = await cluster.pair();
-      const [dead, alive] = [await Route.open(cluster, a, b), await Route.open(cluster, b, a)];
+      const dead = await Route.open(cluster, a, b);
+      const alive = await Route.open(cluster, b, a);
       await dead.kill();
       await recovers(lanes.flatMap((lane) => [dead.delivers(lane), alive.delivers(lane)]));
     },
@@ -84,7 +85,8 @@ export const deadConnectionCases: readonly Case[] = [
     needs: ['tcp', 'lanes'],
     async run(cluster) {
       const [a, b] = await cluster.pair();
-      const [there, back] = [await Route.open(cluster, a, b), await Route.open(cluster, b, a)];
+      const there = await Route.open(cluster, a, b);
+      const back = await Route.open(cluster, b, a);
       await there.kill('log');
       await back.kill('snapshot');
       await recovers([there.delivers('log'), back.delivers('snapshot')]);

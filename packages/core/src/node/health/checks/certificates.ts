@@ -105,7 +105,8 @@ function parse(pem: Pem): X509Certificate[] {
  * 24 hours, which its issuer renews after 12 or 16, warns only if that renewal has failed.
  */
 function validity({ validFrom, validTo }: X509Certificate, name: string, nextStep: string, now: number): Finding {
-  const [start, end] = [Date.parse(validFrom), Date.parse(validTo)];
+  const start = Date.parse(validFrom);
+  const end = Date.parse(validTo);
   if (start > now) {
     const message = `${name} is not valid before ${validFrom}`;
     const advice = "correct this machine's clock, or use a certificate that is valid now";
