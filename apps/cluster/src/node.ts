@@ -48,8 +48,9 @@ async function createProgram(): Promise<NodeProgram> {
     await service.start();
     const { admission } = node;
     if (admission !== undefined) routers.unshift(authentication(admission));
-    else if (!/^(localhost|::1|127\.[\d.]+)$/.test(host))
+    else if (!/^(localhost|::1|127\.[\d.]+)$/.test(host)) {
       log.warn({}, `anyone who can reach ${host}:${port} can read and change the data: set admin_api.enable_auth`);
+    }
     const url = urlOf(config, admission?.tls ? 'https' : 'http');
     http = new HttpServer(createApp(routers, boundedLogger(log), node.nodeId), admission?.tls);
     try {

@@ -56,8 +56,9 @@ export function App(): VNode {
   };
   useEffect(identify, []);
   if (access === undefined) return <Waiting failure={failure} />;
-  if (access.role === null && !access.isUser)
+  if (access.role === null && !access.isUser) {
     return <SignIn problem={hasToken() ? access.reason : null} onToken={use} />;
+  }
   return <Console access={access} onRejected={identify} onSignOut={() => use(null)} />;
 }
 

@@ -71,8 +71,9 @@ export function Headline({ isOverview, hasMap, polled }: HeadlineProps): VNode {
 /** Never says that the jobs are well: only their owner knows how long they may take, and how often they may fail. */
 function healthyBanner(findings: readonly Finding[]): BannerProps {
   if (findings.length === 0) return { title: clusterIsHealthy, tone: 'healthy' };
-  if (findings.every(({ mayBeNormal }) => mayBeNormal))
+  if (findings.every(({ mayBeNormal }) => mayBeNormal)) {
     return { title: `${clusterIsHealthy}, and some jobs are unfinished`, tone: 'plain' };
+  }
   return { title: `${clusterIsHealthy}, but jobs need attention`, tone: 'degraded' };
 }
 

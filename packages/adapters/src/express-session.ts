@@ -65,8 +65,9 @@ export class RaftSessionStore extends session.Store {
     data: SessionData,
   ): session.Session & SessionData {
     const lifetimeMs = this.#lifetimeOf(data);
-    if (this.#isSliding(data) && this.#ttlOf(data) < lifetimeMs / 2)
+    if (this.#isSliding(data) && this.#ttlOf(data) < lifetimeMs / 2) {
       data.cookie.expires = new Date(Date.now() + lifetimeMs);
+    }
     const created = super.createSession(request, data);
     this.#loaded.set(created, lifetimeMs);
     return created;

@@ -100,8 +100,9 @@ export class KeyvRaft extends EventEmitter {
     namespace: string | undefined = this.namespace,
   ): AsyncGenerator<[string, Awaited<Value>], void> {
     const prefix = this.namespaces.prefixOf(namespace);
-    for await (const [key, value] of this.all.inner(namespace ?? '').entries())
+    for await (const [key, value] of this.all.inner(namespace ?? '').entries()) {
       yield [prefix + key, value as Awaited<Value>];
+    }
   }
 }
 

@@ -58,8 +58,9 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
   const roots = new Set(['/', base || '/', `${base}/`]);
   if (dashboard) {
     app.get(`${base}/dashboard`, dashboardPage);
-    for (const path of [...roots, `${base}/dashboard/`])
+    for (const path of [...roots, `${base}/dashboard/`]) {
       app.get(path, async ({ req }, next) => toDashboard(req.raw, base) ?? (await next()));
+    }
   }
   for (const path of roots) app.get(path, () => signpost(base, dashboard));
   app.get(`${base}/client`, () => {

@@ -31,8 +31,9 @@ export class EtcdSource {
 
   static async open(flags: SourceFlags, env: Io['env']): Promise<EtcdSource> {
     const { fromEtcd: url, prefix } = flags;
-    if (!/^https?:\/\/[^\s/@]+:\d+\/?$/.test(url))
+    if (!/^https?:\/\/[^\s/@]+:\d+\/?$/.test(url)) {
       throw invalidArgument('--from-etcd must be a URL such as http://127.0.0.1:2379');
+    }
     const [username, ...password] = env.ETCDCTL_USER?.split(':') ?? [];
     const credentials = await credentialsOf(flags);
     const { Etcd3, Range } = await import('etcd3');
@@ -94,8 +95,9 @@ async function credentialsOf({
   etcdKey,
 }: SourceFlags): Promise<IOptions['credentials']> {
   if ((etcdCacert ?? etcdCert ?? etcdKey) === undefined) return undefined;
-  if (!fromEtcd.startsWith('https:'))
+  if (!fromEtcd.startsWith('https:')) {
     throw invalidArgument('certificates for etcd need an https:// URL in --from-etcd');
+  }
   if (etcdCacert === undefined || (etcdCert === undefined) !== (etcdKey === undefined)) {
     throw invalidArgument('give --etcd-cacert alone, or with both --etcd-cert and --etcd-key');
   }

@@ -38,8 +38,9 @@ import { cliVersion } from './version.js';
 
 /** Any other command would ignore the option, and `raft apply` would then write outside the namespace. */
 function checkNamespace(program: Command, command: Command): void {
-  if (program.opts().namespace === undefined || ['kv', 'lease', 'lock', 'queue', 'cron'].includes(command.name()))
+  if (program.opts().namespace === undefined || ['kv', 'lease', 'lock', 'queue', 'cron'].includes(command.name())) {
     return;
+  }
   throw invalidArgument(`\`raft ${command.name()}\` has no namespaces: leave out --namespace`);
 }
 
@@ -49,8 +50,9 @@ function passDir(program: Command, command: Command): void {
   if (dir === undefined) return;
   if (command.options.some(({ long }) => long === '--dir')) command.setOptionValueWithSource('dir', dir, 'cli');
   else if (dir === '') throw invalidArgument('--dir is empty: name the data directory');
-  else if (['start', 'dev'].includes(command.name()) || command.opts().config !== undefined)
+  else if (['start', 'dev'].includes(command.name()) || command.opts().config !== undefined) {
     throw invalidArgument('--dir is for a member of joinCluster, and does not go with start, dev or --config');
+  }
 }
 
 /** Adds the commands under the headings of `raft --help`. */

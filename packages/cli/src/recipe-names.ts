@@ -51,8 +51,9 @@ export async function locate({ kv, call }: MapUse, kind: RecipeKind, given: stri
   const literal = { kv, name: given };
   const readings = readingsOf(kv, given);
   if (readings.length === 0) return literal;
-  for (const one of [literal, ...readings])
+  for (const one of [literal, ...readings]) {
     if (await one.kv.count(recipePrefix(kind, one.name), call).catch(nullIfForbidden)) return one;
+  }
   return usualReading(kv, given) ?? literal;
 }
 

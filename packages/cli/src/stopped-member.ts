@@ -37,16 +37,18 @@ async function configure(
   const [type = 'sqlite'] = storeTypesIn(dir);
   const source = { node_id: nodeId ?? 'a', cluster_id: clusterId ?? 'default', storage: { type, path: resolve(dir) } };
   const configured = await createStorage(source, { env, existing });
-  if ((await recordIn(dir))?.isEncrypted && !configured.config.security.enable_encryption)
+  if ((await recordIn(dir))?.isEncrypted && !configured.config.security.enable_encryption) {
     throw invalidArgument(
       `the store in ${dir} is encrypted: set RAFT_SECURITY__ENABLE_ENCRYPTION and RAFT_SECURITY__ENCRYPTION_KEY`,
     );
+  }
   return { ...configured, reachedAt: {} };
 }
 
 export async function storageIn(dir: string, env: Io['env']): Promise<ConfiguredStorage> {
-  if (storeTypesIn(dir).length === 0)
+  if (storeTypesIn(dir).length === 0) {
     throw invalidArgument(`${dir} has no store that this user can read: ${otherOwnerAdvice(dir) ?? 'check the path'}`);
+  }
   const { id: nodeId = null, clusterId = null } = (await recordIn(dir)) ?? {};
   const { storage } = await configure(dir, { nodeId, clusterId }, env, true);
   return configure(dir, await RaftNode.inspect(storage), env, true);
@@ -88,8 +90,9 @@ export async function* backupOfStopped(
   const { node_id: nodeId, cluster_id: clusterId } = config;
   const storage = await copyOf(original);
   const { configuration, lostUpTo, damaged } = await RaftNode.inspect(storage);
-  if (lostUpTo !== null || damaged.length > 0)
+  if (lostUpTo !== null || damaged.length > 0) {
     throw invalidArgument(`the store in ${dir} is damaged: back up another member, or copy the directory`);
+  }
   if (configuration.members.length > 1) {
     io.noteLine(
       `this is the log of ${nodeId} alone: it may lack acknowledged writes, and have some that were never committed`,

@@ -210,8 +210,9 @@ export class Connection {
     const urgent: Batch[] = [];
     const others: Batch[] = [];
     for (const batch of batches) {
-      if (this.#admit(batch.id, batch.count, hasRoom ? batch.bytesEach : 0))
+      if (this.#admit(batch.id, batch.count, hasRoom ? batch.bytesEach : 0)) {
         (batch.options.urgent ? urgent : others).push(batch);
+      }
     }
     if (urgent.length > 0) this.#applyAll(urgent);
     if (others.length > 0) this.#host.commands.run(() => this.#applyAll(others));

@@ -82,14 +82,17 @@ export class Service {
   }
 
   async #perform([, , name, given, fields]: Message<'call'>, call: OpenCall): Promise<unknown> {
-    if (!isOperation(name))
+    if (!isOperation(name)) {
       throw new RaftError('RAFT_UNSUPPORTED_VERSION', "this member's release does not have that call: upgrade it");
-    if (this.#open.size > maxBacklog)
+    }
+    if (this.#open.size > maxBacklog) {
       throw new RaftError('RAFT_OVERLOADED', `${maxBacklog} calls are pending; nothing happened, try again later`);
-    if (lengthOf([given, fields]) > maxCallLength)
+    }
+    if (lengthOf([given, fields]) > maxCallLength) {
       throw new RaftError('RAFT_VALIDATION', `the arguments of ${name} exceed ${maxCallLength} characters`, {
         fatal: false,
       });
+    }
     if (this.#permit.perform === undefined) throw new RaftError('RAFT_FORBIDDEN', `this server does not allow ${name}`);
     const { route, args: names = [] } = adminOperations[name];
     const args = names.map((_, i) => given[i] ?? undefined);

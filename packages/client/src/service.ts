@@ -138,9 +138,9 @@ export class Service {
   rewind(): void {
     this.#hasMoved = true;
     for (const [id, call] of this.#calls) {
-      if (this.#backups.has(id) || (call.isChange && call.sinceSentMs !== null))
+      if (this.#backups.has(id) || (call.isChange && call.sinceSentMs !== null)) {
         this.#dispatcher.pending.reject(call, lost(call.method));
-      else call.sinceSentMs = null;
+      } else call.sinceSentMs = null;
     }
     this.#backups.clear();
   }

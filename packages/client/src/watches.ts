@@ -81,13 +81,14 @@ export class Watches implements WatchOwner {
       const { room: credit, from, progressIntervalMs } = watch;
       watch.credit += credit;
       if (watch.id !== 0) link.write(`["credit",${watch.id},${credit}]`);
-      else
+      else {
         this.#open(
           watch,
           `${watch.query},${JSON.stringify({ from, progressIntervalMs, credit })}`,
           link,
           maxFrameBytes,
         );
+      }
     }
     this.#due.clear();
   }

@@ -63,14 +63,16 @@ export class Writes {
       const fits = link.fits(call.bytesIn(isBinary));
       if (!fits && previous !== null && !keepsOrder) break;
       if (!fits) link.flush();
-      if (!fits || previous?.session !== call.session || previous.inOrder !== call.inOrder)
+      if (!fits || previous?.session !== call.session || previous.inOrder !== call.inOrder) {
         this.#announce(link, call, term);
+      }
       if (isBinary) this.#appendBatch(link, call, next);
-      else
+      else {
         link.append(
           `["apply",${this.#begin(call)},${call.sequence},${call.timeoutMs},${call.value}${call.text}]`,
           call.bytesIn(false),
         );
+      }
       previous = call;
     }
   }

@@ -96,8 +96,9 @@ async function readSources(
   const names = Object.keys(sections);
   const found = await Promise.all(
     list.map(async (one) => {
-      if (typeof one === 'object' && !(one instanceof URL))
+      if (typeof one === 'object' && !(one instanceof URL)) {
         return { file: null, source: objectSource(one, names, report) };
+      }
       const file = one instanceof URL ? fileURLToPath(one) : one;
       return { file, source: await fileSource(file, names, report) };
     }),

@@ -3,8 +3,9 @@ import { invalidArgument } from '@raft/core/internal';
 import type { Kv } from './keys.js';
 
 export function checkKv(kv: { readonly txn: unknown }): void {
-  if (typeof kv?.txn !== 'function')
+  if (typeof kv?.txn !== 'function') {
     throw invalidArgument('the first argument must be a KvClient: pass new KvClient(node)');
+  }
 }
 
 /** The client's commands, if they include `needed`. The client may come from an older copy of `@raft/kv` than this package's own. */

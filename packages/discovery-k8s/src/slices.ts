@@ -40,8 +40,9 @@ function portOf(slice: V1EndpointSlice, portName: string): number | undefined {
 }
 
 function adviceFor(slices: readonly V1EndpointSlice[], portName: string): string {
-  if (slices.length === 0)
+  if (slices.length === 0) {
     return "it has no EndpointSlice; check the Service's name, its namespace and the label selector";
+  }
   const portless = slices.find((slice) => slice.endpoints?.length && portOf(slice, portName) === undefined);
   if (portless === undefined) {
     return "check that the pods are running and match the Service's selector, and that the StatefulSet's pod management policy is Parallel";

@@ -74,7 +74,8 @@ export function settingsOf(options: EtcdServerOptions): Settings {
       options.allowUnauthenticated !== true &&
       `anyone who reaches ${host} could change the map: give tls a ca for client certificates, or set allowUnauthenticated`,
   ].filter((problem) => problem !== false);
-  if (problems.length === 0)
+  if (problems.length === 0) {
     return { ...options, ...counts, host, port, maxRequestBytes, maxTxnOperations, progressIntervalMs };
+  }
   throw new RaftError('RAFT_INVALID_CONFIG', `etcdServer: ${problems.join('; ')}`, { details: { problems } });
 }

@@ -96,8 +96,9 @@ export class Router {
 
   /** A stream of HTTP/2, which may be gRPC. */
   serveStream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, connection: Connection): void {
-    if (!headers['content-type']?.startsWith(grpcContentType))
+    if (!headers['content-type']?.startsWith(grpcContentType)) {
       return this.serveHttp(new Http2Exchange(stream, headers), connection);
+    }
     const metadata = {
       path: headers[':path'] ?? '',
       requiresLeader: headers.hasleader === 'true',

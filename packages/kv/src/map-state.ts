@@ -132,8 +132,9 @@ export class MapState implements StoreObserver {
     } catch (error) {
       store.rollBack();
       store.sequence = sequence;
-      if (error instanceof Refusal && error.reason.kind === 'quotaExceeded')
+      if (error instanceof Refusal && error.reason.kind === 'quotaExceeded') {
         this.lastRefusal = { dataBytes: this.account.data, quotaBytes: this.settings.quotaBytes };
+      }
       throw error;
     } finally {
       this.queues.flush();
@@ -228,8 +229,9 @@ export class MapState implements StoreObserver {
     else {
       this.account[accountOf(key, at)] += growth;
       this.schedules.replace(key, at, record);
-      if ((previous === undefined) !== (record === undefined))
+      if ((previous === undefined) !== (record === undefined)) {
         this.account.locks += this.directories.count(key, at, record ? 1 : -1);
+      }
     }
   }
 

@@ -162,10 +162,12 @@ const versionOfType: ReadonlyMap<unknown, number> = new Map(
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
   if (type === 'raiseSequence') return since.raiseSequence;
-  if (type === 'as' && ['txn', 'raiseSequence'].includes(Object((command as RequestAs).request).type))
+  if (type === 'as' && ['txn', 'raiseSequence'].includes(Object((command as RequestAs).request).type)) {
     return Math.max(since.users, versionOf((command as RequestAs).request));
-  if (type === 'etcd' && (command as { readonly request?: { readonly op?: unknown } }).request?.op === 'disarm')
+  }
+  if (type === 'etcd' && (command as { readonly request?: { readonly op?: unknown } }).request?.op === 'disarm') {
     return since.clusterLimits;
+  }
   if (type === 'txn') {
     const { if: conditions, then, else: otherwise, grantMs } = command as TxnCommand;
     if (grantMs !== undefined) return since.leasedTransactions;

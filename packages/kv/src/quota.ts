@@ -252,8 +252,9 @@ export class MapQuota implements Quota {
 
   get claimsLeft(): number {
     const { account, settings, store } = this.#parts;
-    if (store.version < since.deferredJobCosts || this.#unevictableBytes() <= settings.quotaBytes)
+    if (store.version < since.deferredJobCosts || this.#unevictableBytes() <= settings.quotaBytes) {
       return Number.POSITIVE_INFINITY;
+    }
     const bytes = this.#budget(claimBudget);
     return Math.max(0, Math.floor(bytes / claimBudget.bytesEach) - account.activeJobs);
   }
@@ -269,8 +270,9 @@ export class MapQuota implements Quota {
     const isBrief = what === 'error' && account.deliveries > this.#budget(reserve) && mapBytes > settings.quotaBytes;
     const maxBytes = isBrief ? briefErrorBytes : paidBytes;
     let kept = text.slice(0, maxBytes);
-    while (Buffer.byteLength(JSON.stringify(kept)) > maxBytes + 2 || /\p{Surrogate}$/u.test(kept))
+    while (Buffer.byteLength(JSON.stringify(kept)) > maxBytes + 2 || /\p{Surrogate}$/u.test(kept)) {
       kept = kept.slice(0, -1);
+    }
     return kept;
   }
 
@@ -283,8 +285,9 @@ export class MapQuota implements Quota {
     const { quotaBytes } = parts.settings;
     const room = quotaBytes - this.countedBytes;
     if (room === Number.POSITIVE_INFINITY) parts.fullMark = undefined;
-    else if (room >= 0 || parts.fullMark?.[0] !== quotaBytes)
+    else if (room >= 0 || parts.fullMark?.[0] !== quotaBytes) {
       parts.fullMark = [quotaBytes, this.#dataBytes() + Math.max(0, room), parts.account.recipes];
+    }
   }
 
   /**

@@ -59,8 +59,9 @@ function headersFor({ headers: given, url }: Request, nodeId: string): Headers {
 function responseFrom({ body, headers: given, status }: Response, onEnd?: () => void): Response {
   const headers = withoutHopHeaders(given);
   // The leader compressed anyway, and `fetch` has decompressed the body.
-  if (unpacked.test(headers.get('content-encoding') ?? ''))
+  if (unpacked.test(headers.get('content-encoding') ?? '')) {
     for (const name of ['content-encoding', 'content-length']) headers.delete(name);
+  }
   if (body === null) onEnd?.();
   const passed = body && onEnd ? body.pipeThrough(new TransformStream({ flush: onEnd })) : body;
   const response = new Response(passed, { status, headers });

@@ -37,9 +37,9 @@ export function problemResponse(thrown: unknown, context: ProblemContext): Respo
   const problem: ProblemDocument = { ...problemOf(thrown), ...context };
   const headers = new Headers({ 'Content-Type': 'application/problem+json', 'Cache-Control': 'no-store' });
   const { retryAfterMs } = problem.details;
-  if (typeof retryAfterMs === 'number')
+  if (typeof retryAfterMs === 'number') {
     headers.set('Retry-After', String(Math.max(1, Math.ceil(retryAfterMs / 1_000))));
-  else if (problem.retryable && problem.status === 503) headers.set('Retry-After', '1');
+  } else if (problem.retryable && problem.status === 503) headers.set('Retry-After', '1');
   return new Response(`${textOf(problem)}\n`, { status: problem.status, headers });
 }
 

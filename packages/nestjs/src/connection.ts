@@ -39,8 +39,9 @@ export class Connection {
       throw configError(`needs a whole number of milliseconds as ${name}`);
     };
     checkDuration('drainMs', drainMs);
-    if (typeof cron !== 'boolean' || typeof workers !== 'boolean')
+    if (typeof cron !== 'boolean' || typeof workers !== 'boolean') {
       throw configError('needs true or false as cron and workers');
+    }
     const handlers = { drainMs, cron, workers };
     if ('stateMachine' in rest) throw configError('runs the map. For a state machine of your own, call joinCluster');
     if (!('kv' in rest)) {

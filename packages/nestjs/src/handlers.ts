@@ -51,8 +51,9 @@ function handler(decorator: string, description: string, start: Handler['start']
 
 /** Calls the method with a `CronContext` at each tick, on one of the instances. The name identifies the schedule across deploys. */
 export function RaftCron(name: string, expression: string, options: CronOptions = {}): MethodDecorator {
-  if (typeof expression !== 'string')
+  if (typeof expression !== 'string') {
     throw new TypeError("@RaftCron needs a name first: @RaftCron('report', '0 7 * * *')");
+  }
   return handler('RaftCron', `cron job '${name}'`, (kv, method, onError) => {
     const job = cron(kv, name, expression, method, { onError, ...options });
     return { stop: () => job.stop() };

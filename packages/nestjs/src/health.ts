@@ -15,8 +15,9 @@ export class RaftHealthIndicator {
 
   /** Up if a linearizable read succeeds within `timeoutMs` (default 2,000) and the application is not shutting down. */
   async check(key = 'raft', options?: { readonly timeoutMs?: number }): Promise<RaftHealthResult> {
-    if (this.#connection.isShuttingDown)
+    if (this.#connection.isShuttingDown) {
       return { [key]: { status: 'down', message: 'the application is shutting down' } };
+    }
     try {
       await this.#connection.kv.revision({ timeoutMs: 2_000, ...options });
       return { [key]: { status: 'up' } };

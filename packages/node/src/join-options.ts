@@ -145,14 +145,17 @@ export function checkJoinOptions(options: JoinOptions, surplus: unknown): JoinOp
   const isAlone = !isClient && isEmpty('peers') && isEmpty('discovery');
   const unset = ['id', 'peers', 'discovery', 'endpoints'].filter((name) => isAlone && name in given && isEmpty(name));
   if (unset.length > 0) throw common.error(`was given no value for ${unset.join(' and ')}. ${shapes}`);
-  if (!isClient && !isAlone && isEmpty('id'))
+  if (!isClient && !isAlone && isEmpty('id')) {
     throw common.error("needs id, this member's name, with peers or discovery");
-  if (!isEmpty('stateMachine') && !isEmpty('machines'))
+  }
+  if (!isEmpty('stateMachine') && !isEmpty('machines')) {
     throw common.error('takes either stateMachine, which replaces the map, or machines, which run beside it');
-  if (given.thread !== false && (given.storage || given.transport || isOwnDiscovery(given.discovery)))
+  }
+  if (given.thread !== false && (given.storage || given.transport || isOwnDiscovery(given.discovery))) {
     throw common.error(
       'needs thread: false for a storage, transport or discovery that is an object, which cannot be sent to a thread',
     );
+  }
   const defined = Object.entries(given).filter(([, value]) => value !== undefined && value !== null);
   return Object.fromEntries(defined) as unknown as JoinOptions;
 }

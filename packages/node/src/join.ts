@@ -105,7 +105,7 @@ async function join(options: ReturnType<typeof checkJoinOptions>): Promise<Joine
     ...(renewer && { renewer }),
   };
   const ask = clusterAsker((how) => service.call('clusterInfo', [], how));
-  if (options.stateMachine === undefined)
+  if (options.stateMachine === undefined) {
     return withService(
       {
         ...joined,
@@ -114,5 +114,6 @@ async function join(options: ReturnType<typeof checkJoinOptions>): Promise<Joine
       },
       service,
     );
+  }
   return withService({ ...joined, ...node, watch: membership.watch }, service);
 }

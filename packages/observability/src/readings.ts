@@ -110,8 +110,9 @@ export function observeReadings(node: ObservedNode, instruments: Instruments, op
   };
   for (const [name, read] of Object.entries(readings)) add(name, metrics[name as ReadMetric], read);
   const cluster = oncePerScrape(() => node.clusterInfo());
-  for (const [name, read] of Object.entries(machineReadings))
+  for (const [name, read] of Object.entries(machineReadings)) {
     add(name, metrics[name as MetricName], () => read(cluster()));
+  }
   const jobs = oncePerScrape(() => ({ figures: node.jobFigures?.() }));
   for (const [name, read] of Object.entries(jobReadings)) {
     add(name, metrics[name as MetricName], () => {

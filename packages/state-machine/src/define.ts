@@ -29,8 +29,9 @@ function problemsOf<S>(
     if (!isVersion(value, 1)) problems.push(`since.${name} must be from 1 to version, which is ${version}`);
   }
   for (const key of Object.keys(migrate)) {
-    if (!isVersion(Number(key), 2))
+    if (!isVersion(Number(key), 2)) {
       problems.push(`the key ${key} of migrate must be from 2 to version, which is ${version}`);
+    }
   }
   return problems;
 }
@@ -53,8 +54,9 @@ function parsed(schema: StandardSchemaV1, payload: unknown): unknown {
 function encodeCommand(command: Message, schemas: SchemaTable, isStrict: boolean): Uint8Array {
   try {
     const { type, payload: given, ...others } = command;
-    if (typeof command !== 'object' || Object.keys(others).length > 0)
+    if (typeof command !== 'object' || Object.keys(others).length > 0) {
       throw new TypeError('it must be { type, payload }');
+    }
     const schema = own(schemas, type);
     const payload = schema === undefined ? given : parsed(schema, given);
     checkValue(payload, 'payload', { isStrict });

@@ -90,8 +90,9 @@ export class Machine<S extends object> implements StateMachine<Message, unknown,
 
   validate(command: Message): void {
     const { commands } = this.#definition;
-    if (own(commands, command?.type) === undefined)
+    if (own(commands, command?.type) === undefined) {
       throw new CommandRejected(unknownType('command', command, commands));
+    }
   }
 
   versionOf(command: Message): number {

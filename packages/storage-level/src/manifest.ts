@@ -32,8 +32,9 @@ export function contentOf(file: string): Buffer | undefined {
 export function readManifest(directory: string, engine: LevelEngineName, errors: StoreErrors): Manifest {
   const name = /^(MANIFEST-\d+)\n$/.exec(String(contentOf(join(directory, 'CURRENT'))))?.[1];
   const bytes = name === undefined ? undefined : contentOf(join(directory, name));
-  if (bytes === undefined)
+  if (bytes === undefined) {
     throw errors.corrupt('the file CURRENT is corrupt, or the manifest that it names is missing');
+  }
   const { records, length } = validPrefix(bytes);
   if (records.length === 0) throw errors.corrupt(`${name} is corrupt`);
   let firstLog = 0;

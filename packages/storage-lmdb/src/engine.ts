@@ -208,8 +208,9 @@ export class LmdbEngine implements StorageEngine {
     }));
     await commitInPool(records, () => {
       // Within a batch, these promises are already resolved.
-      for (const { key, record } of changes)
+      for (const { key, record } of changes) {
         void (record ? records.put(key, record.value, record.sum) : records.remove(key));
+      }
     });
     if (this.#settings.sync) this.sideFiles.writeMark(() => [lastTransaction(this.#environment)]);
   }

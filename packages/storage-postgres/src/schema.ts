@@ -65,8 +65,9 @@ async function requireSync(client: Client, errors: StoreErrors): Promise<void> {
 async function create(client: Client, { sql, errors }: StoreContext): Promise<void> {
   const { schema } = sql.names;
   // CREATE SCHEMA IF NOT EXISTS needs the right to create one, also when it exists.
-  if ((await oneValue(client, 'SELECT to_regnamespace($1)', schema)) === null)
+  if ((await oneValue(client, 'SELECT to_regnamespace($1)', schema)) === null) {
     await client.query(`CREATE SCHEMA ${schema}`);
+  }
   const others = await oneValue(client, 'SELECT count(*) FROM pg_class WHERE relnamespace = $1::regnamespace', schema);
   if (others !== '0') throw errors.foreign('the schema has tables of another application');
   await client.query(`BEGIN; ${sql.createTables} COMMIT`);

@@ -25,8 +25,9 @@ export function requireDuration(value: number, field: string): void {
 }
 
 export function requireNodeId(value: string, field: string): void {
-  if (value.length > wireLimits.nodeIdLength || !nodeIdPattern.test(value))
+  if (value.length > wireLimits.nodeIdLength || !nodeIdPattern.test(value)) {
     throw new Error(`${field} is not a node id`);
+  }
 }
 
 /** Text of at most `max` characters that UTF-8 can carry. */
@@ -36,8 +37,9 @@ export function requireText(value: string, field: string, max = Number.MAX_SAFE_
 }
 
 export function requireTrace(value: string, field: string): void {
-  if (value.length > wireLimits.traceLength || !printable.test(value))
+  if (value.length > wireLimits.traceLength || !printable.test(value)) {
     throw new Error(`${field} is not a valid trace context`);
+  }
 }
 
 export function requireCount(count: number, field: string, max: number): void {

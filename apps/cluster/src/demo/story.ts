@@ -56,8 +56,9 @@ export async function runStory(
     onAcknowledged: (total) => {
       progress.advance(total);
       if (total >= killAfter * rows.length) killing.begin(() => killLeader(cluster, importing, progress, signal));
-      if (total >= restartAfter * rows.length)
+      if (total >= restartAfter * rows.length) {
         restarting.begin(async () => restart((await killing.promise).victim, progress));
+      }
     },
   });
 

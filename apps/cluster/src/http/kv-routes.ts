@@ -94,8 +94,9 @@ function expectationOf(request: Request): KvExpectation | undefined {
     throw new HttpProblem('BAD_REQUEST', 'If-Match and If-None-Match exclude each other');
   }
   if (noneMatch !== undefined) {
-    if (noneMatch.trim() !== '*')
+    if (noneMatch.trim() !== '*') {
       throw new HttpProblem('BAD_REQUEST', 'If-None-Match can only be *: the key is absent');
+    }
     return { version: 0 };
   }
   if (match === undefined) return undefined;

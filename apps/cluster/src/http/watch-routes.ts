@@ -40,8 +40,9 @@ export function watchRoutes(
         const message = `revision ${from} is compacted: the history begins at ${oldestRevision}. Start again with initial=true`;
         throw new RaftError('RAFT_COMPACTED', message, { details: { oldestRevision } });
       }
-      if (streams.size >= maxStreams)
+      if (streams.size >= maxStreams) {
         throw new RaftError('RAFT_OVERLOADED', `${maxStreams} watches are open; close one`);
+      }
       response.writeHead(200, { 'content-type': 'text/event-stream', 'cache-control': 'no-store' });
       if (request.method === 'HEAD' || stopping.aborted) return void response.end();
       // The id lets a client resume without a gap, even if it has received no change yet.

@@ -18,8 +18,9 @@ export async function allQueues(read: Read): Promise<ListedQueue[]> {
   const found: ListedQueue[] = [];
   for (let after: string | null = ''; after !== null; ) {
     const page: QueuePage = await read({ type: 'queue', read: 'queues', nested: true, now: Date.now(), after });
-    for (const status of page.queues)
+    for (const status of page.queues) {
       found.push({ status, queue: { queue: status.name, namespace: status.namespace } });
+    }
     after = page.next;
   }
   return found;

@@ -62,13 +62,14 @@ export function FormDialog<Name extends string>({
     const onInput = ({ currentTarget: { value } }: { currentTarget: { value: string } }): void =>
       setValues((last) => ({ ...last, [name]: value }));
     const bound = { value: values[name], onInput };
-    if (attributes.type === 'json')
+    if (attributes.type === 'json') {
       return (
         <label key={name}>
           {label}
           <textarea rows={6} spellcheck={false} {...bound} />
         </label>
       );
+    }
     return (
       <label key={name}>
         {label}

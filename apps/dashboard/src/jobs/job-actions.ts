@@ -14,8 +14,9 @@ function changeOfJob(queue: QueueRef, job: Job, action: keyof typeof outcomes, l
     }),
     async run() {
       if ((await act(queue, { action, id })).ok) return `Job ${id} ${outcomes[action]}.`;
-      if (action === 'retry' && state === 'dead' && dedupeKey !== undefined)
+      if (action === 'retry' && state === 'dead' && dedupeKey !== undefined) {
         return `Job ${id} was not retried: another job has its deduplication key ${dedupeKey}, or it is no longer dead.`;
+      }
       return `Job ${id} has moved on meanwhile. Nothing was changed.`;
     },
   };

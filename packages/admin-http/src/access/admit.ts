@@ -30,8 +30,9 @@ export function admitter(
   const identities = new Identities(node, access);
   return async (message, { action, role, allowsUsers }) => {
     const headers = new Headers();
-    for (const name of ['authorization', 'x-api-key'])
+    for (const name of ['authorization', 'x-api-key']) {
       if (message.headers[name]) headers.set(name, String(message.headers[name]));
+    }
     const credentials = credentialsOf(headers, callerOf(message));
     const validUntil = validUntilOf(credentials, message);
     await identities.prepare(credentials);

@@ -111,8 +111,9 @@ export class StateCalls {
       if (replicated === null) throw new RaftError('RAFT_FORBIDDEN', 'the token was revoked');
       return map!.as(replicated ?? { user: identity.name }, request) as never;
     }
-    if (map?.needsAdmin(request) === true)
+    if (map?.needsAdmin(request) === true) {
       identities.authorize(identity.credentials, 'users and roles', 'admin', false);
+    }
     return request as never;
   }
 
@@ -132,8 +133,9 @@ export class StateCalls {
   readonly #auditDenial = (error: unknown): never => {
     const { name: who, request } = this.#identity;
     const { code, message } = RaftError.from(error);
-    if (code === 'RAFT_FORBIDDEN')
+    if (code === 'RAFT_FORBIDDEN') {
       this.#identities.access.audit?.({ who, what: `${request.action}: ${message}`, from: request.address }, error);
+    }
     throw error;
   };
 }

@@ -21,9 +21,11 @@ function correction({ name, level }: HealthCheck, report: MemberReport, hasQuoru
   if (name === 'transport' && lost.length > 0) return { message: `unreachable: ${lost.join(', ')}` };
   if (hasQuorum && report.cluster.hasQuorum) return {};
   // A follower believes in its leader for an election timeout longer than the cluster has one.
-  if (name === 'quorum' && report.cluster.hasQuorum)
+  if (name === 'quorum' && report.cluster.hasQuorum) {
     return { level: 'unhealthy', healthy: false, message: 'no leader has contact with a quorum' };
-  if (name === 'raft-node' && level === 'healthy')
+  }
+  if (name === 'raft-node' && level === 'healthy') {
     return { level: 'degraded', message: 'the node runs, but cannot serve writes without a leader' };
+  }
   return {};
 }

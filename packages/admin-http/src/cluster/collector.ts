@@ -96,8 +96,9 @@ export class Collector {
     const { nodeId } = this.#node;
     const ids = this.#node.clusterInfo().nodes.map(({ id }) => id);
     for (const id of this.#reports.keys()) if (!ids.includes(id)) this.#reports.delete(id);
-    for (const [id, { until }] of this.#recordings)
+    for (const [id, { until }] of this.#recordings) {
       if (!ids.includes(id) && Date.now() - until > 3_600_000) this.#recordings.delete(id);
+    }
     return ids.filter((id) => id !== nodeId);
   }
 

@@ -84,10 +84,11 @@ export class Recorder {
     const recorded: RecordedEvent = { ...event };
     if (this.#events.push(recorded) > maxEvents) this.#events.shift();
     if (event.type === 'node.started') this.#withReport((report) => this.#sample(report));
-    if (event.type === 'leader.lost')
+    if (event.type === 'leader.lost') {
       this.#withReport(({ leaderSilenceMs }) => {
         recorded.silenceMs = leaderSilenceMs;
       });
+    }
   };
 
   /** The leader records every change as it happens, so a follower can leave out those whose time it does not know. */

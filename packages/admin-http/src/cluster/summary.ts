@@ -32,12 +32,15 @@ export function summaryOf(facts: Facts, why: string): Summary {
   const refusing = members.find(({ id, report }) => id === facts.leader && report?.why.includes('rejects writes'));
   if (refusing !== undefined) return { level: 'critical', headline: 'The leader rejects writes', problems };
   const { stateBytes = 0, quotaBytes = Infinity } = members.find(({ id }) => id === facts.leader)?.report?.stats ?? {};
-  if (stateBytes >= quotaBytes)
+  if (stateBytes >= quotaBytes) {
     return { level: 'critical', headline: 'The map is full: writes that grow it are rejected', problems };
-  if (problems.some(({ runbook }) => runbook === runbookOfCheck['state-hashes']))
+  }
+  if (problems.some(({ runbook }) => runbook === runbookOfCheck['state-hashes'])) {
     return { level: 'degraded', headline: 'Members differ: reads may give different answers', problems };
-  if (problems.some(({ runbook }) => runbook === runbookOfCheck.quota))
+  }
+  if (problems.some(({ runbook }) => runbook === runbookOfCheck.quota)) {
     return { level: 'degraded', headline: 'The map is nearly full: writes that do not fit are rejected', problems };
+  }
   if (problems.length === 0) return { level: 'healthy', headline: 'All is well', problems };
   const spare = availableVoters - quorumSize;
   const tolerance = spare > 0 ? `only ${spare} more may fail` : 'if one more voter fails, nothing can be written';
@@ -106,12 +109,13 @@ function findings({ members, hasQuorum }: Facts): ClusterProblem[] {
       'replication-lag': report.cluster.nodes.some((one) => isAbsent(one.id) && (one.lag ?? 0) > 0),
     };
     for (const { name, level, message, nextStep } of checks) {
-      if (level !== 'healthy' && repeats[name] !== true)
+      if (level !== 'healthy' && repeats[name] !== true) {
         add(id, {
           message: message.startsWith(`${name} delay`) ? message : `${name}: ${message}`,
           nextStep,
           runbook: runbookOfCheck[name] ?? null,
         });
+      }
     }
     if (!report.stats.syncWrites) add(id, unsynced);
   }

@@ -81,8 +81,9 @@ function evidenceOf(own: MemberReport, answers: ReadonlyMap<string, Answer>): Ev
     const { leader, hasQuorum } = report.cluster;
     return hasQuorum && leader !== null && answers.get(leader)?.error !== null && hasContact(report, leader);
   });
-  if (follower !== undefined && follower.stats.term > (leading?.stats.term ?? -1))
+  if (follower !== undefined && follower.stats.term > (leading?.stats.term ?? -1)) {
     return { own, current, leading: undefined, leader: follower.cluster.leader };
+  }
   return { own, current, leading, leader: leading?.stats.nodeId ?? null };
 }
 
@@ -135,8 +136,9 @@ function stateOf(
   if (answer === undefined) return { state: 'unknown', reason: `${nodeId} does not know this member yet` };
   const { error } = answer;
   if (error === null) return { state: 'up', reason: null };
-  if (error.code === 'RAFT_UNSUPPORTED_VERSION')
+  if (error.code === 'RAFT_UNSUPPORTED_VERSION') {
     return { state: 'unknown', reason: 'it runs an older release, which makes no reports', makesNoReports: true };
+  }
   const loss = lossOf(own, id);
   const silence = loss === null ? 'no response within a second' : plainCause(loss.reason);
   const cause = error.code === 'RAFT_CLUSTER_MISMATCH' ? "it runs, but does not have this cluster's data" : silence;

@@ -9,8 +9,9 @@ interface Timeouts {
 
 function describe(code: string | undefined, { headersTimeout, requestTimeout }: Timeouts): [number, string] {
   if (code === 'HPE_HEADER_OVERFLOW') return [431, 'the headers are too large'];
-  if (code !== 'ERR_HTTP_REQUEST_TIMEOUT')
+  if (code !== 'ERR_HTTP_REQUEST_TIMEOUT') {
     return [400, 'the request is not valid HTTP; check whether the URL needs http or https'];
+  }
   return [
     408,
     `the request took too long; send the headers within ${headersTimeout} ms, and all of it within ${requestTimeout} ms`,

@@ -52,8 +52,9 @@ async function backUp(file: string, stale: boolean, command: Command, io: Shell[
   using source = await sourceOf(invocation, stale);
   const isPiped = await isStream(file);
   const name = isStandardOutput(file) ? 'the backup on standard output' : file;
-  if (isStandardOutput(file) && io.isTerminal)
+  if (isStandardOutput(file) && io.isTerminal) {
     throw invalidArgument('a backup is binary: redirect standard output, or name a file');
+  }
   if (!isPiped) await checkTarget(file, stale);
   if (invocation.options.dryRun) await source.check();
   if (invocation.isDry(`${!isPiped && existsSync(file) ? 'overwrite' : 'write'} ${name}`)) return ExitCode.healthy;
@@ -63,8 +64,9 @@ async function backUp(file: string, stale: boolean, command: Command, io: Shell[
   const verify: Verify = (written) => RaftNode.verifyBackup(decryptBackup(written, keys));
   const info = await (isPiped ? verify(tee(stream, file, io)) : replaceFile(file, stream, verify));
   if (stale && source.status) io.noteLine(whatIsMissing(info, source.status));
-  if (key === undefined && (await source.isEncrypted()))
+  if (key === undefined && (await source.isEncrypted())) {
     io.noteLine('the storage of the node is encrypted, but this backup is not: pass --backup-key to encrypt it');
+  }
   const keyId = key && encryptionKeyId(key);
   const text = `${name} is intact${keyId ? `, and encrypted with key ${keyId}` : ''}`;
   if (isStandardOutput(file)) io.noteLine(text);

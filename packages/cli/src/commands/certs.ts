@@ -76,8 +76,9 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
         if (invocation.isDry(`create a certificate authority in ${dir}`)) return ExitCode.healthy;
         const files = fileNames(dir, 'ca');
         // A directory that exists has its owner's own rules.
-        if ((await makeDirectoryDurably(dir)) !== undefined)
+        if ((await makeDirectoryDurably(dir)) !== undefined) {
           await writeFile(join(dir, '.gitignore'), '*.key\n', { flush: true });
+        }
         await writeCertificateFiles(files, await createAuthority());
         const text = `${dir}/ca.crt and ${dir}/ca.key: copy ca.crt to every node, and keep ca.key secret`;
         invocation.print.one('authority', files, text);

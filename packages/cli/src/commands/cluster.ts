@@ -36,10 +36,11 @@ export function addClusterCommands(program: Command, shell: Shell): void {
         try {
           for await (const { type, nodeId, timestamp, data } of events) {
             if (invocation.print.isStructured) invocation.print.item({ type, nodeId, timestamp, data });
-            else
+            else {
               io.out(
                 `${printable(`${new Date(timestamp).toISOString()}  ${nodeId}  ${type}  ${JSON.stringify(data)}`)}\n`,
               );
+            }
           }
         } catch (error) {
           // Ctrl-C is the normal way to stop.

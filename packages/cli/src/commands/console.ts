@@ -21,15 +21,17 @@ export function addConsoleCommand(program: Command, { io, act }: Shell): void {
       act(async ({ port }: { port: number }, command: Command) => {
         const invocation = Invocation.of(command, io);
         const { options } = invocation;
-        if (options.dir === undefined)
+        if (options.dir === undefined) {
           throw invalidArgument('pass --dir. A node with an admin port serves its console at that port');
+        }
         const fetch = await fetchIn(options.dir, options, options.timeout);
         if (invocation.isDry('serve the console')) return ExitCode.healthy;
         // Every user of the machine can reach loopback. A cookie would also go to their ports, so the secret is in the path.
         const prefix = `/${randomBytes(24).toString('base64url')}`;
         const server = createServer((message, response) => {
-          if (!message.url?.startsWith(`${prefix}/`))
+          if (!message.url?.startsWith(`${prefix}/`)) {
             return void response.writeHead(403).end('open the URL that `raft console` has printed\n');
+          }
           relay(() => nodeRequest(message, response), directoryUrl + message.url.slice(prefix.length), fetch)
             .then((answer) => sendResponse(answer, response))
             .catch(() => response.destroy());

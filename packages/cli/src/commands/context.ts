@@ -20,8 +20,9 @@ export function addContextCommands(program: Command, { io, act }: Shell): void {
     .action(
       act(async (name: string, _, command: Command) => {
         const invocation = Invocation.of(command, io);
-        if (!invocation.options.endpoint?.length)
+        if (!invocation.options.endpoint?.length) {
           throw invalidArgument('pass --endpoint HOST:PORT or URL: the admin API of the cluster');
+        }
         const { endpoint, token, ...given } = targetOf(invocation.options, io.env);
         await readTlsFiles(given, io.env);
         // Absolute, so that the context works in any directory.

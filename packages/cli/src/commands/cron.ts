@@ -30,9 +30,11 @@ function runText(run: CronRun | null): string | null {
 async function list(use: MapUse): Promise<undefined> {
   const { listSchedules } = await import('@raft/coordination');
   const all: CronStatus[] = [];
-  for await (const kv of namespacesWith(use, 'cron'))
-    for (const status of await listSchedules(kv, use.call))
+  for await (const kv of namespacesWith(use, 'cron')) {
+    for (const status of await listSchedules(kv, use.call)) {
       all.push({ ...status, name: listedName(use.kv, 'cron', status.name, kv.prefix) });
+    }
+  }
   use.invocation.print.rows('schedules', all, {
     columns: {
       name: ({ name }) => name,
@@ -78,8 +80,9 @@ async function show({ invocation: { print } }: MapUse, { status }: Found): Promi
 
 /** Earlier releases store no expression, and ignore a pause and a request. */
 function warnOfEarlierRelease({ invocation }: MapUse, { name, expression }: CronStatus): void {
-  if (expression === null)
+  if (expression === null) {
     invocation.io.noteLine(`only an earlier release has run '${name}', so this takes effect once it is upgraded`);
+  }
 }
 
 function setPaused(paused: boolean) {
@@ -103,8 +106,9 @@ async function run(use: MapUse, { schedule, status }: Found): Promise<undefined>
 
 async function remove({ call, invocation, isDryWrite }: MapUse, { schedule, status }: Found): Promise<undefined> {
   const { name, lastRun } = status;
-  if (lastRun?.state === 'running')
+  if (lastRun?.state === 'running') {
     throw invalidArgument(`schedule '${name}' has a run in progress: wait until it has ended`);
+  }
   const what = `remove schedule '${name}', with its pause, its counts and its missed ticks`;
   if ((await isDryWrite(what)) || !(await invocation.confirms(what))) return;
   await schedule.remove(call);

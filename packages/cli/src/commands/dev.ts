@@ -31,10 +31,11 @@ export function addDevCommand(program: Command, { io, act }: Shell): void {
         // Progress messages are not part of the data.
         const terminal = print.isStructured ? { ...io, out: io.note } : io;
         const outcome = await launch({ ...kind, describe }, { nodes, base: port, data, fresh, check }, terminal);
-        if (check)
+        if (check) {
           print.data('results', [
             { pass: outcome === 'done', text: 'a write through one node is read through another' },
           ]);
+        }
         // An interrupted check has not passed.
         const isFine = outcome === 'done' || (outcome === 'interrupted' && !check);
         return isFine ? ExitCode.healthy : ExitCode.error;

@@ -28,15 +28,19 @@ export function addInitCommand(program: Command, { io, act }: Shell): void {
         const invocation = Invocation.of(command, io);
         const { dir, clusterId } = options;
         const nodes = planNodes(given, options);
-        if (!/^\w[\w.-]*$/.test(clusterId))
+        if (!/^\w[\w.-]*$/.test(clusterId)) {
           throw invalidArgument('nothing was written: --cluster-id must consist of A-Z a-z 0-9 . _ -');
+        }
         await checkWritable(dir, { mayCreate: true });
-        if (!(await isUnused(dir)))
+        if (!(await isUnused(dir))) {
           throw invalidArgument(`nothing was written: ${dir} is not empty; choose another --dir`);
-        if (nodes.length % 2 === 0)
+        }
+        if (nodes.length % 2 === 0) {
           io.noteLine(`${nodes.length} nodes tolerate no more failures than ${nodes.length - 1}: prefer an odd number`);
-        if (invocation.isDry(`write the files of ${nodes.map(({ id }) => id).join(', ')} to ${dir}`))
+        }
+        if (invocation.isDry(`write the files of ${nodes.map(({ id }) => id).join(', ')} to ${dir}`)) {
           return ExitCode.healthy;
+        }
         await writeAll(dir, await filesOf(nodes, options));
         const listed = nodes.map((node) => ({
           id: node.id,

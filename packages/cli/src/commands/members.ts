@@ -240,8 +240,9 @@ function addLeaderCommands(program: Command, { io, act }: Shell): void {
       await checkRole(client, 'admin');
       checkTransfer(status, to);
     }
-    if (!(await invocation.confirms(`transfer leadership to ${to ?? 'the most up-to-date member'}`)))
+    if (!(await invocation.confirms(`transfer leadership to ${to ?? 'the most up-to-date member'}`))) {
       return ExitCode.healthy;
+    }
     const result = await client.transferLeadership(to);
     invocation.print.one('leader', result, `${result.leader} is the leader`);
     return ExitCode.healthy;

@@ -66,8 +66,9 @@ async function schedule(
 }
 
 async function unschedule({ name, queue, call, invocation, isDryWrite }: QueueUse, id: string): Promise<undefined> {
-  if ((await queue.getSchedule(id, call)) === null)
+  if ((await queue.getSchedule(id, call)) === null) {
     throw wrong(`queue '${name}' has no schedule '${id}'. raft queue schedules shows the ids`);
+  }
   const what = `remove schedule '${id}' of queue '${name}'`;
   if ((await isDryWrite(what)) || !(await invocation.confirms(what))) return;
   await queue.unschedule(id, call);

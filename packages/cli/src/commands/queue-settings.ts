@@ -16,8 +16,9 @@ interface RetentionFlags {
 
 async function retain(use: QueueUse, { state, ...flags }: RetentionFlags): Promise<undefined> {
   const { name, queue, call, invocation } = use;
-  if ((state === undefined) === Object.keys(flags).length > 0)
+  if ((state === undefined) === Object.keys(flags).length > 0) {
     throw wrong('to change the retention, give --state together with --max-age, --max-count or --default');
+  }
   if (state !== undefined) {
     const what = `replace the retention of queue '${name}', and delete the ${state} jobs that exceed it`;
     if ((await use.isDryWrite(what)) || !(await invocation.confirms(what))) return;

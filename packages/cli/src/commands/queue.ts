@@ -107,11 +107,13 @@ async function listAll(use: MapUse): Promise<undefined> {
 
 async function listJobs(use: QueueUse, flags: ListFlags): Promise<undefined> {
   const { state = 'waiting', newestFirst = false } = flags;
-  if (newestFirst && state !== 'dead' && state !== 'completed')
+  if (newestFirst && state !== 'dead' && state !== 'completed') {
     throw wrong('--newest-first needs --state dead or --state completed');
+  }
   await statusOf(use);
-  if (state === 'completed')
+  if (state === 'completed') {
     return printPages(use, flags, completedView, (place) => use.queue.list(state, { ...place, newestFirst }));
+  }
   return printPages(use, flags, jobView, (place) => use.queue.list(state, { ...place, newestFirst }));
 }
 
@@ -145,15 +147,17 @@ async function statusOf({ name, queue, call, invocation }: QueueUse): Promise<Qu
   const status = await queue.status(call);
   const { paused, idleWorkers, failures, limits, completed, schedules } = status;
   const signs = [paused, idleWorkers, failures, limits.concurrency, limits.rate, completed, schedules];
-  if (!signs.some(Boolean) && states.every((state) => status[state] === 0))
+  if (!signs.some(Boolean) && states.every((state) => status[state] === 0)) {
     invocation.io.noteLine(`queue '${name}' has no jobs and no workers; raft queue list shows the names in use`);
+  }
   return { ...status, name };
 }
 
 async function jobOf({ name, queue, call }: QueueUse, id: string): Promise<AnyJob> {
   const job = await queue.get(id, { ...call, includeCompleted: true });
-  if (job === null)
+  if (job === null) {
     throw wrong(`queue '${name}' has no job ${id}: its record has expired, or it was removed, or never existed`);
+  }
   return job;
 }
 
@@ -199,8 +203,9 @@ async function retry(use: QueueUse, ids: readonly string[], { all }: { all: bool
   if (all === ids.length > 0) throw wrong('give either the ids of jobs, or --all for all dead jobs');
   for (const id of ids) {
     const { state } = await jobOf(use, id);
-    if (state !== 'dead' && state !== 'delayed')
+    if (state !== 'dead' && state !== 'delayed') {
       throw wrong(`job ${id} is ${state}; only a dead or delayed one can be retried`);
+    }
   }
   if (await use.isDryWrite(`retry ${jobs(all ? (await statusOf(use)).dead : ids.length)} of queue '${name}'`)) return;
   const count = await (all ? queue.retryAll(call) : changeEach(ids, (id) => queue.retry(id, call)));
@@ -211,8 +216,9 @@ async function retry(use: QueueUse, ids: readonly string[], { all }: { all: bool
   if (count >= new Set(ids).size) return;
   for (const id of ids) {
     const job = await queue.get(id, call);
-    if (job?.state === 'dead' && job.dedupeKey !== undefined)
+    if (job?.state === 'dead' && job.dedupeKey !== undefined) {
       throw wrong(`job ${id} is still dead: ${reason} '${job.dedupeKey}'. Retry it after that job, or remove it`);
+    }
   }
 }
 
@@ -220,8 +226,9 @@ async function cancel(use: QueueUse, ids: readonly string[]): Promise<undefined>
   const { name, queue, call, invocation } = use;
   for (const id of ids) {
     const { state } = await jobOf(use, id);
-    if (state === 'dead' || state === 'completed')
+    if (state === 'dead' || state === 'completed') {
       throw wrong(`job ${id} is ${state}; only a waiting, delayed or active one can be cancelled`);
+    }
   }
   const what = `cancel ${jobs(ids.length)} of queue '${name}'`;
   if ((await use.isDryWrite(what)) || !(await invocation.confirms(what))) return;
@@ -237,11 +244,14 @@ function follow({ queue, call, invocation }: QueueUse, { from }: { from?: number
 
 async function remove(use: QueueUse, ids: readonly string[], { state }: { state?: State }): Promise<undefined> {
   const { name, queue, call, invocation } = use;
-  if ((state !== undefined) === ids.length > 0)
+  if ((state !== undefined) === ids.length > 0) {
     throw wrong('give either the ids of jobs, or --state for all jobs in one');
-  for (const id of ids)
-    if ((await jobOf(use, id)).state === 'completed' && isJobId(id))
+  }
+  for (const id of ids) {
+    if ((await jobOf(use, id)).state === 'completed' && isJobId(id)) {
       throw wrong(`job ${id} is completed. Records without a custom id are removed by --state completed`);
+    }
+  }
   const which = state === undefined ? jobs(ids.length) : `all ${state} jobs (now ${(await statusOf(use))[state]})`;
   const what = `remove ${which} of queue '${name}' for good`;
   if ((await use.isDryWrite(what)) || !(await invocation.confirms(what))) return;
@@ -268,10 +278,12 @@ export function addQueueCommands(program: Command, { io, act }: Shell): void {
     .action(
       act((name: string | undefined, flags: ListFlags, command: Command) => {
         const { state, limit, after, newestFirst } = flags;
-        if (name === undefined && (state ?? limit) !== undefined)
+        if (name === undefined && (state ?? limit) !== undefined) {
           throw wrong('--state and --limit need the name of a queue');
-        if (name === undefined && (after ?? newestFirst) !== undefined)
+        }
+        if (name === undefined && (after ?? newestFirst) !== undefined) {
           throw wrong('--after and --newest-first need the name of a queue');
+        }
         if (name === undefined) return withMap(command, io, listAll);
         return withQueue(command, io, name, (use) => listJobs(use, flags));
       }),

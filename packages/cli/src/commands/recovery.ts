@@ -65,8 +65,9 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
             dryRun: true,
           });
         }
-        if (!(await invocation.confirms(`restore ${nameOfInput(name)} into the storage of ${nodeId}`)))
+        if (!(await invocation.confirms(`restore ${nameOfInput(name)} into the storage of ${nodeId}`))) {
           return ExitCode.healthy;
+        }
         const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
         const isIdAssumed = path === undefined && id === undefined;
         const advice = isIdAssumed

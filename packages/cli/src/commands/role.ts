@@ -21,11 +21,13 @@ const textOf = (permission: Permission): string => `${accessWords[permission.acc
 /** With the same prefix in both, `write` comes last and counts. */
 function permissionsOf({ read = [], write = [], readAll, writeAll }: Prefixes): Permission[] {
   // An unset variable of the shell must not grant the whole map.
-  if ([...read, ...write].includes(''))
+  if ([...read, ...write].includes('')) {
     throw invalidArgument('a prefix is empty: for every key, use --read-all or --write-all');
+  }
   const glob = [...read, ...write].find((prefix) => prefix.endsWith('*'));
-  if (glob !== undefined)
+  if (glob !== undefined) {
     throw invalidArgument(`a prefix is no pattern: write '${glob.replace(/\*+$/, '')}' without the *`);
+  }
   const having = (access: Permission['access'], prefixes: readonly string[], isAll = false): Permission[] =>
     [...prefixes, ...(isAll ? [''] : [])].map((prefix) => ({ ...rangeOf(prefix), access }));
   return [...having('read', read, readAll), ...having('readwrite', write, writeAll)];
@@ -33,8 +35,9 @@ function permissionsOf({ read = [], write = [], readAll, writeAll }: Prefixes): 
 
 function permissionsOfRole({ view }: AccessUse, role: string): readonly Permission[] {
   const permissions = view.roles.get(role);
-  if (permissions === undefined)
+  if (permissions === undefined) {
     throw invalidArgument(`there is no role '${role}': \`raft role list\` shows the roles`);
+  }
   return permissions;
 }
 
@@ -44,10 +47,11 @@ const usersOf = ({ view }: AccessUse, role: string): string[] =>
 async function permit(use: AccessUse, role: string, prefixes: Prefixes, isNew: boolean): Promise<void> {
   if (role === 'root') throw invalidArgument("the role 'root' is built in, and allows everything: choose another name");
   const permissions = permissionsOf(prefixes);
-  if (isNew && use.view.roles.has(role))
+  if (isNew && use.view.roles.has(role)) {
     throw invalidArgument(
       `the role '${role}' exists already: change it with \`raft role grant\` and \`raft role revoke\``,
     );
+  }
   if (!isNew) permissionsOfRole(use, role);
   if (!isNew && permissions.length === 0) throw invalidArgument('give a prefix with --read or --write');
   const changes: AccessChange[] = permissions.map((permission) => ({ op: 'permit', role, ...permission }));
@@ -56,8 +60,9 @@ async function permit(use: AccessUse, role: string, prefixes: Prefixes, isNew: b
   if (!(await use.change(what, isNew ? [{ op: 'addRole', role }, ...changes] : changes))) return;
   use.invocation.print.one('role', { name: role, permissions }, `the role '${role}' may ${allowed}`);
   for (const prefix of [...(prefixes.read ?? []), ...(prefixes.write ?? [])]) {
-    if (/[\p{L}\p{N}]$/u.test(prefix))
+    if (/[\p{L}\p{N}]$/u.test(prefix)) {
       use.invocation.io.noteLine(`'${prefix}' ends without a separator, so it also covers keys such as '${prefix}2/x'`);
+    }
   }
 }
 
@@ -69,8 +74,9 @@ async function revoke(use: AccessUse, role: string, prefix: string): Promise<voi
     throw invalidArgument(`the role '${role}' has no permission on exactly ${byteRangeText(range)}. It may ${has}`);
   }
   const what = `the permission of the role '${role}' on ${byteRangeText(range)}`;
-  if (await use.change(`revoke ${what}`, [{ op: 'forbid', role, ...range }]))
+  if (await use.change(`revoke ${what}`, [{ op: 'forbid', role, ...range }])) {
     use.invocation.print.one('revoked', { name: role, ...range }, `revoked ${what}`);
+  }
 }
 
 async function remove(use: AccessUse, role: string): Promise<void> {
@@ -78,8 +84,9 @@ async function remove(use: AccessUse, role: string): Promise<void> {
   const users = usersOf(use, role);
   const what = `remove the role '${role}'${users.length === 0 ? '' : `, and take it from ${users.join(', ')}`}`;
   if (users.length > 0 && !(await use.invocation.confirms(what))) return;
-  if (await use.change(what, [{ op: 'removeRole', role }]))
+  if (await use.change(what, [{ op: 'removeRole', role }])) {
     use.invocation.print.one('removed', { name: role, users }, `removed the role '${role}'`);
+  }
 }
 
 async function list(use: AccessUse): Promise<void> {

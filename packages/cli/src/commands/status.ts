@@ -74,8 +74,9 @@ function withMachines(view: View<MemberRow>, { machines }: Survey, isWide: boole
 
 function machineLine({ name, version, latestVersion, heldBackBy }: MachineInfo): string {
   const state = `state machine ${name}: ${version === 0 ? 'not started' : `version ${version}`}`;
-  if (heldBackBy.length === 0)
+  if (heldBackBy.length === 0) {
     return version === 0 ? `${state}; its first command starts version ${latestVersion}` : state;
+  }
   return `${state}; version ${latestVersion} is held back by ${heldBackBy.join(', ')}. Next: deploy it there, or start the member`;
 }
 
@@ -131,14 +132,16 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
           io.noteLine(`cluster ${cluster.clusterId}: ${summaryOf(cluster)}`);
           if (!cluster.hasQuorum) io.noteLine(`${forOperators(await client.why())}`);
           const machines = (cluster.machines ?? []).map(machineLine);
-          for (const note of [...sizeOf(cluster), ...machines, ...waitingLines(cluster), ...notesOf(cluster)])
+          for (const note of [...sizeOf(cluster), ...machines, ...waitingLines(cluster), ...notesOf(cluster)]) {
             io.noteLine(note);
+          }
           const isWide = invocation.print.format === 'wide';
           invocation.print.rows('members', rows, withMachines(viewOf(cluster, isWide), cluster, isWide));
-          if (rows.some(({ own, status, state }) => own === null && status === null && state === undefined))
+          if (rows.some(({ own, status, state }) => own === null && status === null && state === undefined)) {
             io.noteLine(
               'the leader knows the status of members that cannot be queried directly: pass its URL with --endpoint',
             );
+          }
           return codeOf(cluster);
         });
       }),

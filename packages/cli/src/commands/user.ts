@@ -28,15 +28,18 @@ async function add(use: AccessUse, user: string, roles: readonly string[]): Prom
 
 async function grant(use: AccessUse, user: string, role: string): Promise<void> {
   userOf(use, user);
-  if (await use.change(`give the user '${user}' the role '${role}'`, [granting(use, user, role)]))
+  if (await use.change(`give the user '${user}' the role '${role}'`, [granting(use, user, role)])) {
     use.invocation.print.one('granted', { name: user, role }, `the user '${user}' has the role '${role}'`);
+  }
 }
 
 async function revoke(use: AccessUse, user: string, role: string): Promise<void> {
-  if (!userOf(use, user).roles.includes(role))
+  if (!userOf(use, user).roles.includes(role)) {
     throw invalidArgument(`the user '${user}' does not have the role '${role}'`);
-  if (await use.change(`take the role '${role}' from the user '${user}'`, [{ op: 'revokeRole', user, role }]))
+  }
+  if (await use.change(`take the role '${role}' from the user '${user}'`, [{ op: 'revokeRole', user, role }])) {
     use.invocation.print.one('revoked', { name: user, role }, `the user '${user}' no longer has the role '${role}'`);
+  }
 }
 
 async function addToken(use: AccessUse, user: string): Promise<void> {
@@ -50,17 +53,20 @@ async function addToken(use: AccessUse, user: string): Promise<void> {
 async function removeToken(use: AccessUse, user: string, id: string): Promise<void> {
   const { tokens } = userOf(use, user);
   // The argument is not repeated, because it may be the token itself.
-  if (!tokens.includes(id))
+  if (!tokens.includes(id)) {
     throw invalidArgument(`the user '${user}' has no token with this id. Its ids are: ${tokens.join(', ') || 'none'}`);
-  if (await use.change(`remove token ${id} of the user '${user}'`, [{ op: 'removeToken', user, id }]))
+  }
+  if (await use.change(`remove token ${id} of the user '${user}'`, [{ op: 'removeToken', user, id }])) {
     use.invocation.print.one('removed', { name: user, id }, `removed token ${id} of the user '${user}'`);
+  }
 }
 
 async function remove(use: AccessUse, user: string): Promise<void> {
   userOf(use, user);
   const what = `remove the user '${user}' and its tokens`;
-  if ((await use.invocation.confirms(what)) && (await use.change(what, [{ op: 'removeUser', user }])))
+  if ((await use.invocation.confirms(what)) && (await use.change(what, [{ op: 'removeUser', user }]))) {
     use.invocation.print.one('removed', { name: user }, `removed the user '${user}'; its keys stay`);
+  }
 }
 
 async function list(use: AccessUse): Promise<void> {

@@ -47,8 +47,9 @@ function pollerOf(open: () => Invocation): () => Promise<Poll> {
 }
 
 function reportSafe({ io, print }: Invocation, { voters, quorumSize, leader, problems }: Survey): ExitCode {
-  for (const { message, nextStep } of problems.filter(affectsData))
+  for (const { message, nextStep } of problems.filter(affectsData)) {
     io.noteLine(`warning: ${message}. Next: ${nextStep}`);
+  }
   const keepsQuorum = voters > quorumSize;
   const text = keepsQuorum
     ? `safe to restart the next member; the leader is ${leader}`

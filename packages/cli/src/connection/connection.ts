@@ -117,12 +117,14 @@ export class Connection {
     // With a quorum, only the endpoints before the chosen one matter.
     const passedOver = outcomes.indexOf(best) - reached.indexOf(best);
     notes.push(...(cluster.hasQuorum ? failures.slice(0, passedOver) : failures));
-    if (!cluster.hasQuorum && stats.lastLogIndex === 0)
+    if (!cluster.hasQuorum && stats.lastLogIndex === 0) {
       notes.push(
         `${node.nodeId} has no data, and does not know the state of the cluster: if a member runs, add it to --endpoint`,
       );
-    for (const { client, status } of reached.slice(0, reached.indexOf(best)))
+    }
+    for (const { client, status } of reached.slice(0, reached.indexOf(best))) {
       notes.push(`${client.url}: ${status.node.nodeId} is not part of a quorum; using ${node.nodeId}`);
+    }
     return best;
   }
 
@@ -140,10 +142,11 @@ const byLog = ({ status: { stats: a } }: Reached, { status: { stats: b } }: Reac
   b.lastLogTerm - a.lastLogTerm || b.lastLogIndex - a.lastLogIndex;
 
 function mayBeStarting(outcome: Reached | RaftError): boolean {
-  if (outcome instanceof RaftError)
+  if (outcome instanceof RaftError) {
     return (
       outcome.code === 'RAFT_NOT_STARTED' || /ECONNREFUSED/.test(Object(outcome.cause).cause?.code ?? outcome.message)
     );
+  }
   const { node, cluster, stats } = outcome.status;
   return node.state === 'starting' || (!cluster.hasQuorum && stats.uptimeMs < startWaitMs);
 }

@@ -6,8 +6,9 @@ export const directoryUrl = 'http://dir.localhost/consensus';
 
 /** A `fetch` that sends the requests for `directoryUrl` through the directory's socket, and no others. */
 export async function fetchIn(dir: string, flags: TargetFlags, timeoutMs: number): Promise<typeof globalThis.fetch> {
-  if ((flags.endpoint ?? flags.context) !== undefined)
+  if ((flags.endpoint ?? flags.context) !== undefined) {
     throw invalidArgument('--dir names the member: leave out --endpoint and --context');
+  }
   const [{ adminSocket }, { Agent, fetch }] = await Promise.all([import('@raft/node/local'), import('undici')]);
   // Fails now, with an error that names the directory instead of the URL.
   (await adminSocket(dir, timeoutMs)).destroy();

@@ -79,7 +79,8 @@ const hints: readonly (readonly [RegExp, string])[] = [
 
 /** The next step after a failed first request, if the error suggests one. */
 export function hintFor({ code, message }: RaftError): string | undefined {
-  if (code === 'RAFT_UNAUTHENTICATED')
+  if (code === 'RAFT_UNAUTHENTICATED') {
     return 'set RAFT_TOKEN, or pass --cert and --key from an authority that the node trusts';
+  }
   return code === 'RAFT_CONNECTION_FAILED' ? hints.find(([pattern]) => pattern.test(message))?.[1] : undefined;
 }

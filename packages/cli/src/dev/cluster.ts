@@ -64,8 +64,9 @@ export function withEtcd(base: number): ClusterKind<DevCluster> {
     create(options) {
       const own = options.members.flatMap(({ adminPort, raftPort }) => [adminPort, raftPort]);
       const taken = own.find((port) => port >= base && port < base + options.members.length);
-      if (taken !== undefined)
+      if (taken !== undefined) {
         throw new Error(`the cluster needs port ${taken} for itself. Choose another --etcd PORT`);
+      }
       return new DevCluster(options, base);
     },
     describe(running) {

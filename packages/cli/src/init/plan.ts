@@ -33,12 +33,15 @@ function rejectPlan(message: string): never {
 function parsed(text: string, index: number): Pick<PlannedNode, 'id' | 'host'> {
   const [, id = `n${index + 1}`, written = ''] = /^(?:([^=]*)=)?(.*)$/s.exec(text) ?? [];
   const host = written.replace(/^\[(.*)\]$/, '$1');
-  if (!/^[A-Za-z0-9][\w.-]{0,63}$/.test(id) || reserved.includes(id.toLowerCase()))
+  if (!/^[A-Za-z0-9][\w.-]{0,63}$/.test(id) || reserved.includes(id.toLowerCase())) {
     rejectPlan(`the id '${id}' must be 1 to 64 of A-Z a-z 0-9 . _ -, and none of ${reserved.join(', ')}`);
-  if (!isIPv6(host) && !/^\w[\w.-]*$/.test(host))
+  }
+  if (!isIPv6(host) && !/^\w[\w.-]*$/.test(host)) {
     rejectPlan(`'${text}' must be HOST or ID=HOST, without a port: see --peer-port and --admin-port`);
-  if (/^[0:.]+$/.test(host))
+  }
+  if (/^[0:.]+$/.test(host)) {
     rejectPlan(`${host} is only for listening: give the address at which the others reach ${id}`);
+  }
   return { id, host };
 }
 
@@ -47,10 +50,12 @@ export function planNodes(given: readonly string[], options: InitOptions): Plann
   const nodes = (given.length > 0 ? given : Array<string>(3).fill('127.0.0.1')).map(parsed);
   if (new Set(nodes.map(({ id }) => id.toLowerCase())).size < nodes.length) rejectPlan('every node needs its own id');
   const isLocal = nodes.every(({ host }) => isLoopback(host));
-  if (!isLocal && nodes.some(({ host }) => isLoopback(host)))
+  if (!isLocal && nodes.some(({ host }) => isLoopback(host))) {
     rejectPlan('other machines cannot reach a loopback address: give the address of every machine');
-  if (!isLocal && new Set(nodes.map(({ host }) => host.toLowerCase())).size < nodes.length)
+  }
+  if (!isLocal && new Set(nodes.map(({ host }) => host.toLowerCase())).size < nodes.length) {
     rejectPlan('every node needs its own machine. For a cluster on this machine, give no hosts');
+  }
   const planned = nodes.map(({ id, host }, index): PlannedNode => {
     const step = isLocal ? index : 0;
     const { dir, peerPort, adminPort, etcd } = options;
@@ -66,10 +71,11 @@ export function planNodes(given: readonly string[], options: InitOptions): Plann
     };
   });
   const ports = (isLocal ? planned : planned.slice(0, 1)).flatMap((node) => Object.values(node.ports));
-  if (new Set(ports).size < ports.length || ports.some((port) => port > 65_535))
+  if (new Set(ports).size < ports.length || ports.some((port) => port > 65_535)) {
     rejectPlan(
       `the ports ${ports.join(', ')} must differ, and be at most 65535: see --peer-port, --admin-port and --etcd`,
     );
+  }
   return planned;
 }
 

@@ -57,8 +57,9 @@ export class Printer {
   /** Prints PASS or FAIL for each check, and returns whether all have passed. */
   checks(results: readonly CheckResult[]): boolean {
     if (!this.data('results', results)) {
-      for (const { pass, text } of results)
+      for (const { pass, text } of results) {
         this.#io.styled(`${painted(pass ? 'PASS' : 'FAIL', this.#io)}: ${printable(text)}\n`);
+      }
     }
     return results.every(({ pass }) => pass);
   }

@@ -67,8 +67,9 @@ function checkLastLine(
   count: number,
   fileError: (why: string) => RaftError,
 ): number | undefined {
-  if (keys !== count)
+  if (keys !== count) {
     throw fileError(`has ${count} of its ${keys} keys. If you have edited it, correct the number in its last line`);
+  }
   if (sequence === undefined || isSequence(sequence)) return sequence;
   throw fileError('has a sequence in its last line that is not a sequence number. Export it again');
 }

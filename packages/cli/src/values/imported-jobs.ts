@@ -25,8 +25,9 @@ export function unitsOf(pairs: readonly Pair[]): Pair[][] {
 
 function unitOf(key: string): string {
   const parts = queueKeyOf(key);
-  if (parts?.folder === 'schedules' || parts?.folder === 'schedule-values')
+  if (parts?.folder === 'schedules' || parts?.folder === 'schedule-values') {
     return `${parts.prefix}schedules${key.slice(parts.prefix.length + parts.folder.length)}`;
+  }
   return isJobId(parts?.name) ? `${parts.prefix}jobs/${parts.name}` : key;
 }
 

@@ -49,8 +49,9 @@ export async function continueSequence(use: MapUse, sequence: number): Promise<v
     invocation.io.noteLine(
       `warning: this cluster's sequence numbers may be below the export's. New jobs and appended keys may sort before imported ones, and fencing tokens may go back. ${remedy}`,
     );
-  if (current === undefined || !(await reachesVersion(use, 5)))
+  if (current === undefined || !(await reachesVersion(use, 5))) {
     return warn('Upgrade all members, and import again before clients start');
+  }
   await kv.commands.raiseSequence(sequence, call).catch((error: unknown) => {
     if (RaftError.from(error).code !== 'RAFT_FORBIDDEN') throw error;
     warn('Before clients start, import again as a user who may write all keys');

@@ -39,8 +39,9 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
         ...(tls !== null && { tls: { credentials: tls.credentials } }),
         ...access?.options,
       });
-      if (access !== null)
+      if (access !== null) {
         server.admission = { tls: tls?.credentials ?? null, admit: admitter(node, access.options.access) };
+      }
       stop = () => started.stop();
       await started.start();
       logger.info({ url: started.url }, 'serving administrators');

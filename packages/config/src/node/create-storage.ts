@@ -42,8 +42,9 @@ async function requireData(config: ResolvedConfig): Promise<void> {
   rejectChangedType(config);
   const kind = storageKind(config.storage);
   if (kind === 'postgres') return;
-  if (kind === 'memory')
+  if (kind === 'memory') {
     throw new RaftError('RAFT_INVALID_CONFIG', 'storage.type is memory: it stores nothing on disk');
+  }
   const { path } = storageOptions(config)[kind];
   const failure = await access(path).catch(({ code }: NodeJS.ErrnoException) => code);
   if (failure === undefined) return;

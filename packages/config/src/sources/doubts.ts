@@ -38,8 +38,9 @@ export function doubtsAboutText(text: string, { secret }: KeyInfo['type'], isFro
   if (isQuoted(text) && (isFromVariable || !/^['"]/.test(text))) {
     return { found: 'includes its quotation marks', must: 'be written without them' };
   }
-  if (text.includes('\ufffd'))
+  if (text.includes('\ufffd')) {
     return { found: 'contains U+FFFD, the mark of a wrong encoding', must: 'be typed again' };
+  }
   if (text !== text.trim() && text.trim() !== '') {
     return {
       found: 'begins or ends with white space, which is part of it',

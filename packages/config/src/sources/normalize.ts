@@ -140,8 +140,9 @@ export class Normalizer {
   }
 
   #doubt(path: Path, doubt: Doubt | undefined): void {
-    if (doubt !== undefined)
+    if (doubt !== undefined) {
       this.#context.report({ severity: 'warning', ...doubt, path, ...this.#layer.originOf(path) });
+    }
   }
 
   #report(path: Path, { found, must }: Pick<Finding, 'found' | 'must'>): undefined {

@@ -25,8 +25,9 @@ const generalAdvice = 'check the indentation and the brackets, and quote a value
  */
 export function parseDocuments(source: string, isLossy = false): ParsedDocument[] {
   const text = cleaned(source);
-  if (/^\s*```/.test(text))
+  if (/^\s*```/.test(text)) {
     throw new TextError('begins with a Markdown fence', 'be YAML or JSON: remove the ``` lines', 1);
+  }
   let parsed = compose(text);
   if (parsed.error !== undefined && text.includes('${')) parsed = compose(withHiddenVariables(text));
   const { documents, error, lineAt } = parsed;

@@ -155,8 +155,9 @@ export class TreeBuilder {
   }
 
   #check(limit: keyof typeof limits, count: number, node: unknown): void {
-    if (count > limits[limit])
+    if (count > limits[limit]) {
       throw limitError(limit, this.#aliasLine ?? this.#line(node), this.#aliasLine !== undefined);
+    }
   }
 
   #line(node: unknown): number {

@@ -37,8 +37,9 @@ export function cron(
   const prefix = prefixOf('cron', name);
   const schedule = new Schedule(expression, timeZone, name, kv.clock.wallNow());
   checkJob(job, timeoutMs);
-  if (!['skip', 'once', 'all'].includes(missed))
+  if (!['skip', 'once', 'all'].includes(missed)) {
     throw invalidArgument(`missed must be skip, once or all, not '${missed}'`);
+  }
   const reporter = new Reporter(name, given.onError ?? undefined);
   const setup = { kv, name, prefix, schedule, missed, graceMs, ttlMs, timeoutMs, reporter };
   const instance = detached(() => new Instance(setup, job));
@@ -62,10 +63,12 @@ export function cron(
 function checkJob(job: unknown, timeoutMs: number | undefined): void {
   if (typeof job === 'function') return;
   const { steps, ...others } = Object(job);
-  if (typeof steps !== 'function' || Object.keys(others).length > 0)
+  if (typeof steps !== 'function' || Object.keys(others).length > 0) {
     throw invalidArgument(
       'the job must be a function, or { steps } with a function: cron(kv, name, expression, job, options)',
     );
-  if (timeoutMs !== undefined)
+  }
+  if (timeoutMs !== undefined) {
     throw invalidArgument('steps take no timeoutMs, because they are applied with the claim');
+  }
 }

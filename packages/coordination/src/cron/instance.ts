@@ -53,8 +53,9 @@ export class Instance {
       } catch (error) {
         const { code } = RaftError.from(error);
         if (signal.aborted || code === 'RAFT_STOPPED') return;
-        if (code !== 'RAFT_COMPACTED' && code !== 'RAFT_NOT_STARTED')
+        if (code !== 'RAFT_COMPACTED' && code !== 'RAFT_NOT_STARTED') {
           reporter.remind('cluster', code, kv.clock.wallNow(), () => error);
+        }
         await sleep(kv.clock, backoff.nextMs(), signal);
       }
     }

@@ -18,8 +18,9 @@ export function nodeCronCoordinator(kv: Kv): NodeCronCoordinator {
   rules.nodeCronCoordinator.check(arguments[1], arguments[2]);
   return {
     async shouldRun(key, ttlMs) {
-      if (typeof ttlMs !== 'number' && Number.isNaN(Number(ttlMs ?? 0)))
+      if (typeof ttlMs !== 'number' && Number.isNaN(Number(ttlMs ?? 0))) {
         throw invalidArgument('shouldRun takes a key and a number of milliseconds');
+      }
       const options = { ttlMs: ttlMs > minClaimMs ? Math.ceil(ttlMs) : minClaimMs };
       return (await kv.cas(`${prefixOf('node-cron', key)}claim`, { version: 0 }, thisProcess(), options)).ok;
     },

@@ -62,8 +62,9 @@ export class Planner {
     const { tick } = stored.entries;
     if (tick === undefined) return this.#begin(stored, now);
     const claimed = stored.number('tick');
-    if (claimed === undefined)
+    if (claimed === undefined) {
       throw invalidArgument(`${tick.key} is not a time. To start the schedule again, delete ${tick.key}`);
+    }
     if (tick.version < reading.restoredRevision) return this.#skipLostTicks(stored, claimed, now);
     const { state } = stored;
     if (state === undefined) return this.#inherit(stored, claimed, now, reading);
@@ -182,8 +183,9 @@ export class Planner {
     const counted = { ...state, missedTicks: state.missedTicks + skipped };
     const isRunning = stored.entries.running !== undefined;
     if (tick <= now && !isRunning) return this.#claim({ ...place, state: counted }, tick, gap);
-    if (isOwn && tick > state.due && (skipped > 0 || state.due <= floor))
+    if (isOwn && tick > state.due && (skipped > 0 || state.due <= floor)) {
       return { kind: 'write', steps: [stored.set('state', { ...counted, ...this.#dueAt(tick) })] };
+    }
     const next = tick > now ? tick : Infinity;
     if (isRunning) return { kind: 'wait', until: Math.min(next, this.#watchRun(stored, first, now)) };
     if (isOwn || state.due <= (gap?.after ?? state.claimed)) return { kind: 'wait', until: next };

@@ -58,8 +58,9 @@ async function becomeLeader<T>(kv: Kv, name: string, call: ElectOptions<T>): Pro
   const value = call.value === undefined ? line.value : (plainValue(call.value, 'value') as JsonValue);
   if (isUint8Array(value)) throw invalidArgument('the value of a candidate must be JSON, not bytes');
   // Limit the size, because a candidate reads the keys of those ahead of it, and they must fit into one page.
-  if (JSON.stringify(value)?.length > maxValueLength)
+  if (JSON.stringify(value)?.length > maxValueLength) {
     throw invalidArgument('the value of a candidate must be at most 64 KiB');
+  }
   return acquire(kv, withOwnValue({ ...line, value }), call, `this candidate did not become the leader of '${name}'`);
 }
 

@@ -49,8 +49,9 @@ export async function withLock<T>(
   options: LockOptions = {},
 ): Promise<T> {
   checkKv(kv);
-  if (typeof fn !== 'function')
+  if (typeof fn !== 'function') {
     throw invalidArgument('the third argument must be a function: withLock(kv, name, fn, options)');
+  }
   const call = rules.withLock.check(options, arguments[4]) ?? {};
   const held = await acquire(kv, lineOf(prefixOf('lock', name), call), call, `the lock '${name}' was not acquired`);
   try {

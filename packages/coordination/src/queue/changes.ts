@@ -44,10 +44,12 @@ function* eventsIn({ sequence, revision, values }: Written, resultIn: ResultRead
   if (event === 'failed' || event === 'stalled') yield { type: event, ...job, error };
   if (values.has('dead')) yield { type: 'dead', ...job, error };
   else if (values.has('delayed')) yield { type: 'delayed', ...job, dueAt };
-  else if (values.has('jobs') || values.has('grouped') || (event !== undefined && event !== 'removed'))
+  else if (values.has('jobs') || values.has('grouped') || (event !== undefined && event !== 'removed')) {
     yield { type: 'waiting', ...job };
-  if (values.has('claims') && values.has('attempts'))
+  }
+  if (values.has('claims') && values.has('attempts')) {
     yield { type: 'active', ...job, attempt: Number(values.get('attempts')) };
+  }
   if (stored.outcome !== undefined) yield { type: stored.outcome, ...job };
   else if (values.has('results')) yield { type: 'completed', ...job, result: resultIn(stored) };
 }

@@ -21,8 +21,9 @@ export function isUnrecoverable(error: unknown): boolean {
 export function isClusterTrouble(error: unknown, hasAdvanced: boolean, depth = 0): boolean {
   if (fieldOf(error, 'name') === undefined || depth > maxCauses || isUnrecoverable(error)) return false;
   // A timeout with `waitedMs` comes from a lock, a transaction or another job, and also happens in a healthy cluster.
-  if (!(error instanceof RaftError) || error.details.waitedMs !== undefined)
+  if (!(error instanceof RaftError) || error.details.waitedMs !== undefined) {
     return isClusterTrouble(fieldOf(error, 'cause'), hasAdvanced, depth + 1);
+  }
   // A full map is not the job's fault, unless the job's own `pushMany` added jobs before it failed. Without saved
   // progress, each retry would push those jobs again, so such a failure must use up an attempt.
   if (error.code === 'RAFT_QUOTA_EXCEEDED') return hasAdvanced || !error.details.added;

@@ -15,8 +15,9 @@ interface PageRequest {
 /** Reads a page of jobs, beginning with the one that has ended last. */
 export async function readNewest<A>(kv: Kv, page: PageRequest, options: ReadOptions): Promise<A> {
   const { state } = page;
-  if (state !== 'dead' && state !== 'completed')
+  if (state !== 'dead' && state !== 'completed') {
     throw invalidArgument(`only dead and completed jobs can be listed newest first, not ${state} ones`);
+  }
   try {
     return (await kv.commands.readQueue<A>({ read: 'newest', ...page, state }, options)).value;
   } catch (cause) {

@@ -100,8 +100,9 @@ export class Registration {
     this.#place = { key, lease };
     const { index } = await kv.txn({ then: [{ type: 'set', key, lease, value: this.#value() }] });
     await nextEvent(kv, { key, from: index + 1, signal }, (event) => {
-      if (event.type === 'put' && isValid(event.value) && event.value.isRequest === true)
+      if (event.type === 'put' && isValid(event.value) && event.value.isRequest === true) {
         this.#worker.configure({ paused: event.value.paused, concurrency: event.value.concurrency });
+      }
       return event.type === 'delete';
     });
   }

@@ -68,16 +68,18 @@ export async function resultOf(api: QueueApi, id: string, keepMs: number, signal
     if (found === 0) throw dead(Object((await kv.get(`${prefix}meta/${record}`, at()))?.value).error);
     key = keys[found];
     if (key !== undefined) continue;
-    if ((await kv.get(`${prefix}results/${removalMarker}`, at()))?.version === revision)
+    if ((await kv.get(`${prefix}results/${removalMarker}`, at()))?.version === revision) {
       return settled(name, id, { outcome: 'removed' });
+    }
     // Application version 3 does not record every acknowledgement.
     if (trace.record === undefined && (await kv.commands.version({ signal })) < since.jobRecords) return undefined;
     break;
   }
   // Only version 3 sets `pushedAt`. A job this recent would still have its result or removal marker, so it has
   // completed without a result.
-  if (trace.pushedAt !== undefined && kv.clock.wallNow() - trace.pushedAt < Math.min(keepMs, removalKeptMs))
+  if (trace.pushedAt !== undefined && kv.clock.wallNow() - trace.pushedAt < Math.min(keepMs, removalKeptMs)) {
     return undefined;
+  }
   throw jobFailed(
     name,
     id,

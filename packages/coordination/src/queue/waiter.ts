@@ -138,8 +138,9 @@ export class Waiter implements Consumer {
       if (this.#isPolling) await sleep(kv.clock, atVersion4.pollMs, signal);
       this.#isPolling = false;
       // A failure to get the lease is harmless: the waiter's key expires again, and the next claim rewrites it.
-      if (this.#waitsLong && !signal.aborted && supports(this.#api.kv, 'workerPresence'))
+      if (this.#waitsLong && !signal.aborted && supports(this.#api.kv, 'workerPresence')) {
         void this.#presence.join(this).catch(() => {});
+      }
     } catch (error) {
       // The watch may have missed a wake-up, as after a restore. So claim again.
       this.#wokenAt = this.#index;

@@ -45,8 +45,9 @@ export async function rateLimit(kv: Kv, name: string, options: RateLimitOptions)
   const { key: repeated } = Object(options);
   const honoured = String(name).includes(repeated) ? { key: repeated } : undefined;
   const { limit, windowMs, cost = 1, ...call } = rules.rateLimit.required(options, arguments[3], honoured);
-  if (cost > limit)
+  if (cost > limit) {
     throw rules.rateLimit.error(`is not valid: cost must be an integer from 0 to ${limit}, not ${cost}`);
+  }
   // All keys stay under the name's prefix, where processes of earlier releases count them. The calls of those processes
   // do not say which limit they belong to, so they count towards each.
   const shared = prefixOf('rate', name);

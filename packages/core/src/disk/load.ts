@@ -159,8 +159,9 @@ export class StoredStateReader {
     try {
       const reading = this.parts.machineApplied >= index ? readThroughSessions(stream) : readThrough(stream);
       await reading.catch(async (error: unknown) => {
-        if (RaftError.from(error).code === 'RAFT_UNSUPPORTED_VERSION')
+        if (RaftError.from(error).code === 'RAFT_UNSUPPORTED_VERSION') {
           await checkNotOverwritten(this.parts.snapshots, snapshot);
+        }
         throw error;
       });
       return true;

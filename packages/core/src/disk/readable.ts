@@ -42,8 +42,9 @@ export async function checkReadable(storage: Storage): Promise<void> {
       'If they were written through encryption or another wrapper, use it again; otherwise check the storage path';
     throw notOurs(storage, 'no record has the format of a Raft node', next);
   }
-  if ((identity?.format ?? recordFormat) > recordFormat)
+  if ((identity?.format ?? recordFormat) > recordFormat) {
     throw newerFormat(`the node's records have version ${identity!.format}`);
+  }
 }
 
 /** Whether the storage returns every basic record without an error, and none has a valid checksum. */

@@ -48,8 +48,9 @@ export async function holdStart(
     return { state, held: null };
   }
   const held = { kind, source, last: { index, term: log.termAt(index) ?? 0 }, firstBlock: null };
-  if (kind === 'recovered' || snapshot?.metadata.index !== index)
+  if (kind === 'recovered' || snapshot?.metadata.index !== index) {
     return { state, held: { ...held, kind: 'recovered' } };
+  }
   const [firstBlock = null] = await durable.read(index + 1, 1, Number.POSITIVE_INFINITY);
   durable.distrustFrom(index + 1);
   const bare = new RaftLog({ ...snapshot.metadata, configuration: emptyConfiguration, configurationIndex: 0 });

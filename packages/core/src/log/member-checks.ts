@@ -39,11 +39,13 @@ export function checkMember({
   const problems: string[] = [];
   if (!isNodeId(id)) problems.push(`its id must be 1 to 128 letters, digits, dots, underscores or hyphens`);
   if (!isAddress(address)) problems.push(`its address '${shortened(address)}' is not a host name or IP address`);
-  if (!Number.isInteger(port) || port < 1 || port > 65_535)
+  if (!Number.isInteger(port) || port < 1 || port > 65_535) {
     problems.push(`its port ${shortened(port)} is not between 1 and 65535`);
+  }
   if (metadata !== undefined) problems.push(...metadataProblems(metadata));
-  if (problems.length > 0)
+  if (problems.length > 0) {
     throw new RaftError('RAFT_INVALID_PEER', `node '${shortened(id)}' cannot be a member: ${problems.join('; ')}`);
+  }
 }
 
 /** Throws `RAFT_INVALID_PEER` for an address that only a listener can use. */
@@ -59,11 +61,13 @@ function metadataProblems(metadata: unknown): string[] {
     return ['its metadata must be an object of strings'];
   }
   const entries = Object.entries(metadata).filter(([, value]) => value !== undefined);
-  if (entries.length > maxMetadataEntries)
+  if (entries.length > maxMetadataEntries) {
     return [`its metadata has ${entries.length} keys, more than ${maxMetadataEntries}`];
+  }
   return entries.flatMap(([key, value]) => {
-    if (!isText(key, maxKeyLength))
+    if (!isText(key, maxKeyLength)) {
       return `metadata key '${shortened(key)}' must be text of at most ${maxKeyLength} characters`;
+    }
     return isText(value, maxValueLength)
       ? []
       : `metadata '${key}' must be text of at most ${maxValueLength} characters`;

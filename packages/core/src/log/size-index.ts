@@ -59,8 +59,9 @@ export class SizeIndex {
   truncateFrom(index: number, bytes: number): void {
     this.lastIndex = index - 1;
     let most = this.total - bytes;
-    while (this.marks.length > 0 && this.marks.at(-1)!.lastIndex >= index)
+    while (this.marks.length > 0 && this.marks.at(-1)!.lastIndex >= index) {
       most = Math.min(most, this.marks.pop()!.total);
+    }
     this.total = Math.max(most, this.marks.at(-1)?.total ?? this.origin);
   }
 

@@ -57,8 +57,9 @@ export class MemoryNetwork {
     const target = this.ports.get(`${to.address}:${to.port}`);
     if (this.isCut(identity.nodeId, to.id)) return 'the link is cut';
     if (target === undefined) return 'no node listens at that address';
-    if (target.context.identity.nodeId !== to.id)
+    if (target.context.identity.nodeId !== to.id) {
       return `another node listens at that address: ${target.context.identity.nodeId}`;
+    }
     if (target.context.identity.clusterId !== identity.clusterId) return 'it belongs to another cluster';
     target.senders.set(identity.nodeId, { id: identity.nodeId, address: from.address, port: from.port });
     target.inbox.push({ from: identity, message });

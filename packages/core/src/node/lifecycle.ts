@@ -184,8 +184,9 @@ export class Lifecycle<C, R, Q, A> {
           this.replay = progress;
         },
       );
-      if (this.closing !== null)
+      if (this.closing !== null) {
         throw new RaftError('RAFT_STOPPED', `node ${this.nodeId} was stopped during its start`);
+      }
       this.current = 'running';
       this.startedWall = clock.wallNow();
       this.startedNow = clock.now();

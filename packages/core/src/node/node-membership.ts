@@ -106,8 +106,9 @@ export abstract class ManagingNode extends ReportingNode {
       const message = `expectedIndex ${shownNumber(expectedIndex)} must be a number, such as the index of configuration()`;
       throw new RaftError('RAFT_CONFIG_MISMATCH', message);
     }
-    if (options?.dryRun === true)
+    if (options?.dryRun === true) {
       return (await this.callLeader('checkChange', { method, args }, true, options)) as MembershipResult;
+    }
     if (method === 'addNode') this.parts.lifecycle.running().bootstrapper.restoredStart.choose();
     const repeatable = expectedIndex === undefined;
     return (await this.callLeader(method, args, repeatable, options)) as MembershipResult;

@@ -264,8 +264,9 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
    * members to upgrade, unless all support `level`. From then on a node below `level` is not admitted.
    */
   requireFeatureLevel(level: number): void {
-    if (!Number.isInteger(level) || level < 1)
+    if (!Number.isInteger(level) || level < 1) {
       throw invalidArgument(`level ${shownNumber(level)} must be an integer from 1`);
+    }
     this.lifecycle.running().capabilities.require(level);
   }
 

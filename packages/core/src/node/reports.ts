@@ -58,8 +58,9 @@ export class Reports {
       const runtime = this.parts.lifecycle.running();
       const { replica, calls, peerRpc, nodeMonitor } = runtime;
       const { sections = {}, signal } = options;
-      if (id !== replica.id && !replica.others().includes(id))
+      if (id !== replica.id && !replica.others().includes(id)) {
         throw new RaftError('RAFT_NODE_NOT_FOUND', `'${shown(id)}' is not a member`);
+      }
       // Fail at once for an unreachable member. The peer monitor keeps polling it, and notices when it returns.
       const loss = id === replica.id ? null : nodeMonitor.peers.lossOf(id);
       if (loss !== null) throw new RaftError('RAFT_CONNECTION_FAILED', `${id} is unreachable: ${loss.reason}`);

@@ -17,8 +17,9 @@ function isBytes(value: unknown): value is Uint8Array {
 export function checkKey(key: Uint8Array, errors: StoreErrors): void {
   if (!isBytes(key)) throw errors.refused('a key must be a Uint8Array');
   if (key.length === 0) throw errors.refused('a key must not be empty');
-  if (key.length > maxKeyBytes)
+  if (key.length > maxKeyBytes) {
     throw errors.refused(`a key of ${key.length} bytes is too long: at most ${maxKeyBytes}`);
+  }
 }
 
 /** @internal */
@@ -36,8 +37,9 @@ function checkRecord(key: Uint8Array, value: Uint8Array, errors: StoreErrors): n
   checkKey(key, errors);
   if (!isBytes(value)) throw errors.refused('a value must be a Uint8Array');
   const bytes = key.length + value.length;
-  if (bytes > maxRecordBytes)
+  if (bytes > maxRecordBytes) {
     throw errors.refused(`a record of ${bytes} bytes is too large: at most ${maxRecordBytes}`);
+  }
   return bytes;
 }
 

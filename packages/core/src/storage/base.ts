@@ -112,8 +112,9 @@ export abstract class BaseStorage<Engine extends StorageEngine>
   protected sessionOverEngine(engine: Engine): OpenEngine<Engine> {
     const location = this.#path === undefined ? undefined : new StoreLocation(this.#path, this.errors);
     const session = new OpenEngine(engine, this.errors, this.sync, location);
-    if (!this.sync)
+    if (!this.sync) {
       this.errors.warn(this.logger, 'writes are not synced to disk: a power cut can lose acknowledged writes');
+    }
     return session;
   }
 

@@ -105,8 +105,9 @@ export function claim(path: string, kind: 'file' | 'directory', errors: StoreErr
     if (kind === 'file') createFile(path);
     else createDirectory(path);
     const found = statSync(path, { bigint: true });
-    if (found.isDirectory() !== (kind === 'directory'))
+    if (found.isDirectory() !== (kind === 'directory')) {
       throw errors.refused(`this is not a ${kind}. Choose another path`);
+    }
     accessSync(path, constants.R_OK | constants.W_OK);
     const release = claimName(`${found.dev}:${found.ino}`, errors);
     return { path: realpathSync(path), release };

@@ -18,8 +18,9 @@ export function otherOwnerAdvice(path: string, directory?: string): string | und
     const fact = `${file} belongs to ${owner === 0 ? 'root' : `user ${owner}`}, and this process runs as user ${uid}`;
     const top = directory !== undefined && statOf(directory) !== undefined ? directory : folder;
     // A folder further up may be one of the system, such as /var/lib, or the home of another user.
-    if (top !== directory && ![resolve(path), dirname(resolve(path))].includes(top))
+    if (top !== directory && ![resolve(path), dirname(resolve(path))].includes(top)) {
       return `${fact}. Give this user access to that folder, or choose another path`;
+    }
     return `${fact}. Run it as the owner; or, if ${top} holds only this node's data, run: ${chown(uid, gid, top)}`;
   }
   return undefined;

@@ -44,8 +44,9 @@ const read: OptionRules = call.with({
     consistency: (value) =>
       consistencies.includes(value) ? undefined : `one of ${consistencies.join(', ')}. ${consistencyAdvice}`,
     maxStalenessMs(value, { consistency }) {
-      if (consistency === 'local')
+      if (consistency === 'local') {
         read.warn('local', "ignores maxStalenessMs, because a local read has no bound. Use consistency 'bounded'");
+      }
       return Number.isNaN(Number(value)) ? 'a number' : undefined;
     },
     minIndex: 'number',

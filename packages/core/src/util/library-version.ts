@@ -25,11 +25,12 @@ export function checkLibrary(name: string, { from, to, refusedBelow = 0 }: Major
   const major = Number.parseInt(version, 10);
   if (major >= from && major <= to) return;
   const next = `npm install ${name}@${major < from ? from : to}`;
-  if (major < refusedBelow)
+  if (major < refusedBelow) {
     throw new RaftError(
       'RAFT_INVALID_CONFIG',
       `${name} is installed in version ${version}, which is too old. Run ${next}`,
     );
+  }
   if (warned.has(name)) return;
   warned.add(name);
   process.emitWarning(`@raft is not tested with ${name} ${version}. If it fails, run ${next}`, 'RaftVersionWarning');

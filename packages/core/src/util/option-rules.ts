@@ -121,8 +121,9 @@ export class OptionRules {
     if (surplus) {
       // The method was used as a callback, as in `keys.map(method)`. The index and the collection that it then gets are
       // not options, so ignore them.
-      if (typeof options !== 'object' && options !== undefined && /^(Array|Map|Set)$/.test(tagOf(surplus)))
+      if (typeof options !== 'object' && options !== undefined && /^(Array|Map|Set)$/.test(tagOf(surplus))) {
         return undefined;
+      }
       this.#checkStray(surplus, `has an argument too many: ${kindOf(surplus)}`);
     }
     // Any falsy value means no options: a caller may pass `ttlMs && { ttlMs }`, which can be 0.
@@ -138,8 +139,9 @@ export class OptionRules {
   /** Like `check`, for an argument that cannot be left out. */
   required<T extends object>(options: T, surplus?: unknown, honoured?: object): T {
     const checked = this.check(options, surplus, honoured);
-    if (checked === undefined)
+    if (checked === undefined) {
       throw this.error(`was given ${kindOf(options)}, but options must be an object. ${this.#usage()}`);
+    }
     return checked;
   }
 
@@ -174,8 +176,9 @@ export class OptionRules {
       if (type === undefined) {
         copy ??= this.pick(options);
         // The fields of an error, as in `.catch(job.nack)`, are not treated as options.
-        if (Object.hasOwn(options, name) && !(options instanceof Error) && (value !== null || this.#spec.isStrict))
+        if (Object.hasOwn(options, name) && !(options instanceof Error) && (value !== null || this.#spec.isStrict)) {
           this.#checkUnknown(name.slice(0, maxNameLength), options as Options, Object(honoured));
+        }
       } else if (value !== null && typeof type !== 'object') {
         const meant = this.#valueOf(name, type, options as Options);
         if (meant !== value) copy = { ...(copy ?? this.pick(options)), [name]: meant };
@@ -272,8 +275,9 @@ function tagOf(value: unknown): string {
  * may be a secret.
  */
 function kindOf(value: unknown): string {
-  if (typeof value === 'number' || typeof value === 'boolean' || value === null || value === undefined)
+  if (typeof value === 'number' || typeof value === 'boolean' || value === null || value === undefined) {
     return String(value);
+  }
   const kind = typeof value === 'object' && tagOf(value) !== 'Object' ? tagOf(value) : typeof value;
   return `${/^[aeio]/i.test(kind) ? 'an' : 'a'} ${kind}`;
 }

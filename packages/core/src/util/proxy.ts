@@ -51,8 +51,9 @@ export function agentFor(url: string, options: AgentOptions = {}): Agent {
   // When a proxy refuses a tunnel, Node's error quotes the proxy's URL with its password.
   agent.createConnection = (target, done) =>
     connect(target, (error, socket) => {
-      if (error)
+      if (error) {
         for (const field of ['stack', 'message'] as const) error[field] = withoutCredentials(error[field] ?? '');
+      }
       done?.(error, socket);
     });
   return agent;

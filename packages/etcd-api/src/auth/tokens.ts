@@ -25,8 +25,9 @@ export class Tokens {
   /** Undefined unless the token is valid in this state of the users. */
   loginOf(token: string, { users }: AccessView): Login | undefined {
     const known = this.#known.get(token) ?? this.#verified(token, users);
-    if (known === undefined || known.expiresAt < Date.now() || users.get(known.user)?.login !== known.login)
+    if (known === undefined || known.expiresAt < Date.now() || users.get(known.user)?.login !== known.login) {
       return undefined;
+    }
     return { user: known.user, login: known.login };
   }
 
@@ -35,8 +36,9 @@ export class Tokens {
       /^(([\w-]+)\.(\d+)\.(\d+))\.([\w-]{86})$/.exec(token) ?? [];
     const user = Buffer.from(name, 'base64url').toString();
     const key = publicKeyOf(users.get(user)?.passwordHash ?? null);
-    if (!claims || !key || !verify(null, Buffer.from(claims), key, Buffer.from(signature, 'base64url')))
+    if (!claims || !key || !verify(null, Buffer.from(claims), key, Buffer.from(signature, 'base64url'))) {
       return undefined;
+    }
     const known = { user, login: Number(login), expiresAt: Number(expiresAt) };
     if (this.#known.size >= maxKnown) this.#known.delete(this.#known.keys().next().value!);
     this.#known.set(token, known);

@@ -73,8 +73,9 @@ export class GrpcChannel implements CallChannel {
 
   #unzip(message: Buffer): Buffer {
     const encoding = this.exchange.headers['grpc-encoding'];
-    if (encoding !== 'gzip')
+    if (encoding !== 'gzip') {
       throw new GrpcError(Status.unimplemented, `grpc: the encoding ${encoding} is not supported`);
+    }
     try {
       return gunzipSync(message, { maxOutputLength: this.#maxMessageBytes });
     } catch (error) {

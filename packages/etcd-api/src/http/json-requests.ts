@@ -69,8 +69,9 @@ function checkEnumNames(type: Type, message: Readonly<Record<string, unknown>>):
     for (const value of [message[name] ?? message[jsonName] ?? []].flat()) {
       // The parser has checked that a message is an object.
       if ('fieldsArray' in resolvedType) checkEnumNames(resolvedType, value as typeof message);
-      else if (typeof value === 'string' && !Object.hasOwn(resolvedType.values, value))
+      else if (typeof value === 'string' && !Object.hasOwn(resolvedType.values, value)) {
         throw new Error(`${name} must be one of ${Object.keys(resolvedType.values).join(', ')}`);
+      }
     }
   }
 }

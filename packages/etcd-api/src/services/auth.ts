@@ -79,8 +79,9 @@ export function authMethods(context: Context): Methods {
     const [{ enabled, users }, header] = await current(backend);
     if (!enabled) throw etcdError('authNotEnabled');
     const known = users.get(name);
-    if (known?.passwordHash === null)
+    if (known?.passwordHash === null) {
       throw new GrpcError(Status.unknown, 'auth: authentication failed, password was given for no password user');
+    }
     const key = known && (await passwords.check(password, known.passwordHash, call.client));
     if (known === undefined || key === undefined) throw etcdError('authFailed');
     return { header, token: tokenOf({ user: name, login: known.login }, key) };

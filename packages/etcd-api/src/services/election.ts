@@ -78,8 +78,9 @@ export function electionMethods(context: Context): Methods {
       const name = byteStringOf(request.name);
       let announced: EtcdPair | undefined;
       const announce = (pair: EtcdPair, revision: number): void => {
-        if (pair.key !== announced?.key || pair.modified !== announced.modified)
+        if (pair.key !== announced?.key || pair.modified !== announced.modified) {
           call.send(leaderResponse(pair, revision));
+        }
         announced = pair;
       };
       for (let reader = caller; call.isOpen; reader = caller.established()) {

@@ -147,9 +147,9 @@ class WatchStream {
       this.#remove(watcher);
       const reason = this.#denied(taken);
       // Auth was enabled. Clients give up a cancelled watch, but log in and resume when its stream is unavailable.
-      if (taken.failure === 'userEmpty')
+      if (taken.failure === 'userEmpty') {
         this.#call.finish(new GrpcError(Status.unavailable, etcdError(taken.failure).message));
-      else this.#send({ watch_id: watcher.id, canceled: true, cancel_reason: reason });
+      } else this.#send({ watch_id: watcher.id, canceled: true, cancel_reason: reason });
       return;
     }
     if ('oldest' in taken) {

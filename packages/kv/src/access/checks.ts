@@ -55,14 +55,16 @@ const fieldsOf: Readonly<Record<AccessChange['op'], readonly (keyof typeof check
 };
 
 export function accessChangesProblem(changes: unknown): Problem {
-  if (!Array.isArray(changes) || changes.length > maxChanges)
+  if (!Array.isArray(changes) || changes.length > maxChanges) {
     return `changes must be an array of at most ${maxChanges} items`;
+  }
   return Array.from(changes, changeProblem).find((problem) => problem !== undefined);
 }
 
 function changeProblem(change: unknown): Problem {
-  if (!isObject(change) || typeof change.op !== 'string' || !Object.hasOwn(fieldsOf, change.op))
+  if (!isObject(change) || typeof change.op !== 'string' || !Object.hasOwn(fieldsOf, change.op)) {
     return `the op of a change must be one of ${Object.keys(fieldsOf).join(', ')}`;
+  }
   const fields = fieldsOf[change.op as AccessChange['op']];
   let problem = unknownFieldProblem(change.op, change, ['op', ...fields]);
   for (const field of fields) problem ??= checks[field](change[field], change);

@@ -37,8 +37,9 @@ export function guardOf(map: GuardedMap, principal: KvPrincipal | undefined): Gu
   }
   const user = access.users.get(name);
   const hasToken = token === undefined || user?.tokens.some((hash) => tokenIdOf(hash) === token) === true;
-  if (!hasToken || (login !== undefined && login !== user?.login))
+  if (!hasToken || (login !== undefined && login !== user?.login)) {
     throw denied('invalidAuthToken', `the credential of the user '${name}' was revoked`);
+  }
   if (user === undefined) throw denied('permissionDenied', `there is no user '${name}'`);
   return user.roles.includes(rootRole) ? undefined : new Guard(map, name, access.grantsOf(user));
 }

@@ -25,8 +25,9 @@ export function keyProblem(key: unknown): Problem {
   // A lone surrogate has no UTF-8 encoding: two such keys would collide in a snapshot.
   if (/\p{Surrogate}/u.test(key)) return 'a key must be well-formed Unicode';
   // A code unit has at most three bytes, so most keys need not be measured.
-  if (3 * key.length > maxKeyBytes && Buffer.byteLength(key) > maxKeyBytes)
+  if (3 * key.length > maxKeyBytes && Buffer.byteLength(key) > maxKeyBytes) {
     return `a key must have at most ${maxKeyBytes} bytes of UTF-8`;
+  }
   return undefined;
 }
 
@@ -91,8 +92,9 @@ export function keysProblem({ prefix, start, end }: Fields): Problem {
 /** Reports the first field that is not in `known`. A misspelt field must not silently change what a command does. */
 export function unknownFieldProblem(what: string, fields: Fields, known: readonly string[]): Problem {
   for (const name of Object.keys(fields)) {
-    if (!known.includes(name) && fields[name] !== undefined)
+    if (!known.includes(name) && fields[name] !== undefined) {
       return `${what} has no field '${name}': its fields are ${known.join(', ')}`;
+    }
   }
   return undefined;
 }

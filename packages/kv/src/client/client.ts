@@ -134,8 +134,9 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   constructor(node: KvNode, options?: { readonly clock?: Clock }) {
     checkNode(node);
     this.#node = node;
-    if (node.commandHooks !== undefined)
+    if (node.commandHooks !== undefined) {
       node.commandHooks.attachmentsOf = (command) => nativeAttachments(Object(command), []);
+    }
     this.prefix = node.inNamespace?.prefix ?? '';
     this.commands = new MapCommands(node, this);
     this.holdings = node.holdings ?? new Holdings();

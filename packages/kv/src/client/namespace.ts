@@ -57,8 +57,9 @@ class Keys {
   command(command: MapCommand): MapCommand {
     if (isOfOneKey(command)) return this.selector(command);
     const namespace = this.#namespace;
-    if (command.type === 'rate')
+    if (command.type === 'rate') {
       return { ...command, prefix: namespace + command.prefix, shared: namespace + command.shared };
+    }
     if (command.type !== 'txn') return command;
     const lists = (['if', 'then', 'else'] as const).map((name) => [name, command[name]?.map((one) => this.#item(one))]);
     return { ...command, ...Object.fromEntries(lists.filter(([, list]) => list !== undefined)) };

@@ -64,7 +64,8 @@ const callsPerWave = 5_000;
 export async function inWaves<T, R>(items: readonly T[], send: (wave: readonly T[]) => Promise<R[]>): Promise<R[]> {
   if (items.length <= maxPendingCalls) return send(items);
   const results: R[] = [];
-  for (let at = 0; at < items.length; at += callsPerWave)
+  for (let at = 0; at < items.length; at += callsPerWave) {
     results.push(...(await send(items.slice(at, at + callsPerWave))));
+  }
   return results;
 }

@@ -75,7 +75,8 @@ function keepResult(editor: QueueEditor, name: string, keepMs: number, fields: s
   const { results } = editor.queue;
   const text = `{"until":${editor.keptUntil(keepMs)}${fields}}`;
   const maxBytes = maxResultBytesOf(editor) - text.length;
-  while (results.size >= maxResults || (results.size > 0 && results.bytes > maxBytes))
+  while (results.size >= maxResults || (results.size > 0 && results.bytes > maxBytes)) {
     version3Jobs.shrinkResults(editor);
+  }
   editor.put(`results/${name}`, text);
 }

@@ -33,8 +33,9 @@ export function* holds(state: State, condition: Condition, meter: Meter): Sliced
     if (condition.on === 'bytes') {
       meter.touch(record.bytes);
       isMet = compare(byteStringOf(record.text), is, bytes);
-    } else
+    } else {
       isMet = compare(condition.on === 'lease' ? BigInt(record.lease) : record[condition.on], is, condition.operand);
+    }
     return isMet;
   });
   return isMet;

@@ -81,8 +81,9 @@ export class Reading {
       if (this.meter.pauses()) yield;
     }
     const steps: Chosen<Leaf>[] = [];
-    for (const inner of held ? step.ifHeld : step.otherwise)
+    for (const inner of held ? step.ifHeld : step.otherwise) {
       steps.push(isBranch(inner) ? yield* this.choose(inner) : inner);
+    }
     return { op: 'branch', held, steps };
   }
 

@@ -62,8 +62,9 @@ export function* scan(state: State, keys: Keys, meter: Meter, visit: Visitor, re
  */
 export function* count(state: State, keys: Keys, meter: Meter): Sliced<number> {
   let total = 0;
-  if (keys.kind === 'byteRange' && asciiLength(keys.range.start + (keys.range.end ?? '')) >= 0)
+  if (keys.kind === 'byteRange' && asciiLength(keys.range.start + (keys.range.end ?? '')) >= 0) {
     return yield* state.byteOrder.count(state, keys.range, meter);
+  }
   if (keys.kind === 'one') {
     yield* scan(state, keys, meter, () => ++total > 0);
     return total;

@@ -199,8 +199,13 @@ export class Writing extends Reading {
   }
 
   #checkLease(expiry: Expiry | null): void {
-    if (typeof expiry !== 'string' || expiry === '' || this.store.leases.live(expiry, this.#context.moment.clusterTime))
+    if (
+      typeof expiry !== 'string' ||
+      expiry === '' ||
+      this.store.leases.live(expiry, this.#context.moment.clusterTime)
+    ) {
       return;
+    }
     throw new Refusal({ kind: 'leaseNotFound', lease: expiry });
   }
 

@@ -55,8 +55,9 @@ function resultOf(map: MapState, request: EtcdWrite, moment: Moment): object {
 function compact(store: Store, revision: number): void {
   // Compare with the last explicit compaction, not the start of the history. A client that compacts on a schedule must
   // not fail because automatic compaction came first.
-  if (revision <= store.compactedNumber)
+  if (revision <= store.compactedNumber) {
     throw new Refusal({ kind: 'compacted', revision, oldest: store.compactedNumber });
+  }
   if (revision > store.changeNumber) throw new Refusal({ kind: 'futureRevision' });
   store.compactedNumber = revision;
   store.history.compactNumber(revision);

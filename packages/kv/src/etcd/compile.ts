@@ -53,8 +53,9 @@ function branchOf<Leaf>(
 function conditionOf(compare: EtcdCompare): Condition {
   const { field, is } = compare;
   const keys = keysOf(compare);
-  if (field === 'text')
+  if (field === 'text') {
     return { on: 'bytes', keys, is, operand: attached(compare, 'operand') ?? storedOf(compare.operand) };
+  }
   const operand = BigInt(compare.operand);
   // Use a number where possible, because it compares faster than a `BigInt`.
   return { on: field, keys, is, operand: Number.isSafeInteger(Number(operand)) ? Number(operand) : operand };

@@ -85,8 +85,9 @@ export function pageKeysOf({ prefix, start, end, after, reverse }: Omit<KvRange,
 
 function conditionOf(condition: WireCondition, map: MapState): Condition {
   if (isOfQueue(condition)) return compileDelivery(condition, map);
-  if ('exists' in condition)
+  if ('exists' in condition) {
     return { on: 'count', keys: one(condition.key), is: '=', operand: Number(condition.exists) };
+  }
   const { op: is = '=' } = condition;
   if ('count' in condition) return { on: 'count', keys: all(condition), is, operand: condition.count };
   const { key } = condition;

@@ -57,8 +57,9 @@ export function rejectionOf(error: unknown): unknown {
 export function readErrorOf(error: unknown): unknown {
   const reason = error instanceof Refusal ? error.reason : undefined;
   if (reason?.kind === 'compacted') return compacted(reason.revision, reason.oldest);
-  if (reason !== undefined && 'problem' in reason)
+  if (reason !== undefined && 'problem' in reason) {
     return new RaftError('RAFT_FORBIDDEN', withCurrentPaths(denialProblem(reason.problem)));
+  }
   if (reason?.kind !== 'limitExceeded') return error;
   return new RaftError('RAFT_LIMIT_EXCEEDED', withCurrentPaths(limitProblem(reason)), {
     details: { limit: reason.limit, max: reason.max },

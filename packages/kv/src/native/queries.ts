@@ -93,8 +93,9 @@ export function* answerOf(
     if (
       type === 'range' &&
       meter.pauses(1, isBytes(text) ? text.length / 4 : Math.min(text.length, leastUnparsedLength))
-    )
+    ) {
       yield;
+    }
   }
   return type === 'get' ? (entries[0] ?? null) : { entries, next: more ? entries.at(-1)!.key : null };
 }

@@ -40,8 +40,13 @@ export class CronTicks {
     let first = Infinity;
     // Start two days early: local midnight is up to a day from UTC's, and a clock change can move a tick into the next
     // day.
-    for (let day = (Math.floor(time / dayMs) - 2) * dayMs; day - dayMs < Math.min(first, time + searchMs); day += dayMs)
+    for (
+      let day = (Math.floor(time / dayMs) - 2) * dayMs;
+      day - dayMs < Math.min(first, time + searchMs);
+      day += dayMs
+    ) {
       if (this.#selects(day)) first = Math.min(first, this.#firstOn(day, Math.floor(time) + 1));
+    }
     return first;
   }
 
@@ -74,11 +79,13 @@ export class CronTicks {
     if (before === after) return firstOf(day, Infinity, before);
     const left = changeAt + before;
     const entered = changeAt + after;
-    if (this.#fields.hours.length === 24)
+    if (this.#fields.hours.length === 24) {
       return Math.min(firstOf(day, left, before), firstOf(entered, Infinity, after));
+    }
     let first = Math.min(firstOf(day, left, before), firstOf(Math.max(left, entered), Infinity, after));
-    for (let skipped = left; skipped < entered; skipped += hourMs)
+    for (let skipped = left; skipped < entered; skipped += hourMs) {
       first = Math.min(first, firstOf(skipped, Math.min(skipped + hourMs, entered), skipped - changeAt));
+    }
     return first;
   }
 

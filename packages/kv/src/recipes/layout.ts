@@ -27,8 +27,9 @@ export function qualifiedName(prefix: string): string {
 }
 
 export function namespaceProblem(namespace: unknown): string | undefined {
-  if (typeof namespace !== 'string' || namespace.length > 1_000 || /\p{Surrogate}/u.test(namespace))
+  if (typeof namespace !== 'string' || namespace.length > 1_000 || /\p{Surrogate}/u.test(namespace)) {
     return 'a namespace must be well-formed text of at most 1000 characters';
+  }
   return namespace.includes(recipesPrefix) ? `a namespace must not contain '${recipesPrefix}'` : undefined;
 }
 

@@ -23,8 +23,9 @@ export function mapHooks(current: () => MapState): MachineHooks {
     access: mapAccess(current),
     attachmentsOf(given) {
       const [command, path] = isRequestAs(given) ? [given.request, ['request']] : [given, []];
-      if (current().store.version < since.unparsedValues || !isObject(command) || command.payload !== undefined)
+      if (current().store.version < since.unparsedValues || !isObject(command) || command.payload !== undefined) {
         return [];
+      }
       return command.type === 'etcd'
         ? etcdAttachments(command.request, [...path, 'request'])
         : nativeAttachments(command, path);

@@ -256,8 +256,9 @@ export class History {
       (this.length > maxChanges || this.#changes.first < this.#firstRecent || this.#changeBytes > maxHeapBytes)
     ) {
       const version = this.#changes.versionAt(this.#changes.first);
-      while (this.#changes.first < this.#firstShared && this.#changes.versionAt(this.#changes.first) === version)
+      while (this.#changes.first < this.#firstShared && this.#changes.versionAt(this.#changes.first) === version) {
         this.#dropFirst();
+      }
     }
     const maxValueBytes = Math.min(maxBytes, maxHeapBytes - this.#changeBytes);
     while (this.#values.bytes > 0 && this.bytes > maxValueBytes) this.#dropValue(this.#values.take());
@@ -275,8 +276,9 @@ export class History {
 
   #dropFirst(): void {
     const change = this.at(this.#changes.first);
-    if (change.previous !== undefined && change.previous !== droppedRecord)
+    if (change.previous !== undefined && change.previous !== droppedRecord) {
       this.#values.removeOldest(this.#changes.first);
+    }
     this.#changeBytes -= changeOverheadBytes + 2 * change.key.length;
     raisePast(this.reach, change);
     raisePast(this.complete, change);

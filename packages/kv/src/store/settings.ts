@@ -57,12 +57,12 @@ export class Settings {
 
   limitHistory(maxChanges: number | undefined, maxBytes: number | undefined): void {
     const { history } = this.#store;
-    if (this.#store.version < since.clusterLimits)
+    if (this.#store.version < since.clusterLimits) {
       history.limits = {
         maxChanges: maxChanges ?? history.limits.maxChanges,
         maxBytes: maxBytes ?? history.limits.maxBytes,
       };
-    else this.setLimits({ historyMaxChanges: maxChanges, historyMaxBytes: maxBytes });
+    } else this.setLimits({ historyMaxChanges: maxChanges, historyMaxBytes: maxBytes });
     history.trim();
   }
 

@@ -39,13 +39,15 @@ export function conflictWithRunning(running: Profile, given: Profile, isReload =
   const conflict = conflictWithRecord(running, given);
   if (conflict !== null) return conflict;
   if (running.id !== given.id) return `is '${running.id}', not '${given.id}'`;
-  if (running.clusterId !== given.clusterId)
+  if (running.clusterId !== given.clusterId) {
     return `is of the cluster '${running.clusterId}', not '${given.clusterId}'`;
+  }
   if (running.isEncrypted !== given.isEncrypted) return 'has another value of security.enable_encryption';
   if (!running.hasPeers || isReload) return null;
   if (running.secretDigest !== given.secretDigest) return 'has another secret';
-  if (running.transport !== given.transport || running.hasTls !== given.hasTls)
+  if (running.transport !== given.transport || running.hasTls !== given.hasTls) {
     return 'has another transport or TLS setting';
+  }
   const moved = Object.entries(running.addresses).find(([id, address]) => (given.addresses[id] ?? address) !== address);
   return moved === undefined ? null : `has ${moved.join('=')} in peers, not ${given.addresses[moved[0]]}`;
 }

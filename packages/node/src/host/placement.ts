@@ -41,8 +41,9 @@ export async function placeMember(
       if (thread.loadError === undefined) return thread;
       await thread.stop({ graceful: false });
       why = thread.loadError.message.replace(/\. If only .*/s, '');
-      if (runsPreloads)
+      if (runsPreloads) {
         warn(common, `the member's thread runs without the process's preloads, because it failed with them: ${why}`);
+      }
     }
   }
   if (wantsThread === true) throw new RaftError('RAFT_INVALID_CONFIG', `the member cannot run in a thread: ${why}`);
@@ -59,8 +60,9 @@ function warn({ logger }: Pick<ThreadOptions, 'logger'>, message: string): void 
 /** Why a thread must not try to import these state machines; undefined if it may. */
 async function obstacleOf(machines: readonly LoadedMachine[], demandsThread: boolean): Promise<string | undefined> {
   for (const { location, made } of machines) {
-    if (location === undefined)
+    if (location === undefined) {
       return `a state machine is given as an object, or is in the application's entry file. Give a definition \`module: import.meta.url\`, or give its URL. ${ownModuleAdvice}`;
+    }
     const file = await applicationFileOf(location.url);
     // A module may import code that calls `joinCluster` without running it. `thread: true` asserts that this is so.
     if (file === undefined || (demandsThread && (await isExported(location, made)))) continue;

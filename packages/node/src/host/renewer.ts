@@ -78,7 +78,8 @@ export class ThreadRenewer implements Renewer {
       // The thread keeps the previous credentials. The host's own connection reports the error.
     }
     const route = this.#route;
-    if (route !== undefined && (isRequested || !isDeepStrictEqual(route, before)))
+    if (route !== undefined && (isRequested || !isDeepStrictEqual(route, before))) {
       this.#thread.send({ type: 'route', route });
+    }
   }
 }

@@ -28,8 +28,9 @@ export async function applicationFileOf(url: string): Promise<string | undefined
   for (const file of files) {
     const text = (await readFile(new URL(file), 'utf8').catch(() => '')).replace(typeImportsAndComments, '');
     if (joins(text)) return fileURLToPath(file);
-    for (const [, specifier = ''] of text.matchAll(imports))
+    for (const [, specifier = ''] of text.matchAll(imports)) {
       if (/^\.\.?\//.test(specifier)) files.add(new URL(specifier, file).href);
+    }
   }
   return undefined;
 }

@@ -111,8 +111,9 @@ export class HostedMachine {
     }
     const call = { part: name, kind: 'command', type: commandTypeOf(command) } as const;
     this.#called(call);
-    if (call.type !== undefined && this.commandTypes?.includes(call.type) === false)
+    if (call.type !== undefined && this.commandTypes?.includes(call.type) === false) {
       throw new UnknownCommand(name, call.type);
+    }
     const succeeded = (value: unknown): MachineResult => {
       const result = this.#resultOf(value);
       this.#called({ ...call, checksum: 'data' in result ? crc32(result.data ?? '') : 0 });
@@ -156,8 +157,9 @@ export class HostedMachine {
   openWatch(data: Packed, context: WatchContext): Watcher {
     const { values } = this.#codecs;
     const watcher = this.machine.openWatch?.(unpackRequest(data, values), context);
-    if (watcher === undefined)
+    if (watcher === undefined) {
       throw new RaftError('RAFT_INVALID_COMMAND', `the state machine '${this.name}' has no openWatch`);
+    }
     return {
       take() {
         const batch = watcher.take();

@@ -190,8 +190,9 @@ export class MapWithMachines implements StateMachine {
     const names = this.#active.map(({ name }) => name);
     // The combined digest was split at spaces. If a state machine's own digest contains one, the pieces cannot be
     // matched to names, so any difference is reported for all of them.
-    if (ours.length !== names.length || theirs.length !== names.length)
+    if (ours.length !== names.length || theirs.length !== names.length) {
       return ours.join() === theirs.join() ? [] : names;
+    }
     return names.filter((_, i) => ours[i] !== theirs[i]);
   }
 

@@ -62,11 +62,13 @@ export function sourceProblem(source: unknown): string | undefined {
 }
 
 export function machinesProblem(machines: unknown): string | undefined {
-  if (typeof machines !== 'object' || Array.isArray(machines) || sourceProblem(machines) === undefined)
+  if (typeof machines !== 'object' || Array.isArray(machines) || sourceProblem(machines) === undefined) {
     return 'an object such as { bank }';
+  }
   for (const [name, source] of Object.entries(machines as object)) {
-    if (!/^[A-Za-z][\w-]{0,63}$/.test(name) || name in {})
+    if (!/^[A-Za-z][\w-]{0,63}$/.test(name) || name in {}) {
       return `an object with names such as 'bank', which '${name}' is not`;
+    }
     const problem = sourceProblem(source);
     if (problem !== undefined) return `an object whose '${name}' is ${problem}`;
   }
@@ -91,8 +93,9 @@ export async function loadAt(location: MachineLocation): Promise<LoadedMachine> 
   const definitions = [...new Set(Object.values(exported))].filter(
     (one) => isDefinition(one) && one.module !== undefined,
   );
-  if (location.isDefinition === true && definitions.length !== 1)
+  if (location.isDefinition === true && definitions.length !== 1) {
     throw moduleError('it must export exactly one state machine');
+  }
   const made = (location.isDefinition === true ? definitions[0] : exported.default) as MachineObject;
   // Reject an exported instance: both threads import the module, so each would construct one.
   if (typeof made !== 'function' && !isDefinition(made)) throw moduleError(`its default export must be ${usage}`);
@@ -142,8 +145,9 @@ export async function instantiate({ made, codec, resultCodec }: LoadedMachine): 
   if (isInstance(made)) return { stateMachine: made as StateMachine };
   const isClass = typeof made.prototype?.apply === 'function' || /^class\b/.test(String(made));
   const stateMachine = await (isClass ? Reflect.construct(made, []) : Reflect.apply(made, undefined, []));
-  if (typeof stateMachine?.apply !== 'function')
+  if (typeof stateMachine?.apply !== 'function') {
     throw new RaftError('RAFT_INVALID_CONFIG', `a state machine or its default export must be ${usage}`);
+  }
   return { stateMachine, ...(codec && { codec }), ...(resultCodec && { resultCodec }) };
 }
 

@@ -51,8 +51,9 @@ export async function startMember(
     if (combined !== undefined) combined.onVersions = record;
   }
   async function deployed(signal: AbortSignal): Promise<void> {
-    for (let waitedMs = 0; combined?.isDeployed === false && waitedMs < deployWithinMs; waitedMs += 20)
+    for (let waitedMs = 0; combined?.isDeployed === false && waitedMs < deployWithinMs; waitedMs += 20) {
       await sleep(20, null, { signal });
+    }
   }
   return { node, profile: guard.profile, current, deployed };
 }

@@ -63,14 +63,16 @@ export function withService<T extends object>(target: T, source: ServiceSource):
   for (const name of Object.keys(adminOperations) as OperationName[]) methods[name] = methodOf(name, source);
   for (const how of ['on', 'once', 'off'] as const) {
     methods[how] = (type: RaftEventType, listener: (event: RaftEvent) => unknown) => {
-      if (typeof type !== 'string' || typeof listener !== 'function')
+      if (typeof type !== 'string' || typeof listener !== 'function') {
         throw callRules.none.with({ call: how }).error("takes an event type, such as 'leader.elected', and a function");
+      }
       source.listen(how, type, listener);
       return target;
     };
   }
-  for (const name of Object.keys(source.status()) as (keyof MemberStatus)[])
+  for (const name of Object.keys(source.status()) as (keyof MemberStatus)[]) {
     Object.defineProperty(target, name, { enumerable: true, configurable: true, get: () => source.status()[name] });
+  }
   // The loops have added every member of the interface.
   return Object.assign(target, methods) as T & ClusterService;
 }

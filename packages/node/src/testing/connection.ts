@@ -25,8 +25,9 @@ export function connect(simulated: SimulatedProcess, member: Member, renewals: R
     testTimers: { setTimer: (callback, ms) => simulated.time.setDualTimer(() => simulated.whenRunning(callback), ms) },
     apply,
     applyMany(commands, options) {
-      if (!simulated.isConnected && options?.session === undefined)
+      if (!simulated.isConnected && options?.session === undefined) {
         return Promise.allSettled(commands.map((command) => apply(command, options)));
+      }
       const sent = asItIsNow(commands);
       return call(simulated, options, applyTimeoutMs, () => member.applyMany(sent, options));
     },

@@ -124,11 +124,12 @@ export function startProcess(
     restart() {
       check('restart', arguments[0], true);
       if (isShutDown) throw clusterStopped();
-      if (!hasEnded())
+      if (!hasEnded()) {
         throw new RaftError(
           'RAFT_VALIDATION',
           'restart needs a process that has ended. Call crash() or await stop() first',
         );
+      }
       simulated = new SimulatedProcess(time);
       kv = new KvClient(connect(simulated, member, renewals), { clock: simulated });
       stopping = undefined;

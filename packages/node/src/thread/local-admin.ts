@@ -23,8 +23,9 @@ export class LocalAdmin {
     clearTimeout(this.#timer);
     this.#sockets.add(socket);
     socket.on('close', () => {
-      if (this.#sockets.delete(socket) && this.#sockets.size === 0)
+      if (this.#sockets.delete(socket) && this.#sockets.size === 0) {
         this.#timer = setTimeout(() => this.close(), lingerMs).unref();
+      }
     });
     try {
       const { adminServer } = await import('@raft/admin-http');

@@ -42,8 +42,9 @@ function textOf(fields: Readonly<Record<string, unknown>>): string {
     return JSON.stringify(fields, function (this: Readonly<Record<string, unknown>>, key, value: unknown) {
       // Read the original property: `value` has already been through `toJSON`, which drops an error's stack.
       const given = this[key];
-      if (given instanceof Error || isNativeError(given))
+      if (given instanceof Error || isNativeError(given)) {
         return { ...given, type: given.name, message: given.message, stack: given.stack };
+      }
       return typeof value === 'bigint' ? String(value) : value;
     });
   } catch {

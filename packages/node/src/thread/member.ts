@@ -109,8 +109,9 @@ export class Member implements OwnMember {
   #waitsForConfig(): boolean {
     const { config } = this.#plan;
     if (!this.#isTakeover || this.#node !== undefined || typeof config !== 'string' || existsSync(config)) return false;
-    if (!this.#hasMissedConfig)
+    if (!this.#hasMissedConfig) {
       this.#warn(`cannot take over the member, because ${config} was deleted: waiting for another process`);
+    }
     this.#hasMissedConfig = true;
     this.#contendFrom = performance.now() + 1_000;
     return true;
@@ -127,8 +128,9 @@ export class Member implements OwnMember {
     await this.#yielding;
     await this.#preloaded;
     const node = this.#node;
-    if (node?.state === 'running' && options.graceful !== false && (await this.#server?.findSuccessor()))
+    if (node?.state === 'running' && options.graceful !== false && (await this.#server?.findSuccessor())) {
       node.stayMember();
+    }
     this.#server?.close(node?.state === 'running');
     await node?.stop(options);
   }
@@ -149,8 +151,9 @@ export class Member implements OwnMember {
       this.contend();
       await sleep(20);
     }
-    if (this.#node === undefined)
+    if (this.#node === undefined) {
       this.#warn('this process has not taken the member over in time, so the member may not leave the cluster');
+    }
   }
 
   /**

@@ -53,8 +53,9 @@ export class FailureLimiter {
     const network = networkOf(address);
     const failures = this.#find(network) ?? this.#begin(network);
     failures.count++;
-    if (guess !== undefined && failures.guesses.size < this.#maxGuesses(this.#known.has(network)))
+    if (guess !== undefined && failures.guesses.size < this.#maxGuesses(this.#known.has(network))) {
       failures.guesses.add(createHash('sha256').update(guess).digest('base64').slice(0, 12));
+    }
     return failures.count > this.#limits.maxFailures ? failures.until - this.#clock.now() : 0;
   }
 

@@ -55,8 +55,9 @@ function* problemsOf(tokens: readonly AccessToken[]): Generator<string> {
   for (const [at, { token, role, name }] of tokens.entries()) {
     const which = `token ${typeof name === 'string' && name !== '' ? name : `number ${at + 1}`}`;
     if (typeof name !== 'string' || name === '') yield `${which}: must have a name`;
-    if (!isCredentialRole(role))
+    if (!isCredentialRole(role)) {
       yield `${which}: role must be one of ${credentialRoles.join(', ')}, not ${String(role)}`;
+    }
     if (typeof token !== 'string' || token === '') yield `${which}: must not be empty`;
     else if (seen.has(token)) yield `${which}: is the same as another one`;
     seen.add(token);

@@ -19,8 +19,9 @@ function show(this: object): unknown {
 class ObjectTarget {}
 /** `Array.isArray` looks at the target. */
 class ArrayTarget extends Array {}
-for (const { prototype } of [ObjectTarget, ArrayTarget])
+for (const { prototype } of [ObjectTarget, ArrayTarget]) {
   Object.defineProperty(prototype, inspect.custom, { value: show });
+}
 
 export function proxyOf(draft: Draft): object {
   if (draft.kind === 'array') return new Proxy(new ArrayTarget(), new ArrayTraps(draft));

@@ -28,10 +28,12 @@ export function kindOf(value: object): Kind | undefined {
   const prototype = Object.getPrototypeOf(value);
   if (prototype === Object.prototype || prototype === cloned.object || prototype === null) return 'object';
   if (prototype === Array.prototype || prototype === cloned.array) return Array.isArray(value) ? 'array' : undefined;
-  if (prototype === Map.prototype || prototype === cloned.map)
+  if (prototype === Map.prototype || prototype === cloned.map) {
     return types.isMap(value) || types.isProxy(value) ? 'map' : undefined;
-  if (prototype === Set.prototype || prototype === cloned.set)
+  }
+  if (prototype === Set.prototype || prototype === cloned.set) {
     return types.isSet(value) || types.isProxy(value) ? 'set' : undefined;
+  }
   if (value instanceof Date || prototype === cloned.date) return types.isDate(value) ? 'leaf' : undefined;
   return value instanceof Uint8Array && types.isUint8Array(value) ? 'leaf' : undefined;
 }

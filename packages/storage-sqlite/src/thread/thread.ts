@@ -79,12 +79,12 @@ export class Thread {
     pace?.record(Atomics.load(this.channel.control, words.micros) / 1_000);
     const notes = this.channel.takeNotes();
     for (const note of notes) {
-      if (note.type === 'warning')
+      if (note.type === 'warning') {
         this.#logger.warn(
           { ...note.fields, ...(note.error !== undefined && { err: fromSent(note.error) }) },
           note.message,
         );
-      else if (note.type === 'error') throw fromSent(note.value);
+      } else if (note.type === 'error') throw fromSent(note.value);
     }
     return notes;
   }

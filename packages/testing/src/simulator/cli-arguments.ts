@@ -58,8 +58,9 @@ export function readArguments(args: string[]): Arguments {
     throw new Error(`--minutes must be a number above 0, not "${values.minutes}"`);
   }
   for (const name of [...(listOf(values.only) ?? []), ...(listOf(values.without) ?? [])]) {
-    if (!faultNames.includes(name))
+    if (!faultNames.includes(name)) {
       throw new Error(`there is no fault "${name}"; choose from: ${faultNames.join(', ')}`);
+    }
   }
   if (values.application !== undefined && !existsSync(values.application)) {
     throw new Error(`--application: there is no file ${values.application}`);

@@ -105,8 +105,9 @@ async function many(): Promise<boolean> {
       const { seed, violation, rejected, steps, traceHash } = report;
       if (violation !== null) tell(`seed ${seed}: ${violation.invariant}: ${violation.message}`);
       else if (rejected !== null) tell(`seed ${seed}: does not count, ${rejected}`);
-      else if (reports.length % 100 === 0)
+      else if (reports.length % 100 === 0) {
         tell(`${reports.length} seeds; seed ${seed}: ${steps} steps, trace ${traceHash}`);
+      }
     },
   });
   const summary = summarise(reports);

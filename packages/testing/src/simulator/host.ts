@@ -232,8 +232,9 @@ export class SimulatedHost implements Host {
     if (isInjectedAtJump(error)) run.excuse('its first snapshot after a recovery was made to fail');
     if (error.code === 'RAFT_CLUSTER_MISMATCH' && this.isFormerMember) run.excuse('it belongs to the lost cluster');
     if (error.code === 'RAFT_INTERNAL' && !this.world.options.countAssertions) run.excuse('assertions do not count');
-    if (error.code === 'RAFT_NODE_REMOVED' && this.world.plan.faults.includes('membership'))
+    if (error.code === 'RAFT_NODE_REMOVED' && this.world.plan.faults.includes('membership')) {
       run.excuse('it was removed');
+    }
     if (error.code === 'RAFT_UNSUPPORTED_VERSION' && run.applicationVersion < (this.world.plan.latestVersion ?? 1)) {
       run.excuse('its application is too old');
       // The operator follows the error.
@@ -254,10 +255,11 @@ export class SimulatedHost implements Host {
       this.crash('after it failed');
       if (isRefused) this.refused();
       // Like a supervisor, restart a removed member with a growing delay.
-      else
+      else {
         this.startLater(
           error.code === 'RAFT_NODE_REMOVED' ? this.rng.scaled(1_000, 30_000) : this.rng.scaled(50, 5_000),
         );
+      }
     });
   }
 

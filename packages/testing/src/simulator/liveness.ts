@@ -52,8 +52,9 @@ export function* livenessPhase(world: World, clients: Workload): Generator<void,
       world.coverage.lostQuorums++;
       return;
     }
-    if (world.now > deadline)
+    if (world.now > deadline) {
       throw new Violation('liveness', `after ${boundMs} ms without faults ${String(problem)}`, world.now);
+    }
     yield* world.runUntil(world.now + lookEveryMs);
     problem = problemOf(world);
     if (problem !== null || world.leader !== leader) {
@@ -135,8 +136,9 @@ function problemOf(world: World): string | null {
     if (replica.log.lastIndex !== leader.log.lastIndex) {
       return `the log of ${host.id} ends at ${replica.log.lastIndex}, and the leader's at ${leader.log.lastIndex}`;
     }
-    if (replica.commit !== leader.log.lastIndex)
+    if (replica.commit !== leader.log.lastIndex) {
       return `${host.id} has committed ${replica.commit} of ${leader.log.lastIndex}`;
+    }
     if (applied.current !== replica.commit) return `${host.id} has applied ${applied.current} of ${replica.commit}`;
   }
   return null;

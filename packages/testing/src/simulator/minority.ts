@@ -41,8 +41,9 @@ export function* minorityPhase(world: World, clients: Workload): Generator<void,
 function drawMinority(world: World, rng: Rng): Host[] {
   const gone: Host[] = [];
   const ranked = world.hosts.map((host) => ({ host, rank: host.leads && rng.chance(0.6) ? -1 : rng.next() }));
-  for (const { host } of ranked.sort((a, b) => a.rank - b.rank))
+  for (const { host } of ranked.sort((a, b) => a.rank - b.rank)) {
     if (host.harm === null && hasMajority(world, [...gone, host])) gone.push(host);
+  }
   return gone;
 }
 

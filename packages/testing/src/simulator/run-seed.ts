@@ -153,8 +153,9 @@ function shortfall(world: World, clients: Workload): string | null {
   const done = world.coverage.ok + world.coverage.reads;
   if (clients.calls < 500) return `${clients.calls} client operations`;
   if (done < 100) return `${done} client operations succeeded`;
-  if (world.coverage.leaderChanges < 3 && world.hosts.length > 1)
+  if (world.coverage.leaderChanges < 3 && world.hosts.length > 1) {
     return `${world.coverage.leaderChanges} leader changes`;
+  }
   if (world.coverage.elections < 3) return `${world.coverage.elections} elections`;
   return null;
 }

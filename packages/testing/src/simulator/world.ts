@@ -63,8 +63,9 @@ export class SimulatedWorld implements World {
 
   get leader(): Host | null {
     let leader: Host | null = null;
-    for (const host of this.hosts)
+    for (const host of this.hosts) {
       if (host.leads && (leader === null || host.run!.node.term > leader.run!.node.term)) leader = host;
+    }
     return leader;
   }
 
@@ -97,8 +98,9 @@ export class SimulatedWorld implements World {
       this.secondBegan = event.at;
       this.stepsInSecond = 0;
     }
-    if (++this.stepsInSecond > maxStepsPerSecond)
+    if (++this.stepsInSecond > maxStepsPerSecond) {
       this.violate('progress', 'the cluster is busy, and time hardly passes');
+    }
     this.now = event.at;
     event.action();
   }

@@ -36,8 +36,9 @@ class Restarts<C, R, Q, A> {
   async applyThrough(last: number): Promise<void> {
     for (const [i, command] of this.commands.entries()) {
       const index = (i + 1) * indexStep;
-      if (index > this.index && index <= last)
+      if (index > this.index && index <= last) {
         mustEqual(this.results[i]!, await outcome(this.machine, command, index), `the result of entry ${index}`);
+      }
     }
     this.index = last;
   }
@@ -53,8 +54,9 @@ class Restarts<C, R, Q, A> {
   async restart(): Promise<number> {
     this.machine = await this.subject.reopen!(this.machine);
     const kept = await this.machine.lastApplied!();
-    if (!Number.isInteger(kept) || kept < 0 || kept > this.index)
+    if (!Number.isInteger(kept) || kept < 0 || kept > this.index) {
       throw new Error(`after a restart, lastApplied must be a number from 0 to ${this.index}, and is ${kept}`);
+    }
     await this.mustBeAt(kept, `after a restart, lastApplied is ${kept}, but the state is not that of this entry`);
     this.index = kept;
     return kept;
@@ -98,8 +100,9 @@ export function persistenceCases<C, R, Q, A>(
       await run.applyThrough(300);
       await run.commit();
       await run.applyThrough(600);
-      if ((await run.restart()) === 0)
+      if ((await run.restart()) === 0) {
         throw new Error('reopen has kept no entry, even after a snapshot, so resultAt cannot be checked');
+      }
       await run.checkResults();
     },
     'keeps a restored state through a restart': async () => {
@@ -121,8 +124,9 @@ export function persistenceCases<C, R, Q, A>(
       for (const index of [2, 30, 100, 101, 101, 500]) {
         await run.applyThrough(index);
         const bytes = (await run.machine.persistThrough!(index))?.bytes;
-        if (!Number.isFinite(bytes) || bytes < 0)
+        if (!Number.isFinite(bytes) || bytes < 0) {
           throw new Error('persistThrough must return { bytes }, the size of the state');
+        }
         const what = `lastApplied after persistThrough(${index})`;
         mustEqual(`${index}`, `${await run.machine.lastApplied!()}`, what);
         mustEqual(`${index}`, `${await run.restart()}`, `${what} and a restart`);

@@ -94,8 +94,9 @@ export class SubjectWorkload<C, R, Q, A> implements Workload {
     for (const host of membersOf(this.world)) {
       const { inner } = host.run!.machine as CheckedMachine<C, R, Q, A>;
       const actual = await answersOf(inner, this.subject);
-      if (actual !== expected)
+      if (actual !== expected) {
         return `${host.id} differs from a replay of all commands: ${difference(expected, actual)}`;
+      }
     }
     return null;
   }

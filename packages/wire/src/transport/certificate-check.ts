@@ -23,8 +23,9 @@ export function reportCertificateProblems(tls: TlsOptions | undefined, context: 
     // Node may trust more than its bundled roots, and OpenSSL's trust settings can make any certificate an anchor.
     const isUnknown = ca === undefined ? process.env.NODE_EXTRA_CA_CERTS : ca.includes('TRUSTED CERTIFICATE');
     const problem = isUnknown ? undefined : rootProblem(chain.at(-1) ?? own, trusted, ca !== undefined);
-    if (problem !== undefined)
+    if (problem !== undefined) {
       logger.warn({}, `peers with the same authorities will reject this node's certificate: ${problem}`);
+    }
   } catch (error) {
     logger.warn({ err: error }, "this node's certificate could not be checked");
   }

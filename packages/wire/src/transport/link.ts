@@ -312,8 +312,9 @@ export class Link {
   private dropReplacement(reason: RaftError): void {
     const { state } = this;
     if (state.name === 'up' || state.name === 'dialling') state.replacement = undefined;
-    if (state.name === 'up')
+    if (state.name === 'up') {
       this.log('warn', `a new connection is not accepted, the old one stays in use: ${reason.message}`);
+    }
     this.renewIfDue();
   }
 

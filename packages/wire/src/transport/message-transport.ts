@@ -66,8 +66,9 @@ export class MessageTransport implements AdjustableTransport {
   }
 
   async start(context: TransportContext): Promise<void> {
-    if (this.stopping !== undefined)
+    if (this.stopping !== undefined) {
       throw new RaftError('RAFT_STOPPED', 'this transport was stopped; create a new one');
+    }
     if (this.starting !== undefined) throw new RaftError('RAFT_ALREADY_STARTED', 'this transport was started already');
     const environment = this.environmentFor(context);
     const acceptor = this.acceptorFor(environment);
@@ -88,8 +89,9 @@ export class MessageTransport implements AdjustableTransport {
     const { host: address } = this.settings;
     context.logger.info({ address, port: this.boundPort }, 'listening for peers');
     reportCertificateProblems(this.settings.tls, context);
-    if (this.settings.tls?.skipVerify === true)
+    if (this.settings.tls?.skipVerify === true) {
       context.logger.warn({}, 'skipVerify is on: any client can impersonate a node of this cluster');
+    }
   }
 
   stop(): Promise<void> {
@@ -161,8 +163,9 @@ export class MessageTransport implements AdjustableTransport {
 
   private onCircuit({ target: peer, state, reason }: CircuitStatus): void {
     const logger = this.running?.environment.context.logger;
-    if (state === 'closed' && this.openCircuits.delete(peer))
+    if (state === 'closed' && this.openCircuits.delete(peer)) {
       logger?.info({ peer }, 'circuit closed: sending entries and snapshots again');
+    }
     if (state !== 'open' || this.openCircuits.has(peer)) return;
     this.openCircuits.add(peer);
     logger?.warn({ peer, reason }, 'circuit open after repeated connection failures: entries and snapshots are paused');

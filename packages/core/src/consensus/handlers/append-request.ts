@@ -42,8 +42,9 @@ export function handleAppendRequest(replica: RaftState, from: string, message: A
 /** Appends the part of the block that the log lacks. Only conflicting entries are truncated. */
 function appendNew(replica: RaftState, block: EntryBlock): void {
   const { log } = replica;
-  if (block.firstIndex <= replica.commit)
+  if (block.firstIndex <= replica.commit) {
     assertLeaderCompleteness(replica, Math.min(block.lastIndex, replica.commit), block.term);
+  }
   if (block.lastIndex <= replica.commit) return;
   const wanted = block.slice(Math.max(block.firstIndex, replica.commit + 1), block.lastIndex);
   const from = log.firstDifference(wanted);

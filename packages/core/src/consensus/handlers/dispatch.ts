@@ -22,8 +22,9 @@ export function dispatch(replica: RaftState, from: string, message: ConsensusMes
     return;
   }
   if (message.term > replica.term && !takesTerm(replica, from, message)) return;
-  if ((message.type === 'voteRequest' || message.type === 'voteResponse') && !message.preVote)
+  if ((message.type === 'voteRequest' || message.type === 'voteResponse') && !message.preVote) {
     countElection(replica, from);
+  }
   if (message.term < replica.term) {
     if (message.type === 'readIndexRequest') handleReadIndexRequest(replica, from, message);
     else rejectStale(replica, from, message);

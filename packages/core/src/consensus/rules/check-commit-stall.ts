@@ -27,8 +27,9 @@ export function checkCommitStall(replica: RaftState, leadership: Leadership): vo
   if (!waitsForOthers || !hasQuorumContact) leadership.stall = null;
   else if (leadership.stall?.mark !== mark) leadership.stall = { mark, since: time.now };
   const sinceMs = stalledForMs(leadership, time.now);
-  if (sinceMs < stallTimeouts * options.electionTimeoutMaxMs * 2 ** Math.min(replica.commitStalls, maxDoublings))
+  if (sinceMs < stallTimeouts * options.electionTimeoutMaxMs * 2 ** Math.min(replica.commitStalls, maxDoublings)) {
     return;
+  }
   replica.commitStalls++;
   replica.emit({ type: 'commitStalled', sinceMs, index: commit + 1, peers: laggingVoters(replica, leadership) });
   stepDown(replica, 'it cannot commit');

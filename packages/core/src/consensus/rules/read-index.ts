@@ -19,9 +19,9 @@ export function requestRead(replica: RaftState, reader: Reader, isConfirmed = fa
   if (reader.from !== null) leadership?.commitNotice.expedite();
   if (isConfirmed) respondToRead(replica, reader, replica.commit);
   else if (leadership !== null) leadership.reads.add(reader);
-  else if (reader.from === null && leader !== null)
+  else if (reader.from === null && leader !== null) {
     replica.send(leader, { type: 'readIndexRequest', term, id: reader.id });
-  else respondToRead(replica, reader, null);
+  } else respondToRead(replica, reader, null);
 }
 
 export function respondToRead(replica: RaftState, reader: Reader, index: number | null): void {

@@ -64,8 +64,9 @@ export class Capturer {
       const stateBytes = (await stateMachine.persistThrough!(index))?.bytes;
       const lastApplied = await stateMachine.lastApplied!();
       if (lastApplied !== index) throw new Error(`lastApplied is ${lastApplied} afterwards`);
-      if (!Number.isFinite(stateBytes) || stateBytes < 0)
+      if (!Number.isFinite(stateBytes) || stateBytes < 0) {
         throw new Error('it must return { bytes }, the size of the state');
+      }
       return { ...position, stream: markCheckpoint(this.withSessions([])), stateBytes, close: async () => {} };
     } catch (cause) {
       const what = `persistThrough(${index}) of the state machine failed: ${RaftError.from(cause).message}`;

@@ -15,8 +15,9 @@ export function diskAdvice(error: unknown): string | undefined {
   for (let depth = 0, next = error; depth < maxCauses && next instanceof Object; depth++) {
     const { code, errcode, cause } = next as { code?: unknown; errcode?: number; cause?: unknown };
     const isSqlite = code === 'ERR_SQLITE_ERROR' && sqliteNumbers.includes(Number(errcode) & 0xff);
-    if (isSqlite || (typeof code === 'string' && diskCodes.test(code)))
+    if (isSqlite || (typeof code === 'string' && diskCodes.test(code))) {
       return 'its disk is full or failing. Free some space, also for temporary files, and start it again. If the disk is faulty, copy its data elsewhere, and replace the member while the others have a quorum: see docs/guides/database.md#when-a-member-stops';
+    }
     next = cause;
   }
   return undefined;

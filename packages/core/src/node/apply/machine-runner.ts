@@ -165,8 +165,9 @@ export class MachineRunner<C, R> {
     }
     this.outcomes.result(entry.index, undefined);
     this.setVersion(control.version);
-    if (entry.index > this.log.replayedTo)
+    if (entry.index > this.log.replayedTo) {
       this.options.logger.info({ version: this.version, index: entry.index }, 'the application version has risen');
+    }
     if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'migration' };
     return this.call(entry, (context) => {
       const changed = stateMachine.onVersionChange?.({ ...context, previousVersion });
@@ -183,8 +184,9 @@ export class MachineRunner<C, R> {
 
   private checkKnown(command: C): void {
     const type = commandTypeOf(command);
-    if (type !== undefined && lacksCommand(this.options.code.own, wholeMachine, type))
+    if (type !== undefined && lacksCommand(this.options.code.own, wholeMachine, type)) {
       throw new UnknownCommand(wholeMachine, type);
+    }
   }
 
   private call(entry: LogEntry, hook: (context: EntryContext) => void | Promise<void>): undefined | Promise<undefined> {

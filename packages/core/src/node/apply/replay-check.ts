@@ -100,8 +100,9 @@ export class ReplayCheck {
   }
 
   private noteOutcome(index: number, call: CallOutcome | undefined): void {
-    if (call === undefined)
+    if (call === undefined) {
       throw this.refusal(undefined, { what: `a call in entry ${index} is no longer made`, index });
+    }
     let change = 'now gives another result';
     if (call.rejection !== undefined) change = `succeeded, and now fails (${call.rejection.message})`;
     else if (this.wasRejected(index)) change = 'was rejected, and now succeeds';

@@ -156,8 +156,9 @@ export class AddressBook {
   private addressOf(member: PeerAddress): PeerAddress {
     const { discoveredPeers, isReached } = this.parts;
     const dialled = this.known.get(member.id);
-    if (discoveredPeers !== null)
+    if (discoveredPeers !== null) {
       return (isReached(member.id) ? dialled : undefined) ?? discoveredPeers.find(member.id) ?? member;
+    }
     const before = this.stored.get(member.id);
     return dialled !== undefined && before !== undefined && isSamePlace(before, member) ? dialled : member;
   }

@@ -179,8 +179,9 @@ export class Bootstrapper {
       if ([report.incarnation, ''].includes(member.incarnation)) this.mismatches.delete(id);
       // Only the leader's configuration is sure to be current.
       else if (replica.leadership !== null) this.mismatch(id, member.incarnation);
-      if (report.dials !== null && report.origin === replica.configuration.origin)
+      if (report.dials !== null && report.origin === replica.configuration.origin) {
         this.ownAddress.reachedAt(report.dials);
+      }
     }
     this.restoredStart.poll(clock.now());
     if (!replica.hasCluster) this.formation.proceed();

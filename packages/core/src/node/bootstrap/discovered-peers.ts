@@ -184,9 +184,9 @@ export class DiscoveredPeers {
     const { clusterId } = options;
     const cluster = metadata?.[clusterKey] ?? clusterId;
     if (id === nodeId) logger.warn({ address, port }, 'another process is registered under this node id; ignored');
-    else if (cluster !== clusterId)
+    else if (cluster !== clusterId) {
       logger.warn({ node: id, cluster }, 'a node of another cluster is registered; ignored');
-    else return false;
+    } else return false;
     return true;
   }
 }

@@ -54,8 +54,9 @@ export class OwnAddress {
   private update({ address, port }: Place): void {
     const { replica, leaderRpc, options, logger } = this.parts;
     const stored = memberOf(replica.configuration, replica.id);
-    if (this.isUpdating || replica.leader === null || stored === undefined || isSamePlace(stored, { address, port }))
+    if (this.isUpdating || replica.leader === null || stored === undefined || isSamePlace(stored, { address, port })) {
       return;
+    }
     this.isUpdating = true;
     logger.info(
       { before: `${stored.address}:${stored.port}`, now: `${address}:${port}` },

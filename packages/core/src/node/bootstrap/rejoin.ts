@@ -114,10 +114,12 @@ export class Rejoining {
     const { replica, clock, logger, automaticChanges } = this.parts;
     // A second process under the id of a running member must not take its vote away.
     const hasFailed = (): boolean => statusOf(replica, id, clock.now()) === 'failed';
-    if (!hasFailed())
+    if (!hasFailed()) {
       return `member '${id}' was recently running with its data; it is replaced once it counts as failed`;
-    if (!(await automaticChanges.attempt(planReset(id, place), hasFailed)))
+    }
+    if (!(await automaticChanges.attempt(planReset(id, place), hasFailed))) {
       return 'the membership cannot be changed at the moment';
+    }
     logger.warn({ peer: id }, 'a member has lost its storage, and is replaced by an empty learner');
     return '';
   }

@@ -120,8 +120,9 @@ export class RestoredStart {
     const sibling = siblings.find((id) => reportOf(id)!.leader === id) ?? siblings[0];
     this.hasSeenCluster ||= sibling !== undefined;
     if (sibling !== undefined) join(sibling, source);
-    if (this.hasSeenCluster)
+    if (this.hasSeenCluster) {
       return { reason: 'is joining the cluster that a peer has started from it', isConflict: false };
+    }
     const holders = peers.filter((id) => reportOf(id)?.held != null);
     const same = holders.filter((id) => reportOf(id)!.held!.source === source);
     const others = holders.filter((id) => !same.includes(id));

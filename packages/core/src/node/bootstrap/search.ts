@@ -54,11 +54,13 @@ export class Search {
     }
     const { outage } = discoveredPeers;
     const found = discoveredPeers.nodes.length + 1;
-    if (outage !== null && found < (bootstrapExpect ?? 2))
+    if (outage !== null && found < (bootstrapExpect ?? 2)) {
       return `is waiting for the registry to respond before it forms or joins a cluster: ${outage}`;
+    }
     if (bootstrapExpect !== undefined && guard.obstacle !== null) return guard.obstacle;
-    if (bootstrapExpect !== undefined && incomplete !== undefined)
+    if (bootstrapExpect !== undefined && incomplete !== undefined) {
       return `does not bootstrap a cluster, because one may exist among the nodes that it cannot see in ${where}: ${incomplete}`;
+    }
     if (found < (bootstrapExpect ?? 0)) return `found ${found} of ${bootstrapExpect} nodes in ${where}: ${advice}`;
     return found === 1 && bootstrapExpect === undefined && autoJoin
       ? `found no other node in ${where}: ${advice}`

@@ -234,10 +234,12 @@ function discoveryProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): st
   if (!Number.isInteger(bootstrapExpect) || bootstrapExpect < 1) {
     problems.push(`bootstrapExpect ${bootstrapExpect} must be a positive integer`);
   }
-  if (discovery === undefined)
+  if (discovery === undefined) {
     problems.push('bootstrapExpect needs the discovery option, so that the nodes can find each other');
-  if (peers.length > 0)
+  }
+  if (peers.length > 0) {
     problems.push('the initial members are either listed in peers or found by bootstrapExpect, not both');
+  }
   return problems;
 }
 
@@ -247,10 +249,12 @@ function scalingProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): stri
   if (typeof autoRejoin !== 'boolean') problems.push('autoRejoin must be a boolean');
   if (autoRejoin && (discovery === undefined || !autoJoin)) problems.push('autoRejoin needs discovery and autoJoin');
   if (typeof leaveOnStop !== 'boolean') problems.push('leaveOnStop must be a boolean');
-  if (leaveOnStop && !autoRejoin)
+  if (leaveOnStop && !autoRejoin) {
     problems.push('leaveOnStop needs autoRejoin, or a node that restarts after it has left could not join again');
-  if (leaveOnStop && afterMs === undefined)
+  }
+  if (leaveOnStop && afterMs === undefined) {
     problems.push('leaveOnStop needs removeUnlistedAfterMs, or a node that crashes would stay a voter for good');
+  }
   if (afterMs === undefined) return problems;
   if (!Number.isFinite(afterMs) || afterMs < 0) problems.push(`removeUnlistedAfterMs cannot be ${afterMs}`);
   if (discovery === undefined) problems.push('removeUnlistedAfterMs needs discovery');

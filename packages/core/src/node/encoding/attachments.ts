@@ -94,8 +94,9 @@ export function encodeWithAttachments(
   let at = headerAt + buffer.write(header, headerAt);
   buffer[0] = 0;
   buffer.writeUInt32LE(at - headerAt, 1);
-  for (const [i, text] of texts.entries())
+  for (const [i, text] of texts.entries()) {
     at += buffer.write(text, at, attachments[i]!.form === 'base64' ? 'base64' : 'utf8');
+  }
   return buffer.subarray(0, at);
 }
 
@@ -116,8 +117,9 @@ export function decodeWithAttachments(buffer: Buffer, place: Place = attach): un
     const holder = path.slice(0, -1).reduce(ownProperty, command);
     const name = path.at(-1)!;
     ownProperty(holder, name);
-    if (!Number.isInteger(bytes) || bytes < 0 || at + bytes > buffer.length)
+    if (!Number.isInteger(bytes) || bytes < 0 || at + bytes > buffer.length) {
       throw new Error('an attachment is cut off');
+    }
     const data = buffer.toString(form === 'base64' ? 'latin1' : 'utf8', at, at + bytes);
     at += bytes;
     place(holder, name, new AttachedValue(form, data), { path, form, prefix });

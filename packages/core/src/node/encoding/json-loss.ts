@@ -24,8 +24,9 @@ export function findJsonLoss(value: unknown, ancestors?: Set<object>): JsonLoss 
   if (typeof value === 'number') return Number.isFinite(value) ? null : { path: '', what: String(value) };
   if (value === undefined) return { path: '', what: 'undefined' };
   if (typeof (value as { toJSON?: unknown }).toJSON === 'function') return null;
-  if (typeof value !== 'object')
+  if (typeof value !== 'object') {
     return { path: '', what: typeof value === 'bigint' ? 'a BigInt' : `a ${typeof value}` };
+  }
   if (ancestors?.has(value)) return { path: '', what: 'a circular reference' };
   ancestors?.add(value);
   const loss = Array.isArray(value) ? inArray(value, ancestors) : inObject(value, ancestors);

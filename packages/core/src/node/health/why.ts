@@ -103,8 +103,9 @@ const notFormed: Explanation = (running) => {
   }
   const missing = formation.waitsFor;
   const add = `run addNode('${replica.id}') with this node's address and port`;
-  if (missing === null)
+  if (missing === null) {
     return `belongs to no cluster yet: ${add} on a member of an existing cluster, or start the other initial members`;
+  }
   const { existing, uncleared } = formation;
   if (existing !== null) {
     const wiped = `if it is a member that has lost its data, run replaceNode('${replica.id}') instead; without a quorum there, see why() on ${existing}`;
@@ -112,8 +113,9 @@ const notFormed: Explanation = (running) => {
   }
   const awaited = missing.length > 0 ? missing : uncleared;
   const advice = addressAdvice(running, awaited);
-  if (advice !== null)
+  if (advice !== null) {
     return `cannot bootstrap a cluster until it reaches ${located(running, awaited, ', ')}: ${advice}`;
+  }
   const remedy = usesRegistry(running)
     ? `if they are gone for good, ${removalAdvice(running.options.discovery, 'them')}`
     : 'correct peers';
@@ -165,10 +167,12 @@ const outside: Explanation = (running) => {
   const { rejoining } = running.bootstrapper;
   if (rejoining?.refusal && replica.leader === null) return `has asked to join its cluster again: ${rejoining.refusal}`;
   if (replica.configuration.members.some(({ id }) => id === replica.id)) return null;
-  if (options.leaveOnStop === true && replica.leader === null && replica.configuration.removed?.includes(replica.id))
+  if (options.leaveOnStop === true && replica.leader === null && replica.configuration.removed?.includes(replica.id)) {
     return `has left its cluster, and rejoins once that has a leader: if this persists, start ${located(running, replica.others(), ', ')}`;
-  if (replica.wasRemoved(replica.id))
+  }
+  if (replica.wasRemoved(replica.id)) {
     return `is no longer a member of the cluster: run addNode('${replica.id}') on a member, or stop it`;
+  }
   return 'is catching up, and has not yet received the entry that adds it: wait';
 };
 
@@ -243,8 +247,9 @@ const leading: Explanation = ({ replica }) => {
 
 const behind: Explanation = ({ replica, nodeMonitor, applied }, now) => {
   const entries = replica.commit - applied.current;
-  if (entries <= 0 || nodeMonitor.commitTimes.since(applied.current, now) < replica.options.electionTimeoutMinMs)
+  if (entries <= 0 || nodeMonitor.commitTimes.since(applied.current, now) < replica.options.electionTimeoutMinMs) {
     return null;
+  }
   return `follows ${replica.leader} and is catching up: ${entries} committed entries are not applied yet; wait`;
 };
 
@@ -260,8 +265,9 @@ const receiving: Explanation = ({ replica, reads }) => {
 
 /** A restarted leader is applying its log again. For a follower, `behind` reports the same. */
 const replaying: Explanation = ({ replica: { leadership, commit, log }, applied }) => {
-  if (leadership === null || commit < leadership.firstIndex || applied.current >= leadership.firstIndex - 1)
+  if (leadership === null || commit < leadership.firstIndex || applied.current >= leadership.firstIndex - 1) {
     return null;
+  }
   const from = log.snapshot?.index ?? 0;
   return `is the leader and is replaying its log: ${applied.current - from} of ${commit - from} entries are applied; wait`;
 };

@@ -70,8 +70,9 @@ export function leaderMethods(
         options,
       ),
     checkChange: async ({ method, args }, timeoutMs) => {
-      if (!/Nodes?$/.test(method) || !Object.hasOwn(methods, method))
+      if (!/Nodes?$/.test(method) || !Object.hasOwn(methods, method)) {
         throw new RaftError('RAFT_UNSUPPORTED_VERSION', `the leader cannot check '${method}'`);
+      }
       // The cast is safe: the requester sends the arguments that belong to `method`.
       return methods[method]({ ...args, dryRun: true } as never, timeoutMs);
     },

@@ -190,8 +190,9 @@ export class DiskReserve {
     if (
       sizes.bytes < Math.max(this.reserve / 8, snapshotBytes) ||
       amplification * snapshotBytes > this.space!.freeBytes
-    )
+    ) {
       return;
+    }
     this.reclaiming = compactLog()
       .then(() => (this.stopped ? undefined : storage.compact?.()))
       .catch((error: unknown) => {

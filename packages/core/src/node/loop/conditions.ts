@@ -31,8 +31,9 @@ export class Conditions {
   until(check: () => boolean, late: () => RaftError, timeoutMs: number, options?: CallOptions): Promise<void> {
     return new Promise((resolve, reject) => {
       const condition = new Condition(check, late, resolve, reject);
-      if (this.calls.open(condition, timeoutMs, options?.signal) && !this.settle(condition))
+      if (this.calls.open(condition, timeoutMs, options?.signal) && !this.settle(condition)) {
         this.waiting.push(condition);
+      }
     });
   }
 

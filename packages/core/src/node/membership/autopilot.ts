@@ -88,8 +88,9 @@ export class Autopilot {
     const { replica, options } = this.parts;
     const { voters } = replica.configuration;
     const dead = replica.others().find((id) => {
-      if (statusOf(replica, id, now) !== 'failed' || silenceOf(replica, id, now)! < options.autoRemoveAfterMs)
+      if (statusOf(replica, id, now) !== 'failed' || silenceOf(replica, id, now)! < options.autoRemoveAfterMs) {
         return false;
+      }
       return !voters.includes(id) || voters.length > Math.max(1, options.minQuorum);
     });
     if (dead === undefined) return;

@@ -40,8 +40,9 @@ export function planAdd(added: NewMember): Plan {
   return (configuration) => {
     const existing = memberOf(configuration, added.id);
     if (existing !== undefined) {
-      if (existing.address === added.address && existing.port === added.port)
+      if (existing.address === added.address && existing.port === added.port) {
         return wanted(configuration, existing, added);
+      }
       const where = `${existing.address}:${existing.port}`;
       const message = `node '${added.id}' is a member at ${where} already; to change its address, use updateNode('${added.id}')`;
       throw new RaftError('RAFT_PEER_EXISTS', message);

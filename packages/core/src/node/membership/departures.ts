@@ -109,8 +109,9 @@ export class Departures {
     const newcomers = hasRoom ? newcomersOf(configuration).filter(staysUp) : [];
     const promote = newcomers.filter((id) => hasStored(id) && autopilot.hasCaughtUp(id, time.now)).slice(0, 1);
     const isChosen = promote.length > 0 || newcomers.length === 0;
-    if (request.leaves && voters.length - 1 + promote.length >= Math.max(1, options.minQuorum))
+    if (request.leaves && voters.length - 1 + promote.length >= Math.max(1, options.minQuorum)) {
       return { promote, remove, isFinal: isChosen };
+    }
 
     const others = voters.filter(staysUp);
     const working = others.filter(hasStored).length;

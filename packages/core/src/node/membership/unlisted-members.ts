@@ -36,8 +36,9 @@ export class UnlistedMembers {
   private async remove(id: string): Promise<void> {
     const { replica, logger, automaticChanges } = this.parts;
     const isDue = (): boolean => statusOf(replica, id, replica.time.now) === 'failed';
-    if (await automaticChanges.attempt(planRemove([id]), isDue))
+    if (await automaticChanges.attempt(planRemove([id]), isDue)) {
       logger.info({ peer: id }, 'a member is removed, because it has left the registry');
+    }
   }
 
   /**

@@ -57,8 +57,9 @@ export class NodeMonitor {
       ...parts,
       self: () => this.introduction(),
       onIntroduced: (id, { capabilities, leaderTime }) => {
-        if (leaderTime !== undefined)
+        if (leaderTime !== undefined) {
           replica.clusterClock.observe(leaderTime.term, leaderTime.clusterTime, clock.now());
+        }
         parts.capabilities.learn(id, capabilities);
         parts.disk.review(clock.now());
       },

@@ -125,8 +125,9 @@ export class Peers {
     const peer = this.of(id);
     peer.introduction = introduction;
     // A request of the peer gives only a lower bound of its clock offset, since the message's delay is unknown.
-    if (peer.respondedAt === Number.NEGATIVE_INFINITY)
+    if (peer.respondedAt === Number.NEGATIVE_INFINITY) {
       peer.wallOffset = { low: introduction.wall - this.parts.clock.now(), high: Number.POSITIVE_INFINITY };
+    }
     this.parts.onIntroduced(id, introduction);
   }
 

@@ -46,8 +46,9 @@ export class QuotaMonitor {
       const message = `${size}: ${effect}${cause === undefined ? '' : `. ${cause}`}`;
       return { level: 'degraded', message, nextStep: step };
     };
-    if (bytes >= quotaBytes)
+    if (bytes >= quotaBytes) {
       return degraded('writes that grow it are rejected. Nothing is lost, and reads and deletes go on', nextStep);
+    }
     if (upgradedBytes >= quotaBytes) {
       const effect = `after the last member's upgrade it will count as ${share(upgradedBytes)} of the quota, and writes that grow it will be rejected`;
       return degraded(effect, `before that upgrade, let the queues drain, ${nextStep}`);

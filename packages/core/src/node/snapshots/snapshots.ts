@@ -126,8 +126,9 @@ export class Snapshots {
    */
   dropCoveredEntries(): void {
     const { options, driver, replica } = this.parts;
-    if (options.code.isReplayed && options.compactionIntervalMs > 0 && this.latest !== null)
+    if (options.code.isReplayed && options.compactionIntervalMs > 0 && this.latest !== null) {
       driver.input(() => replica.compact(Number.POSITIVE_INFINITY));
+    }
   }
 
   /**

@@ -144,8 +144,9 @@ export class AppendedProposals<R> {
       for (const call of batch.calls.slice(0, count)) this.lose(call, error);
       // Keep only the remaining calls, so that none is reported as lost twice.
       if (count === 0) rest.push(batch);
-      else if (count < batch.calls.length)
+      else if (count < batch.calls.length) {
         rest.push({ ...batch, firstIndex: index + 1, calls: batch.calls.slice(count) });
+      }
     }
     this.keep(rest);
   }

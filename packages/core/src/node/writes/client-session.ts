@@ -72,8 +72,9 @@ export class ClientSession<C, R> {
     if (this.waiting.size >= maxPendingProposals) {
       throw overloaded(`${this.waiting.size} commands are waiting for their session to open`, heartbeatIntervalMs);
     }
-    if (!this.calls.parts.running().memory.admits(this.waitingBytes + command.data.length, options.urgent === true))
+    if (!this.calls.parts.running().memory.admits(this.waitingBytes + command.data.length, options.urgent === true)) {
       throw overloaded(memoryIsShort, heartbeatIntervalMs);
+    }
     let result: Promise<ApplyResult<R>> | undefined;
     const start = (window: Window): void => {
       result = this.applyIn(window, command, { ...options, timeoutMs: Math.max(1, deadline - clock.now()) });

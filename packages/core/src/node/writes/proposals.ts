@@ -406,8 +406,9 @@ export class Proposals<R> {
 
   private giveUp(): void {
     const now = this.parts.clock.now();
-    for (const { forwarder } of this.lanes)
+    for (const { forwarder } of this.lanes) {
       if (forwarder.pending !== null && forwarder.pending.giveUpAt <= now) forwarder.giveUp();
+    }
     const lost = this.logged.giveUp(now);
     if (lost.length > 0) this.loseAll(lost);
   }

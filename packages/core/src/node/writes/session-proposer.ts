@@ -214,8 +214,9 @@ export class SessionCalls<C, R> {
     const report = (): void => {
       const all = ended.splice(0);
       const { written } = runtime.sessions;
-      if (written === undefined || all.every(({ decision }) => decision === null))
+      if (written === undefined || all.every(({ decision }) => decision === null)) {
         return this.report(all, first, listener);
+      }
       this.untilWritten(runtime.calls, written, deadline - clock.now(), signal).then(
         () => this.report(all, first, listener),
         (error: unknown) => {

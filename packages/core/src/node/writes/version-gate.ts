@@ -99,8 +99,9 @@ export class VersionGate<R> {
 
   private obstacleTo(needs: number | CommandNeeds): Obstacle {
     if (typeof needs === 'number') return this.belowVersion(needs);
-    if (needs.part === wholeMachine && needs.version > this.reached(wholeMachine))
+    if (needs.part === wholeMachine && needs.version > this.reached(wholeMachine)) {
       return this.belowVersion(needs.version);
+    }
     const { memberCodes, options } = this.parts;
     const { part, version, type } = needs;
     const clusterVersion = this.reached(part);

@@ -34,10 +34,11 @@ export async function getWith(snapshot: Snapshot, steps: Steps, key: string): Pr
 export async function pageWith(snapshot: Snapshot, steps: Steps, asked: PageQuery): Promise<KvPage<unknown>> {
   const own = writesIn(steps, pageKeysOf(asked));
   if (own.length === 0) return snapshot.page(asked);
-  if (own.some(({ type }) => type === 'append'))
+  if (own.some(({ type }) => type === 'append')) {
     throw notProposed(
       'a range cannot show the key of an append step, which is made at the commit. Read the range first',
     );
+  }
   const { limit = defaultLimit, reverse = false } = asked;
   const isBefore = (a: string, b: string): boolean => (reverse ? a > b : a < b);
   const stored = new Map<string, Entry>(own.flatMap((step) => ('key' in step ? [[step.key, null]] : [])));
@@ -64,8 +65,9 @@ export async function countWith(snapshot: Snapshot, steps: Steps, keys: KvKeys):
     return count;
   }
   // The last write of each key decides whether it exists.
-  for (const [key, exists] of new Map(own.map((step) => [step.key, step.type !== 'delete'])))
+  for (const [key, exists] of new Map(own.map((step) => [step.key, step.type !== 'delete']))) {
     count += Number(exists) - Number((await snapshot.get(key)) !== null);
+  }
   return count + (await snapshot.count(keys));
 }
 

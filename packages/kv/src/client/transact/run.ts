@@ -69,8 +69,9 @@ export class Run {
     increment: (key: string, by = 1, expiry?: object) =>
       this.#write('increment', { ...rules.txExpiry.check(expiry), type: 'increment', key, by }),
     add: (step: KvOperation<unknown>) => {
-      if (readSteps.includes(step?.type))
+      if (readSteps.includes(step?.type)) {
         throw notProposed('tx.add takes a step that writes. Read with tx.get or tx.range');
+      }
       this.#write('add', step);
     },
     require: (given: KvCondition<unknown>) => {

@@ -155,8 +155,9 @@ export class Snapshot {
   }
 
   async #entry(key: string): Promise<KvEntry<unknown> | null> {
-    if (this.#entries.has(key) && ++this.#repeatedReads % repeatsPerYield === 0)
+    if (this.#entries.has(key) && ++this.#repeatedReads % repeatsPerYield === 0) {
       await new Promise<void>((resolve) => this.#clock.defer(resolve));
+    }
     const entry = this.#entries.get(key) ?? this.#fetch(key, this.#node).then(copierOf);
     if (this.#hasRoom) this.#entries.set(key, entry);
     entry.catch(() => this.#entries.delete(key));

@@ -55,8 +55,9 @@ export class Transact<V, R> {
         try {
           const { result, plan } = await this.#deadline.race(() => this.#plan(run, work));
           if (run.snapshot.isTooOld) continue;
-          if (plan === null || (await this.#turns.commit(run, startedAt, () => this.#commit(plan, result))))
+          if (plan === null || (await this.#turns.commit(run, startedAt, () => this.#commit(plan, result)))) {
             return result;
+          }
         } catch (error) {
           if (!run.snapshot.isTooOld || this.#deadline.isOver) throw error;
         } finally {

@@ -76,8 +76,9 @@ export class Turns {
   async commit(run: Run, startedAt: number, send: () => Promise<number | null>): Promise<boolean> {
     const lines = linesOf(run, this.#namespace);
     const [hot] = lines.updated;
-    if (hot !== undefined && this.#turn === undefined && !(await this.#takeFirstTurn(lines, run, startedAt)))
+    if (hot !== undefined && this.#turn === undefined && !(await this.#takeFirstTurn(lines, run, startedAt))) {
       return false;
+    }
     // Stay first in line while the commit is pending. Otherwise, during an outage, the timer would let another call
     // send its commit every second, and all but one of these commits would conflict.
     this.#timer?.cancel();

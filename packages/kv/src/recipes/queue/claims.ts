@@ -143,8 +143,9 @@ function wait(editor: QueueEditor, step: Omit<Action<'wait'>, 'action'>, place: 
   // Without room for the waiter's key, make the worker claim again. Writing the key would fail the whole command,
   // including its claims and acknowledgements.
   const hasRoom = editor.host.quota.hasRoomForWaiter(waiterCostOf(queue.jobs.keyCost, waiter));
-  if (!hasRoom && editor.store.hasPendingChanges && editor.get(`waiters/${waiter}`) === undefined)
+  if (!hasRoom && editor.store.hasPendingChanges && editor.get(`waiters/${waiter}`) === undefined) {
     return { woken: true };
+  }
   editor.put(`waiters/${waiter}`, `{"wants":${count}${passes ? ',"passes":true' : ''}}`, leaseOf(editor, step, place));
   return { woken: queue.asleep.size === 1 && queue.available > queue.promised };
 }

@@ -82,10 +82,12 @@ export function usedCostOf(keyCost: number, job: JobSize, deferred: number): num
   // Avoid counting bytes twice. The push has already reserved space for these names. An error takes memory both as JSON
   // and parsed, but `jobCostOf` already includes the extra size of a long error.
   // `metaOf` does not check `schedule`, so a hand-written one may be a number or a boolean.
-  for (const name of [group, dedupeKey, id, schedule, trace])
+  for (const name of [group, dedupeKey, id, schedule, trace]) {
     if (name !== undefined) used -= Buffer.byteLength(String(name));
-  if (error !== undefined)
+  }
+  if (error !== undefined) {
     used += 2 * sizeOfText(error) - Buffer.byteLength(error) - errorCostOf(error) + paidBytes.error;
+  }
   return Math.max(0, Math.min(deferred, used));
 }
 

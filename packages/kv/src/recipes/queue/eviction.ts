@@ -52,8 +52,9 @@ export function evictResults(host: QueueHost, moment: Moment, chooseQueue = next
     const before = losses.get(queue) ?? queue.retention.evicted ?? { results: 0, ids: 0 };
     losses.set(queue, { results: before.results + results, ids: before.ids + ids });
   }
-  for (const [queue, evicted] of losses)
+  for (const [queue, evicted] of losses) {
     new QueueEditor(host, queue, moment).put('retention', JSON.stringify({ ...queue.retention, evicted }));
+  }
 }
 
 /**

@@ -217,8 +217,9 @@ export class JobIndex {
       this.byDeath.toggle(flatKey(sortable(meta.diedAt ?? 0), id), job, isPresent);
       return;
     }
-    if (meta.dedupeKey !== undefined)
+    if (meta.dedupeKey !== undefined) {
       this.#byDedupeKey.toggle(flatKey(JSON.stringify(meta.dedupeKey), id), job, isPresent);
+    }
     if (meta.group === undefined) this.#setReady(job, isPresent);
     else this.#placeInGroup(job, meta.group, isPresent);
   }
@@ -248,8 +249,9 @@ const hasLeftovers = ({ token, meta, hasProgress }: Job): boolean => token > 0 |
 
 function stateKey(job: Job, state: KvJobState): string {
   const { id, meta } = job;
-  if (state === 'delayed')
+  if (state === 'delayed') {
     return flatKey(job.folder === 'delayed' && !job.isParked ? sortable(meta.due ?? 0) : noDueTime, id);
+  }
   return state === 'waiting' && meta.since !== undefined ? flatKey(sortable(meta.since), id) : id;
 }
 

@@ -113,7 +113,8 @@ function headOf({ now }: QueueEditor, until: number, ownId: string | undefined):
  */
 function putNotice(editor: QueueEditor, name: string, text: string): void {
   const { notices } = editor.queue.results;
-  while (notices.size >= maxNotices && notices.first()![1].version < editor.moment.index)
+  while (notices.size >= maxNotices && notices.first()![1].version < editor.moment.index) {
     editor.evict(notices.first()![1]);
+  }
   editor.put(`results/${name}`, text);
 }

@@ -33,8 +33,9 @@ export function push(
 
 function existingId(editor: QueueEditor, { id, dedupeKey }: KvJobOptions): string | undefined {
   const { queue } = editor;
-  if (id !== undefined && (queue.jobs.find(id) ?? completedName(queue, id, (path) => editor.get(path))) !== undefined)
+  if (id !== undefined && (queue.jobs.find(id) ?? completedName(queue, id, (path) => editor.get(path))) !== undefined) {
     return id;
+  }
   const twin = dedupeKey === undefined ? undefined : queue.jobs.withDedupeKey(dedupeKey);
   return twin?.meta.id ?? twin?.id;
 }

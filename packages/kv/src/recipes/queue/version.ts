@@ -12,8 +12,9 @@ export function queueVersionOf(item: object): 3 | 4 | 5 | 6 {
   // The type of the result is frozen, hence the casts. Its callers only compare it with a version.
   if (step.type === 'push') return pushVersionOf(step) as 3 | 4 | 5;
   if (step.action === 'schedule') return Math.max(since.jobControls, optionsVersionOf(Object(step.job))) as 4;
-  if (step.type === 'queue' && step.isCrash === true && (step.action === 'release' || step.action === 'excuse'))
+  if (step.type === 'queue' && step.isCrash === true && (step.action === 'release' || step.action === 'excuse')) {
     return since.crashReports;
+  }
   return step.type === 'queue' && isAboutSuspects(step) ? since.suspects : earlierVersionOf(step);
 }
 

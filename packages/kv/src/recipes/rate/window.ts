@@ -110,8 +110,9 @@ function textWith(earlier: readonly Batch[], { windowMs, cost }: RateCommand, no
   for (let i = batches.length - 1; i > 0; i--) {
     const older = batches[i - 1]!;
     const newer = batches[i]!;
-    if (older[0] === newer[0] || (batches.length > slices + 1 && sliceOf(i - 1) === sliceOf(i)))
+    if (older[0] === newer[0] || (batches.length > slices + 1 && sliceOf(i - 1) === sliceOf(i))) {
       batches.splice(i - 1, 2, [newer[0], older[1] + newer[1]]);
+    }
   }
   return JSON.stringify(batches.map(([leavesAt, sum]) => [Math.max(0, deadline - leavesAt), sum]));
 }

@@ -11,8 +11,9 @@ export function nameOf(key: string): string {
   };
   const name = names[key];
   if (name !== undefined) return name;
-  if (key[0] === 'l' || key[0] === 'm')
+  if (key[0] === 'l' || key[0] === 'm') {
     return key.length < 9 ? 'log end' : `log ${Buffer.from(key, 'latin1').readUInt32BE(5)}`;
+  }
   if (key[0] === 'o') return `answer to ${Buffer.from(key, 'latin1').readUInt32BE(5)}`;
   if (key.length < 10) return 'snapshot data';
   return `snapshot data ${['own', 'received', 'copy'][key.charCodeAt(1)]} ${Buffer.from(key, 'latin1').readUInt32BE(6)}`;

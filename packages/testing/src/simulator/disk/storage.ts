@@ -67,8 +67,9 @@ export class VirtualStorage implements Storage {
     if (run.dead) return never();
     if (!this.isOpen) return this.refuse('RAFT_STORAGE_UNAVAILABLE', 'the store is not open');
     if (this.poisoned) return this.refuse('RAFT_STORAGE_FAILED', 'an earlier write failed');
-    if (run.hasWrongPath === true)
+    if (run.hasWrongPath === true) {
       host.world.violate('a wrong path changes nothing', `${host.id} writes without its database`);
+    }
     host.crashPoint('beforeWrite');
     if (run.dead) return never();
     const sync = options?.sync === true;

@@ -90,6 +90,7 @@ export const laterKinds: readonly FaultKind[] = [
 
 /** Starts the kinds that the plan has. */
 export function startFaults(world: World): void {
-  for (const kind of [...faultKinds, ...laterKinds])
+  for (const kind of [...faultKinds, ...laterKinds]) {
     if (world.plan.faults.includes(kind.name)) kind.start(contextOf(world, kind.name));
+  }
 }

@@ -56,8 +56,9 @@ function checkMayCampaign(host: Host, { preVote, term }: VoteRequest): void {
   const { id, run, world } = host;
   const { log, commit, role, term: own } = inspect(run!.node)!.replica;
   const isStanding = preVote || (role === 'candidate' && own === term);
-  if (isStanding && missingOf(host, log) !== null)
+  if (isStanding && missingOf(host, log) !== null) {
     world.violate('damage is noticed', `${id} campaigns although its log lacks acknowledged entries`);
+  }
   const { learners, voters, oldVoters } = log.configuration;
   const isLearner = learners.includes(id) && !voters.includes(id) && oldVoters?.includes(id) !== true;
   if (isLearner && log.configurationIndex <= commit) world.violate('voters lead', `${id} campaigns as a learner`);
@@ -81,8 +82,9 @@ function checkVote(host: Host, to: string, message: { term: number; granted: boo
   checkTerm(host, message.term, fail);
   const { hardState } = host.disk.durableLog;
   if (!message.granted) return;
-  if (hardState.term === message.term && hardState.vote !== to)
+  if (hardState.term === message.term && hardState.vote !== to) {
     fail(`its durable vote is for ${String(hardState.vote)}`);
+  }
   host.watch.granted(message.term, to);
 }
 

@@ -39,8 +39,9 @@ export class HostChecker implements HostChecks {
     if (runtime === null) return;
     const { id, isFormerMember, world } = this.host;
     if (isFormerMember) {
-      if (runtime.replica.admitted)
+      if (runtime.replica.admitted) {
         world.violate('former members are rejected', `${id} takes part with its old storage`);
+      }
       return;
     }
     if (runtime.replica.admitted) {
@@ -128,8 +129,9 @@ export class HostChecker implements HostChecks {
   }
 
   restored({ chain, lastIndex }: SimulatedMachine): void {
-    if (lastIndex > 0 && !this.host.isFormerMember)
+    if (lastIndex > 0 && !this.host.isFormerMember) {
       this.host.world.ledger.state(this.host.id, lastIndex, chain, 'restored');
+    }
   }
 
   // The log on the disk.
@@ -178,11 +180,12 @@ export class HostChecker implements HostChecks {
     world.coverage.checkpoints++;
     // Only a persistent state machine takes checkpoints.
     const synced = (disk.application as { lastApplied(): number }).lastApplied();
-    if (synced < record.index)
+    if (synced < record.index) {
       world.violate(
         'checkpoints are durable',
         `${id} stores a checkpoint at ${record.index} of a state that is synced up to ${synced}`,
       );
+    }
   }
 
   snapshotLost(index: number): void {

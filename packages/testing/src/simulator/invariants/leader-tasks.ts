@@ -17,8 +17,9 @@ export function startLeaderTask(host: Host, run: SimulatedProcess): void {
       const isOther = onDuty !== null && !onDuty.run.dead && !onDuty.signal.aborted;
       // Without stickiness, a new leader waits for the length of its own lease, so the guarantee assumes that none is longer.
       const waitsEnough = isSticky || run.timingFactor >= (onDuty?.run.timingFactor ?? 0);
-      if (isTimely && waitsEnough && isOther && !onDuty.host.isBehind)
+      if (isTimely && waitsEnough && isOther && !onDuty.host.isBehind) {
         world.violate('one on duty', `${onDuty.host.id} and ${id} run the leader task at the same time`);
+      }
       world.onDuty = { host, run, signal };
       world.coverage.duties++;
     }

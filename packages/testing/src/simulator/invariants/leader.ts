@@ -47,8 +47,9 @@ export class LeaderChecker {
   committed(replica: ReplicaView, news: boolean): void {
     const { commit, term, log } = replica;
     const at = log.termAt(commit);
-    if (at !== term)
+    if (at !== term) {
       this.violate('own term only', `commits entry ${commit} of term ${String(at)} by counting, in term ${term}`);
+    }
     if (!news) return;
     // A step may commit by one configuration and then append the next.
     const before = this.leading?.configuration ?? log.configuration;
@@ -82,8 +83,9 @@ export class LeaderChecker {
       this.violate('progress', `has a response from ${peer} for round ${progress.round}, which has not begun`);
     }
     this.checkUncommitted(leading, leadership!.uncommittedBytes);
-    if (replica.commit === log.lastIndex && leadership!.uncommittedBytes > 0)
+    if (replica.commit === log.lastIndex && leadership!.uncommittedBytes > 0) {
       this.violate('uncommitted is bounded', `counts ${leadership!.uncommittedBytes} bytes, and all is committed`);
+    }
   }
 
   /** Elected by a majority of every active set, and by nobody else's votes (thesis 4.3). */
@@ -128,10 +130,12 @@ export class LeaderChecker {
     // A new leader may not know yet what its predecessor has committed.
     const known = Math.max(commit, this.host.world.ledger.lastCommitted);
     const before = log.configurationAt(index - 1);
-    if (before.index > known)
+    if (before.index > known) {
       this.violate('one change at a time', `has configurations ${before.index} and ${index} uncommitted`);
-    if (commit < leadership!.firstIndex)
+    }
+    if (commit < leadership!.firstIndex) {
       this.violate('own term first', `appends configuration ${index} before it has committed an entry of its term`);
+    }
     const isJoint = configuration.oldVoters !== null || before.configuration.oldVoters !== null;
     const now = votersOf(configuration);
     const then = votersOf(before.configuration);

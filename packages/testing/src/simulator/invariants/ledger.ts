@@ -81,8 +81,9 @@ export class Ledger {
     const known = this.leaders.get(term);
     this.newestTerm = Math.max(this.newestTerm, term);
     const hasJumped = this.jump.size > 0 && this.jump.to > (this.lostUpTo ?? 0);
-    if (this.lostUpTo !== null && !hasJumped)
+    if (this.lostUpTo !== null && !hasJumped) {
       this.world.violate('indexes are new', `${id} leads with indexes that the lost cluster has used`);
+    }
     if (known === undefined) this.leaders.set(term, id);
     else if (known !== id) this.world.violate('election safety', `${known} and ${id} both lead in term ${term}`);
   }

@@ -52,11 +52,12 @@ export class StateChecker {
   private checkDamage({ log }: ReplicaView): void {
     const missing = missingOf(this.host, log);
     if (missing === null) this.host.promised = null;
-    else if (log.isWhole)
+    else if (log.isWhole) {
       this.violate(
         'damage is noticed',
         `starts with ${log.lastIndex} entries and treats the log as complete, although it had ${missing.lastIndex}`,
       );
+    }
   }
 
   private checkDurable({ term, vote, log }: ReplicaView): void {
@@ -119,27 +120,31 @@ export class StateChecker {
   private checkOrder({ replica, applied, applier }: RuntimeView): void {
     const { log, commit, installing } = replica;
     const snapshot = log.snapshot?.index ?? 0;
-    if (log.start.index > snapshot)
+    if (log.start.index > snapshot) {
       this.violate('order', `its log starts at ${log.start.index}, its snapshot ends at ${snapshot}`);
+    }
     const isRestoring = installing !== null || applier.awaitsRestore || applier.restore !== null;
     if (!isRestoring && snapshot > applied.current) {
       this.violate('order', `its snapshot at ${snapshot} is ahead of what it applied, ${applied.current}`);
     }
     const known = log.configurationAt(commit).index;
-    if (known > commit)
+    if (known > commit) {
       this.violate('order', `has forgotten the configuration before ${known}, and committed ${commit}`);
+    }
     const { configurationIndex } = log;
     const term = log.termAt(configurationIndex);
-    if (term !== undefined && this.host.world.ledger.isConfiguration(configurationIndex, term) === false)
+    if (term !== undefined && this.host.world.ledger.isConfiguration(configurationIndex, term) === false) {
       this.violate(
         'order',
         `uses entry ${configurationIndex} as its configuration, but it is not a configuration entry`,
       );
-    if (log.configurationIndex > log.lastIndex)
+    }
+    if (log.configurationIndex > log.lastIndex) {
       this.violate(
         'order',
         `has the configuration of entry ${log.configurationIndex}, and its log ends at ${log.lastIndex}`,
       );
+    }
     if (applied.current > commit) this.violate('order', `applied ${applied.current} entries, but committed ${commit}`);
     if (commit > log.lastIndex) this.violate('order', `committed ${commit} entries, but has ${log.lastIndex}`);
   }

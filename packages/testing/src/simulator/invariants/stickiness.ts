@@ -21,8 +21,9 @@ export class StickinessChecker {
     const replica = inspect(run.node)?.replica;
     if (replica === undefined || replica.term !== message.term) return;
     if (message.type === 'heartbeatRequest') this.promised(run, from, replica);
-    else if (!message.preVote && !message.transfer && replica.vote === from && !hasVoted(before, from, message.term))
+    else if (!message.preVote && !message.transfer && replica.vote === from && !hasVoted(before, from, message.term)) {
       this.check(run, `votes for ${from} in term ${message.term}`);
+    }
   }
 
   sending(run: SimulatedProcess, { preVote, transfer, term }: VoteRequest): void {

@@ -23,8 +23,9 @@ export function* restore(host: Host, { bytes, index }: Backup): Generator<void, 
     // The attempt before the power cut may have been complete.
     if (await world.engine.RaftNode.hasState(storage)) return;
     const result = await world.engine.RaftNode.restore(pieces(), storage, { ...options, clock });
-    if (result.index !== index)
+    if (result.index !== index) {
       world.violate('recovery reports', `the backup at ${index} is restored at ${result.index}`);
+    }
   });
   world.coverage.restores++;
 }
@@ -37,8 +38,9 @@ export function* recover(host: Host): Generator<void, void> {
     const { lastIndex, lastTerm } = disk.durableLog;
     const before = disk.live.get('i');
     const plan = await world.engine.RaftNode.recoverCluster({ ...options, storage, dryRun: true });
-    if (disk.live.get('i') !== before)
+    if (disk.live.get('i') !== before) {
       world.violate('recovery reports', `a dry run has changed the storage of ${nodeId}`);
+    }
     for (const report of [plan, await world.engine.RaftNode.recoverCluster({ ...options, storage, clock })]) {
       if (report.lastIndex === lastIndex && report.lastTerm === lastTerm) continue;
       const what = `the log of ${nodeId} ends at ${lastIndex}/${lastTerm}, not ${report.lastIndex}/${report.lastTerm}`;

@@ -47,8 +47,9 @@ export class CheckpointMachine extends DurableMachine {
 
   private async persist(index: number): Promise<{ readonly bytes: number }> {
     const { host, process } = this;
-    if (index < this.lastApplied() && !process.dead)
+    if (index < this.lastApplied() && !process.dead) {
       host.world.violate('applied in order', `${host.id} persists entry ${index} after entry ${this.lastApplied()}`);
+    }
     this.through = index;
     await new Promise<void>((resolve) => host.post(process, host.rng.scaled(1, 300), resolve));
     if (host.world.phase === 'safety' && host.rng.chance(0.03)) {

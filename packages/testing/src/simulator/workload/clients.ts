@@ -133,8 +133,9 @@ export class Clients implements Workload {
         call.settle(() => {
           const { value, index, term } = result as ApplyResult<Value | boolean>;
           world.coverage.ok++;
-          if ((fence.term ?? term) !== term)
+          if ((fence.term ?? term) !== term) {
             world.violate('fences', `command ${command.id} was for term ${fence.term}, and is done in term ${term}`);
+          }
           world.trace.line('', () => `client ${client}: #${command.id} is entry ${index}`);
           this.checkResult(command, index);
           this.acknowledge(index);
@@ -175,8 +176,9 @@ export class Clients implements Workload {
     world.coverage.failed++;
     recorded.failed();
     world.ledger.failed(command.id);
-    if (!expectedFailures.has(error.code))
+    if (!expectedFailures.has(error.code)) {
       world.violate('typed failures', `a write failed with ${error.code} ${error.message}`);
+    }
   }
 
   /** A node must respond without delay to a command that it has appended and applied itself. */
@@ -201,8 +203,9 @@ export class Clients implements Workload {
   }
 
   private remember(command: Command, value: Value | boolean): void {
-    if (command.op === 'write' || (command.op === 'cas' && value === true))
+    if (command.op === 'write' || (command.op === 'cas' && value === true)) {
       this.lastSeen.set(command.key, command.value);
+    }
   }
 
   read(client: number, host: Host, then: () => void, timeoutMs = this.rng.scaled(300, 8_000)): void {
@@ -236,8 +239,9 @@ export class Clients implements Workload {
         call.settle(() => {
           recorded.failed();
           world.trace.line('', () => `client ${client}: read ${key} ${error.code}`);
-          if (!expectedFailures.has(error.code))
+          if (!expectedFailures.has(error.code)) {
             world.violate('typed failures', `a read failed with ${error.code} ${error.message}`);
+          }
         }),
     );
   }

@@ -48,8 +48,9 @@ export class Machine implements SimulatedMachine {
     // Otherwise the members at the time of the proposal are not known.
     const isFixed = !plan.faults.includes('membership') && !hosts.some(({ wasHarmed }) => wasHarmed);
     const behind = isFixed ? hosts.find(({ highestVersion }) => highestVersion < version) : undefined;
-    if (behind !== undefined)
+    if (behind !== undefined) {
       this.host.world.violate('lowest version', `the version rose to ${version}, which ${behind.id} never had`);
+    }
     this.controlled(index, version);
   }
 
@@ -60,8 +61,9 @@ export class Machine implements SimulatedMachine {
   onWake({ index, clusterTime }: EntryContext): void {
     const { world, id } = this.host;
     world.coverage.wakes++;
-    if (!(clusterTime >= this.wakeTime!))
+    if (!(clusterTime >= this.wakeTime!)) {
       world.violate('woken on time', `${id} was woken at ${clusterTime} ms, and had asked for ${this.wakeTime}`);
+    }
     if (!this.run.dead) this.wakeTime = undefined;
     this.controlled(index, clusterTime);
   }
@@ -69,11 +71,12 @@ export class Machine implements SimulatedMachine {
   /** A control entry is part of the history, like a command. */
   private controlled(index: number, value: number): void {
     if (this.run.dead) return;
-    if (index <= this.lastIndex)
+    if (index <= this.lastIndex) {
       this.host.world.violate(
         'applied in order',
         `${this.host.id} applied entry ${index} after entry ${this.lastIndex}`,
       );
+    }
     this.lastIndex = index;
     this.chain = Math.imul(this.chain ^ index, 0x9e3779b1) ^ Math.imul(value, 0x85ebca6b);
     this.host.watch.restored(this);
@@ -115,8 +118,9 @@ export class Machine implements SimulatedMachine {
       world.violate('application version', what);
     }
     this.time = clusterTime;
-    if (command.id % 16 === 0 && world.plan.faults.includes('timers'))
+    if (command.id % 16 === 0 && world.plan.faults.includes('timers')) {
       this.wakeTime ??= clusterTime + (command.id % 7) * 500;
+    }
     const result = this.objects.apply(command);
     this.keep(index, command, result);
     this.lastIndex = index;

@@ -174,8 +174,9 @@ export class SessionClients {
     switch (error.code) {
       case 'RAFT_COMMAND_REJECTED':
         this.heard(task, begunAt);
-        if (command.op !== 'refuse')
+        if (command.op !== 'refuse') {
           world.violate('results', `command ${command.id} was rejected although it is valid`);
+        }
         this.settled(task, JSON.stringify(error.details));
         return;
       case 'RAFT_SESSION_EXPIRED':

@@ -43,8 +43,9 @@ export class SessionHolders {
   }
 
   start(): void {
-    for (let number = 0; number < this.world.plan.sessionHolders; number++)
+    for (let number = 0; number < this.world.plan.sessionHolders; number++) {
       this.next({ number, id: `holder-${this.world.epoch}.${number}`, current: null });
+    }
   }
 
   stop(): void {
@@ -111,8 +112,9 @@ export class SessionHolders {
     }
     const isOver = code === 'RAFT_SESSION_EXPIRED' || code === 'RAFT_SESSION_CONFLICT';
     if (isOver) holder.current = null;
-    else if (!indeterminate && !expectedFailures.has(code))
+    else if (!indeterminate && !expectedFailures.has(code)) {
       world.violate('typed failures', `a session failed with ${code} ${error.message}`);
+    }
     if (!indeterminate) {
       world.coverage.failed++;
       recorded.failed();

@@ -34,8 +34,9 @@ async function readAll(store: Storage, expected: ReadonlyMap<string, string>): P
       store.open().then(() => true),
       reports,
     )) === undefined
-  )
+  ) {
     return;
+  }
   try {
     const pairs = (await reported(store.getRange(...everything), reports)) ?? [];
     for (const { key, value } of pairs) {
@@ -46,12 +47,12 @@ async function readAll(store: Storage, expected: ReadonlyMap<string, string>): P
     }
     for (let n = 0; n < records; n++) {
       const value = await reported(store.get(numbered('n', n)), reports);
-      if (value !== undefined)
+      if (value !== undefined) {
         assert.ok(
           expected.get(hex(numbered('n', n))) === hex(value),
           `get returned a value that was never written for record ${n}`,
         );
-      else assert.ok(reports.length > 0, `record ${n} is gone without a report`);
+      } else assert.ok(reports.length > 0, `record ${n} is gone without a report`);
     }
     assert.ok(pairs.length === records || reports.length > 0, 'records are gone without a report');
   } finally {

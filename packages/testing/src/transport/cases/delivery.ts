@@ -70,8 +70,9 @@ export const deliveryCases: readonly Case[] = [
       for (let round = 0; round < count; round++) a.transport.send('b', snapshotChunk(round, 1 + round * 10));
       for (const { message } of await b.receives(count)) {
         assert.equal(message.type, 'snapshotRequest');
-        if (message.type === 'snapshotRequest')
+        if (message.type === 'snapshotRequest') {
           assert.deepEqual(plain(message), plain(snapshotChunk(message.round, message.data.length)));
+        }
       }
     },
   },

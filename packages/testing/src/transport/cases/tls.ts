@@ -122,8 +122,9 @@ export const tlsCases: readonly Case[] = [
       };
       const [oldest, old, current, newest] = await Promise.all(['tls1', 'tls1_1', 'tls1_2', 'tls1_3'].map(seen));
       for (const text of [oldest, old]) assert.match(text!, /Cipher is \(NONE\)/);
-      for (const text of [current, newest])
+      for (const text of [current, newest]) {
         assert.match(text!, /Acceptable client certificate CA names\n.*test authority/);
+      }
     },
   },
   {

@@ -23,8 +23,12 @@ export function diskSpaceCheck({ storage, options, snapshots }: DiskSpaceCheckPa
     const share = totalBytes === 0 ? 0 : freeBytes / totalBytes;
     const free = freeBytes < GiB ? `${(freeBytes / MiB).toFixed(1)} MiB` : `${(freeBytes / GiB).toFixed(1)} GiB`;
     const message = `${free} are free, ${Math.floor(share * 100)} % of the disk`;
-    if (share < 0.02 || freeBytes < reserveOf({ freeBytes, totalBytes }, Math.max(64 * MiB, options.diskReserveBytes)))
+    if (
+      share < 0.02 ||
+      freeBytes < reserveOf({ freeBytes, totalBytes }, Math.max(64 * MiB, options.diskReserveBytes))
+    ) {
       return { level: 'unhealthy', message, nextStep };
+    }
     const stateBytes = snapshots?.latest?.stateBytes;
     if (stateBytes !== undefined && snapshots?.room !== undefined && stateBytes > (await snapshots.room.estimate(0))) {
       const problem = `no copy of the state (${Math.ceil(stateBytes / MiB)} MiB) fits, and backups and new members need one`;
