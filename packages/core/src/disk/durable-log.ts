@@ -176,7 +176,7 @@ export class DurableLog {
   private async truncate(from: number, ops: BatchOp[], salvage: Salvage | undefined): Promise<void> {
     ops.push({ type: 'deleteRange', start: logKey(from), end: logEnd });
     // A record that is removed entirely is not decoded: it may be corrupt.
-    const last = await readOne(this.storage, logStart, logKey(from + 1), true);
+    const last = await readOne(this.storage, logStart, logKey(from + 1), { reverse: true });
     if (last === undefined || indexIn(last.key) >= from) return;
     try {
       const cut = await this.blockAt(from);
@@ -192,7 +192,7 @@ export class DurableLog {
   /** Removes entire records by key, without decoding them: they may be corrupt. */
   private async compact(to: LogPosition, end: number, ops: BatchOp[]): Promise<void> {
     const first = to.index + 1;
-    const kept = first > end ? undefined : await readOne(this.storage, logStart, logKey(first + 1), true);
+    const kept = first > end ? undefined : await readOne(this.storage, logStart, logKey(first + 1), { reverse: true });
     ops.push({ type: 'deleteRange', start: logStart, end: kept?.key ?? logKey(first) });
     ops.push(setRecord(logStartKey, to));
   }

@@ -45,7 +45,7 @@ export async function inspectLog(storage: Storage, from: number, end: number): P
 async function readPageAt(storage: Storage, index: number): Promise<KeyValue[]> {
   const records = await readPage(storage, logKey(index));
   if (records[0] !== undefined && indexIn(records[0].key) === index) return records;
-  const holder = await readOne(storage, logStart, logKey(index + 1), true);
+  const holder = await readOne(storage, logStart, logKey(index + 1), { reverse: true });
   return holder === undefined ? records : readPage(storage, holder.key);
 }
 
@@ -70,7 +70,7 @@ export async function readOne(
   storage: Storage,
   start: Uint8Array,
   end: Uint8Array,
-  reverse = false,
+  { reverse = false }: { readonly reverse?: boolean } = {},
 ): Promise<KeyValue | undefined> {
   try {
     return (await storage.getRange(start, end, { limit: 1, reverse }))[0];

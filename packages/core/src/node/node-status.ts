@@ -235,15 +235,19 @@ export abstract class ReportingNode {
 
   /** Adds a listener for one event type. If it throws or rejects, the error is logged and has no other effect. */
   on<T extends RaftEventType>(type: T, listener: EventListener<T>): this {
-    return this.listen(type, listener, false);
+    return this.listen(type, listener, { once: false });
   }
 
   /** Like `on`, for the next event only. */
   once<T extends RaftEventType>(type: T, listener: EventListener<T>): this {
-    return this.listen(type, listener, true);
+    return this.listen(type, listener, { once: true });
   }
 
-  private listen<T extends RaftEventType>(type: T, listener: EventListener<T>, once: boolean): this {
+  private listen<T extends RaftEventType>(
+    type: T,
+    listener: EventListener<T>,
+    { once }: { readonly once: boolean },
+  ): this {
     const { options, emitter } = this.parts;
     if (!options.silentEvents.includes(type)) emitter.on(type, listener, once);
     return this;

@@ -49,7 +49,7 @@ export class Reports {
   /** Starts serving report requests. Peers that are not members get null. */
   serve(runtime: AnyRuntime): void {
     runtime.peerRpc.on('report', (from, sections: Sections) =>
-      runtime.replica.others().includes(from.id) ? this.own(runtime, sections, true) : null,
+      runtime.replica.others().includes(from.id) ? this.own(runtime, sections, { isForPeer: true }) : null,
     );
   }
 
@@ -73,12 +73,16 @@ export class Reports {
       };
       const unsupported = (): void =>
         fail(new RaftError('RAFT_UNSUPPORTED_VERSION', `${id} runs a release that makes no reports: upgrade it`));
-      if (id === replica.id) this.own(runtime, sections, false).then(done, fail);
+      if (id === replica.id) this.own(runtime, sections, { isForPeer: false }).then(done, fail);
       else peerRpc.ask(id, 'report', sections, done, unsupported);
     });
   }
 
-  private async own(runtime: AnyRuntime, requested: Sections, isForPeer: boolean): Promise<MemberReport> {
+  private async own(
+    runtime: AnyRuntime,
+    requested: Sections,
+    { isForPeer }: { readonly isForPeer: boolean },
+  ): Promise<MemberReport> {
     const { node } = this;
     const { replica, nodeMonitor } = runtime;
     const { clock, transport, observers } = this.parts.options;

@@ -28,7 +28,9 @@ function refusalOf(type: Exclude<DeduplicationResult['type'], 'done'>, attempt: 
       return problem('RAFT_SESSION_CONFLICT', `${name} was resumed by another client: ${before}`, attempt);
     case 'mismatched': {
       const what = `sequence number ${attempt.sequence} of ${name} belongs to another command, and this one was not applied`;
-      return problem('RAFT_SESSION_CONFLICT', `${what}. Give every command its own sequence number`, attempt, false);
+      return problem('RAFT_SESSION_CONFLICT', `${what}. Give every command its own sequence number`, attempt, {
+        indeterminate: false,
+      });
     }
     case 'overtaken': {
       const what = `a later command of ${name} was applied before number ${attempt.sequence}, which is not applied out of order`;
@@ -44,7 +46,7 @@ function refusalOf(type: Exclude<DeduplicationResult['type'], 'done'>, attempt: 
         'RAFT_SESSION_CONFLICT',
         `${what}: its response is no longer cached, and the command is not applied`,
         attempt,
-        true,
+        { indeterminate: true },
       );
     }
     case 'opened':
@@ -63,19 +65,20 @@ function resultOf<R>(outcome: Outcome, attempt: CommandAttempt, codec: Codec<R>)
       return { value: undefined as R, index, term };
     case 'rejected':
       if (data !== '') throw RaftError.fromJSON(JSON.parse(data) as RaftErrorJson);
-      throw problem(
-        'RAFT_COMMAND_REJECTED',
-        'the command was rejected; the reason is no longer cached',
-        attempt,
-        false,
-      );
+      throw problem('RAFT_COMMAND_REJECTED', 'the command was rejected; the reason is no longer cached', attempt, {
+        indeterminate: false,
+      });
     case 'unwritable': {
       const what = `the command was applied as entry ${index}, but the result codec cannot encode its result`;
-      throw problem('RAFT_INVALID_COMMAND', `${what}. Return JSON values, or set resultCodec`, attempt, true);
+      throw problem('RAFT_INVALID_COMMAND', `${what}. Return JSON values, or set resultCodec`, attempt, {
+        indeterminate: true,
+      });
     }
     case 'lost': {
       const what = `the command was applied as entry ${index}, but its result was lost`;
-      throw problem('RAFT_SESSION_EXPIRED', `${what}. Do not retry it; check the state`, attempt, true);
+      throw problem('RAFT_SESSION_EXPIRED', `${what}. Do not retry it; check the state`, attempt, {
+        indeterminate: true,
+      });
     }
   }
 }
@@ -84,7 +87,7 @@ function problem(
   code: RaftErrorCode,
   message: string,
   { id, sequence, mayBeDone }: CommandAttempt,
-  indeterminate = mayBeDone,
+  { indeterminate = mayBeDone }: { readonly indeterminate?: boolean } = {},
 ): RaftError {
   return new RaftError(code, message, { details: { session: id, sequence }, indeterminate });
 }

@@ -7,7 +7,11 @@ import type { RaftState } from '../state/raft-state.js';
 export function handleSnapshotRequest(replica: RaftState, from: string, message: SnapshotRequest): void {
   onLeaderMessage(replica, from);
   if (hasSnapshotEntries(replica, message.snapshot)) {
-    respondToSnapshot(replica, from, message.snapshot.index, message.snapshot.size, true);
+    respondToSnapshot(replica, from, {
+      snapshotIndex: message.snapshot.index,
+      offset: message.snapshot.size,
+      installed: true,
+    });
     return;
   }
   if (replica.installing !== null) return;

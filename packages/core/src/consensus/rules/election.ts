@@ -37,7 +37,7 @@ export function campaignTimedOut(replica: RaftState): void {
     return;
   }
   if (replica.options.preVote) askForPreVotes(replica, startedAt);
-  else startElection(replica, false, startedAt);
+  else startElection(replica, { transfer: false, startedAt });
 }
 
 /**
@@ -80,7 +80,10 @@ function askForPreVotes(replica: RaftState, startedAt: number): void {
  * Campaigns in the next term. The requests and this node's own vote wait until term, vote and log are durable: a
  * candidate that loses entries in a crash must not be elected by votes granted to its longer log.
  */
-export function startElection(replica: RaftState, transfer: boolean, startedAt: number): void {
+export function startElection(
+  replica: RaftState,
+  { transfer, startedAt }: { readonly transfer: boolean; readonly startedAt: number },
+): void {
   const cause = replica.fastFailover === null ? 'election timed out' : 'the leader seems to be down';
   replica.setLeader(null);
   replica.setHardState(replica.term + 1, replica.id);
@@ -116,7 +119,7 @@ export function settleElection(replica: RaftState): void {
     return;
   }
   if (campaign.preVote) {
-    startElection(replica, false, campaign.startedAt);
+    startElection(replica, { transfer: false, startedAt: campaign.startedAt });
     return;
   }
   let votesReceived = 0;

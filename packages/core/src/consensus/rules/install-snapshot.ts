@@ -1,10 +1,10 @@
-import type { SnapshotMetadata } from '../../contracts/messages.js';
+import type { SnapshotMetadata, SnapshotResponse } from '../../contracts/messages.js';
 import type { RaftState } from '../state/raft-state.js';
 import { commitTo } from './commit.js';
 
 /** Asks the sender for the chunk at `offset`. */
 export function snapshotChunkStored(replica: RaftState, from: string, snapshotIndex: number, offset: number): void {
-  respondToSnapshot(replica, from, snapshotIndex, offset, false);
+  respondToSnapshot(replica, from, { snapshotIndex, offset, installed: false });
 }
 
 /**
@@ -14,11 +14,11 @@ export function snapshotChunkStored(replica: RaftState, from: string, snapshotIn
 export function snapshotInstalled(replica: RaftState, from: string, snapshot: SnapshotMetadata): boolean {
   const { index, size } = snapshot;
   if (hasSnapshotEntries(replica, snapshot)) {
-    respondToSnapshot(replica, from, index, size, true);
+    respondToSnapshot(replica, from, { snapshotIndex: index, offset: size, installed: true });
     return false;
   }
   replaceLog(replica, snapshot);
-  respondToSnapshot(replica, from, index, size, true);
+  respondToSnapshot(replica, from, { snapshotIndex: index, offset: size, installed: true });
   return true;
 }
 
@@ -46,9 +46,7 @@ export function hasSnapshotEntries(replica: RaftState, { index, term }: Snapshot
 export function respondToSnapshot(
   replica: RaftState,
   to: string,
-  snapshotIndex: number,
-  offset: number,
-  installed: boolean,
+  { snapshotIndex, offset, installed }: Pick<SnapshotResponse, 'snapshotIndex' | 'offset' | 'installed'>,
 ): void {
   if (replica.leader !== to) return;
   const { term } = replica;

@@ -80,7 +80,7 @@ export function advanceTransfer(replica: RaftState, leadership: Leadership): voi
  */
 function campaignInNewTerm(replica: RaftState): void {
   stepDown(replica, 'leadership transfer failed: campaigning in a new term');
-  startElection(replica, true, replica.time.now);
+  startElection(replica, { transfer: true, startedAt: replica.time.now });
 }
 
 /** Campaigns after a TimeoutNow, once this node's state is durable. */
@@ -88,5 +88,5 @@ export function campaignIfAsked(replica: RaftState): void {
   if (!replica.askedToCampaign || !replica.writes.allDurable) return;
   replica.askedToCampaign = false;
   if (replica.role !== 'follower' || !mayCampaign(replica)) return;
-  startElection(replica, true, replica.time.now);
+  startElection(replica, { transfer: true, startedAt: replica.time.now });
 }

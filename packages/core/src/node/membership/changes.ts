@@ -133,7 +133,7 @@ export function planDemote(id: string): Plan {
   return (configuration) => {
     const { promote } = requireMember(configuration, id);
     const { members, voters, learners } = configuration;
-    if (learners.includes(id)) return promote === true ? markedAs(configuration, id, false) : null;
+    if (learners.includes(id)) return promote === true ? markedAs(configuration, id, { promote: false }) : null;
     return { members, voters: voters.filter((voter) => voter !== id), learners: [...learners, id] };
   };
 }
@@ -162,10 +162,14 @@ function wanted(
 ): MembershipTarget | null {
   const isPromised = existing.promote === true;
   if (configuration.voters.includes(existing.id) || isPromised === !learner) return null;
-  return markedAs(configuration, existing.id, !learner);
+  return markedAs(configuration, existing.id, { promote: !learner });
 }
 
-function markedAs({ members, voters, learners }: Configuration, id: string, promote: boolean): MembershipTarget {
+function markedAs(
+  { members, voters, learners }: Configuration,
+  id: string,
+  { promote }: { readonly promote: boolean },
+): MembershipTarget {
   const marked = members.map((member) => {
     const { promote: _, ...rest } = member;
     if (member.id !== id) return member;
