@@ -66,6 +66,9 @@ export type {
   SnapshotResult,
   Stats,
   StopOptions,
+  NewMember,
+  MembershipResult,
+  TransferResult,
 } from './api/types.js';
 export type { Clock, Random, Timer } from './contracts/clock.js';
 export type { Command } from './contracts/command.js';
@@ -192,14 +195,7 @@ export { jsonCodec, rawCodec } from './node/encoding/codecs.js';
 export { ClusterManager } from './node/helpers/cluster-manager.js';
 export { LeadershipChecker } from './node/helpers/leadership-checker.js';
 export type { LeadershipContext, LeadershipTask } from './node/leadership/tasks.js';
-export type { TransferResult } from './node/leadership/transfer.js';
-export type { NewMember } from './node/membership/changes.js';
-export type {
-  AddNodeOptions,
-  MembershipOptions,
-  MembershipResult,
-  ReachOptions,
-} from './node/membership/membership.js';
+export type { AddNodeOptions, MembershipOptions, ReachOptions } from './node/membership/membership.js';
 export type { Change, ChangesOptions } from './node/monitoring/changes.js';
 export type { ReadLogOptions } from './node/monitoring/read-log.js';
 export { RaftNode } from './node/raft-node.js';

@@ -343,3 +343,23 @@ export interface ExternalState {
   /** The same in words, for an operator. */
   readonly note: string;
 }
+
+/** A member to add. */
+export interface NewMember {
+  readonly id: string;
+  readonly address: string;
+  readonly port: number;
+  /** Stays a learner until `promoteNode`. Default: it is promoted once it has caught up. */
+  readonly learner?: boolean;
+  readonly metadata?: Readonly<Record<string, string>>;
+}
+
+/** The change is committed; `index` is that of the configuration now in effect. */
+export interface MembershipResult {
+  readonly index: number;
+}
+
+export interface TransferResult {
+  readonly leader: string;
+  readonly term: number;
+}

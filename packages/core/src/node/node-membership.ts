@@ -1,13 +1,12 @@
-import type { CallOptions } from '../api/types.js';
+import type { CallOptions, NewMember, MembershipResult, TransferResult } from '../api/types.js';
 import { RaftError } from '../contracts/errors.js';
 import { shownNumber } from '../contracts/shown.js';
 import { invalidArgument } from '../util/invalid-argument.js';
 import { checkSignal } from '../util/on-abort.js';
-import { deposes, type LeaderArguments, type LeaderMethod, type MembershipMethod } from './leadership/rpc-methods.js';
-import type { TransferResult } from './leadership/transfer.js';
+import { deposes } from './leadership/rpc-methods.js';
+import type { LeaderArguments, LeaderMethod, LeaderResult, MembershipMethod } from './loop/peer-methods.js';
 import { timeoutOf } from './loop/pending-calls.js';
-import type { NewMember } from './membership/changes.js';
-import type { AddNodeOptions, MembershipOptions, MembershipResult, ReachOptions } from './membership/membership.js';
+import type { AddNodeOptions, MembershipOptions, ReachOptions } from './membership/membership.js';
 import { ReportingNode } from './node-status.js';
 
 /** The part of `RaftNode` that changes the membership and transfers leadership. */
@@ -82,8 +81,7 @@ export abstract class ManagingNode extends ReportingNode {
 
   /** Transfers leadership to `target`, or to the most up-to-date voter. Resolves when the new leader is known. */
   async transferLeadership(target?: string, options?: CallOptions): Promise<TransferResult> {
-    const result = await this.callLeader('transferLeadership', { target: target ?? null }, false, options);
-    return result as TransferResult;
+    return await this.callLeader('transferLeadership', { target: target ?? null }, false, options);
   }
 
   /** Like `transferLeadership()` without a target, but only on the leader itself. */
@@ -98,7 +96,7 @@ export abstract class ManagingNode extends ReportingNode {
 
   private async change<M extends MembershipMethod>(
     method: M,
-    args: LeaderArguments[M],
+    args: LeaderArguments<M>,
     options: MembershipOptions | undefined,
   ): Promise<MembershipResult> {
     const expectedIndex: unknown = options?.expectedIndex;
@@ -107,23 +105,23 @@ export abstract class ManagingNode extends ReportingNode {
       throw new RaftError('RAFT_CONFIG_MISMATCH', message);
     }
     if (options?.dryRun === true) {
-      return (await this.callLeader('checkChange', { method, args }, true, options)) as MembershipResult;
+      return await this.callLeader('checkChange', { method, args }, true, options);
     }
     if (method === 'addNode') this.parts.lifecycle.running().bootstrapper.restoredStart.choose();
     const repeatable = expectedIndex === undefined;
-    return (await this.callLeader(method, args, repeatable, options)) as MembershipResult;
+    return await this.callLeader(method, args, repeatable, options);
   }
 
   /** @internal */
   protected async callLeader<M extends LeaderMethod>(
     method: M,
-    args: LeaderArguments[M],
+    args: LeaderArguments<M>,
     repeatable: boolean,
     options: CallOptions | undefined,
-  ): Promise<unknown> {
+  ): Promise<LeaderResult<M>> {
     const timeoutMs = timeoutOf(options, this.parts.options.membershipTimeoutMs);
     const { calls, tasks } = this.parts.lifecycle.running().leaderService;
-    const call = (): Promise<unknown> => calls.call(method, args, timeoutMs, repeatable, options);
+    const call = (): Promise<LeaderResult<M>> => calls.call(method, args, timeoutMs, repeatable, options);
     return deposes(this.nodeId, method, args) ? tasks.exemptCaller(call) : call();
   }
 }

@@ -1,10 +1,9 @@
+import type { Digests } from '../loop/peer-payloads.js';
 import { majority } from '../../consensus/state/quorum.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { agreeing, type DivergenceParts, stopDiverged } from './divergence.js';
 import type { ReplayGuard } from './replay-guard.js';
-
-type Digests = Readonly<Record<string, string>>;
 
 /**
  * How long to wait before asking a member for its state digests again, if it has not yet applied the entry at which

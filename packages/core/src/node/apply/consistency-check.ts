@@ -1,3 +1,4 @@
+import type { StateHash, Part, Finding } from '../loop/peer-payloads.js';
 import { majority } from '../../consensus/state/quorum.js';
 import { RaftError } from '../../contracts/errors.js';
 import { replaceAdvice } from '../../util/advice.js';
@@ -5,7 +6,7 @@ import { wholeMachine } from '../config/machine-code.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { DifferingMembers } from './differing-members.js';
 import { agreeing, type DivergenceParts, divergenceManual, stopDiverged } from './divergence.js';
-import type { StateHash, StateHashes } from './state-hashes.js';
+import type { StateHashes } from './state-hashes.js';
 
 /** Differing results are logged at most this often. */
 const repeatAfterMs = 3_600_000;
@@ -15,16 +16,6 @@ const restMs = 250;
 
 /** A follower that has applied nothing for this long compares its current state. */
 const quietMs = 1_000;
-
-type Part = 'log' | 'state' | 'result';
-
-/** The outcome of the leader's comparison at one index. */
-interface Finding {
-  readonly index: number;
-  readonly part: Part;
-  /** The majority's value, and the members that have it; null if no majority agrees. */
-  readonly agreed: { readonly value: string | number; readonly ids: readonly string[] } | null;
-}
 
 export interface ConsistencyCheckParts extends DivergenceParts, ContextWith<'peerRpc' | 'applied'> {
   readonly stateHashes: StateHashes;

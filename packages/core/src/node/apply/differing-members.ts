@@ -1,12 +1,6 @@
+import type { Difference } from '../loop/peer-payloads.js';
 import type { HealthFinding } from '../../api/health.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-
-/** A member whose state differed from the leader's at their last comparison, and in which state machines. */
-interface Difference {
-  readonly member: string;
-  readonly leader: string;
-  readonly machines: readonly string[];
-}
 
 export interface DifferingMembersParts extends ContextWith<'peerRpc'> {
   onHealthChanged(): void;
@@ -46,7 +40,7 @@ export class DifferingMembers {
     this.#sendAt = now + sendEveryMs;
     if (leader !== replica.id) {
       // A leader of release 0.4.0 lacks this RPC method, so an error clears the list.
-      peerRpc.ask<Difference[]>(
+      peerRpc.ask(
         leader,
         'differing',
         [],

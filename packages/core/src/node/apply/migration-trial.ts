@@ -1,10 +1,11 @@
+import type { TrialResult } from '../loop/peer-payloads.js';
 import type { Time } from '../../consensus/state/options.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Trials } from '../../contracts/machine-hooks.js';
 import type { EntryContext } from '../../contracts/state-machine.js';
 import { wholeMachine } from '../config/machine-code.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { type TrialResult, TrialResults } from './trial-results.js';
+import { TrialResults } from './trial-results.js';
 
 export interface MigrationTrialParts extends ContextWith<'applied' | 'peerRpc'> {
   readonly runner: { readonly changedAt: number };

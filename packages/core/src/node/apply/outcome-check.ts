@@ -1,14 +1,10 @@
+import type { Range } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Outcomes } from './outcomes.js';
 
 const compareEveryMs = 1_000;
 /** A difference is logged at most this often, because two versions may differ for as long as they run side by side. */
 const logEveryMs = 600_000;
-
-interface Range {
-  readonly from: number;
-  readonly to: number;
-}
 
 export interface OutcomeCheckParts extends ContextWith<'peerRpc' | 'applied'> {
   readonly outcomes: Outcomes;

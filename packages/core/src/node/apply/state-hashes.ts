@@ -1,3 +1,4 @@
+import type { StateHash } from '../loop/peer-payloads.js';
 import { crc32 } from 'node:zlib';
 import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
@@ -6,21 +7,6 @@ import type { StateMachine } from '../../contracts/state-machine.js';
 const spacing = 128;
 /** How many recent state hashes are kept, for comparison with members that lag slightly. */
 const remembered = 512;
-
-/** A member's hashes after it applied the entry at `index`. They must be equal on all members. */
-export interface StateHash {
-  readonly index: number;
-  /** The entry's term, and a checksum of all entries since the previous hash. */
-  readonly log: string;
-  /** The result of `StateMachine.digest`; empty without one. */
-  readonly state: string;
-  /**
-   * Set if `state` is empty because some state machine has no digest: the digests of the state machines that have one.
-   */
-  readonly parts?: Readonly<Record<string, string>>;
-  /** A checksum of this entry's result. */
-  readonly result: number;
-}
 
 /** Hashes the applied log and state, at the same indexes on every member. */
 export class StateHashes {

@@ -1,16 +1,5 @@
+import type { TrialResult } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-
-/** What a member found when it tried the migration of a state machine to `version`. */
-export interface TrialResult {
-  readonly version: number;
-  /** The applied index of the state that it tried. */
-  readonly index: number;
-  readonly durationMs: number;
-  /** When the trial ended. Between members, this counts from the time of the response, so it is negative. */
-  readonly endedAt: number;
-  /** What the migration threw; null if it passed. */
-  readonly error: string | null;
-}
 
 interface TrialResponse {
   /** The boot id of the member when it was asked. */

@@ -1,3 +1,4 @@
+import type { Place, PeerReport } from '../loop/peer-payloads.js';
 import type { Discovery } from '../../contracts/discovery.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import type { Identity } from '../../disk/identity.js';
@@ -5,8 +6,7 @@ import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable, notDialable } from '../../log/member-checks.js';
 import type { Admission } from '../identity/admission-client.js';
-import type { Place } from '../identity/probes.js';
-import { type PeerReport, Probes } from '../identity/probes.js';
+import { Probes } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { AutomaticChanges } from '../membership/automatic-changes.js';
 import { UnlistedMembers } from '../membership/unlisted-members.js';

@@ -1,23 +1,12 @@
+import type { Place, JoinRequest, JoinResponse } from '../loop/peer-payloads.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import { isDialable } from '../../log/member-checks.js';
 import { sourceOf } from '../../log/origin.js';
 import { isLoopback } from '../../util/loopback.js';
-import type { Place } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { isSamePlace } from './discovered-peers.js';
-
-/** The requester's address. Its id comes from the connection. */
-interface JoinRequest extends Place {
-  /** The backup that the requester was restored from. */
-  readonly source?: string;
-}
-
-/** Empty if the node was added; otherwise the reason. */
-interface JoinResponse {
-  readonly refusal: string;
-}
 
 export interface JoiningParts extends ContextWith<'peerRpc'> {
   readonly leaderRpc: LeaderRpc;

@@ -1,25 +1,16 @@
+import type { Place, RejoinRequest, RejoinResponse } from '../loop/peer-payloads.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { backupAdvice } from '../../util/advice.js';
 import { originOf } from '../identity/admission-server.js';
-import type { Place } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { EventListener } from '../loop/emitter.js';
 import { statusOf } from '../loop/failure-detector.js';
 import type { AutomaticChanges } from '../membership/automatic-changes.js';
 import { planReset } from '../membership/changes.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-
-/** The requester's address. Its connection gives its id and incarnation. */
-interface RejoinRequest extends Place {
-  /** The cluster UUID and term of the requester's data; null if it has none. */
-  readonly data: { readonly origin: string; readonly term: number } | null;
-}
-
-/** Empty if the request was granted, otherwise the reason. Null from a node that is not the leader. */
-type RejoinResponse = { readonly refusal: string } | null;
 
 export interface RejoiningParts extends ContextWith<'peerRpc'> {
   readonly automaticChanges: AutomaticChanges;

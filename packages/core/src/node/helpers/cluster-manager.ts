@@ -1,6 +1,6 @@
-import type { NodeInfo } from '../../api/types.js';
+import type { NodeInfo, MembershipResult } from '../../api/types.js';
 import { RaftError } from '../../contracts/errors.js';
-import type { AddNodeOptions, MembershipOptions, MembershipResult } from '../membership/membership.js';
+import type { AddNodeOptions, MembershipOptions } from '../membership/membership.js';
 import type { RaftNode } from '../raft-node.js';
 
 /** The part of a node that the manager uses. */

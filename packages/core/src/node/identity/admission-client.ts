@@ -1,3 +1,4 @@
+import type { AdmissionRequest, AdmissionResult, Electorate, AdmissionResponse } from '../loop/peer-payloads.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import { parseBootId } from '../../consensus/state/peer-identity.js';
 import { majority, quorumValue } from '../../consensus/state/quorum.js';
@@ -8,15 +9,7 @@ import { newerFormat } from '../../contracts/newer-format.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import {
-  type AdmissionRequest,
-  type AdmissionResponse,
-  type AdmissionResult,
-  type Electorate,
-  electorateOf,
-  originOf,
-  placeOfConfiguration,
-} from './admission-server.js';
+import { electorateOf, originOf, placeOfConfiguration } from './admission-server.js';
 import type { OwnBoot } from './own-boot.js';
 
 /** How many rounds of requests the remaining members have to object after a majority has accepted. */

@@ -1,79 +1,17 @@
+import type { AdmissionRequest, AdmissionResult, Electorate, AdmissionResponse } from '../loop/peer-payloads.js';
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
 import { type PeerIdentity, parseBootId } from '../../consensus/state/peer-identity.js';
-import type { Configuration } from '../../contracts/configuration.js';
-import type { Boot } from '../../disk/identity.js';
 import { memberOf } from '../../log/configuration.js';
-import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import { isAfter, type LogPosition } from '../../log/terms.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { KnownBoots } from './known-boots.js';
 
-/** A starting node's request to be admitted in this boot. */
-export interface AdmissionRequest {
-  readonly id: string;
-  readonly life: string;
-  /** The requester's term; null if it has no log, and so belongs to no cluster yet. */
-  readonly term: number | null;
-  /** Earlier incarnations of this storage, abandoned because they lost their hard state. */
-  readonly formerly: readonly string[];
-  /** The position of the requester's configuration, if that lists its current incarnation; otherwise null. */
-  readonly memberSince: LogPosition | null;
-  /** The cluster UUID of the requester's log; empty if it has none. */
-  readonly origin: string;
-  /**
-   * The requester's current boot epoch, a counter that rises at each start and periodically after it. The boot id in
-   * `life` contains the epoch at which this run started.
-   */
-  readonly boot: number;
-  /** The requester's previous boot. */
-  readonly previous: Boot | null;
-  /** The requester reaches too few members: relay the request to the others. */
-  readonly relay: boolean;
-  readonly capabilities?: StatedCapabilities;
-}
-
-/**
- * - `accepted`: the boot is recorded durably.
- * - `outdated`: a later boot of this incarnation is known, so the data are an old copy or another process uses them.
- * - `otherData`: the member has a different incarnation.
- * - `otherCluster`: the data belong to another cluster, or predate a recovery or restore of this one.
- * - `forgotten`: the member lost its hard state and has a new incarnation; the leader readmits it as a learner.
- * - `unsure`: the responder cannot tell, because it is not admitted yet or has not caught up.
- */
-export type AdmissionResult = 'accepted' | 'outdated' | 'otherData' | 'otherCluster' | 'forgotten' | 'unsure';
-
-/** The voters, as far as a node knows. */
-export interface Electorate extends Pick<Configuration, 'voters' | 'oldVoters'> {
-  /** The index of this configuration, and of the latest one known to be committed. */
-  readonly index: number;
-  readonly committedIndex: number;
-}
-
 export function electorateOf({ configuration, log, committedConfigurationIndex }: Replica): Electorate {
   const { voters, oldVoters } = configuration;
   return { voters, oldVoters, index: log.configurationIndex, committedIndex: committedConfigurationIndex };
-}
-
-export interface AdmissionResponse {
-  readonly life: string;
-  readonly ruling: AdmissionResult;
-  /** The responses of the peers that the request was relayed to. */
-  readonly others: Readonly<Record<string, AdmissionResult>>;
-  readonly configuration: Electorate;
-  /** The requester's incarnation in this configuration; empty if it has none. */
-  readonly incarnation: string;
-  /**
-   * The highest index that the requester acknowledged to this leader before it restarted; 0 if unknown. A requester
-   * whose log ends earlier has lost entries. `term` is the responder's term.
-   */
-  readonly counted: number;
-  readonly term: number;
-  /** Whether the responder is the leader in that term. */
-  readonly leads: boolean;
-  readonly capabilities?: StatedCapabilities;
 }
 
 export interface AdmissionServerParts extends ContextWith<'peerRpc' | 'capabilities'> {

@@ -1,19 +1,7 @@
+import type { Place, PeerReport } from '../loop/peer-payloads.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { HeldStart } from '../../disk/unstarted.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { originOf } from './admission-server.js';
-
-/** What a node reports to any peer, member or not. */
-export interface PeerReport {
-  /** The UUID of the node's cluster; empty when it has none, or is catching up with a new one. */
-  readonly origin: string;
-  readonly incarnation: string;
-  readonly leader: string | null;
-  /** Set while the node holds back the start of a restored or recovered cluster. */
-  readonly held: Omit<HeldStart, 'firstBlock'> | null;
-  /** The address at which the responder dials the requester. The response arrived, so that address works. */
-  readonly dials: Place | null;
-}
 
 export interface Probe {
   /**
@@ -102,9 +90,4 @@ export class Probes {
     this.askedAt.delete(id);
     this.probes.delete(id);
   }
-}
-
-export interface Place {
-  readonly address: string;
-  readonly port: number;
 }

@@ -9,12 +9,13 @@ import {
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Sender } from '../../contracts/transport.js';
 import { notLeader } from '../loop/error-factories.js';
+import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
 import { requestBody } from '../loop/peer-rpc.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 /** The methods that the leader runs for any member, by name. Arguments and results are JSON. */
-export type LeaderMethods = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
+export type LeaderHandlers = Readonly<Record<string, (args: unknown, timeoutMs: number) => Promise<unknown>>>;
 
 /** Bytes reserved in a request message for the fields other than its JSON body. */
 const callOverheadBytes = 1_024;
@@ -82,7 +83,7 @@ interface Attempts {
 }
 
 export interface LeaderRpcParts extends ContextWith<'calls' | 'conditions' | 'capabilities' | 'ids'> {
-  readonly methods: LeaderMethods;
+  readonly methods: LeaderHandlers;
 }
 
 /** Runs a method on the leader, locally or remotely, and follows leader changes. */
@@ -95,13 +96,13 @@ export class LeaderRpc {
    * Runs `method` on the current leader, and resolves with its result. Pass `repeatable` for an idempotent method,
    * which is then retried even if a lost leader may have run it already.
    */
-  async call(
-    method: string,
-    args: unknown,
+  async call<M extends LeaderMethod>(
+    method: M,
+    args: LeaderArguments<M>,
     timeoutMs: number,
     repeatable: boolean,
     options?: CallOptions,
-  ): Promise<unknown> {
+  ): Promise<LeaderResult<M>> {
     const { replica, clock } = this.parts;
     const attempts: Attempts = { method, repeatable, deadline: clock.now() + timeoutMs, options, mayBeDone: false };
     for (;;) {
@@ -109,7 +110,7 @@ export class LeaderRpc {
       const leader = await this.leader(remaining, options).catch((error: unknown) => giveUp(attempts, error));
       const { term } = replica;
       try {
-        return await this.ask(attempts, leader, args, remaining);
+        return (await this.ask(attempts, leader, args, remaining)) as LeaderResult<M>;
       } catch (error) {
         if (error instanceof NoResponse) attempts.mayBeDone = true;
         else await this.untilNext(attempts, leader, term, error);

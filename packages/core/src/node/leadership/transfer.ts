@@ -1,15 +1,10 @@
-import type { CallOptions } from '../../api/types.js';
+import type { CallOptions, TransferResult } from '../../api/types.js';
 import { checkTransfer, type TransferOutcome, type TransferRejection } from '../../consensus/rules/transfer.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { shown } from '../../contracts/shown.js';
 import { notLeader } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { TaskDrain } from './task-drain.js';
-
-export interface TransferResult {
-  readonly leader: string;
-  readonly term: number;
-}
 
 export interface TransfersParts extends ContextWith<'driver' | 'conditions'> {
   readonly taskDrain: Pick<TaskDrain, 'before'>;

@@ -4,10 +4,16 @@ import { RaftError } from '../../contracts/errors.js';
 import type { CallRequest, CallResponse } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
+import type { PeerMethods } from './peer-methods.js';
 import type { RequestIds } from './request-ids.js';
 
 /** Handles a peer's request. Arguments and responses are plain data. */
 type Method = (from: PeerIdentity, args: never) => unknown;
+
+/** What a handler returns. `undefined` is sent as null. */
+type Returned<M extends keyof PeerMethods, Result = PeerMethods[M]['result']> = Result extends null
+  ? null | undefined
+  : Result;
 
 interface PendingRequest {
   readonly peer: string;
@@ -48,7 +54,10 @@ export class PeerRpc {
   ) {}
 
   /** Registers the handler for `method`. */
-  on<Args>(method: string, handler: (from: PeerIdentity, args: Args) => unknown): void {
+  on<M extends keyof PeerMethods>(
+    method: M,
+    handler: (from: PeerIdentity, args: PeerMethods[M]['args']) => Returned<M> | Promise<Returned<M>>,
+  ): void {
     this.methods.set(method, handler);
   }
 
@@ -56,11 +65,11 @@ export class PeerRpc {
    * Sends a request. `failed` is called if the peer responds with an error, for example because its release lacks the
    * method.
    */
-  ask<Result>(
+  ask<M extends keyof PeerMethods>(
     peer: string,
-    method: string,
-    args: unknown,
-    answered: (handler: Result) => void,
+    method: M,
+    args: PeerMethods[M]['args'],
+    answered: (result: PeerMethods[M]['result']) => void,
     failed?: () => void,
   ): void {
     const body = requestBody(method, args);

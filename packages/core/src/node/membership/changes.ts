@@ -1,3 +1,4 @@
+import type { NewMember } from '../../api/types.js';
 import type { MembershipTarget } from '../../consensus/rules/membership.js';
 import type { Leadership } from '../../consensus/state/leader-state.js';
 import type { Configuration, Member } from '../../contracts/configuration.js';
@@ -5,16 +6,6 @@ import { RaftError } from '../../contracts/errors.js';
 import { shown } from '../../contracts/shown.js';
 import { memberOf } from '../../log/configuration.js';
 import { checkDialable, checkMember } from '../../log/member-checks.js';
-
-/** A member to add. */
-export interface NewMember {
-  readonly id: string;
-  readonly address: string;
-  readonly port: number;
-  /** Stays a learner until `promoteNode`. Default: it is promoted once it has caught up. */
-  readonly learner?: boolean;
-  readonly metadata?: Readonly<Record<string, string>>;
-}
 
 /** A configuration change: returns the target membership, or null if nothing needs to change. */
 export type Plan = (configuration: Configuration) => MembershipTarget | null;

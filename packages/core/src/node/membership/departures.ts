@@ -1,3 +1,4 @@
+import type { DepartureRequest, DepartureResponse } from '../loop/peer-payloads.js';
 import { majority } from '../../consensus/state/quorum.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
@@ -7,18 +8,6 @@ import type { Autopilot } from './autopilot.js';
 import { isAtLimit, newcomersOf, planSwap } from './changes.js';
 import type { Membership } from './membership.js';
 import { appendTestEntry, storedIndex, type WriteCheckParts } from './write-check.js';
-
-/** A member's notice to the leader that it is about to stop. */
-export interface DepartureRequest {
-  readonly id: string;
-  readonly incarnation: string;
-  /** Whether it asks to be removed. */
-  readonly leaves: boolean;
-}
-
-export interface DepartureResponse {
-  readonly isRemoved: boolean;
-}
 
 export interface DeparturesParts extends WriteCheckParts {
   readonly membership: Pick<Membership, 'change' | 'isIdle'>;

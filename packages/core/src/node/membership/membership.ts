@@ -1,4 +1,4 @@
-import type { CallOptions } from '../../api/types.js';
+import type { CallOptions, NewMember, MembershipResult } from '../../api/types.js';
 import {
   type MembershipRejection,
   type MembershipTarget,
@@ -12,7 +12,6 @@ import { notLeader } from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Autopilot } from './autopilot.js';
 import {
-  type NewMember,
   type Plan,
   planAdd,
   planDemote,
@@ -45,11 +44,6 @@ export interface ReachOptions extends MembershipOptions {
 
 /** The options of `addNode`. */
 export type AddNodeOptions = ReachOptions & Pick<NewMember, 'learner' | 'metadata'>;
-
-/** The change is committed; `index` is that of the configuration now in effect. */
-export interface MembershipResult {
-  readonly index: number;
-}
 
 export interface MembershipParts extends ContextWith<'driver' | 'conditions' | 'capabilities'> {
   readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;

@@ -1,12 +1,4 @@
-/** Both clocks of a node at one moment. */
-export interface ClockReading {
-  /** Monotonic milliseconds. The origin differs in every boot. */
-  readonly now: number;
-  /** Wall-clock milliseconds. */
-  readonly wall: number;
-  /** Wall-clock milliseconds at which this boot began; distinguishes boots. */
-  readonly startedAt: number;
-}
+import type { ClockReading } from '../loop/peer-payloads.js';
 
 interface Comparison {
   readonly ours: number;

@@ -1,3 +1,4 @@
+import type { Introduction } from '../loop/peer-payloads.js';
 import type { QuorumStatus } from '../../api/events.js';
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import { coreVersion } from '../../util/version.js';
@@ -8,7 +9,7 @@ import { IndexTimes } from '../telemetry/index-times.js';
 import { Rates, type Sample } from '../telemetry/rates.js';
 import { ownVersions } from './machine-versions.js';
 import { MemberEvents } from './member-events.js';
-import { type Introduction, Peers } from './peer-monitor.js';
+import { Peers } from './peer-monitor.js';
 import { QuotaMonitor } from './quota.js';
 import { Stalls } from './stalls.js';
 import { Ticker } from './ticker.js';

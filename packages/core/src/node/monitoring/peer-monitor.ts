@@ -1,31 +1,8 @@
+import type { Introduction } from '../loop/peer-payloads.js';
 import type { PartVersions } from '../../contracts/machine-hooks.js';
-import type { StatedCapabilities } from '../../log/feature-level.js';
 import type { WallOffset } from '../apply/clock-proposer.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { type ClockReading, ClockSkew } from './clock-skew.js';
-
-/** What a node reports to its peers about itself. */
-export interface Introduction extends ClockReading {
-  /** The version of `@raft/core`. */
-  readonly version: string;
-  /** The URL of the node's admin API. */
-  readonly adminUrl: string | null;
-  readonly appUrl?: string;
-  /** The version of the node's state machine. Default 1. */
-  readonly applicationVersion?: number;
-  readonly parts?: PartVersions;
-  /**
-   * `wantedParts` names the state machines that a waiting command needs started. `isSettling` means that other
-   * processes of this member are still connecting, so no version may rise yet. Release 0.3.0 sends neither.
-   */
-  readonly wantedParts?: readonly string[];
-  readonly isSettling?: boolean;
-  /** A leader's cluster time. A follower that has restarted since the last entry has no other way to learn it. */
-  readonly leaderTime?: { readonly term: number; readonly clusterTime: number };
-  readonly capabilities?: StatedCapabilities;
-  /** The node's disk is below the free-space reserve. */
-  readonly isDiskLow?: boolean;
-}
+import { ClockSkew } from './clock-skew.js';
 
 /** Polling intervals: for a new or unresponsive peer, and for a known one. */
 const askEveryMs = 1_000;

@@ -1,18 +1,10 @@
+import type { FetchRequest } from '../loop/peer-payloads.js';
 import { EntryBlock } from '../../contracts/entry-block.js';
 import type { LogPosition } from '../../log/terms.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 /** Maximum bytes of entries per response; a larger block is sent alone. */
 const responseBytes = 256 * 1024;
-
-/**
- * Requests the entries between two positions. A log that contains the second position has the same entries before it
- * (§5.3).
- */
-interface FetchRequest {
-  readonly after: LogPosition;
-  readonly upTo: LogPosition;
-}
 
 /** `unanswered`: no peer responded. `missing`: no responding peer has them. */
 export type NoEntries = 'unanswered' | 'missing';

@@ -1,8 +1,8 @@
+import type { DepartureRequest, DepartureResponse } from '../loop/peer-payloads.js';
 import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import type { NodeContext } from '../context/context.js';
 import { isAtLimit, newcomersOf } from '../membership/changes.js';
-import type { DepartureRequest, DepartureResponse } from '../membership/departures.js';
 import type { Parts } from './parts.js';
 
 const pollMs = 20;
@@ -116,9 +116,9 @@ async function ask<C, R, Q, A>(
   const late = new RaftError('RAFT_TIMEOUT', `no leader completed the request within ${timeoutMs} ms`);
   const limit = clock.setTimer(() => giveUp.abort(late), timeoutMs);
   try {
-    return (await leaderService.calls.call('depart', request, timeoutMs, true, {
+    return await leaderService.calls.call('depart', request, timeoutMs, true, {
       signal: giveUp.signal,
-    })) as DepartureResponse;
+    });
   } catch (error) {
     // The response can get lost, because the leader drops its connection to a removed member.
     if (hasLeft()) return { isRemoved: true };

@@ -1,11 +1,8 @@
+import type { AdmissionRequest, AdmissionResponse } from '../../../src/node/loop/peer-payloads.js';
 import type { Replica } from '../../../src/consensus/replica.js';
 import { memoryStorage } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
-import {
-  type AdmissionRequest,
-  type AdmissionResponse,
-  AdmissionServer,
-} from '../../../src/node/identity/admission-server.js';
+import { AdmissionServer } from '../../../src/node/identity/admission-server.js';
 import { KnownBoots } from '../../../src/node/identity/known-boots.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
