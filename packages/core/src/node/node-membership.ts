@@ -81,7 +81,7 @@ export abstract class ManagingNode extends ReportingNode {
 
   /** Transfers leadership to `target`, or to the most up-to-date voter. Resolves when the new leader is known. */
   async transferLeadership(target?: string, options?: CallOptions): Promise<TransferResult> {
-    return await this.callLeader('transferLeadership', { target: target ?? null }, false, options);
+    return await this.callLeader('transferLeadership', { target: target ?? null }, { repeatable: false }, options);
   }
 
   /** Like `transferLeadership()` without a target, but only on the leader itself. */
@@ -105,23 +105,23 @@ export abstract class ManagingNode extends ReportingNode {
       throw new RaftError('RAFT_CONFIG_MISMATCH', message);
     }
     if (options?.dryRun === true) {
-      return await this.callLeader('checkChange', { method, args }, true, options);
+      return await this.callLeader('checkChange', { method, args }, { repeatable: true }, options);
     }
     if (method === 'addNode') this.parts.lifecycle.running().bootstrapper.restoredStart.choose();
     const repeatable = expectedIndex === undefined;
-    return await this.callLeader(method, args, repeatable, options);
+    return await this.callLeader(method, args, { repeatable }, options);
   }
 
   /** @internal */
   protected async callLeader<M extends LeaderMethod>(
     method: M,
     args: LeaderArguments<M>,
-    repeatable: boolean,
+    { repeatable }: { readonly repeatable: boolean },
     options: CallOptions | undefined,
   ): Promise<LeaderResult<M>> {
     const timeoutMs = timeoutOf(options, this.parts.options.membershipTimeoutMs);
     const { calls, tasks } = this.parts.lifecycle.running().leaderService;
-    const call = (): Promise<LeaderResult<M>> => calls.call(method, args, timeoutMs, repeatable, options);
+    const call = (): Promise<LeaderResult<M>> => calls.call(method, args, { timeoutMs, repeatable }, options);
     return deposes(this.nodeId, method, args) ? tasks.exemptCaller(call) : call();
   }
 }

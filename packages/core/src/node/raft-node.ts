@@ -181,7 +181,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   async confirmState(): Promise<void> {
     const left = this.deadlineOf(undefined, 2 * this.options.electionTimeoutMaxMs);
     await this.lifecycle.running().catchUpCheck.run(async () => {
-      const index = await this.callLeader('barrier', { keepsDigests: true }, true, left());
+      const index = await this.callLeader('barrier', { keepsDigests: true }, { repeatable: true }, left());
       return this.waitFor(index, left()).then(() => index);
     });
     this.lifecycle.running();
@@ -379,7 +379,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   /** Appends an empty entry. Resolves once it and everything before it are applied here, with the index applied by then. */
   async barrier(options?: CallOptions): Promise<number> {
     const left = this.deadlineOf(options, this.options.applyTimeoutMs);
-    const index = await this.callLeader('barrier', {}, true, left());
+    const index = await this.callLeader('barrier', {}, { repeatable: true }, left());
     return this.waitFor(index, left());
   }
 

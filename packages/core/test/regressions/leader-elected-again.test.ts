@@ -27,7 +27,7 @@ it('a follower resends an unanswered request when the same leader is re-elected 
       options: { electionTimeoutMinMs: 100 },
     }),
   );
-  const call = leaderRpc.call('removeNode', {}, 5_000, true).catch(() => {});
+  const call = leaderRpc.call('removeNode', {}, { timeoutMs: 5_000, repeatable: true }).catch(() => {});
   await after(10);
   replica.term = 2;
   leaderRpc.leaderChanged();

@@ -67,7 +67,7 @@ export class Joining {
       'the address of this node has changed',
     );
     leaderRpc
-      .call('updateNode', { id: replica.id, ...now }, options.membershipTimeoutMs, true)
+      .call('updateNode', { id: replica.id, ...now }, { timeoutMs: options.membershipTimeoutMs, repeatable: true })
       .catch((error: unknown) => {
         this.announced = null;
         logger.warn({ err: error }, 'could not update the address of this node in the cluster; retrying');
@@ -83,7 +83,11 @@ export class Joining {
         const message = `node '${id}' was removed from this cluster; run addNode('${id}') to add it again`;
         throw new RaftError('RAFT_NODE_REMOVED', message);
       }
-      await leaderRpc.call('addNode', { member: { id, address, port } }, options.membershipTimeoutMs, true);
+      await leaderRpc.call(
+        'addNode',
+        { member: { id, address, port } },
+        { timeoutMs: options.membershipTimeoutMs, repeatable: true },
+      );
       return { refusal: '' };
     } catch (error) {
       return { refusal: RaftError.from(error).message };

@@ -63,7 +63,11 @@ export class OwnAddress {
       'updating the address of this node',
     );
     leaderRpc
-      .call('updateNode', { id: replica.id, address, port }, options.membershipTimeoutMs, true)
+      .call(
+        'updateNode',
+        { id: replica.id, address, port },
+        { timeoutMs: options.membershipTimeoutMs, repeatable: true },
+      )
       // The next response from a member retries this.
       .catch((error: unknown) => logger.debug({ err: error }, 'the address was not updated'))
       .finally(() => {

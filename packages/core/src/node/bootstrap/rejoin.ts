@@ -91,9 +91,14 @@ export class Rejoining {
     };
     emitter.on('node.left', onLeft);
     try {
-      await leaderRpc.call('addNode', { member: { id, ...place } }, options.membershipTimeoutMs, true, {
-        signal: left.signal,
-      });
+      await leaderRpc.call(
+        'addNode',
+        { member: { id, ...place } },
+        { timeoutMs: options.membershipTimeoutMs, repeatable: true },
+        {
+          signal: left.signal,
+        },
+      );
     } catch (error) {
       if (!left.signal.aborted) throw error;
     } finally {

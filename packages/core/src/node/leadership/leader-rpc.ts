@@ -99,8 +99,7 @@ export class LeaderRpc {
   async call<M extends LeaderMethod>(
     method: M,
     args: LeaderArguments<M>,
-    timeoutMs: number,
-    repeatable: boolean,
+    { timeoutMs, repeatable }: { readonly timeoutMs: number; readonly repeatable: boolean },
     options?: CallOptions,
   ): Promise<LeaderResult<M>> {
     const { replica, clock } = this.parts;

@@ -51,7 +51,7 @@ export class MemberCodes {
    * because it may return with older code. To start the state machine (`isStart`), the member's last reported version
    * counts, so that the member does not block the first command.
    */
-  versionOf(id: string, part: string, isStart: boolean): number {
+  versionOf(id: string, part: string, { isStart }: { readonly isStart: boolean }): number {
     const { replica, options, capabilities, peers } = this.parts;
     if (id === replica.id) return options.code.stated.parts?.[part] ?? 0;
     return (peers().partsOf(id) ?? (isStart ? capabilities.codeOf(id)?.parts : undefined))?.[part] ?? 0;
@@ -64,12 +64,12 @@ export class MemberCodes {
     // process that shares its directory.
     if (id === replica.id) return `${id} (another process of its directory has older code)`;
     if (!peers().isReached(id)) return `${id} (not reached)`;
-    return part === wholeMachine ? id : `${id} (${this.versionOf(id, part, false) || 'not deployed'})`;
+    return part === wholeMachine ? id : `${id} (${this.versionOf(id, part, { isStart: false }) || 'not deployed'})`;
   }
 
   /** The members that keep the state machine `part` below `version`. */
   below(version: number, part: string, isStart: boolean): readonly string[] {
-    return this.members.filter((id) => this.versionOf(id, part, isStart) < version);
+    return this.members.filter((id) => this.versionOf(id, part, { isStart }) < version);
   }
 
   /**
@@ -105,6 +105,6 @@ export class MemberCodes {
   }
 
   private lowest(part: string, isStart: boolean): number {
-    return Math.min(...this.members.map((id) => this.versionOf(id, part, isStart)));
+    return Math.min(...this.members.map((id) => this.versionOf(id, part, { isStart })));
   }
 }

@@ -28,7 +28,7 @@ export function machinesOf(
     // A member that is down blocks every version increase. It does not block the start of a state machine that it last
     // reported having.
     const allowedBy = ({ id, machines }: NodeInfo): number =>
-      version === 0 ? memberCodes.versionOf(id, name, true) : (machines?.[name] ?? 0);
+      version === 0 ? memberCodes.versionOf(id, name, { isStart: true }) : (machines?.[name] ?? 0);
     const holders = latestVersion > version ? nodes.filter((node) => allowedBy(node) < latestVersion) : [];
     return { name, version, latestVersion, heldBackBy: holders.map(({ id }) => id) };
   });

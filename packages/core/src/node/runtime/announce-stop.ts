@@ -116,9 +116,14 @@ async function ask<C, R, Q, A>(
   const late = new RaftError('RAFT_TIMEOUT', `no leader completed the request within ${timeoutMs} ms`);
   const limit = clock.setTimer(() => giveUp.abort(late), timeoutMs);
   try {
-    return await leaderService.calls.call('depart', request, timeoutMs, true, {
-      signal: giveUp.signal,
-    });
+    return await leaderService.calls.call(
+      'depart',
+      request,
+      { timeoutMs, repeatable: true },
+      {
+        signal: giveUp.signal,
+      },
+    );
   } catch (error) {
     // The response can get lost, because the leader drops its connection to a removed member.
     if (hasLeft()) return { isRemoved: true };

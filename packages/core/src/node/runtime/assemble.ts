@@ -223,7 +223,7 @@ function withState<C, R, Q, A>(
     onStale: () => {
       // Without a leader this fails, but the next leader appends an entry anyway.
       const { calls } = later().leaderService;
-      calls.call('barrier', {}, options.electionTimeoutMaxMs, true).catch(() => {});
+      calls.call('barrier', {}, { timeoutMs: options.electionTimeoutMaxMs, repeatable: true }).catch(() => {});
     },
   });
   const indexJump = new IndexJump({ ...below, applier, snapshotter: snapshots.snapshotter });

@@ -33,7 +33,9 @@ it.each(['leaderChanged', 'unreachable'] as const)(
   'a request that is not idempotent is sent once, also after %s',
   async (event) => {
     const { replica, asked, leaderRpc, conditions } = follower();
-    const call = leaderRpc.call('transferLeadership', {}, 1_000, false).catch((error: unknown) => error);
+    const call = leaderRpc
+      .call('transferLeadership', {}, { timeoutMs: 1_000, repeatable: false })
+      .catch((error: unknown) => error);
     await after(10);
     Object.assign(replica, { leader: 'c', term: 2 });
     leaderRpc[event]('a');
@@ -46,7 +48,9 @@ it.each(['leaderChanged', 'unreachable'] as const)(
 
 it('a request that a lost leader may have executed is indeterminate when no other leader is found', async () => {
   const { replica, leaderRpc } = follower();
-  const call = leaderRpc.call('removeNode', {}, 1_000, true).catch((error: unknown) => error);
+  const call = leaderRpc
+    .call('removeNode', {}, { timeoutMs: 1_000, repeatable: true })
+    .catch((error: unknown) => error);
   await after(10);
   replica.leader = null;
   leaderRpc.unreachable('a');
@@ -55,7 +59,9 @@ it('a request that a lost leader may have executed is indeterminate when no othe
 
 it('a request that a lost leader may have executed is indeterminate if the next node turns out not to be the leader', async () => {
   const { leaderRpc, asked } = follower();
-  const call = leaderRpc.call('removeNode', {}, 1_000, true).catch((error: unknown) => error);
+  const call = leaderRpc
+    .call('removeNode', {}, { timeoutMs: 1_000, repeatable: true })
+    .catch((error: unknown) => error);
   await after(10);
   leaderRpc.unreachable('a');
   await until(() => asked.length === 2);
@@ -67,7 +73,7 @@ it('a request that a lost leader may have executed is indeterminate if the next 
 
 it('a response is accepted only from the leader that got the request', async () => {
   const { leaderRpc } = follower();
-  const call = leaderRpc.call('barrier', {}, 1_000, true);
+  const call = leaderRpc.call('barrier', {}, { timeoutMs: 1_000, repeatable: true });
   await after(10);
   for (const [id, body] of [
     ['c', '5'],
