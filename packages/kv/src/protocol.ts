@@ -138,6 +138,7 @@ export type MapQuery =
   | { readonly type: 'access'; readonly [inProcess]?: true }
   | EtcdQuery;
 
+/** The compiler demands a row for every command that is newer than `set`, `cas` and `delete`. */
 const versionOfType: ReadonlyMap<unknown, number> = new Map(
   Object.entries({
     txn: since.transactions,
@@ -152,7 +153,8 @@ const versionOfType: ReadonlyMap<unknown, number> = new Map(
     rate: since.rateLimits,
     access: since.users,
     as: since.users,
-  } satisfies Record<(Version2Command | Version3Command | RequestAs)['type'], number>),
+    raiseSequence: since.raiseSequence,
+  } satisfies Record<Exclude<MapCommand | RequestAs, KvCommand>['type'], number>),
 );
 
 /**
@@ -161,8 +163,7 @@ const versionOfType: ReadonlyMap<unknown, number> = new Map(
  */
 export function versionOf(command: unknown): number {
   const type = (command as { readonly type?: unknown } | null | undefined)?.type;
-  if (type === 'raiseSequence') return since.raiseSequence;
-  if (type === 'as' && ['txn', 'raiseSequence'].includes(Object((command as RequestAs).request).type)) {
+  if (type === 'as' && Object((command as RequestAs).request).type !== 'as') {
     return Math.max(since.users, versionOf((command as RequestAs).request));
   }
   if (type === 'etcd' && (command as { readonly request?: { readonly op?: unknown } }).request?.op === 'disarm') {
