@@ -1,15 +1,11 @@
 import { RaftError } from '@raft/core';
+import { guardCallback } from '@raft/core/internal';
 import type { AdminApiOptions } from './options.js';
 
 /** Applies the option `reword`. If that fails, the text stays as it is: an error must still reach its caller. */
 export function rewordedText(text: string, { reword }: AdminApiOptions): string {
-  try {
-    const result: unknown = reword?.(text);
-    if (result instanceof Promise) result.catch(() => {});
-    return typeof result === 'string' ? result : text;
-  } catch {
-    return text;
-  }
+  const result: unknown = guardCallback(() => reword?.(text));
+  return typeof result === 'string' ? result : text;
 }
 
 export function reworded(error: unknown, options: AdminApiOptions): RaftError {

@@ -1,5 +1,5 @@
 import { heapBytes, RaftError } from '@raft/core';
-import { ByteBudget, Pacer } from '@raft/core/internal';
+import { guardCallback, ByteBudget, Pacer } from '@raft/core/internal';
 import { Connection, notRunning } from './connection.js';
 import type { AnyNode, Carrier, ClientConnection, ConnectionOptions, Permit } from './contracts.js';
 import type { Host } from './host.js';
@@ -141,12 +141,11 @@ export class ClientServer {
 
   /** If `reword` fails, the client gets the original error, which says whether its call has taken effect. */
   #reworded(error: RaftError): RaftError {
-    try {
+    const reworded = guardCallback(() => {
       const result: unknown = this.#options.reword?.(error);
-      if (result instanceof Promise) result.catch(() => {});
-      else if (result) return RaftError.from(result);
-    } catch {}
-    return error;
+      return result && !(result instanceof Promise) ? RaftError.from(result) : result;
+    });
+    return reworded instanceof RaftError ? reworded : error;
   }
 
   #describe(thrown: unknown): string {

@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
-import { isPromise } from 'node:util/types';
 import type { Logger } from '@raft/core';
+import { guardCallback } from '@raft/core/internal';
 import type { LoggerOptions } from 'pino';
 import { loadPino, loadPinoPretty } from '../on-demand.cjs';
 import { isTree } from '../path.js';
@@ -21,14 +21,8 @@ function ignore(): void {}
 /** Drops the lines that cannot be written: a full disk or a closed pipe must not stop the node. */
 function writerTo(sink: LineSink): (line: string) => void {
   if (sink instanceof EventEmitter && !sink.listeners('error').includes(ignore)) sink.on('error', ignore);
-  return (line) => {
-    try {
-      const result = sink.write(line);
-      if (result instanceof Promise || isPromise(result)) result.catch(ignore);
-    } catch {
-      // There is no other place to report it.
-    }
-  };
+  // There is no other place to report a failure.
+  return (line) => void guardCallback(() => sink.write(line));
 }
 
 /** The fields of a line that hold sentences. */

@@ -1,5 +1,6 @@
 import { inspect } from 'node:util';
-import { isNativeError, isPromise } from 'node:util/types';
+import { isNativeError } from 'node:util/types';
+import { guardCallback } from './guard-callback.js';
 
 /** Logs one line: structured fields first, then the message. */
 export type LogMethod = (fields: Readonly<Record<string, unknown>>, message: string) => void;
@@ -79,12 +80,8 @@ function guarded(logger: Logger): Logger {
   const at =
     (level: Level): LogMethod =>
     (fields, message) => {
-      try {
-        const result: unknown = logger[level](fields, message);
-        if (isPromise(result)) result.catch(() => {});
-      } catch {
-        // A failure of the logger cannot be logged, and must not end the process.
-      }
+      // A failure of the logger cannot be logged, so it is dropped.
+      guardCallback(() => logger[level](fields, message));
     };
   const made = loggerOf(at, (bindings) => guarded(logger.child(bindings)));
   guardedLoggers.add(made);

@@ -1,5 +1,6 @@
 import type { RaftEvent, RaftEvents, RaftEventType } from '../../api/events.js';
 import type { Logger } from '../../contracts/logger.js';
+import { guardCallback } from '../../contracts/guard-callback.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { Observers } from './observers.js';
 
@@ -92,12 +93,7 @@ export class Emitter {
     const failed = (error: unknown): void => {
       this.logger.error({ err: error, event: event.type }, 'an event listener failed');
     };
-    try {
-      const done = listener(event);
-      if (isPromiseLike(done)) done.then(undefined, failed);
-    } catch (error) {
-      failed(error);
-    }
+    guardCallback(() => listener(event), failed, isPromiseLike);
   }
 }
 

@@ -1,6 +1,7 @@
 import type { ObservedSpan, Observer, SpanEnd } from '../../api/observer.js';
 import type { Logger } from '../../contracts/logger.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
+import { guardCallback } from '../../contracts/guard-callback.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 
 /** The observer methods that return nothing: all except `spanBegan`. */
@@ -54,11 +55,7 @@ export class Observers {
       // The casts are safe: the method name determines the argument's type.
       const notify = (what: never): void => {
         for (const observer of wanting) {
-          try {
-            this.watch(name, (observer[name] as (what: never) => unknown)(what));
-          } catch (error) {
-            this.threw(name, error);
-          }
+          this.guard(name, () => (observer[name] as (what: never) => unknown)(what));
         }
       };
       if (wanting.length > 0) Object.assign(combined, { [name]: notify });
@@ -74,22 +71,9 @@ export class Observers {
     };
   }
 
-  private guard<T>(method: keyof Observer, call: () => T): T | undefined {
-    try {
-      return this.watch(method, call());
-    } catch (error) {
-      this.threw(method, error);
-      return undefined;
-    }
-  }
-
   /** An observer's method may be `async`, although nothing waits for it. */
-  private watch<T>(method: keyof Observer, result: T): T {
-    if (isPromiseLike(result)) result.then(undefined, (error: unknown) => this.threw(method, error));
-    return result;
-  }
-
-  private threw(method: keyof Observer, error: unknown): void {
-    this.logger.error({ err: error, method }, 'an observer threw');
+  private guard<T>(method: keyof Observer, call: () => T): T | undefined {
+    const threw = (error: unknown): void => this.logger.error({ err: error, method }, 'an observer threw');
+    return guardCallback(call, threw, isPromiseLike);
   }
 }
