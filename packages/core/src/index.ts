@@ -56,6 +56,8 @@ export type {
   Consistency,
   ExternalState,
   MachineInfo,
+  MembershipResult,
+  NewMember,
   NodeInfo,
   NodeState,
   NumberingSession,
@@ -66,8 +68,6 @@ export type {
   SnapshotResult,
   Stats,
   StopOptions,
-  NewMember,
-  MembershipResult,
   TransferResult,
 } from './api/types.js';
 export type { Clock, Random, Timer } from './contracts/clock.js';

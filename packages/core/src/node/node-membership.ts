@@ -1,4 +1,4 @@
-import type { CallOptions, NewMember, MembershipResult, TransferResult } from '../api/types.js';
+import type { CallOptions, MembershipResult, NewMember, TransferResult } from '../api/types.js';
 import { RaftError } from '../contracts/errors.js';
 import { shownNumber } from '../contracts/shown.js';
 import { invalidArgument } from '../util/invalid-argument.js';

@@ -1,10 +1,10 @@
-import type { AdmissionRequest, AdmissionResponse } from '../../src/node/loop/peer-payloads.js';
 import { expect, it } from 'vitest';
 import { memoryStorage, type RaftError } from '../../src/index.js';
 import { votersOnly } from '../../src/log/configuration.js';
 import { Admission } from '../../src/node/identity/admission-client.js';
 import { AdmissionServer } from '../../src/node/identity/admission-server.js';
 import { KnownBoots } from '../../src/node/identity/known-boots.js';
+import type { AdmissionRequest, AdmissionResponse } from '../../src/node/loop/peer-payloads.js';
 import type { PeerRpc } from '../../src/node/loop/peer-rpc.js';
 import { capabilities } from '../node/support/capabilities.js';
 import { addressOf } from '../node/support/cluster.js';

@@ -72,7 +72,7 @@ export class Applier<C, R, Q, A> {
   /** The log was replaced by a snapshot that is not durable yet: nothing is applied until it is restored. */
   private awaitsRestore = false;
   private captures: CaptureRequest[] = [];
-  private tasks: (() => Promise<void>)[] = [];
+  private readonly tasks: (() => Promise<void>)[] = [];
   private running: Promise<void> | null = null;
   /** An apply, capture or restore is in progress: synchronously, or in `running`. */
   private busy = false;

@@ -1,6 +1,6 @@
-import type { Digests } from '../loop/peer-payloads.js';
 import { majority } from '../../consensus/state/quorum.js';
 import { RaftError } from '../../contracts/errors.js';
+import type { Digests } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { agreeing, type DivergenceParts, stopDiverged } from './divergence.js';
 import type { ReplayGuard } from './replay-guard.js';

@@ -1,8 +1,8 @@
-import type { StateHash, Part, Finding } from '../loop/peer-payloads.js';
 import { majority } from '../../consensus/state/quorum.js';
 import { RaftError } from '../../contracts/errors.js';
 import { replaceAdvice } from '../../util/advice.js';
 import { wholeMachine } from '../config/machine-code.js';
+import type { Finding, Part, StateHash } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { DifferingMembers } from './differing-members.js';
 import { agreeing, type DivergenceParts, divergenceManual, stopDiverged } from './divergence.js';

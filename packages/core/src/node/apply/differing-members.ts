@@ -1,5 +1,5 @@
-import type { Difference } from '../loop/peer-payloads.js';
 import type { HealthFinding } from '../../api/health.js';
+import type { Difference } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 export interface DifferingMembersParts extends ContextWith<'peerRpc'> {

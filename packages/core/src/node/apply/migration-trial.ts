@@ -1,9 +1,9 @@
-import type { TrialResult } from '../loop/peer-payloads.js';
 import type { Time } from '../../consensus/state/options.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Trials } from '../../contracts/machine-hooks.js';
 import type { EntryContext } from '../../contracts/state-machine.js';
 import { wholeMachine } from '../config/machine-code.js';
+import type { TrialResult } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { TrialResults } from './trial-results.js';
 

@@ -1,7 +1,7 @@
-import type { StateHash } from '../loop/peer-payloads.js';
 import { crc32 } from 'node:zlib';
 import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
+import type { StateHash } from '../loop/peer-payloads.js';
 
 /** All members hash their state every this many entries. */
 const spacing = 128;

@@ -1,4 +1,3 @@
-import type { Place } from '../loop/peer-payloads.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { Configuration } from '../../contracts/configuration.js';
 import type { PeerAddress } from '../../contracts/transport.js';
@@ -6,6 +5,7 @@ import { memberOf } from '../../log/configuration.js';
 import { isAddress, isDialable } from '../../log/member-checks.js';
 import { isLoopback } from '../../util/loopback.js';
 import type { NodeContext } from '../context/context.js';
+import type { Place } from '../loop/peer-payloads.js';
 import { membershipChanges } from '../membership/diff.js';
 import { type DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 

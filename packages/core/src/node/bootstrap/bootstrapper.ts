@@ -1,4 +1,3 @@
-import type { Place, PeerReport } from '../loop/peer-payloads.js';
 import type { Discovery } from '../../contracts/discovery.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import type { Identity } from '../../disk/identity.js';
@@ -8,6 +7,7 @@ import { isDialable, notDialable } from '../../log/member-checks.js';
 import type { Admission } from '../identity/admission-client.js';
 import { Probes } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
+import type { PeerReport, Place } from '../loop/peer-payloads.js';
 import type { AutomaticChanges } from '../membership/automatic-changes.js';
 import { UnlistedMembers } from '../membership/unlisted-members.js';
 import type { ContextWith } from '../shared/shared-parts.js';

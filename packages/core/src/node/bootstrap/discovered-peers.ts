@@ -1,4 +1,3 @@
-import type { Place } from '../loop/peer-payloads.js';
 import { setMaxListeners } from 'node:events';
 import type { Timer } from '../../contracts/clock.js';
 import type { DiscoveredNode, Discovery, DiscoveryChange } from '../../contracts/discovery.js';
@@ -7,6 +6,7 @@ import type { PeerAddress } from '../../contracts/transport.js';
 import { byId } from '../../log/configuration.js';
 import { isLoopback } from '../../util/loopback.js';
 import type { NodeContext } from '../context/context.js';
+import type { Place } from '../loop/peer-payloads.js';
 import { GuessedIds } from './guessed-ids.js';
 
 /** Bounds of the exponential backoff after a registry failure. */

@@ -1,5 +1,5 @@
-import type { Place } from '../loop/peer-payloads.js';
 import type { DiscoveredNode } from '../../contracts/discovery.js';
+import type { Place } from '../loop/peer-payloads.js';
 
 /** How the built-in transports name the node that answered instead of the one that was dialled. */
 const otherNode = /: ([\w.-]+) is at this address|(?:two nodes claim to be|listens at that address:) ([\w.-]+)/;

@@ -1,10 +1,10 @@
-import type { Place, JoinRequest, JoinResponse } from '../loop/peer-payloads.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import { isDialable } from '../../log/member-checks.js';
 import { sourceOf } from '../../log/origin.js';
 import { isLoopback } from '../../util/loopback.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
+import type { JoinRequest, JoinResponse, Place } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { isSamePlace } from './discovered-peers.js';
 

@@ -1,10 +1,10 @@
-import type { Place } from '../loop/peer-payloads.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable } from '../../log/member-checks.js';
 import { isLoopback } from '../../util/loopback.js';
 import type { NodeContext } from '../context/context.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
+import type { Place } from '../loop/peer-payloads.js';
 import { isSamePlace } from './discovered-peers.js';
 
 export interface OwnAddressParts extends NodeContext {

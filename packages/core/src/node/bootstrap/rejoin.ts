@@ -1,4 +1,3 @@
-import type { Place, RejoinRequest, RejoinResponse } from '../loop/peer-payloads.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
@@ -8,6 +7,7 @@ import { originOf } from '../identity/admission-server.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { EventListener } from '../loop/emitter.js';
 import { statusOf } from '../loop/failure-detector.js';
+import type { Place, RejoinRequest, RejoinResponse } from '../loop/peer-payloads.js';
 import type { AutomaticChanges } from '../membership/automatic-changes.js';
 import { planReset } from '../membership/changes.js';
 import type { ContextWith } from '../shared/shared-parts.js';

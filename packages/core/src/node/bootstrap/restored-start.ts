@@ -1,4 +1,3 @@
-import type { PeerReport } from '../loop/peer-payloads.js';
 import { majority } from '../../consensus/state/quorum.js';
 import { unstartedKey } from '../../disk/keys.js';
 import type { HeldStart } from '../../disk/unstarted.js';
@@ -6,6 +5,7 @@ import { sourceOf } from '../../log/origin.js';
 import { isAfter } from '../../log/terms.js';
 import { backupAdvice } from '../../util/advice.js';
 import type { Probes } from '../identity/probes.js';
+import type { PeerReport } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { removalAdvice } from './search.js';
 

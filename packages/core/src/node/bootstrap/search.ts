@@ -1,7 +1,7 @@
-import type { Place } from '../loop/peer-payloads.js';
 import type { Discovery, DiscoveryDescription } from '../../contracts/discovery.js';
 import { isLoopback, isRemote } from '../../util/loopback.js';
 import type { NodeContext } from '../context/context.js';
+import type { Place } from '../loop/peer-payloads.js';
 import type { BootstrapGuard } from './bootstrap-guard.js';
 import type { DiscoveredPeers } from './discovered-peers.js';
 

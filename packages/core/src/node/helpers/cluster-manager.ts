@@ -1,4 +1,4 @@
-import type { NodeInfo, MembershipResult } from '../../api/types.js';
+import type { MembershipResult, NodeInfo } from '../../api/types.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { AddNodeOptions, MembershipOptions } from '../membership/membership.js';
 import type { RaftNode } from '../raft-node.js';

@@ -1,4 +1,3 @@
-import type { AdmissionRequest, AdmissionResult, Electorate, AdmissionResponse } from '../loop/peer-payloads.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import { parseBootId } from '../../consensus/state/peer-identity.js';
 import { majority, quorumValue } from '../../consensus/state/quorum.js';
@@ -8,6 +7,7 @@ import { RaftError } from '../../contracts/errors.js';
 import { newerFormat } from '../../contracts/newer-format.js';
 import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
+import type { AdmissionRequest, AdmissionResponse, AdmissionResult, Electorate } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { electorateOf, originOf, placeOfConfiguration } from './admission-server.js';
 import type { OwnBoot } from './own-boot.js';

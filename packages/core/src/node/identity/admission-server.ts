@@ -1,4 +1,3 @@
-import type { AdmissionRequest, AdmissionResult, Electorate, AdmissionResponse } from '../loop/peer-payloads.js';
 import type { Replica } from '../../consensus/replica.js';
 import { isSameEpoch } from '../../consensus/rules/cluster-epoch.js';
 import { precedesOwnData } from '../../consensus/rules/incarnation-check.js';
@@ -6,6 +5,7 @@ import { type PeerIdentity, parseBootId } from '../../consensus/state/peer-ident
 import { memberOf } from '../../log/configuration.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import { isAfter, type LogPosition } from '../../log/terms.js';
+import type { AdmissionRequest, AdmissionResponse, AdmissionResult, Electorate } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { KnownBoots } from './known-boots.js';
 

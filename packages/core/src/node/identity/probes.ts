@@ -1,5 +1,5 @@
-import type { Place, PeerReport } from '../loop/peer-payloads.js';
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
+import type { PeerReport, Place } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { originOf } from './admission-server.js';
 

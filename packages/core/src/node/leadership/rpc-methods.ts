@@ -1,5 +1,5 @@
-import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
 import { RaftError } from '../../contracts/errors.js';
+import type { LeaderArguments, LeaderMethod, LeaderResult } from '../loop/peer-methods.js';
 import type { Departures } from '../membership/departures.js';
 import type { Membership } from '../membership/membership.js';
 import type { LeaderHandlers } from './leader-rpc.js';

@@ -1,6 +1,6 @@
 import type { RaftEvent, RaftEvents, RaftEventType } from '../../api/events.js';
-import type { Logger } from '../../contracts/logger.js';
 import { guardCallback } from '../../contracts/guard-callback.js';
+import type { Logger } from '../../contracts/logger.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { Observers } from './observers.js';
 

@@ -1,7 +1,7 @@
 import type { ObservedSpan, Observer, SpanEnd } from '../../api/observer.js';
+import { guardCallback } from '../../contracts/guard-callback.js';
 import type { Logger } from '../../contracts/logger.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
-import { guardCallback } from '../../contracts/guard-callback.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 
 /** The observer methods that return nothing: all except `spanBegan`. */

@@ -5,8 +5,9 @@
  * The names and fields are a permanent wire format: add methods and optional fields, but change none. A member that
  * lacks a method responds with an error.
  */
-import type { NewMember, MembershipResult, TransferResult } from '../../api/types.js';
+
 import type { MemberReport } from '../../api/report.js';
+import type { MembershipResult, NewMember, TransferResult } from '../../api/types.js';
 import type {
   AdmissionRequest,
   AdmissionResponse,

@@ -1,9 +1,9 @@
-import type { DepartureRequest, DepartureResponse } from '../loop/peer-payloads.js';
 import { majority } from '../../consensus/state/quorum.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import { notLeader } from '../loop/error-factories.js';
 import { statusOf } from '../loop/failure-detector.js';
+import type { DepartureRequest, DepartureResponse } from '../loop/peer-payloads.js';
 import type { Autopilot } from './autopilot.js';
 import { isAtLimit, newcomersOf, planSwap } from './changes.js';
 import type { Membership } from './membership.js';

@@ -1,4 +1,4 @@
-import type { CallOptions, NewMember, MembershipResult } from '../../api/types.js';
+import type { CallOptions, MembershipResult, NewMember } from '../../api/types.js';
 import {
   type MembershipRejection,
   type MembershipTarget,

@@ -1,8 +1,8 @@
-import type { Introduction } from '../loop/peer-payloads.js';
 import type { QuorumStatus } from '../../api/events.js';
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import { coreVersion } from '../../util/version.js';
 import type { Memory } from '../limits/memory-budget.js';
+import type { Introduction } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { Histogram } from '../telemetry/histogram.js';
 import { IndexTimes } from '../telemetry/index-times.js';

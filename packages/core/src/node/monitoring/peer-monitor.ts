@@ -1,6 +1,6 @@
-import type { Introduction } from '../loop/peer-payloads.js';
 import type { PartVersions } from '../../contracts/machine-hooks.js';
 import type { WallOffset } from '../apply/clock-proposer.js';
+import type { Introduction } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ClockSkew } from './clock-skew.js';
 

@@ -1,6 +1,6 @@
-import type { FetchRequest } from '../loop/peer-payloads.js';
 import { EntryBlock } from '../../contracts/entry-block.js';
 import type { LogPosition } from '../../log/terms.js';
+import type { FetchRequest } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 /** Maximum bytes of entries per response; a larger block is sent alone. */

@@ -1,7 +1,7 @@
-import type { DepartureRequest, DepartureResponse } from '../loop/peer-payloads.js';
 import { RaftError } from '../../contracts/errors.js';
 import { memberOf } from '../../log/configuration.js';
 import type { NodeContext } from '../context/context.js';
+import type { DepartureRequest, DepartureResponse } from '../loop/peer-payloads.js';
 import { isAtLimit, newcomersOf } from '../membership/changes.js';
 import type { Parts } from './parts.js';
 

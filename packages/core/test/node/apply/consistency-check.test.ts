@@ -1,10 +1,10 @@
-import type { StateHash } from '../../../src/node/loop/peer-payloads.js';
 import { describe, expect, it } from 'vitest';
 import type { AppliedEntry, Logger, RaftNode } from '../../../src/index.js';
 import { silentLogger } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { ConsistencyCheck } from '../../../src/node/apply/consistency-check.js';
 import type { StateHashes } from '../../../src/node/apply/state-hashes.js';
+import type { StateHash } from '../../../src/node/loop/peer-payloads.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { after } from '../support/clock.js';
 import { addressOf, TestCluster, until } from '../support/cluster.js';

@@ -1,9 +1,9 @@
-import type { AdmissionRequest, AdmissionResponse } from '../../../src/node/loop/peer-payloads.js';
 import type { Replica } from '../../../src/consensus/replica.js';
 import { memoryStorage } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { AdmissionServer } from '../../../src/node/identity/admission-server.js';
 import { KnownBoots } from '../../../src/node/identity/known-boots.js';
+import type { AdmissionRequest, AdmissionResponse } from '../../../src/node/loop/peer-payloads.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { addressOf } from './cluster.js';

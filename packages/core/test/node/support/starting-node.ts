@@ -1,7 +1,7 @@
-import type { AdmissionRequest, AdmissionResult, AdmissionResponse } from '../../../src/node/loop/peer-payloads.js';
 import type { RaftError } from '../../../src/index.js';
 import { votersOnly } from '../../../src/log/configuration.js';
 import { Admission } from '../../../src/node/identity/admission-client.js';
+import type { AdmissionRequest, AdmissionResponse, AdmissionResult } from '../../../src/node/loop/peer-payloads.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
 import { after } from './clock.js';
