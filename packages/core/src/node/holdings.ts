@@ -19,7 +19,9 @@ export interface Holding {
 /** @internal */
 export interface WindDownOptions {
   readonly timeoutMs: number;
-  /** Opts in to releasing what may still be in use: see `StopOptions`. */
+  /**
+   * If set, a stop also releases holdings that may still be in use, after this many milliseconds: see `StopOptions`.
+   */
   readonly releaseAfterMs?: number | undefined;
 }
 

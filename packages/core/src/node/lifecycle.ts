@@ -25,7 +25,10 @@ const closeTimeoutMs = 30_000;
 interface StopTimes {
   readonly timeoutMs: number;
   readonly releaseAfterMs: number | undefined;
-  /** Only a `timeoutMs` that the caller has given shortens leaving. */
+  /**
+   * The caller's limit for leaving the cluster (`leaveOnStop`). Infinite unless the caller has passed `timeoutMs`, so
+   * that the default timeout does not cut the removal short.
+   */
   readonly leaveMs: number;
 }
 
@@ -33,7 +36,8 @@ function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs }: Stop
   const timeoutMs = graceful ? toNumber('timeoutMs', given === undefined ? stopTimeoutMs : given) : 0;
   return {
     timeoutMs,
-    // Converting `false` or an empty variable would give 0, and release locks that are in use.
+    // Only a number counts. Converting `false` or an empty environment variable would give 0, and the stop would then
+    // release locks that are in use.
     releaseAfterMs: typeof releaseAfterMs === 'number' ? releaseAfterMs : undefined,
     leaveMs: given === undefined ? Number.POSITIVE_INFINITY : timeoutMs,
   };
@@ -128,7 +132,8 @@ export class Lifecycle<C, R, Q, A> {
   stop(options?: StopOptions): Promise<void> {
     const stop = (): Promise<void> => {
       try {
-        // A stop cannot be repeated, so a wrong option must not end it halfway.
+        // Validate the options before the stop begins: it cannot be repeated, so it must not fail halfway on an invalid
+        // option.
         this.closing ??= this.close(stopTimesOf(options ?? {}));
         return this.closing;
       } catch (error) {
@@ -290,7 +295,10 @@ export class Lifecycle<C, R, Q, A> {
     return snapshotMs;
   }
 
-  /** This comes last, because a removed member can complete no request. */
+  /**
+   * Tells the leader that this member is stopping and, with `leaveOnStop`, asks to be removed. This is the last step of
+   * the graceful phase, because a removed member can complete no request.
+   */
   private async depart(timeoutMs: number, leaveMs: number): Promise<void> {
     const { clock, leaveOnStop } = this.options;
     const leaves = leaveOnStop === true && !this.staysMember;
@@ -343,7 +351,7 @@ export class Lifecycle<C, R, Q, A> {
     if (!isReported) warnOfFailure(this.nodeId, error);
     this.emitter.emit('node.failed', { nodeId: this.nodeId, error: error.message });
     this.shuttingDown = this.unlessItHangs(this.shutDown());
-    // `stop` reports this error, but may never be called.
+    // A shutdown that hangs rejects `stop`. The program may never call `stop`, so the rejection is also handled here.
     void this.shuttingDown.catch(() => {}).then(() => this.ending.reached(error));
     this.closing = this.shuttingDown;
   }

@@ -126,7 +126,10 @@ export abstract class ManagingNode extends ReportingNode {
   }
 }
 
-/** The member as it is now, because the change is made later. The leader rejects what is not valid. */
+/**
+ * Copies the member, because the request is sent later and the caller may modify its object meanwhile. Validation is
+ * left to the leader.
+ */
 function copyOf(member: NewMember): NewMember {
   const { id, address, port, learner, metadata } = Object(member);
   const isObject = typeof metadata === 'object' && metadata !== null && !Array.isArray(metadata);

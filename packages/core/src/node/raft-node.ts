@@ -319,7 +319,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       this.consistencies.read(new ReadCall(this.consistencies, query, machine, settings, resolve, reject), timeoutMs);
     });
     const consistency = options.consistency ?? 'linearizable';
-    // Observers make labels of it, so an unknown one must not reach them.
+    // Observers use the consistency level as a metric label, so an invalid value must not reach them.
     return isConsistency(consistency) ? observedRead(answer, consistency, this.options) : answer;
   }
 

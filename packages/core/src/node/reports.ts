@@ -37,7 +37,7 @@ class ReportCall extends Call<MemberReport> {
   }
 }
 
-/** Makes this node's report, and requests those of other members. Does nothing until it is asked. */
+/** Makes this node's report, and requests those of other members. It does no work in the background. */
 export class Reports {
   readonly sections = new Map<string, (argument: unknown) => unknown>();
 

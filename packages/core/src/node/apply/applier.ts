@@ -125,7 +125,7 @@ export class Applier<C, R, Q, A> {
     return this.idle();
   }
 
-  /** Fails a capture that waits for the state machine, so that `stop` need not wait for it. */
+  /** Rejects a capture that is waiting for the state machine's `snapshot()`, so that `stop` need not wait for it. */
   abandonCapture(): void {
     this.capturer.abandon?.();
   }

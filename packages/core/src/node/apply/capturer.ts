@@ -6,7 +6,10 @@ import type { Sessions } from '../../sessions/sessions.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { NodeContext } from '../context/context.js';
 
-/** How long a restore waits for the stream of a snapshot to close. One that hangs must not keep the member behind for ever. */
+/**
+ * How long a restore waits for the state machine's snapshot streams to close. Without a limit, a stream that hangs
+ * would keep this member from ever catching up.
+ */
 const closeWithinMs = 30_000;
 
 /** The replicated state, taken between two applies so that it can be written as a snapshot. */
@@ -15,7 +18,7 @@ export interface Capture {
   readonly term: number;
   readonly clusterTime: number;
   readonly stream: AsyncIterable<Uint8Array>;
-  /** Only in a checkpoint: the size of the state that it leaves out. */
+  /** Set only for a checkpoint: the size of the state, which stays in the state machine's own storage. */
   readonly stateBytes?: number;
   /** Closes the state machine's stream, also when `stream` was never read. */
   close(): Promise<unknown>;
@@ -56,7 +59,10 @@ export class Capturer {
     return { ...position, stream: this.withSessions({ [Symbol.asyncIterator]: () => ({ next }) }), close };
   }
 
-  /** A failure must stop the node: after a failed sync, a second one can succeed although the data are lost. */
+  /**
+   * Captures a checkpoint: the state machine syncs its own storage, and the stream omits its state. A failure must stop
+   * the node, because after a failed sync a second one can succeed although the data are lost.
+   */
   async checkpoint(position: Position): Promise<Capture> {
     const { stateMachine } = this.parts;
     const { index } = position;
@@ -75,7 +81,10 @@ export class Capturer {
     }
   }
 
-  /** Call it before `restore`, which replaces the files that a stream may read. That stream's snapshot is discarded anyway. */
+  /**
+   * Closes the open snapshot streams of a persistent state machine. Call it before `restore`, which replaces the files
+   * that they may be reading. The snapshots that they feed are discarded anyway.
+   */
   async closeStreams(): Promise<void> {
     const { clock, logger } = this.parts;
     if (this.open.size === 0) return;

@@ -37,7 +37,8 @@ export class CatchUpCheck {
     const enough = majority(voters.length);
     if (replayGuard === null || replayGuard.lastCallIndex <= replayGuard.checksThrough) return;
     if (others.length < enough) return;
-    // If there is no leader, or it runs 0.3.0, no digests are kept. The periodic comparison still runs.
+    // If there is no leader, or it runs release 0.3.0, no digests are kept and this check is skipped. The periodic
+    // comparison still runs.
     const index = await digestBarrier().catch(() => 0);
     const ours = replayGuard.digestsAt(index);
     if (ours === undefined) return;

@@ -6,7 +6,8 @@ import { FeatureLevel } from '../../log/feature-level.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 /**
- * Bounds of a member's wall clock minus this node's monotonic clock. They differ by the round-trip time of a message.
+ * The lower and upper bound of a clock offset: a member's wall clock minus this node's monotonic clock. The bounds are
+ * one message round trip apart.
  */
 export interface WallOffset {
   readonly low: number;

@@ -14,7 +14,7 @@ const repeatAfterMs = 3_600_000;
 /** A follower sends its leader a state hash at most this often. */
 const restMs = 250;
 
-/** A follower that has applied nothing for this long compares its current state. */
+/** A follower that has applied nothing for this long sends the leader a hash of its current state. */
 const quietMs = 1_000;
 
 export interface ConsistencyCheckParts extends DivergenceParts, ContextWith<'peerRpc' | 'applied'> {
@@ -33,8 +33,8 @@ export class ConsistencyCheck {
   private comparedAt = Number.NEGATIVE_INFINITY;
   private isAsking = false;
   /**
-   * Different results are not logged again before this time. Two versions may return different ones for as long as they
-   * run side by side.
+   * Differing command results are not logged again before this time, because two versions of an application may return
+   * different results for as long as they run side by side.
    */
   private silentUntil = Number.NEGATIVE_INFINITY;
 
@@ -68,8 +68,8 @@ export class ConsistencyCheck {
   }
 
   /**
-   * An idle cluster does not reach the next index at which states are hashed, so its followers compare their current
-   * state.
+   * On an idle follower, sends the leader a hash of the current state. This is needed because an idle cluster does not
+   * reach the next index at which all members hash their state.
    */
   poll(now: number): void {
     const { replica, peerRpc, applied, onFailure } = this.parts;

@@ -65,8 +65,9 @@ export class ControlProposer {
   }
 
   /**
-   * Whether this leader has applied an entry of its own term, and its last control entry. It is not ready during a
-   * trial, because a wake-up that it appended then would keep it from appending the migration once that has passed.
+   * Whether this leader may append a control entry: it has applied an entry of its own term, and its previous control
+   * entry. False during a migration's trial run, because a wake-up appended then would still be pending when the trial
+   * passes, and would block the migration's entry.
    */
   private get isReady(): boolean {
     const { replica, applied } = this.parts;
@@ -96,7 +97,7 @@ export class ControlProposer {
   private rise(time: Time): Control | null {
     const { replica, runner, options, versionOf, memberCodes } = this.parts;
     if (options.applicationVersion > runner.version) {
-      // A member that is down prevents a higher version, because it may return with older code.
+      // The version cannot rise while a member is down, because that member may return with older code.
       const version = Math.min(...[replica.id, ...replica.others()].map((id) => versionOf(id) ?? 1));
       const migration = { part: wholeMachine, previousVersion: runner.version, version };
       if (version > runner.version && this.trial.passes(migration, time)) return { kind: 'version', version };

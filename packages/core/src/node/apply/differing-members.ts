@@ -9,8 +9,9 @@ export interface DifferingMembersParts extends ContextWith<'peerRpc'> {
 const sendEveryMs = 1_000;
 
 /**
- * Keeps what `ConsistencyCheck` has found, for the health check `state-hashes`. The leader has the list. While a member's
- * copy is not empty, a leader keeps sending it and a follower keeps requesting it, so restarts and lost messages do no harm.
+ * Lists the members whose state `ConsistencyCheck` has found to differ from the leader's, for the health check
+ * `state-hashes`. The leader maintains the list, and followers hold copies. While its own list is not empty, a leader
+ * keeps sending it and a follower keeps requesting it, so restarts and lost messages do no harm.
  */
 export class DifferingMembers {
   readonly #parts: DifferingMembersParts;

@@ -1,15 +1,16 @@
 import { RaftError } from '../../contracts/errors.js';
 
-/** The codes of Node, better-sqlite3 and LevelDB for a disk that is full or fails. */
+/** The error codes with which Node, better-sqlite3 and LevelDB report a full or failing disk. */
 const diskCodes = /^(ENOSPC|EDQUOT|EFBIG|EIO|EROFS|SQLITE_FULL|SQLITE_IOERR\w*|LEVEL_IO_ERROR)$/;
 /** `SQLITE_IOERR` and `SQLITE_FULL`, as `node:sqlite` reports them. */
 const sqliteNumbers = [10, 13];
-/** A chain of causes can be a cycle. */
+/** How many errors of a `cause` chain are inspected. The limit is needed because the chain can be circular. */
 const maxCauses = 8;
 
 /**
- * The next step if the state machine's error comes from its disk; otherwise undefined. The code is not at fault then, and
- * skipping the entry would make this member differ from the others.
+ * Advice for the operator if the state machine's error comes from its disk; otherwise undefined. The usual advice does
+ * not apply then: the code is not at fault, and skipping the entry would make this member's state differ from the
+ * others'.
  */
 export function diskAdvice(error: unknown): string | undefined {
   for (let depth = 0, next = error; depth < maxCauses && next instanceof Object; depth++) {
@@ -23,7 +24,7 @@ export function diskAdvice(error: unknown): string | undefined {
   return undefined;
 }
 
-/** Adds that advice to an error that has none yet, such as one of `restore`. */
+/** Adds `diskAdvice` to a disk error that is not yet a `RaftError`, such as one that `restore` has thrown. */
 export function withDiskAdvice(error: unknown): unknown {
   const advice = error instanceof RaftError ? undefined : diskAdvice(error);
   if (advice === undefined) return error;

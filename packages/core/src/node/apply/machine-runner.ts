@@ -102,7 +102,7 @@ export class MachineRunner<C, R> {
   /** Refreshes `wakeTime` from the state machine. Call it between applies, whenever the state may have changed. */
   readWakeTime(): void {
     const time = this.options.stateMachine.nextWakeTime?.() ?? undefined;
-    // A database driver may give a bigint, which would throw in the arithmetic of the leader's timer.
+    // Convert to a number: a database driver may return a bigint, on which the leader's timer arithmetic would throw.
     this.wakeTime = time === undefined ? undefined : Number(time);
   }
 

@@ -20,9 +20,15 @@ interface Migration {
   readonly version: number;
 }
 
-/** Later commands can break a migration, so a trial that has passed counts only for this many times its duration. */
+/**
+ * A successful trial stays valid for this multiple of its duration. It expires because later commands can make the
+ * migration fail.
+ */
 const validFor = 30;
-/** A failed trial is repeated only after this many times its duration, so that trials leave time to serve. */
+/**
+ * A failed trial is repeated only after this multiple of its duration, so that the leader has time to serve requests
+ * between trials.
+ */
 const pauseFor = 20;
 
 /**
@@ -61,7 +67,8 @@ export class MigrationTrial {
     if (this.#justPassed?.part === part && this.#justPassed.version === version) return true;
     if (this.#isRunning) return false;
     if (this.#leading.term !== replica.term) this.#leading = { term: replica.term, since: time.now };
-    // The start of a state machine does not wait for members that are down.
+    // For a state machine's first version, the other members are not asked for their trials, so that a member that is
+    // down cannot delay its start.
     const others = previousVersion === 0 ? [] : this.#results.ofOthers(part, version);
     if (others === null) return false;
     const own = this.#results.own.get(part);
@@ -101,7 +108,9 @@ export class MigrationTrial {
     return now >= Math.max(failed.endedAt, this.#leading.since) + pauseFor * failed.durationMs;
   }
 
-  /** For a trial on a copy of the state, which needs no lock. */
+  /**
+   * Runs a trial synchronously, and returns whether it passed. It works on a copy of the state, so it needs no lock.
+   */
   #tryAtOnce(migration: Migration, trial: () => void): boolean {
     const startedAt = this.#parts.clock.now();
     try {

@@ -17,7 +17,10 @@ function mixText(hash: number, text: string): number {
   return mixed;
 }
 
-/** Hashes a result. Members compare these hashes and replays are checked against them, so a change needs a new method in `OutcomeCheck`. */
+/**
+ * Hashes a result. Members compare these hashes and replays are checked against them, so a change to the algorithm
+ * needs a new RPC method in `OutcomeCheck`.
+ */
 class ResultHasher {
   private valuesLeft = 0;
   private readonly mixResult = (result: unknown): number => this.mixValue(0x81_1c_9d_c5, result);
@@ -48,7 +51,10 @@ class ResultHasher {
     return mixed;
   }
 
-  /** Most results are plain objects, for which this loop gives the same hash and allocates nothing. */
+  /**
+   * Fast path for plain objects, which most results are. It gives the same hash as the general loop in `mixValue`, and
+   * allocates nothing.
+   */
   private mixProperties(hash: number, object: object): number {
     let mixed = hash;
     for (const name in object) {

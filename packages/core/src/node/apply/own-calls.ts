@@ -3,7 +3,10 @@ import type { OwnCall } from '../../contracts/machine-hooks.js';
 
 export const rejectedOutcome = 1;
 
-/** Stands for the original error of a command that was rejected before the restart, and that this code would accept. */
+/**
+ * The error for a replayed command that was rejected before the restart, but that the current code would accept. The
+ * command stays rejected, and this error takes the place of the original one.
+ */
 export const keptRejection: CommandRejected = new CommandRejected(
   'an earlier release of the state machine has rejected the command',
 );
@@ -19,8 +22,8 @@ export function describeCall({ kind, type }: OwnCall): string {
 }
 
 /**
- * The log has a command that this code lacks. The member that proposed it has it, so rejecting it here would make their
- * states differ.
+ * Thrown for a logged command whose type this node's code does not support. The member that proposed the command
+ * supports it, so rejecting it here would make the two members' states differ.
  * @internal
  */
 export class UnknownCommand extends CommandRejected {

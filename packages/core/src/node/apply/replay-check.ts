@@ -29,7 +29,8 @@ interface Difference {
 
 /**
  * Compares the replay of the log at a start with what the entries did before the restart, and fails the start if the
- * state differs. The last recorded digest decides. Where no digest follows a call, its outcome is the only evidence.
+ * state differs. The last recorded state digest decides whether it does. Calls of the state machine after that digest
+ * can be checked only by their outcomes.
  */
 export class ReplayCheck {
   /** The last recorded entry. It was applied before, so it is committed. 0 if there is none. */

@@ -50,12 +50,12 @@ export class ReplayGuard {
   private writing: Promise<void> | undefined;
   private readonly barrierDigests = new Map<number, Readonly<Record<string, string>>>();
 
-  /** Null if the state machine needs no guard. */
+  /** Creates the guard from the stored replay records. Null if a restart replays no application code. */
   static async load(parts: ReplayGuardParts): Promise<ReplayGuard | null> {
     const { storage, code, checkReplay } = parts.options;
     if (!code.isReplayed) return null;
     if (checkReplay) return new ReplayGuard(parts, await readReplayRecords(storage, parts.log));
-    // With `checkReplay` off, the replay may make a state that the old records do not match.
+    // Remove the old records: with `checkReplay` off, the replay may produce a state that they do not match.
     await storage.batch([removeReplayRecords()]);
     return new ReplayGuard(parts, []);
   }

@@ -22,10 +22,12 @@ export interface ReplayRecorderParts {
 }
 
 /**
- * Stores what `ReplayCheck` compares. A write is not synced, and nobody waits for it. It begins before the caller gets
- * its result, unless writes or digests have used up their share of the time; the next tick then catches up.
+ * Stores the replay records (outcomes and state digests) that `ReplayCheck` compares after a restart. Their writes are
+ * neither synced nor awaited. A write begins before the command's caller gets its result, unless writes or digests have
+ * used up their time budget; the next tick then catches up.
  *
- * Invariant: once a record was written the storage has at least one, since old ones are removed only with a new one.
+ * Invariant: after the first write, the storage always holds at least one record, because old records are removed only
+ * in the batch that writes a new one.
  */
 export class ReplayRecorder {
   private outcomes: [index: number, outcome: number][] = [];
@@ -113,7 +115,8 @@ export class ReplayRecorder {
     this.writing = options.storage
       .batch(ops)
       .catch((error: unknown) => {
-        // The write definitely did not happen, as on a full disk. The node can run without it.
+        // `RAFT_STORAGE_UNAVAILABLE` means that nothing was written, as on a full disk. The node can run without the
+        // record, so only other errors stop it.
         if (RaftError.from(error).code !== 'RAFT_STORAGE_UNAVAILABLE') onFailure(error);
       })
       .then(() => {

@@ -62,7 +62,10 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
   return { sessions, applied, machineApplied };
 }
 
-/** Replays the entries that the state machine applied since the snapshot, on the sessions and the application version only. */
+/**
+ * Brings the sessions and the application version up to date with the entries after the snapshot that a persistent
+ * state machine has already applied. Their commands are not applied again.
+ */
 async function replaySessions<R>(
   { options, durable, runner, state }: RecoverStateParts<R>,
   sessions: Sessions<R>,

@@ -17,7 +17,8 @@ interface Survey {
 /**
  * Keeps this member's last trial of each state machine, and fetches the slow trials of the others.
  *
- * A slow trial blocks the leader until it is deposed. If each successor ran its own, they would all be deposed in turn.
+ * A slow trial can block the leader for so long that it is deposed. Results are shared because each successor would
+ * otherwise repeat the trial, and be deposed in turn.
  */
 export class TrialResults {
   readonly own = new Map<string, TrialResult>();
@@ -31,15 +32,16 @@ export class TrialResults {
     this.#onComplete = onComplete;
     parts.peerRpc.on('trial', (_, part: string) => {
       const result = this.own.get(part);
-      // A leader can run a quick trial again, on the later state that it has.
+      // Only slow trials are reported. The leader can repeat a quick one itself, on its more recent state.
       if (result === undefined || result.durationMs < parts.options.heartbeatIntervalMs) return null;
       return { ...result, endedAt: result.endedAt - parts.clock.now() };
     });
   }
 
   /**
-   * The slow trials of the other members, which it asks once in each term, and again when one has restarted, perhaps
-   * with a corrected migration. Null until all have responded: one that is silent may still be blocked by its trial.
+   * The results of the other members' slow trials. Each member is asked once per term, and again after it has
+   * restarted, perhaps with a corrected migration. Null until all have responded, because a silent member may still be
+   * blocked by its trial.
    */
   ofOthers(part: string, version: number): readonly TrialResult[] | null {
     const { replica, clock, options } = this.#parts;
@@ -77,7 +79,7 @@ export class TrialResults {
       survey.responses.set(id, { life, result: result && { ...result, endedAt: clock.now() + result.endedAt } });
       if (this.#silentIn(survey).length === 0) clock.defer(this.#onComplete);
     };
-    // Releases before 0.10 respond with an error.
+    // Releases before 0.10 lack this RPC method, so an error counts as a response without a trial.
     peerRpc.ask(id, 'trial', part, responded, () => responded(null));
   }
 }

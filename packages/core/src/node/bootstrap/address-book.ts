@@ -107,8 +107,8 @@ export class AddressBook {
   }
 
   /**
-   * A peer reports its address. It is trusted only from the member's own incarnation, and only while the member is
-   * unreachable.
+   * Handles the address that a peer reports for itself. The report is used only if the peer has the member's
+   * incarnation (storage identity), and only while the member is unreachable.
    */
   addressReported({ id, incarnation }: PeerIdentity, place: Place): void {
     const { replica, clock, isReached } = this.parts;

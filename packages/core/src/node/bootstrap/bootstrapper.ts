@@ -177,7 +177,7 @@ export class Bootstrapper {
     const member = memberOf(replica.configuration, id);
     if (member !== undefined && report !== null) {
       if ([report.incarnation, ''].includes(member.incarnation)) this.mismatches.delete(id);
-      // Only the leader's configuration is sure to be current.
+      // Only the leader records an incarnation mismatch, because a follower's configuration may be out of date.
       else if (replica.leadership !== null) this.mismatch(id, member.incarnation);
       if (report.dials !== null && report.origin === replica.configuration.origin) {
         this.ownAddress.reachedAt(report.dials);

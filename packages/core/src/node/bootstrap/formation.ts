@@ -31,7 +31,7 @@ export interface FormationParts extends NodeContext {
    * are configured.
    */
   initialMembers(): readonly PeerAddress[];
-  /** Whether the registry and the initial members have responded, so that a proposal can be made. */
+  /** Whether the registry and the initial members have responded, so that this node may propose a bootstrap. */
   mayPropose(): boolean;
   /** All nodes in the registry. */
   discoveredPeers(): readonly PeerAddress[];
@@ -39,7 +39,9 @@ export interface FormationParts extends NodeContext {
   membersNow(): readonly string[];
   /** A majority of the voters that this node knows has committed a configuration without it. */
   onRemoved(): void;
-  /** A member of a cluster does not list this node, which believes that it is a member. */
+  /**
+   * Called when `peer` reports a membership without this node, after this node has asked whether it is still a member.
+   */
   onDenied?(peer: string): void;
   /** The accepted initial members may have changed. */
   onPromised(): void;
@@ -152,9 +154,9 @@ export class Formation {
   }
 
   /**
-   * The other registered nodes that may have, or may start, a cluster without any of these initial members. Empty
-   * unless they are enough for its quorum. A second cluster that shares an initial member is already prevented by
-   * `formation-ballots.ts`.
+   * The other registered nodes that may belong to, or may bootstrap, a second cluster that has none of this node's
+   * initial members. Empty if they are too few for a quorum of such a cluster. A second cluster that shares an initial
+   * member is already prevented by `formation-ballots.ts`.
    */
   get uncleared(): readonly string[] {
     const { discovers, discoveredPeers } = this.parts;
@@ -226,7 +228,8 @@ export class Formation {
     const { id } = this.promised;
     if (id === nothingPromised.id) return null;
     if (!formed || this.hasBootstrapped) return this.promised;
-    // After a restart, the cluster UUID shows which proposal has succeeded.
+    // A restart can clear `hasBootstrapped`. The cluster UUID still shows which proposal succeeded, because it is that
+    // proposal's id.
     return this.parts.replica.configuration.origin === id ? this.promised : { id, members: [] };
   }
 

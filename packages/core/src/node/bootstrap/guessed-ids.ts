@@ -1,20 +1,23 @@
 import type { DiscoveredNode } from '../../contracts/discovery.js';
 import type { Place } from '../loop/peer-payloads.js';
 
-/** How the built-in transports name the node that answered instead of the one that was dialled. */
+/**
+ * Matches the connection errors in which the built-in transports report that another node answered than the one that
+ * was dialled, and captures that node's id.
+ */
 const otherNode = /: ([\w.-]+) is at this address|(?:two nodes claim to be|listens at that address:) ([\w.-]+)/;
 
 const keyOf = ({ address, port }: Place): string => `${address} ${port}`;
 
 /**
- * Corrects the ids that a registry can only guess, such as DNS. A corrected id is no more trusted than a listed one: it
- * only says whom to dial, and the handshake checks it.
+ * Corrects the node ids from a registry that can only guess them, as DNS does. A corrected id is no more trusted than a
+ * listed one: it only says whom to dial, and the handshake checks it.
  */
 export class GuessedIds {
   /** For each address, the id that the node there gave in its handshake. The oldest entry comes first. */
   private readonly stated = new Map<string, string>();
 
-  /** Takes the id from the reason for a failed dial of `place`. Returns whether it is new. */
+  /** Extracts the real node id from the error text of a failed connection to `place`. Returns whether the id is new. */
   learn(place: Place, reason: string): boolean {
     const [, first, id = first] = otherNode.exec(reason) ?? [];
     if (id === undefined || this.stated.get(keyOf(place)) === id) return false;
@@ -23,7 +26,10 @@ export class GuessedIds {
     return true;
   }
 
-  /** The nodes under their real ids, as far as these are known. Of two with one id, the later is more recent. */
+  /**
+   * The nodes under their real ids, as far as these are known. If two nodes have the same id, the one that comes later
+   * in the result is the more recent.
+   */
   correct(nodes: readonly DiscoveredNode[]): DiscoveredNode[] {
     const guessed = new Map(nodes.filter(({ isIdGuessed }) => isIdGuessed).map((node) => [keyOf(node), node]));
     for (const key of this.stated.keys()) if (!guessed.has(key)) this.stated.delete(key);

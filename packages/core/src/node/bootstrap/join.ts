@@ -11,7 +11,7 @@ import { isSamePlace } from './discovered-peers.js';
 export interface JoiningParts extends ContextWith<'peerRpc'> {
   readonly leaderRpc: LeaderRpc;
   address(): Place;
-  /** The node was restored from this cluster's backup, so it need not catch up. */
+  /** Called for a joining node that was restored from the same backup as this cluster, and so need not catch up. */
   onRestoredPeer(id: string): void;
 }
 
@@ -41,7 +41,8 @@ export class Joining {
   }
 
   /**
-   * `peer` has started a cluster from the backup that this node was restored from. Others may be joining concurrently.
+   * Sends a join request to `peer`, which has started a cluster from the backup that this node was restored from. It
+   * may be repeated sooner than `ask`, because other restored nodes may be joining at the same time.
    */
   askRestored(peer: string, place: Place, source: string): void {
     const { peerRpc, clock, logger, options } = this.parts;
@@ -52,7 +53,7 @@ export class Joining {
     });
   }
 
-  /** A leader is known: sends it this member's address, if that has changed. */
+  /** Asks the leader to store this member's address, if it has changed. Call it when a leader is known. */
   announceAddress(): void {
     const { replica, leaderRpc, clock, logger, options, address } = this.parts;
     const member = replica.configuration.members.find(({ id }) => id === replica.id);

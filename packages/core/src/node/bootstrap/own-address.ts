@@ -68,7 +68,7 @@ export class OwnAddress {
         { id: replica.id, address, port },
         { timeoutMs: options.membershipTimeoutMs, repeatable: true },
       )
-      // The next response from a member retries this.
+      // A failed update is retried when the next response from a member calls `reachedAt`.
       .catch((error: unknown) => logger.debug({ err: error }, 'the address was not updated'))
       .finally(() => {
         this.isUpdating = false;

@@ -39,12 +39,12 @@ export class Rejoining {
     });
   }
 
-  /** This node is leaving, and must not ask to be added again. */
+  /** Suppresses all further rejoin requests. Called when this node is leaving the cluster. */
   stop(): void {
     this.askedAt = Number.POSITIVE_INFINITY;
   }
 
-  /** Asks every listed node, because this one does not know the leader. */
+  /** Sends a rejoin request to every node in the registry, because this node does not know which is the leader. */
   ask(): void {
     const { replica, peerRpc, clock, options, logger, address, listed, onUnsupported } = this.parts;
     if (clock.now() < this.askedAt + options.electionTimeoutMaxMs) return;
@@ -82,7 +82,10 @@ export class Rejoining {
     return '';
   }
 
-  /** The call lasts until the promotion. If the node leaves first, a retry under the next leader must not add it again. */
+  /**
+   * Adds the node as a member. The `addNode` request stays pending until the node is promoted. It is aborted if the
+   * node leaves before that, because a retry under the next leader would add the node again.
+   */
   private async add(id: string, place: Place): Promise<void> {
     const { leaderRpc, options, emitter } = this.parts;
     const left = new AbortController();
@@ -108,7 +111,7 @@ export class Rejoining {
 
   private async replace(id: string, place: Place): Promise<string> {
     const { replica, clock, logger, automaticChanges } = this.parts;
-    // A second process under the id of a running member must not take its vote away.
+    // Replace only a failed member, so that a second process with the same id cannot demote a running voter.
     const hasFailed = (): boolean => statusOf(replica, id, clock.now()) === 'failed';
     if (!hasFailed()) {
       return `member '${id}' was recently running with its data; it is replaced once it counts as failed`;

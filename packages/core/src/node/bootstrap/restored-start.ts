@@ -25,8 +25,9 @@ interface Obstacle {
 }
 
 /**
- * Makes one cluster of nodes that were restored from one backup: the one with the lowest id starts it, and the others join.
- * A node starts nothing while a peer holds another backup or recovery, since that would make two clusters.
+ * Forms a single cluster from the nodes that were restored from the same backup: the node with the lowest id starts it,
+ * and the others join. A node holds back its start if it conflicts with a peer's different backup or recovery, because
+ * two clusters would result.
  */
 export class RestoredStart {
   private held: HeldStart | null;

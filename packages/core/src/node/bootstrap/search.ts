@@ -67,7 +67,7 @@ export class Search {
       : null;
   }
 
-  /** Logs each reason once, if it lasts longer than the nodes usually need to start. */
+  /** Logs each reason from `why` once, if it persists for longer than nodes usually need to start. */
   poll(now: number): void {
     const { replica, options, logger } = this.parts;
     const { why } = this;

@@ -94,7 +94,10 @@ export class NodeCode {
     return name === '' ? 'the state machine' : `the state machine '${name}'`;
   }
 
-  /** Sets the code of the other processes that may take this member over. */
+  /**
+   * Limits `stated` to the versions and commands that `others` also support. They describe the other processes that may
+   * take over this member.
+   */
   shareWith(others: readonly MachineCode[], isSettling: boolean): void {
     const stated = others.reduce(commonCode, this.own);
     if (isSettling === this.isSettling && JSON.stringify(stated) === JSON.stringify(this.stated)) return;

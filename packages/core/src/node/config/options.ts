@@ -151,7 +151,10 @@ export function resolveOptions<C, R, Q, A>(
   return resolved;
 }
 
-/** Copies a name or any collection of names. `Array.from` would fill whatever `length` an object claims. */
+/**
+ * Copies one event type, or any collection of them, into an array. It avoids `Array.from`, which would allocate as many
+ * elements as an object's `length` property claims.
+ */
 function eventsIn(given: RaftEventType | readonly RaftEventType[]): RaftEventType[] {
   if (typeof given === 'string') return [given];
   if (Symbol.iterator in Object(given)) return [...given];

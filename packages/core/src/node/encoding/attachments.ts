@@ -8,8 +8,9 @@ import type { Attachment } from '../../contracts/state-machine.js';
  * The header is the JSON of [command, attachments]. The command has null in place of each attachment, and each attachment is
  * [path, form, prefix, length in bytes].
  *
- * The short form is for a command whose only attachment is the JSON of its last property, `value`, and which has no object before that.
- * It is the command's JSON, with the byte 1 in place of the first brace. `@raft/kv` reads its `set` in this form by itself.
+ * The short form is for a command whose only attachment is the JSON of its last property, `value`, and which has no
+ * object before that. It is the command's JSON, with the byte 1 in place of the first brace. `@raft/kv` has its own
+ * parser for `set` commands in this form.
  */
 
 type Listed = readonly [path: Attachment['path'], form: Attachment['form'], prefix: string, bytes: number];
@@ -51,7 +52,10 @@ export function hasShortForm(command: object, attachments: readonly Attachment[]
   return names.every((name) => typeof (command as Holder)[name] === 'string');
 }
 
-/** Turns the JSON of a command that `hasShortForm` into that form. A `toJSON` method can have left the value out. */
+/**
+ * Converts the JSON of a command that passes `hasShortForm` to the short form, in place. The JSON stays unchanged if it
+ * has no `value`, which a `toJSON` method can have left out.
+ */
 export function markShortForm(json: Uint8Array): void {
   if (separatorIn(json) >= 0) json[0] = shortMark;
 }
@@ -151,7 +155,7 @@ const placeAsItIs: Place = (holder, name, value, attachment) => {
   else attach(holder, name, value, attachment);
 };
 
-/** The value that was attached. */
+/** Converts an attachment from its form in the log back to the value that the command originally had. */
 export function originalOf({ form, data }: AttachedValue, { prefix = '' }: Attachment): unknown {
   if (form === 'json') return JSON.parse(data);
   return prefix + (form === 'text' ? data : Buffer.from(data, 'latin1').toString('base64'));

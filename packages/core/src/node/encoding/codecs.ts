@@ -13,7 +13,8 @@ function encodeJson(value: unknown): Uint8Array {
 const lossOf = ({ value }: Holder): JsonLoss | null => findJsonLoss(value);
 
 /**
- * The JSON text of `holder.value`, as the JSON codec writes it. Properties of `defineJsonText` are not parsed for it.
+ * The JSON text of `holder.value`, as the JSON codec writes it. Lazy properties made by `defineJsonText` are written
+ * without being parsed.
  *
  * @internal For the servers of other `@raft` packages.
  */
@@ -87,8 +88,9 @@ export function isBytes(value: unknown): value is Uint8Array {
 const byCommandCodec = Uint8Array.of(0);
 
 /**
- * The codec for the cached results of session commands. They are replicated state: every release must encode a result
- * to the same bytes. So JSON results are not checked for loss, which would also come too late to reject the command.
+ * The codec for the cached results of session commands. Those results are replicated state, so every release must
+ * encode a result to the same bytes. JSON results are therefore not checked for values that JSON would lose. Such a
+ * check would also come too late to reject the command.
  */
 export function resultCodecOf<R>(codec: Codec<unknown>, given: Codec<R> | undefined): ResultCodec<R> {
   if (given !== undefined) return given?.encode === encodeJson ? { ...given, encode: encodeUnchecked } : given;

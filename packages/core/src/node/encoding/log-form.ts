@@ -1,6 +1,7 @@
 /**
- * The bytes that a JSON command has in the log. A client makes them, and the member checks them and keeps them. A session
- * recognizes a retry by its bytes, so every release must give a command the same ones.
+ * The log form of a JSON command: the bytes that the log stores for it. A client encodes them, and the member validates
+ * them and appends them unchanged. A session recognizes a retry by its bytes, so every release must encode a command to
+ * the same bytes.
  */
 import type { Attachment, MachineHooks } from '../../contracts/machine-hooks.js';
 import {
@@ -67,8 +68,8 @@ export interface ReceivedCommand<C = unknown> {
 }
 
 /**
- * Decodes a client's bytes. It splits them as every member will, and parses each part, so no member can read them as
- * another command. Throws if they are malformed.
+ * Decodes a client's bytes. It separates the attachments exactly as every member will when it applies the entry, and
+ * parses each of them, so no member can decode the bytes to a different command. Throws if they are malformed.
  * @internal
  */
 export function fromLogForm(bytes: Buffer): ReceivedCommand {

@@ -6,8 +6,9 @@ export interface AddressProblemParts {
 }
 
 /**
- * What keeps this node from reaching the peers `ids`: a failure of the registry, of a name, or of the handshake.
- * The peers may then be running with all their data, so an explanation names this instead of advising a recovery.
+ * Why this node cannot reach the peers `ids`, if the registry, name resolution or the handshake has failed; otherwise
+ * null. After such a failure the peers may be running with all their data, so messages name this cause instead of
+ * advising a disaster recovery.
  */
 export function addressProblemOf(parts: AddressProblemParts, ids: readonly string[]): AddressProblem | null {
   if (ids.length === 0) return null;

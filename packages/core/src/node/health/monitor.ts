@@ -78,8 +78,8 @@ export class HealthMonitor {
   }
 
   /**
-   * The cluster has changed: reruns the checks that depend on it, unless periodic checks are off. They write nothing.
-   * `also` names a further check to run with them.
+   * Call it when the cluster has changed. Schedules the checks that depend on the cluster's state, unless periodic
+   * checks are off. Those checks do not write to the storage. `also` names a further check to run with them.
    */
   checkSoon(also?: string): void {
     if (also !== undefined) this.alsoDue.add(also);

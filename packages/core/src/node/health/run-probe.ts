@@ -26,15 +26,19 @@ export async function runProbe(run: ProbeRun): Promise<HealthCheck | null> {
 const levels: readonly unknown[] = ['healthy', 'degraded', 'unhealthy'] satisfies HealthLevel[];
 const shapeAdvice = "return null, or { level: 'healthy' | 'degraded' | 'unhealthy', message }";
 
-/** A probe in JavaScript may return anything, but metrics and reports need a known level, and text. */
+/**
+ * Converts a probe's result to a finding. A probe written in JavaScript may return anything, but metrics and reports
+ * need a known level and a string as the message.
+ */
 function findingOf(result: unknown): HealthFinding | null {
   if (result === null || result === undefined) return null;
   if (result === true) return { level: 'healthy', message: 'healthy' };
   const { level, healthy, message, nextStep } = Object(result);
   const text = message === undefined || message === null ? undefined : shown(message);
   if (levels.includes(level)) return { level, message: text ?? level, ...(nextStep && { nextStep: shown(nextStep) }) };
-  // `false` is no more than degraded, because `isLow && finding` gives it when all is well. Other results pass, as that
-  // of `() => database.ping()` must.
+  // `false` counts only as degraded, because a probe such as `() => isLow && finding` returns it when all is well.
+  // Other results without a `level` or `healthy: false` count as healthy, so that a probe such as
+  // `() => database.ping()` passes.
   const isDoubtful = result === false || level !== undefined;
   return {
     level: healthy === false ? 'unhealthy' : isDoubtful ? 'degraded' : 'healthy',

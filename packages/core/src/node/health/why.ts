@@ -147,8 +147,9 @@ const installing: Explanation = ({ replica }) => {
 };
 
 /**
- * A node asks only the members that it knows to take it back, and all of those may have been replaced. The last survivor
- * of a cluster sees the same once a platform has started empty instances in place of the lost ones.
+ * Explains that the registry lists none of the members that this node knows. The node asks only those members to take
+ * it back, and they may all have been replaced. The last survivor of a cluster is in the same situation once a platform
+ * has started empty instances in place of the lost ones, so the advice covers both cases.
  */
 const outlived: Explanation = ({ replica, bootstrapper, options }) => {
   const listed = bootstrapper.registered.map(({ id }) => id);

@@ -14,7 +14,7 @@ import type { OwnBoot } from './own-boot.js';
 
 /** How many rounds of requests the remaining members have to object after a majority has accepted. */
 const graceRounds = 2;
-/** For how long the response of a non-member is kept at least. */
+/** The minimum time for which a non-member's admission response is kept. */
 const keepNonMemberMs = 30_000;
 
 export interface AdmissionParts extends ContextWith<'peerRpc' | 'capabilities'> {
@@ -91,14 +91,17 @@ export class Admission {
   }
 
   /**
-   * Repeats the request: when there is no leader, perhaps because another process uses these data, or to announce a
-   * raised boot epoch.
+   * Sends the admission request to all peers again. Called to announce a raised boot epoch, and when there is no
+   * leader, which may mean that another process is using this node's data.
    */
   askAgain(): void {
     for (const id of this.allNodes) this.ask(id);
   }
 
-  /** A fleet can have any number of past members. One that sends again is asked again, as at its first message. */
+  /**
+   * Drops old entries for non-members, because a cluster can accumulate any number of former members. If a dropped peer
+   * sends another message, it gets a new admission request, as after its first message.
+   */
   private forgetNonMembers(): void {
     if (!this.granted) return;
     const { replica, clock } = this.parts;

@@ -27,12 +27,18 @@ interface Relayed {
   readonly askedAt: number;
 }
 
-/** A waiting node repeats its request at every heartbeat, so after this many it has been admitted or has stopped. */
+/**
+ * Relayed responses are dropped after this many heartbeat intervals without a request. A starting node repeats its
+ * request at every interval, so by then it has been admitted or has stopped.
+ */
 const keptHeartbeats = 100;
 
 /** Responds to admission requests. */
 export class AdmissionServer {
-  /** By boot id and boot epoch, oldest first. With a fixed size, many new members would push each other out for ever. */
+  /**
+   * The responses to relayed requests, by boot id and boot epoch, oldest first. Entries expire by age: with a size
+   * limit, many nodes that start together would keep evicting each other's entries.
+   */
   private readonly relayed = new Map<string, Relayed>();
 
   private lastTooOld = '';

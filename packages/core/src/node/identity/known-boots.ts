@@ -77,7 +77,8 @@ export class KnownBoots {
     // it.
     if (known?.formerly.includes(peerIdentity.incarnation)) return null;
     if (known?.peerIdentity.incarnation === peerIdentity.incarnation && peerIdentity.boot <= known.boot) return null;
-    // The peer sends consensus messages, so it was admitted. A failed write stops the node through `onFailure`.
+    // Record this boot: the peer sends consensus messages, so it has been admitted. The rejection can be ignored,
+    // because a failed write stops the node through `onFailure`.
     this.accept(peerIdentity, peerIdentity.boot).catch(() => {});
     return peerIdentity;
   }

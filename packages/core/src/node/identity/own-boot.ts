@@ -3,7 +3,7 @@ import { type Boot, type Identity, writeIdentity } from '../../disk/identity.js'
 import type { NodeContext } from '../context/context.js';
 
 export interface OwnBootParts extends NodeContext {
-  /** A raised boot epoch is durable, and may be announced. */
+  /** Called once a raised boot epoch is durable, and so may be announced to the peers. */
   onRaised(): void;
 }
 

@@ -32,7 +32,7 @@ class NoResponse extends Error {}
 
 class LeaderCall extends Call<unknown> {
   isAsked = false;
-  /** Messages were lost, and the attempt will be abandoned unless the response arrives soon. */
+  /** True once messages to the leader were lost. The attempt is then abandoned unless its response arrives soon. */
   isDoubtful = false;
 
   constructor(

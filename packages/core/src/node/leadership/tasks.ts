@@ -207,7 +207,7 @@ export class LeadershipTasks {
       .finally(() => {
         this.busy.delete(task);
         this.parts.onIdle();
-        // The lease ended and was regained while the task was still finishing.
+        // Run the task again if the lease ended and was regained while this run was still finishing.
         const { running: now } = this;
         if (now !== null && now !== running && this.tasks.has(task)) this.run(task, now);
       });

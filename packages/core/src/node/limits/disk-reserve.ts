@@ -14,7 +14,7 @@ export interface DiskReserveParts extends NodeContext {
 }
 
 const pollEveryMs = 1_000;
-/** Assumed disk usage per byte of log: stores write it twice at first. */
+/** The assumed write amplification, in bytes of disk per byte of log: stores initially write each entry twice. */
 const amplification = 2;
 /** The minimum time between two compactions that free disk space, since a compaction blocks the storage. */
 const reclaimEveryMs = 10_000;
@@ -29,8 +29,8 @@ export function reserveOf({ totalBytes }: DiskSpace, diskReserveBytes: number): 
 /**
  * Keeps writes from filling a disk, so that there is always room for elections, membership changes and compaction.
  *
- * A node below its reserve rejects commands. A leader below it transfers leadership. A follower below it still gets
- * entries, and can fill its disk. So the leader rejects commands unless the other voters are a quorum.
+ * A node below its reserve rejects commands. A leader below it transfers leadership. A follower below it still receives
+ * entries, which can fill its disk. So the leader rejects commands unless the voters with enough space form a quorum.
  */
 export class DiskReserve {
   isLow = false;
@@ -118,7 +118,8 @@ export class DiskReserve {
     const hasQuorum = quorumLack(replica.configuration, isUsable) === null;
     this.blocking = hasQuorum ? [] : low.filter((id) => replica.isVoter(id));
     if (!this.isLow || replica.leadership === null || now < this.transferAt) return;
-    // Just after an election every peer counts as active, even the dead leader. An acknowledgement shows that it lives.
+    // Just after an election every peer counts as active, even a former leader that has crashed. So a transfer target
+    // must also have acknowledged an entry, which proves that it is running.
     const { progress } = replica.leadership;
     const isTarget = (id: string): boolean => (progress.get(id)?.match ?? 0) > 0 && isUsable(id);
     if (quorumLack(replica.configuration, isTarget) !== null) return;
@@ -196,7 +197,7 @@ export class DiskReserve {
     this.reclaiming = compactLog()
       .then(() => (this.stopped ? undefined : storage.compact?.()))
       .catch((error: unknown) => {
-        // A node that has just started has no state for a snapshot yet.
+        // Retry soon: a node that has just started has no state to take a snapshot of yet.
         if (error instanceof RaftError && error.code === 'RAFT_NO_LEADER') this.reclaimAt = now + pollEveryMs;
         else if (!this.stopped) logger.warn({ err: error }, 'compaction could not free disk space');
       })

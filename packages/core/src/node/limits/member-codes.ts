@@ -47,7 +47,7 @@ export class MemberCodes {
   }
 
   /**
-   * The highest version of the state machine `part` that a member allows. A member that is down allows no increase,
+   * The highest version to which a member lets the state machine `part` rise. A member that is down allows no increase,
    * because it may return with older code. To start the state machine (`isStart`), the member's last reported version
    * counts, so that the member does not block the first command.
    */

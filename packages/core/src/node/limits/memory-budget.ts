@@ -27,7 +27,10 @@ export class Memory {
     return this.bytes + bytes <= (isUrgent ? 1 : admittedShare) * this.parts.options.maxMemoryBytes;
   }
 
-  /** Whether these bytes fit, and leave half of the reserve for urgent commands. */
+  /**
+   * Whether these bytes fit while leaving half of the reserve free. The reserve is the part of `maxMemoryBytes` above
+   * `admittedShare`, which is kept for urgent commands.
+   */
   admitsToHalfReserve(bytes: number): boolean {
     return this.bytes + bytes <= ((1 + admittedShare) / 2) * this.parts.options.maxMemoryBytes;
   }

@@ -42,7 +42,7 @@ export interface AdmissionRequest {
   readonly boot: number;
   /** The requester's previous boot. */
   readonly previous: Boot | null;
-  /** The requester reaches too few members: relay the request to the others. */
+  /** Asks the responder to relay the request to the other members, because the requester reaches too few of them. */
   readonly relay: boolean;
   readonly capabilities?: StatedCapabilities;
 }
@@ -190,7 +190,10 @@ export interface TrialResult {
   /** The applied index of the state that it tried. */
   readonly index: number;
   readonly durationMs: number;
-  /** When the trial ended. Between members, this counts from the time of the response, so it is negative. */
+  /**
+   * When the trial ended, on the monotonic clock. Members do not share that clock, so in a response the value is
+   * relative to the time of sending, and thus negative.
+   */
   readonly endedAt: number;
   /** What the migration threw; null if it passed. */
   readonly error: string | null;

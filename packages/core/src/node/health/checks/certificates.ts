@@ -12,7 +12,10 @@ export interface TlsListener {
 }
 
 interface Finding extends HealthFinding {
-  /** The same for as long as a certificate is in one state, while the message counts down. */
+  /**
+   * Identifies the finding, so that it is logged once. Unlike `message`, it does not contain the remaining time, and so
+   * changes only with the certificate's state.
+   */
   readonly key: string;
 }
 
@@ -24,7 +27,8 @@ const renewIssuer = 'have every node trust a new authority, then issue new certi
 
 /**
  * Checks the certificates that the transport and the listeners serve now, with their issuers, and logs each problem
- * once. A listener's is `degraded` at worst: the node still replicates, and clients that do not verify still connect.
+ * once. A problem with a listener's certificate is `degraded` at worst: the node still replicates, and clients that do
+ * not verify still connect.
  */
 export function certificatesCheck(
   { transport, clock, logger }: NodeContext,
@@ -39,7 +43,7 @@ export function certificatesCheck(
       return found.map((one) => (one.level === 'unhealthy' ? { ...one, level: 'degraded' } : one));
     });
     const own = worstInChain("this node's certificate", transport.certificate?.(), transport.authorities?.(), now);
-    // Certificates often share an authority, which is named once.
+    // Remove duplicates: certificates often share an authority, which should be reported only once.
     const findings = [...own, ...served].filter((one, i, all) => all.findIndex(({ key }) => key === one.key) === i);
     const problems = findings.filter(({ level }) => level !== 'healthy');
     for (const { key, message, nextStep } of problems) {
@@ -88,21 +92,22 @@ const nameOf = ({ subject = 'without a name' }: X509Certificate): string =>
   `the authority ${subject.replaceAll('\n', ', ')}`;
 
 function parse(pem: Pem): X509Certificate[] {
-  // Node's servers also take a Buffer, so programs in JavaScript pass one.
+  // `pem` may be a Buffer despite its type: Node's TLS servers accept one, so JavaScript programs pass one.
   const blocks = String(pem).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   return blocks.flatMap((block) => {
     try {
       return new X509Certificate(block);
     } catch {
-      // TLS works with a damaged block after the intact authorities, so the node is not unhealthy.
+      // Skip a corrupt PEM block. TLS still works if it follows the intact authorities, so it must not make the node
+      // unhealthy.
       return [];
     }
   });
 }
 
 /**
- * A certificate is `degraded` in its last 14 days or the last sixth of its lifetime, whichever is shorter. So one for
- * 24 hours, which its issuer renews after 12 or 16, warns only if that renewal has failed.
+ * A certificate is `degraded` in its last 14 days or the last sixth of its lifetime, whichever is shorter. So a 24-hour
+ * certificate that is renewed after 12 or 16 hours causes a warning only if the renewal has failed.
  */
 function validity({ validFrom, validTo }: X509Certificate, name: string, nextStep: string, now: number): Finding {
   const start = Date.parse(validFrom);
