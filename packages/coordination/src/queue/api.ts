@@ -32,8 +32,8 @@ export class QueueApi {
   }
 
   /**
-   * Whether workers have to claim jobs with plain transactions. A cluster at version 1 is new, and about to upgrade
-   * itself.
+   * Whether the cluster is at application version 2, where workers have to claim jobs with plain transactions. Version
+   * 1 does not count, because such a cluster is new and about to upgrade itself.
    */
   async isVersion2(signal?: AbortSignal): Promise<boolean> {
     return !this.isUpgraded && (await readVersion(this.kv, withSignal(signal))) === since.transactions;

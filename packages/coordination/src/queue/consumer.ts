@@ -4,7 +4,10 @@ import type { QueueTxnStep } from '@raft/kv/internal';
 
 /** The minimum timeout of a claim. Giving up on a claim that was applied would count as a stall of its job. */
 export const leastClaimTimeoutMs = 30_000;
-/** The timeout for leaving the line of idle workers. A consumer that fails to leave only delays one job briefly. */
+/**
+ * The timeout of the command that unregisters an idle consumer. It can be short, because a failure only delays one job
+ * briefly.
+ */
 export const leaveWithinMs = 1_000;
 
 /**
@@ -42,7 +45,10 @@ export interface Finish {
   readonly attempt: number;
   /** Applied atomically with `ending`, and only if the delivery is valid. */
   readonly steps: readonly QueueTxnStep[];
-  /** Must hold too. If one does not, nothing changes and the delivery continues. */
+  /**
+   * Conditions that must hold besides the delivery being valid. If one fails, nothing changes and the delivery
+   * continues.
+   */
   readonly conditions?: readonly KvCondition<unknown>[];
   /** If above 0, the same command registers the consumer as waiting for this many jobs, which saves an empty claim. */
   readonly wants: number;
@@ -75,6 +81,6 @@ export interface Consumer {
   finish(finish: Finish, options?: ApplyOptions): Promise<FinishResult>;
   /** Resolves when it is time to claim. */
   wait(signal: AbortSignal): Promise<void>;
-  /** Leaves the line of idle consumers, so that another one is woken instead. Never throws. */
+  /** Unregisters this consumer as idle, so that the map wakes another one for the next job. Never throws. */
   leave(): Promise<void>;
 }

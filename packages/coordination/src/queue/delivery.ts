@@ -19,7 +19,7 @@ export interface DeliverySettings {
   readonly keepResultsMs: number;
 }
 
-/** Where a delivery comes from. */
+/** The queue and the consumer through which a job was claimed, with the settings of its delivery. */
 export interface Source {
   readonly api: QueueApi;
   readonly consumer: Consumer;
@@ -99,7 +99,7 @@ export class Delivery<T> {
     if (result === undefined || (settings.keepResultsMs === 0 && !api.isUpgraded)) return step;
     try {
       const value = plainValue(result, 'result');
-      // The step may wait for others, while the handler of the next job fills the same object.
+      // Copy the result: the step may wait to be batched with others, and the next job's handler may reuse the object.
       if (sizeOf(value) <= maxResultBytes) return withOwnValue({ ...step, value });
       throw invalidArgument(
         `a result may have at most ${maxResultBytes} bytes: store it elsewhere, and give its address`,

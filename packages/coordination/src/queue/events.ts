@@ -1,4 +1,6 @@
-/** The events of a queue follow from the changes of its keys, so they cost nothing while nobody reads them. */
+/**
+ * Yields a queue's events. They are derived from the changes of its keys, so they cost nothing while nobody reads them.
+ */
 import { closing, since } from '@raft/kv/internal';
 import { Scope } from '../waiting.js';
 import { type QueueApi, readQueue, tooOld } from './api.js';

@@ -24,7 +24,7 @@ export interface ExecutionOwner<T> {
   ended(execution: JobExecution<T>): void;
 }
 
-/** One call of a worker's handler, until the cluster knows how it ended. */
+/** Tracks one call of a worker's handler, until the cluster has recorded its outcome. */
 export class JobExecution<T> {
   readonly delivery: Delivery<T>;
   readonly job: RunningJob<T>;
@@ -68,7 +68,8 @@ export class JobExecution<T> {
       transact: (...args) => noted(job.transact(...args)),
       nack: (...args) => noted(job.nack(...args)),
       snooze: (...args) => noted(job.snooze(...args)),
-      // Only checks the claim. A real `extend` would move it off the lease that the worker renews.
+      // In a worker, `extend` only checks that the claim is still valid. Really extending it would move the claim off
+      // the lease that the worker renews.
       extend: async (options, surplus?: unknown) => {
         const call = rules.extend.check(options, surplus);
         if (this.isOver || this.#abort?.cause === 'removed') return false;
@@ -120,8 +121,8 @@ export class JobExecution<T> {
   }
 
   /**
-   * Calls the handler once `earlier` runs of the job are over. Resolves to the step that ends the delivery when this run
-   * is over too, which a handler that hangs does not delay beyond its grace period. Never rejects.
+   * Calls the handler once `earlier` runs of the job are over. When this run is over too, resolves to the step that
+   * ends the delivery. A handler that hangs delays the result by no more than its grace period. Never rejects.
    */
   async run(earlier: Promise<unknown> | undefined): Promise<Ending | undefined> {
     if (earlier !== undefined && this.#abort === undefined) await this.#unlessCutOff(() => earlier).catch(() => {});

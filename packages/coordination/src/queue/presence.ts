@@ -8,7 +8,10 @@ const leastTtlMs = 2_000;
 
 const presences = new WeakMap<Holdings, Map<number, Presence>>();
 
-/** The lease that shows that a process is alive. Its workers share it, so idle ones cost one renewal, however many. */
+/**
+ * The lease that shows that a process is alive. All its workers share the lease, so any number of idle workers needs
+ * only one renewal.
+ */
 export class Presence {
   readonly #kv: Kv;
   readonly #ttlMs: number;
@@ -51,7 +54,10 @@ export class Presence {
     return this.#granting;
   }
 
-  /** Never throws: a lease that cannot be revoked expires. */
+  /**
+   * Removes a user, and revokes the lease after the last one. Never throws, because a lease that cannot be revoked
+   * expires by itself.
+   */
   async leave(user: object): Promise<void> {
     if (!this.#users.delete(user) || this.#users.size > 0 || this.#held === undefined) return;
     const { id } = this.#held;

@@ -52,7 +52,10 @@ class PushBatcher {
   #isDraining = false;
   #isSending = false;
   #maxBytes = maxBatchBytes;
-  /** The largest batch that the cluster has accepted. Clients are not told its limit on the size of a command. */
+  /**
+   * The size of the largest batch that the cluster has accepted. Only this size is known to fit, because clients are
+   * not told the cluster's limit on the size of a command.
+   */
   #acceptedBytes = 0;
 
   constructor({ stopping }: Holdings, sendAlone: SendAlone) {
@@ -108,7 +111,8 @@ class PushBatcher {
       }
       this.#first += batch.length;
       const sent = this.#send(batch);
-      // If this batch is too large, the next ones must not overtake it.
+      // A batch larger than any accepted so far may be rejected and sent again. Hold back the later pushes until its
+      // response, so that they cannot overtake it.
       if (isShared && bytesOf(batch) > this.#acceptedBytes && this.#next !== undefined) await this.#holdUntil(kv, sent);
     }
     this.#flush();

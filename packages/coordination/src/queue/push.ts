@@ -97,7 +97,10 @@ async function pushSteps(api: QueueApi, given: readonly Step[], call?: ApplyOpti
   return sendSteps(api, steps, call);
 }
 
-/** Jobs without options are appended as application version 2 does it, so that pushing them works during an upgrade. */
+/**
+ * Sends the pushes in one transaction. If no job has options, it uses the plain `append` steps of application version
+ * 2, so that pushing works during an upgrade.
+ */
 async function sendSteps(api: QueueApi, steps: readonly Step[], call?: ApplyOptions): Promise<readonly Pushed[]> {
   if (steps.some((step) => Object.keys(step).length > 3)) {
     const { results } = await api.send('a job with options', { then: steps }, call);
@@ -125,7 +128,8 @@ export async function pushMany(
   const writes = split(
     Array.from(values, (value, i) => {
       const ofRow = each?.(value, i);
-      // The check refuses the promise of an async `each`. Its rejection must not end the process as well.
+      // If `each` is async, the check below throws for its promise. Handle the promise's rejection, so that it does not
+      // also crash the process.
       if (isPromise(ofRow)) ofRow.catch(() => {});
       const checked = rules.each.check(ofRow, undefined, repeatedRow(value, ofRow));
       const own = checked === undefined ? shared : jobOptionsOf(defaults, options, checked);

@@ -139,7 +139,8 @@ class JobQueue<T> implements Queue<T> {
     );
     const trace = traceOf(this.#api);
     const step = stepOf(this.#api, value, trace && supports(this.#api.kv, 'jobTraces') ? { ...given, trace } : given);
-    // The value has the queue's type, so the step must fit a transaction of a client with any type of values.
+    // The step is typed with `never` so that it fits a transaction of any client: its value has the queue's type, which
+    // may differ from the type of that client's values.
     return { ...step, namespace: this.#api.kv.prefix } as KvPushStep<never>;
   }
 

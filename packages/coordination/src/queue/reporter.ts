@@ -5,7 +5,10 @@ import type { QueueApi } from './api.js';
 
 const remindAfterMs = 3_600_000;
 
-/** Passes errors to `onError`, or else emits warnings, but not the same one twice in a row. The result never throws. */
+/**
+ * Returns a function that passes errors to `onError`, and never throws. Without `onError` it emits process warnings,
+ * but not the same one twice in a row.
+ */
 export function reporterOf<J extends { readonly id: string }>(
   queue: string,
   onError?: (error: unknown, job?: J) => unknown,

@@ -1,5 +1,6 @@
 /**
- * What each call of a queue takes. `OptionRules` says which unknown names are rejected, and which only cause a warning.
+ * The options that each method of a queue accepts. `OptionRules` says which unknown names are rejected, and which only
+ * cause a warning.
  */
 import { callRules, type OptionRules } from '@raft/core';
 

@@ -20,7 +20,7 @@ interface Taken<T> {
 
 /**
  * Implements `take` and `jobs`. A consumer that had to wait will probably wait again, so its acknowledgement also
- * registers it as idle. A job then costs three log entries: the push, the claim and the acknowledgement. A loop
+ * registers it as idle. A job then costs three log entries: the push, the claim and the acknowledgement. A `jobs` loop
  * always registers, so that the queue's status counts it between two jobs.
  */
 export class Taker<T> {

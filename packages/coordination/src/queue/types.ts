@@ -164,7 +164,7 @@ export interface QueueLimits {
 
 /** Which finished jobs are kept. A limit that is left out does not apply, and the oldest jobs are deleted first. */
 export interface QueueRetention {
-  /** Null: the last 10,000, for the `keepResultsMs` of their workers. */
+  /** Null keeps the last 10,000 completed jobs, each for the `keepResultsMs` of its worker. */
   readonly completed: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
   /** Null keeps all dead letters. */
   readonly dead: { readonly maxAgeMs?: number; readonly maxCount?: number } | null;
@@ -257,7 +257,7 @@ export interface QueueEventsOptions extends Pick<WaitOptions, 'signal'> {
   readonly from?: number | undefined;
 }
 
-/** The schedule that has pushed a job, and the date for which it did. */
+/** The schedule that has pushed a job, and the date of the tick for which it was pushed. */
 export interface ScheduleTick {
   readonly id: string;
   readonly tick: number;
@@ -273,7 +273,7 @@ export interface JobSchedule<T = JsonValue> extends Omit<JobOptions, 'id' | 'run
   readonly expression: string;
   readonly timeZone: string;
   readonly value: T;
-  /** In milliseconds since 1970. It is in the past while the map has no room for the job. */
+  /** The date of the next tick, in milliseconds since 1970. It is in the past while the map has no room for the job. */
   readonly nextTick: number;
 }
 

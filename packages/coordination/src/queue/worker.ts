@@ -203,7 +203,8 @@ export class Worker<T> {
    */
   async #exchange(): Promise<void> {
     const { signal } = this.#draining;
-    // This also lets handlers that end in the same iteration of the event loop share the command.
+    // Besides preparing the renewals, this `await` lets handlers that end in the same event-loop iteration share the
+    // command.
     await this.#runner.prepare();
     const batch = this.#nextBatch();
     const count = batch.length < this.#finished.length ? 0 : this.#freeSlots();

@@ -84,7 +84,8 @@ export class AbandonedLeases {
   }
 
   async #sweep(): Promise<void> {
-    // The empty transaction waits until the cluster responds. Unlike a read, it also waits for earlier commands.
+    // The empty transaction below serves as a barrier: it waits until the cluster responds and, unlike a read, also for
+    // earlier commands.
     const requests = [...this.#requests];
     await applyOnce(this.#node, emptyTxn, this.#call);
     const byPrefix = new Map<string, LostRequest[]>();
@@ -145,7 +146,7 @@ async function all(requests: readonly Promise<void>[]): Promise<void> {
  * Waits for `delayMs` without keeping the process alive, so that a script can exit while its cluster is unreachable.
  */
 function pause(clock: Clock, delayMs: number): Promise<void> {
-  // The clock of `joinCluster` has the system's time too.
+  // Compare `now` and not the clocks: the clock of `joinCluster` is another object, but also uses the system's time.
   if (clock.now === systemClock.now) return delay(delayMs, undefined, { ref: false });
   return new Promise((resolve) => clock.setTimer(resolve, delayMs));
 }

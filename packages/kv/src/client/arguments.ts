@@ -1,6 +1,6 @@
 /**
- * What each call of the client takes. `OptionRules` says which unknown names are rejected, and which only cause a
- * warning.
+ * The options that each method of the client accepts. `OptionRules` says which unknown names are rejected, and which
+ * only cause a warning.
  */
 
 import { isDeepStrictEqual } from 'node:util';

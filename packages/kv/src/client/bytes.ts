@@ -12,7 +12,8 @@ export function toWire<T>(holder: T): T {
 }
 
 /**
- * The reverse of `toWire`, for an entry, an event or a job. Copying it parses a value that a member has left as text.
+ * The reverse of `toWire`, for an entry, an event or a job. It always copies the object, because copying parses a
+ * value that a member has left as JSON text.
  * @internal
  */
 export function fromWire<T>(holder: T): T {

@@ -86,7 +86,10 @@ export interface KvGrantOptions extends ApplyOptions {
 }
 
 export interface KvHistory {
-  /** The lowest `from` that every watch can have. Keys whose values were not dropped can be watched from earlier. */
+  /**
+   * The lowest `from` that is valid for a watch of any key. A key whose replaced values were not dropped can be watched
+   * from an earlier revision.
+   */
   readonly oldestRevision: number;
   /**
    * The number of changes in the history. A restricted user gets 0, because the number includes other users' changes.
@@ -379,7 +382,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     for await (const page of pagesOf(keys, read)) yield* page.entries;
   }
 
-  /** The current revision: read several things at it, and watch from the next. */
+  /** Returns the current revision. Use it to read several keys at the same revision, and to watch from the next one. */
   async revision(options?: ReadOptions): Promise<number> {
     return (await query(this.#node, countOfNothing, rules.revision.check(options, arguments[1]))).index;
   }

@@ -18,7 +18,8 @@ const versionOf = {
   passingSuspects: since.suspects,
   lastAttempt: since.lastAttempt,
   earlyStops: since.suspects,
-  // The client's part is to report crashes, which it does since before the number of free stops had a limit.
+  // For this feature, a client only has to report whether a stop followed a crash. The map accepts that report from
+  // `since.crashReports` on, one version before `since.freeStops` set the limit on free stops.
   freeStops: since.crashReports,
 };
 type Feature = keyof typeof versionOf;

@@ -15,7 +15,10 @@ interface Page {
  */
 const entriesBeforeGrowth = maxOperations;
 const maxGrownEntries = 1_000;
-/** Pages grow to about this much heap. If entries suddenly get larger, the map's own bound on a page ends it. */
+/**
+ * Pages grow until they take about this many bytes of heap. If entries suddenly get larger, the map's own limit on the
+ * size of a page still applies.
+ */
 const grownPageBytes = 1024 * 1024;
 
 /**

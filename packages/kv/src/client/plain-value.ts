@@ -32,12 +32,16 @@ export function withOwnValue<T extends object>(item: T, path?: string): T {
   return 'value' in item ? { ...item, value: storedCopy(item.value, path) } : { ...item };
 }
 
-/** An object with no more parts than this is copied at each use, because remembering it would cost about as much. */
+/**
+ * An object that consists of at most this many values is copied each time it occurs, because caching its copy would
+ * cost about as much.
+ */
 const fewParts = 16;
 
 /**
- * The same for a long list, whose values have passed `plainValue`. The copies share strings and large objects as the
- * originals do. Otherwise many jobs that refer to one template could take a thousand times the memory of their list.
+ * Like `withOwnValue`, for a long list whose values have passed `plainValue`. The copies share strings and large
+ * objects as the originals do. Otherwise many jobs that refer to one template could take a thousand times the memory of
+ * their list.
  */
 export function withOwnValues<T extends { readonly value: unknown }>(items: readonly T[]): T[] {
   const copies = new Map<object, unknown>();
@@ -46,7 +50,8 @@ export function withOwnValues<T extends { readonly value: unknown }>(items: read
     const partsBefore = parts++;
     if (typeof value !== 'object' || value === null) return value;
     if (copies.has(value)) return copies.get(value);
-    // A `toJSON` method decides what is stored, even one that is not enumerable. If it takes the key, no copy is shared.
+    // A `toJSON` method decides what is stored, even one that is not enumerable. If the method takes the property's key
+    // as an argument, its result may differ by key, so that copy is not shared.
     const { toJSON } = value as { readonly toJSON?: unknown };
     const isOpaque = isUint8Array(value) || typeof toJSON === 'function';
     const made = isOpaque ? storedAt(key, value) : copyParts(value);

@@ -43,9 +43,15 @@ export interface RenewalMeans {
 
 /** Renewals per TTL. */
 const renewals = 4;
-/** Renewals start at multiples of this share of the TTL, so that those of many leases share a disk sync. */
+/**
+ * Renewal times are rounded down to multiples of this fraction of the TTL, so that the renewals of many leases coincide
+ * and share a disk sync.
+ */
 const stepShare = 1 / (8 * renewals);
-/** A timer of Node can fire this much too early. That must not move the next renewal forward by a whole step. */
+/**
+ * A Node.js timer can fire this many milliseconds early. The rounding allows for that, because the next renewal would
+ * otherwise be due a whole step earlier.
+ */
 const earlyMs = 2;
 /**
  * The holder gives up after this share of the TTL, which allows for late timers and for clocks of different speed.

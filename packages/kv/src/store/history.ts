@@ -152,7 +152,7 @@ export class History {
     return this.shared.number - 1;
   }
 
-  /** Frees the memory of the changes before the shared ones. */
+  /** Drops the older changes to free their memory, and keeps only the shared ones (those that snapshots contain). */
   dropOlder(): void {
     this.#dropBefore(this.#firstShared);
   }

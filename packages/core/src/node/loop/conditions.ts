@@ -4,7 +4,7 @@ import { Call, type Calls } from './pending-calls.js';
 
 class Condition extends Call<void> {
   constructor(
-    /** True when the condition holds; throws if it never can. */
+    /** Returns true when the condition holds, and throws if it can never hold. */
     readonly check: () => boolean,
     private readonly late: () => RaftError,
     resolve: () => void,

@@ -32,7 +32,7 @@ export interface DriverHooks {
   failed(error: RaftError): void;
 }
 
-/** Only a leader's append needs the wall clock, so it is read on demand. */
+/** The time of one input. The wall clock is read on demand, because only a leader's append needs it. */
 class CurrentTime implements Time {
   readonly now: number;
 
@@ -52,11 +52,11 @@ class CurrentTime implements Time {
  */
 export class Driver {
   private scheduled = false;
-  /** Inside `flush`, where a transport that delivers synchronously may call `receive`. */
+  /** True while `flush` runs. A transport that delivers synchronously may call `receive` during that time. */
   private isFlushing = false;
   /**
-   * Allows one early flush per event-loop iteration. With an in-process transport, sequential writes would otherwise
-   * starve the loop.
+   * Allows one early flush per event-loop iteration. Without this limit, sequential writes over an in-process transport
+   * would starve the event loop.
    */
   private mayFlushEarly = true;
   private stopped = false;
@@ -186,9 +186,9 @@ export class Driver {
   }
 
   /**
-   * With a synchronous storage, the write that a follower just began is already done. Applying is deferred to the next
-   * flush so that it does not delay the acknowledgement. A flush that sends defers nothing, so a busy follower still
-   * applies.
+   * Whether a follower defers applying to the next flush, so that applying does not delay its acknowledgement. With a
+   * synchronous storage, the write that it just began is already done, and the next flush acknowledges it. A flush that
+   * sends messages defers nothing, so that a busy follower still applies entries.
    */
   private acknowledgesFirst({ write, messages }: Effects): boolean {
     return write !== null && messages.length === 0 && this.replica.leadership === null;
@@ -250,7 +250,10 @@ export class Driver {
     );
   }
 
-  /** The timer only wakes the loop; the deadline is checked after the messages that arrived meanwhile. */
+  /**
+   * Sets the timer for the replica's next deadline. The timer only schedules a flush, so that messages that arrived
+   * meanwhile are processed before the deadline is checked.
+   */
   private armTimer(): void {
     const at = this.replica.deadline;
     if (at === this.timerAt && this.timer !== null) return;

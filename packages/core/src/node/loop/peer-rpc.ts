@@ -23,9 +23,8 @@ interface PendingRequest {
 }
 
 /**
- * A request without a response is dropped once there are `remembered` newer ones, and it has waited `patienceMs`.
- * Without the time, a large cluster's requests could push each other out faster than a distant member
- * responds.
+ * A request without a response is dropped once there are `remembered` newer ones, and it has waited for `patienceMs`.
+ * With the count alone, a large cluster's requests could displace each other before a distant member responds.
  */
 const remembered = 1_000;
 const patienceMs = 5_000;

@@ -74,11 +74,15 @@ interface TimeoutQueue {
   timer: Timer | null;
 }
 
-/** Calls expired per event-loop iteration, a few milliseconds of work, so that heartbeats are not delayed. */
+/**
+ * The most calls that one timer expires per event-loop iteration. They take only a few milliseconds, so heartbeats are
+ * not delayed.
+ */
 const expiredPerTurn = 500;
 
 /**
- * Memoizes `errorOf` by `errorKey` for calls that fail together: an error costs far more than a call, and is immutable.
+ * Memoizes `errorOf` by `errorKey`, so that calls that fail together share one error. Creating an error costs far more
+ * than a call does, and sharing is safe because errors are immutable.
  */
 function shared(errorOf: (call: AnyCall) => unknown): (call: AnyCall) => unknown {
   const errors = new Map<string | object, unknown>();
@@ -158,7 +162,7 @@ export class Calls {
     this.queues.clear();
   }
 
-  /** One listener per signal, however many calls share it. */
+  /** Rejects the call when `signal` aborts. All calls with the same signal share one listener. */
   private listen(call: AnyCall, signal: AbortSignal): void {
     call.signalGroup = this.signals.get(signal) ?? this.groupFor(signal);
     call.signalGroup.calls.add(call);
@@ -229,7 +233,10 @@ export class Calls {
     if (this.queues.get(queue.timeoutMs) === queue) this.queues.delete(queue.timeoutMs);
   }
 
-  /** One timer per queue. It is not cancelled when its call settles early; it re-checks when it fires. */
+  /**
+   * Sets the queue's only timer. The timer is not cancelled when a call settles early: when it fires, it checks which
+   * calls are due.
+   */
   private arm(queue: TimeoutQueue, delayMs: number): void {
     queue.timer = this.clock.setTimer(() => {
       const now = this.clock.now();
@@ -244,7 +251,10 @@ export class Calls {
   }
 }
 
-/** Validates a call's timeout. A caller that passes on its remaining time may have none left. */
+/**
+ * Returns a call's validated timeout. A value of 0 or less throws a `TimeoutError` and is not an invalid argument,
+ * because a caller that passes on its remaining time may have none left.
+ */
 export function timeoutOf(options: CallOptions | undefined, fallback: number): number {
   const timeoutMs = options?.timeoutMs ?? fallback;
   if (!Number.isFinite(timeoutMs)) {

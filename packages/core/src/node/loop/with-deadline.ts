@@ -9,7 +9,8 @@ export function within<T>(work: Promise<T>, clock: Clock, options?: CallOptions)
   return new Promise((resolve, reject) => {
     let timer: Timer | undefined;
     let stopListening: (() => void) | undefined;
-    // This comes first, so that a failure of `work` is handled even if a wrong option rejects the call.
+    // Attach the handlers before reading the options, so that a failure of `work` is handled even if an invalid option
+    // rejects the call.
     work.then(resolve, reject).finally(() => {
       timer?.cancel();
       stopListening?.();

@@ -9,8 +9,9 @@ export interface AutomaticChangesParts extends WriteCheckParts {
 }
 
 /**
- * Starts the changes that the leader makes by itself, whose owners retry them. One that waits for its new voters
- * blocks no other change: that other one may be the removal of the member that it waits for.
+ * Starts the membership changes that the leader makes by itself. The caller retries a change that did not begin. A
+ * change that waits for its new voters to store an entry blocks no other change, because the other one may remove the
+ * very member that it waits for.
  */
 export class AutomaticChanges {
   /** The sets of voters that are being checked. */

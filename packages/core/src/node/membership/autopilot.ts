@@ -34,7 +34,8 @@ export class Autopilot {
     this.trackLearners(replica.configuration, now);
     const isFull = isAtLimit(replica.configuration.voters.length, options);
     const ready = isFull ? [] : newcomersOf(replica.configuration).filter((id) => this.isStable(id, now));
-    // The first change that passes its check begins, so a learner with a hung disk holds up no other.
+    // Attempt all promotions at once. The first whose voters pass the write check begins, so a learner with a hung disk
+    // delays no other learner.
     for (const id of ready) {
       const isDue = (): boolean => this.hasCaughtUp(id, replica.time.now);
       void this.change(planPromote([id], replica.leadership), isDue, id, 'is promoted to voter');
@@ -63,8 +64,8 @@ export class Autopilot {
   }
 
   /**
-   * Whether the learner responds to heartbeats in time, and is within `maxTrailingEntries` of the leader's log one
-   * heartbeat and two round trips ago.
+   * Whether the learner responds to heartbeats in time, and is within `maxTrailingEntries` of where the leader's log
+   * ended one heartbeat interval and two round trips ago.
    */
   hasCaughtUp(id: string, now: number): boolean {
     const { replica, options, logTimes } = this.parts;

@@ -22,14 +22,16 @@ interface Decision {
 }
 
 /**
- * Runs on the leader: handles the members that stop, one at a time. One that leaves is removed and passes its vote to a
- * newcomer, unless fewer than `minQuorum` voters would remain. For one that stays a voter, a newcomer is promoted only
- * if that saves the majority, because a release that crashes at once must not get votes early. Neither promotion
- * exceeds `maxVoters`.
+ * Runs on the leader, and handles the members that stop, one at a time. A member that leaves the cluster is removed,
+ * and a newcomer (a learner that awaits promotion) is promoted in its place, unless fewer than `minQuorum` voters would
+ * remain. If the member stays a voter, a newcomer is promoted only if that preserves a working majority, because a new
+ * release that crashes right after its start must not become a voter early. Neither promotion exceeds `maxVoters`.
  */
 export class Departures {
   private readonly queue: DepartureRequest[] = [];
-  /** The members that have announced their stop, each with the boot that did. */
+  /**
+   * The members that have announced their stop. Each id maps to the boot (the run of its process) that announced it.
+   */
   private readonly stopping = new Map<string, string>();
 
   constructor(private readonly parts: DeparturesParts) {}
@@ -63,7 +65,8 @@ export class Departures {
     const hasStored = (id: string): boolean => storedIndex(replica, id) >= appended;
     const waitsUntil = clock.now() + Math.min(options.electionTimeoutMaxMs, left() / 2);
     const isDecided = (): boolean => clock.now() >= waitsUntil || this.decide(request, hasStored).isFinal;
-    // After a wait in the queue, the previous change is the more recent entry.
+    // The index of the entry that tests the voters. If this request has waited in the queue, the previous configuration
+    // change is newer than the no-op, and is used instead.
     const latest = (): number => Math.max(appended, replica.log.configurationIndex);
     let committed = { index: 0, at: 0 };
     await this.until(() => {
@@ -72,7 +75,8 @@ export class Departures {
     }, left());
     const { promote, remove } = this.decide(request, hasStored);
     if (promote.length + remove.length > 0) {
-      // Reusing that entry saves a sync. But a voter may have died since, during the wait for a newcomer.
+      // Reusing `latest()` for the write check saves a disk sync. Do not reuse an entry that committed more than a
+      // heartbeat interval ago, because a voter may have died during the wait for a newcomer.
       const isStale = committed.index === latest() && clock.now() - committed.at > options.heartbeatIntervalMs;
       const testIndex = isStale ? undefined : latest();
       await membership.change(planSwap(promote, remove, replica.leadership), left(), {}, { testIndex });
@@ -86,7 +90,8 @@ export class Departures {
     const { replica, options, autopilot } = this.parts;
     const { configuration, time } = replica;
     const { voters } = configuration;
-    // A member that was added as a learner stays, because it would rejoin as a future voter.
+    // A member that was added to stay a learner is not removed, because it would rejoin as a learner that gets
+    // promoted.
     const mayVote = voters.includes(request.id) || newcomersOf(configuration).includes(request.id);
     if (!this.isMember(request) || !mayVote) return { promote: [], remove: [], isFinal: true };
     const remove = request.leaves ? [request.id] : [];
@@ -109,12 +114,15 @@ export class Departures {
     return { promote: working + 1 >= majority(voters.length + 1) ? promote : [], remove: [], isFinal };
   }
 
-  /** The leader goes last, so that the others need not ask its successor again. */
+  /**
+   * The request to handle next. The leader's own comes last, so that the other members need not repeat their requests
+   * to its successor.
+   */
   private get next(): DepartureRequest | undefined {
     return this.queue.find(({ id }) => id !== this.parts.nodeId) ?? this.queue[0];
   }
 
-  /** False for a process whose id now belongs to a member with other storage. */
+  /** Whether the sender of the request is still a member. False also if its id now belongs to another incarnation. */
   private isMember({ id, incarnation }: DepartureRequest): boolean {
     const member = memberOf(this.parts.replica.configuration, id);
     return member !== undefined && [incarnation, ''].includes(member.incarnation);

@@ -56,11 +56,11 @@ export interface MembershipParts extends ContextWith<'driver' | 'conditions' | '
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
 
-/** What has been done for a change already. */
+/** The steps that an earlier pass through `change` has completed, and that need not be repeated. */
 interface Preparation {
   /** The leader tasks have ended. */
   readonly isDrained?: boolean;
-  /** See `checkVotersWrite`. */
+  /** The index of an entry that was just appended, which `checkVotersWrite` can use instead of appending its own. */
   readonly testIndex?: number | undefined;
 }
 
@@ -99,7 +99,10 @@ export class Membership {
     return willVote ? this.untilVoter(id, timeoutMs, options) : reset;
   }
 
-  /** At the limit of voters, it is enough that the member is ready for a vote. */
+  /**
+   * Waits until the learner is promoted. If the cluster already has `maxVoters` voters, waits only until the learner is
+   * ready for promotion.
+   */
   private async untilVoter(id: string, timeoutMs: number, options?: ReachOptions): Promise<MembershipResult> {
     const { replica, autopilot } = this.parts;
     const isWaiting = (): boolean =>
@@ -308,7 +311,8 @@ export class Membership {
     const { replica } = this.parts;
     const reason = replica.leadership === null ? 'notLeader' : rejectionOf(replica, replica.leadership, target);
     const changesVoters = !sameIds(target.voters, replica.configuration.voters);
-    // A new leader has not heard from all members yet, so the check decides whether there is a quorum.
+    // Ignore `losesQuorum` for a change of voters, because a new leader has not received from all members yet.
+    // `checkVotersWrite` then decides whether there is a quorum.
     if (reason === null || (reason === 'losesQuorum' && changesVoters)) return changesVoters;
     throw reason === 'notLeader' ? notLeader(replica) : rejection(reason);
   }

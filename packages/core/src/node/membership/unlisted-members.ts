@@ -42,8 +42,8 @@ export class UnlistedMembers {
   }
 
   /**
-   * The members that the registry does not list. Empty unless it lists a majority of the voters, because the registry
-   * is then probably wrong.
+   * The members that the registry does not list. Empty if it lists less than a majority of the voters, because such a
+   * registry is probably wrong.
    */
   private unlisted(): string[] {
     const { replica, isListed } = this.parts;

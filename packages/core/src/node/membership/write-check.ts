@@ -40,7 +40,7 @@ export async function checkVotersWrite(
   const lagging = (): string[] => voters.filter((id) => storedIndex(replica, id) < index);
   const began = clock.now();
   const stalled = (): RaftError => stalledVoters(lagging(), clock.now() - began);
-  // The entry may have to wait for a write that is in flight, so it gets the time of two.
+  // Allow the time of two disk writes, because the entry may have to wait for a write that is already in flight.
   const patienceMs = 2 * Math.max(options.diskStallTimeoutMs, options.electionTimeoutMaxMs);
   let last = { mark: -1, at: began };
   const check = (): boolean => {
@@ -49,7 +49,8 @@ export async function checkVotersWrite(
     if (leadership.isTransferring) return false;
     if (lagging().length <= mayFail) return true;
     if (silent().length > mayFail) throw unreachableVoters(silent());
-    // A voter that is working through a backlog or a snapshot is waited for.
+    // Keep waiting while a lagging voter makes progress through a backlog or a snapshot. `mark` changes whenever one
+    // does.
     let mark = 0;
     for (const id of lagging()) mark += storedIndex(replica, id) + (leadership.progress.get(id)?.snapshotOffset ?? 0);
     if (mark !== last.mark) last = { mark, at: clock.now() };

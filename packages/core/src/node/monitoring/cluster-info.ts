@@ -116,7 +116,10 @@ function reachedBy({ state, match, next }: Progress, lastIndex: number): number 
   return match === 0 && state === 'probe' ? Math.max(0, Math.min(next, lastIndex) - 1) : match;
 }
 
-/** Only the leader has contact with all members; other nodes count the voters they can reach. */
+/**
+ * The quorum as this node sees it. Only the leader has contact with all members, so other nodes report `reached`, the
+ * number of voters that they can reach.
+ */
 export function quorumStatus({ totalNodes, healthyNodes, quorumSize }: ClusterInfo, reached: number): QuorumStatus {
   return { totalNodes, healthyNodes: healthyNodes ?? reached, required: quorumSize };
 }

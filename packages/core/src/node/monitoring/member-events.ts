@@ -21,8 +21,9 @@ export class MemberEvents {
   }
 
   /**
-   * A leader knows which members are unresponsive. Other nodes only notice a missing leader, as in every election, so
-   * they first wait for an election to finish.
+   * Emits an event when the quorum is lost or regained. A leader reports a loss at once, because it knows which members
+   * are unresponsive. Other nodes only notice a missing leader, which also happens in every election, so they first
+   * wait for an election timeout.
    */
   private checkQuorum(now: number): void {
     const { replica, emitter, logger, quorumStatus } = this.parts;

@@ -98,7 +98,7 @@ export class NodeMonitor {
 
   /**
    * The versions of the application's state machines in this process (`own`) and in the cluster (`current`). `own` may
-   * be newer than what the member states.
+   * be newer than the versions that this member reports to its peers.
    */
   machinesAt(applicationVersion: number): { readonly own: PartVersions; readonly current: PartVersions } {
     const { hooks, code } = this.parts.options;

@@ -58,7 +58,8 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
   }
 
   override release(): void {
-    // Lists of waiters drop an ended read only later, and by then no server's budget counts its query.
+    // Free the query now. Lists of waiters keep a settled read for a while, and a server's memory budget no longer
+    // counts its query.
     this.query = undefined as Q;
     this.onAbandoned?.();
   }
@@ -175,8 +176,9 @@ export class Consistencies {
   }
 
   /**
-   * Nothing is applied while the query runs. If the read ends first, as by a timeout, applying waits at most one more
-   * election timeout. The result is discarded anyway, and a query that hangs must not block the node.
+   * Waits for an asynchronous query. No entry is applied while it runs. If the read ends first, as by a timeout,
+   * applying waits at most one more election timeout. The result is discarded anyway, and a query that hangs must not
+   * block the node.
    */
   private awaitQuery<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
     const { applied, calls, clock, logger, options } = this.source;
@@ -209,7 +211,10 @@ export class Consistencies {
     );
   }
 
-  /** The lease is checked again after the read, because a pause in between may have outlasted it. */
+  /**
+   * Resolves the read with the query's result. A leased read checks the lease again first, because the process may have
+   * paused past its end. If the lease has ended, the read is repeated as a linearizable one.
+   */
   private answered<Q, A>(call: ReadCall<Q, A>, value: A, index: number): void {
     if (!call.isLeased || this.leaseHolds) {
       this.source.calls.resolve(call, { value, index });

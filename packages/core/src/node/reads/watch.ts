@@ -35,7 +35,7 @@ interface Taken {
   readonly index: number;
 }
 
-/** Every pending call has a deadline; without progress reports it is renewed this often. */
+/** Every pending call needs a deadline, so a watch without progress reports renews its wait this often. */
 const renewAfterMs = 3_600_000;
 
 /** Waits until the state machine has events for the reader. Resolves with null at its deadline. */

@@ -37,13 +37,17 @@ export class LogRepair {
       const damaged = await this.inspectFrom(from);
       // A snapshot has replaced the entries.
       if (from < replica.log.firstIndex || from <= replica.compactableTo) return [];
-      // The record was repaired for another reader meanwhile, or rewriting it does not help.
+      // Read one last time if no record is corrupt (another reader has had it repaired), or if the same record is
+      // corrupt again (rewriting it does not help).
       if (damaged === null || damaged === before) return durable.read(from, maxEntries, maxBytes, replica.log.sizes);
       before = damaged;
     }
   }
 
-  /** Whether the entry was written and is still needed: if it is not on the disk, its record is missing. */
+  /**
+   * Whether the disk should have this entry: it was written, and is still needed. If a read then finds nothing, the
+   * entry's record is missing.
+   */
   private shouldHold(index: number): boolean {
     const { log, writes, compactableTo } = this.parts.replica;
     return index >= log.firstIndex && index > compactableTo && index <= writes.durableIndex;
@@ -108,7 +112,10 @@ export class LogRepair {
     }
   }
 
-  /** Retries until a peer responds: a node that reaches no peer loses nothing by waiting. */
+  /**
+   * Replaces a corrupt range from memory, from a peer, or by a snapshot. Retries until a peer responds, because a node
+   * that reaches no peer loses nothing by waiting.
+   */
   private async replace({ first, last }: EntryRange): Promise<void> {
     const { storage, cover } = this.parts;
     for (;;) {
@@ -136,7 +143,10 @@ export class LogRepair {
     return blocks;
   }
 
-  /** Writes only if the in-memory log still has these entries. Storage writes are ordered, so a later change wins. */
+  /**
+   * Stores the repaired entries, but only if the in-memory log still has them. Storage writes are ordered, so a later
+   * change of the log overwrites this one.
+   */
   private async write({ first, last }: EntryRange, blocks: readonly EntryBlock[]): Promise<void> {
     const { replica, storage } = this.parts;
     const isWanted = blocks.every(({ firstIndex, term }) => replica.log.matches(firstIndex, term));

@@ -25,7 +25,10 @@ export interface ScrubberParts extends NodeContext {
 export class Scrubber {
   private timer: Timer | null = null;
   private working: Promise<void> = Promise.resolve();
-  /** The next entry to verify; after the last one, the next byte of the snapshot. */
+  /**
+   * The position of the scan: `entry` is the next log index to verify, and `offset` the next byte of the snapshot,
+   * which is verified after the log.
+   */
   private entry = 0;
   private offset = 0;
   /**

@@ -26,11 +26,12 @@ export function concernsLeader({ replica, options }: Member, leaves: boolean): b
   const { voters, oldVoters } = configuration;
   // A promotion that has begun may need this voter to complete.
   if (oldVoters !== null && voters.some((voter) => !oldVoters.includes(voter))) return true;
-  // One more voter helps only an even number: two and three both need two, but four need three.
+  // A promotion helps only if the number of voters is even. Two voters and three both have a majority of two, but going
+  // from three voters to four raises the majority to three.
   return voters.length % 2 === 0 && newcomersOf(configuration).length > 0 && !isAtLimit(voters.length, options);
 }
 
-/** Whether the leader would remove this member if all others were well. */
+/** Whether the leader would remove this member if all other members were healthy. */
 function expectsRemoval({ replica, options }: Member, leaves: boolean): boolean {
   const { id, configuration } = replica;
   const newcomers = newcomersOf(configuration);
@@ -68,7 +69,10 @@ export async function announceStop<C, R, Q, A>(
   }
 }
 
-/** A voter that is not removed asks again while it expects to be, because its successors may only be stalled. */
+/**
+ * Sends the departure request. A voter that was not removed repeats it for as long as it expects to be removed, because
+ * the learners that would replace it may only be stalled.
+ */
 async function insist<C, R, Q, A>(
   parts: Parts<C, R, Q, A>,
   leaves: boolean,
@@ -76,7 +80,7 @@ async function insist<C, R, Q, A>(
   isRunning: () => boolean,
 ): Promise<DepartureResponse> {
   const { replica } = parts;
-  // Not `parts.clock`, whose timers never fire once the node has failed.
+  // Do not use `parts.clock` here, because its timers never fire once the node has failed.
   const { clock } = parts.options;
   const deadline = clock.now() + timeoutMs;
   const mayRetry = (): boolean =>

@@ -318,7 +318,8 @@ function consensusOptions(
     incarnation,
     maxInflightAppends: disablePipeline ? 1 : maxInflightAppends,
     electionPriority: priorityElection ? priority : null,
-    // A state machine in memory gets the same by compacting the log when it starts: see `dropCoveredEntries`.
+    // An empty follower gets a snapshot, so that it does not apply old entries with newer code. An in-memory state
+    // machine needs no flag for that, because its log is compacted at the start: see `dropCoveredEntries`.
     sendsSnapshotToEmpty: options.stateMachine.lastApplied !== undefined && options.compactionIntervalMs > 0,
     promisedStickinessMs,
   };

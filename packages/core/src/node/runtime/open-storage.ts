@@ -59,7 +59,10 @@ function newIdentity({ identity, log, forgot }: StoredState, options: NodeOption
   return { clusterId, nodeId, incarnation, formerly, life: null, admitted: false, previous: null };
 }
 
-/** The records that every later start expects, and the acknowledged end of a corrupt log. */
+/**
+ * The writes that accompany the identity. A new identity gets the records that every later start expects. An existing
+ * one with a corrupt log records the position of the last entry that it has acknowledged.
+ */
 function opsFor({ identity, hardState, log, forgot }: StoredState): BatchOp[] {
   if (identity !== null && !forgot) return log.promised === null ? [] : [setRecord(promiseKey, log.promised)];
   return [

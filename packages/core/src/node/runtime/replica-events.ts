@@ -105,7 +105,8 @@ export class ReplicaEvents {
   }
 
   handle(event: ReplicaEvent): void {
-    // Each handler takes the event of its own key, which the compiler cannot see across the lookup.
+    // The cast is safe: each handler takes the event type that is its key, but the compiler cannot see that across the
+    // lookup.
     (this.handlers[event.type] as (event: ReplicaEvent) => void)(event);
   }
 

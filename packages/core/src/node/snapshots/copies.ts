@@ -21,9 +21,10 @@ export interface CopiesParts extends ContextWith<'driver' | 'store'> {
 const keepMs = 60_000;
 
 /**
- * With checkpoints: makes temporary copies of the whole state for other members and backups, in the format of an ordinary
- * snapshot. A copy needs no new entry, because the member that waits for it may be needed to commit one. No record
- * refers to it, so a restart removes it.
+ * Makes temporary copies of the whole state for other members and backups, in the format of an ordinary snapshot. A
+ * node needs them if its own snapshots are checkpoints, which lack the state machine's bytes. Making a copy needs no
+ * new log entry, because the member that waits for the copy may be needed to commit one. No stored record refers to a
+ * copy, so a restart removes it.
  */
 export class Copies {
   /** The newest copy. This class counts as one of its readers. */
@@ -34,7 +35,10 @@ export class Copies {
 
   constructor(private readonly parts: CopiesParts) {}
 
-  /** A copy that covers `index`, which must be applied. The caller becomes its reader, and must leave it. */
+  /**
+   * Returns a copy that covers `index`, which must be applied. The caller is counted as a reader of the copy, and must
+   * release it with `readers.leave`.
+   */
   async read(index: number): Promise<StoredSnapshot> {
     const { snapshotter, readers, clock } = this.parts;
     while (this.current === null || this.current.metadata.index < index) {
@@ -50,7 +54,7 @@ export class Copies {
     return this.current;
   }
 
-  /** Sends `peer` a copy from which the log continues. */
+  /** Sends `peer` a copy that is recent enough for the log to have all entries after it. */
   async send(peer: string): Promise<void> {
     const { replica, driver, clock, sender, readers, sendLogInstead } = this.parts;
     const { leadership, log, compactableTo } = replica;
@@ -103,7 +107,8 @@ export class Copies {
     const key = { origin: 'copy', index, term: ++this.made } as const;
     const { size, checksum } = await snapshotter.writeChunks(key, capture);
     if ((replica.log.snapshot?.index ?? 0) > index) {
-      // The restore has closed the stream, perhaps before its end.
+      // A newer snapshot from the leader is replacing the state. That closes the captured stream, so the copy may be
+      // incomplete.
       await store.remove(key, size);
       throw new RaftError('RAFT_SNAPSHOT_FAILED', "the leader's snapshot has replaced the state meanwhile: try again");
     }

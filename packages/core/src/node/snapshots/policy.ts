@@ -67,8 +67,9 @@ export function compactionTarget(replica: Replica, index: number, tuning: Tuning
 }
 
 /**
- * With checkpoints: the lowest index after which a live follower needs the log, if that is at most twice the size of the
- * state; otherwise Infinity. Sending a large state takes long, and the follower would otherwise need it again.
+ * The lowest index after which a live follower still needs the log; Infinity if there is none. A follower counts only
+ * if the entries that it lacks are at most twice the size of the state. A node with checkpoints keeps these entries,
+ * because sending a large state takes long, and the follower would otherwise need the state again.
  */
 export function catchUpIndex(replica: Replica, stateBytes: number, now: number): number {
   const { log, leadership } = replica;

@@ -3,11 +3,15 @@ import { reserveOf } from '../limits/disk-reserve.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 /**
- * Keeps the snapshots of a persistent state machine out of the disk's reserve. They can be as large as the disk, and a
- * store keeps the space that it has once taken, so writes would be rejected for good.
+ * Keeps the snapshots of a persistent state machine from using the disk's free-space reserve. Such a snapshot can be as
+ * large as the disk, and a store does not give back space that it has allocated, so the node would reject writes
+ * permanently.
  */
 export class SnapshotRoom {
-  /** What the last failed snapshot wrote before the store had to grow. Without it, each retry would take a little more. */
+  /**
+   * How many bytes the last failed snapshot wrote before the store had to grow. Retries stop at this size, because each
+   * would otherwise take a little more of the reserve.
+   */
   private fitted = Number.POSITIVE_INFINITY;
 
   constructor(
@@ -15,7 +19,10 @@ export class SnapshotRoom {
     private readonly takesCheckpoints: boolean,
   ) {}
 
-  /** Estimates the largest snapshot that fits. Without `Storage.allocatedBytes`, the store is taken to reuse `otherwise`. */
+  /**
+   * Estimates the size of the largest snapshot that fits. If the storage does not report `allocatedBytes`, it is
+   * assumed to have `otherwise` bytes that it can reuse.
+   */
   async estimate(otherwise: number): Promise<number> {
     const { storage, replica } = this.parts;
     const space = await this.measure();
@@ -31,7 +38,10 @@ export class SnapshotRoom {
     if (bytes > (await this.estimate(Number.POSITIVE_INFINITY))) throw noRoom(bytes);
   }
 
-  /** Returns the check to call before each chunk. A low disk alone does not fail it, since the store may be reusing space. */
+  /**
+   * Returns a function to call before each chunk, which throws if the snapshot does not fit. Low disk space alone is
+   * not enough for that, because the store may be reusing space that it has already allocated.
+   */
   watch(): (written: number) => Promise<void> {
     let freeAtStart: number | undefined;
     return async (written) => {
@@ -50,17 +60,22 @@ export class SnapshotRoom {
     this.fitted = Number.POSITIVE_INFINITY;
   }
 
-  /** The free space to leave. The reserve is there for the compaction of a low disk, so that may use most of it. */
+  /**
+   * The free space that a snapshot must leave on the disk, normally somewhat more than the reserve. A snapshot that
+   * compacts the log of a low disk may use most of the reserve, because the reserve exists for that purpose.
+   */
   private floorOf(space: DiskSpace): number {
     const { options, disk, replica } = this.parts;
-    // The compaction has judged by the last snapshot that this one fits. A failed one may have shown a much larger state.
+    // The compaction began because the size of the last snapshot suggested that this one fits. If a failed attempt has
+    // since shown that the state is much larger, the snapshot must not use the reserve.
     const hasOutgrown = Number.isFinite(this.fitted) && this.fitted > 2 * (replica.log.snapshot?.size ?? 0);
-    // With checkpoints, the log is compacted without a copy, so a copy leaves more room for writes.
+    // A node with checkpoints needs no copy of the state to compact its log, so its copies must leave more space for
+    // writes.
     const reserves = this.takesCheckpoints ? 1.5 : 1.125;
     return (disk.isReclaiming && !hasOutgrown ? 0.25 : reserves) * reserveOf(space, options.diskReserveBytes);
   }
 
-  /** The free space varies by this much with other writes. */
+  /** The change of free space that other writes can cause, and that is therefore not attributed to the snapshot. */
   private noiseOf(space: DiskSpace): number {
     return reserveOf(space, this.parts.options.diskReserveBytes) / 16;
   }

@@ -73,7 +73,8 @@ export class Snapshots {
       onCorrupt: (peer, snapshot) => {
         const startOver = (): void => driver.input(() => replica.snapshotFailed(peer, driver.time()));
         if (snapshot.key.origin !== 'copy') {
-          // A new snapshot needs a new entry, which may need this peer.
+          // Replacing the corrupt snapshot needs a new entry, and committing that may need this peer. So send it the
+          // log instead, if possible.
           driver.input(() => this.sendLogInstead(peer));
           return this.renew(startOver);
         }
@@ -132,8 +133,9 @@ export class Snapshots {
   }
 
   /**
-   * Call at the start. If the state machine has given up `persistThrough`, this takes a full snapshot, which earlier
-   * releases can open. The snapshotter reports a failure, and it is retried later.
+   * Call at the start. If the latest snapshot is a checkpoint but the state machine no longer has `persistThrough`,
+   * this takes a full snapshot, which earlier releases can open. The snapshotter reports a failure, and it is retried
+   * later.
    */
   async replaceCheckpoint(): Promise<void> {
     if (!this.takesCheckpoints && this.snapshotter.hasWrongKind) await this.snapshotter.take().catch(() => {});
@@ -189,7 +191,10 @@ export class Snapshots {
     }
   }
 
-  /** A snapshot that covers `index`. The caller becomes its reader, and must leave it. */
+  /**
+   * Returns a snapshot that covers `index`. The caller is counted as a reader of the snapshot, and must release it with
+   * `readers.leave`.
+   */
   private async read(index: number): Promise<StoredSnapshot> {
     while ((this.latest?.metadata.index ?? 0) < index) await this.snapshotter.take();
     const snapshot = this.latest!;

@@ -58,7 +58,7 @@ export interface SnapshotterParts extends ContextWith<'store'> {
 /** Writes the state machine's state to disk in chunks, while entries continue to be applied. One at a time. */
 export class Snapshotter {
   private running: Promise<SnapshotResult> | null = null;
-  /** The last work of `exclusive`, until it has ended. */
+  /** The promise of the work that was last passed to `exclusive`; null once that work has ended. */
   private last: Promise<unknown> | null = null;
   private stopped = false;
   /** Ends the wait for the state machine's next chunk, while there is one. */
@@ -191,8 +191,9 @@ export class Snapshotter {
   }
 
   /**
-   * A snapshot that replaces a checkpoint at the same index, or the reverse, must not overwrite it. The key of a received
-   * one is free then, because a node receives no snapshot of what it has committed.
+   * Chooses the storage key of a new snapshot. A snapshot that replaces a checkpoint at the same index, or the reverse,
+   * must not overwrite its predecessor, so it takes the key of a received snapshot. That key is unused, because a node
+   * never receives a snapshot at an index that it has committed.
    */
   private keyFor({ index, term }: Capture): SnapshotKey {
     const used = this.parts.latest()?.key;

@@ -22,7 +22,7 @@ export class AppendTimings {
     if (flights.push(flight) > maxFlights) flights.shift();
   }
 
-  /** A new peer displaces those that have left. */
+  /** Starts to track a peer, and drops the peers that are no longer members. */
   private add(peer: string): Flight[] {
     for (const id of this.byPeer.keys()) if (!this.isMember(id)) this.byPeer.delete(id);
     const flights: Flight[] = [];

@@ -23,7 +23,10 @@ export function traceField(context?: Partial<CommandContext>): string {
   return requestId === '' ? trace : `${trace} ${requestId}`;
 }
 
-/** These values often come from headers, which can be null or arrays. Anything but a string would fail in the main loop. */
+/**
+ * Converts a trace or request id to a string. These values often come from headers, which can be null or arrays, and
+ * anything but a string would fail later in the main loop.
+ */
 function textOf(name: string, value: unknown): string {
   try {
     return String(value ?? '');

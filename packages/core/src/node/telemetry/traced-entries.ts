@@ -3,7 +3,7 @@ import type { EntryBlock, LogEntry } from '../../contracts/entry-block.js';
 import type { NodeContext } from '../context/context.js';
 import { readTraceField } from './trace-field.js';
 
-/** What all commands of a batch have in common. */
+/** The fields of a traced step that are the same for all commands of a batch. */
 type Timing = Pick<TracedStep, 'step' | 'peer' | 'durationMs'>;
 type Traced = Pick<LogEntry, 'index' | 'term' | 'trace'>;
 

@@ -47,7 +47,8 @@ export class ClientSession<C, R> {
    * `RaftNode.apply` can retry it.
    */
   apply(command: C, options?: ApplyOptions): Promise<ApplyResult<R>>;
-  // Only our own packages give `earlier`: the result of `encode` for this command, from any session of this node.
+  // `earlier` is only for this library's own packages. It is the result of `encode` for this command, from any session
+  // of this node.
   apply(command: C, options?: ApplyOptions, earlier?: EncodedCommand): Promise<ApplyResult<R>> {
     try {
       // A wrapper of this method may have replaced the command.
@@ -121,7 +122,9 @@ export class ClientSession<C, R> {
     return conditions.until(isOpen, this.late, timeoutMs, options);
   }
 
-  /** Never rejects. The waiters poll for the result, and retry until their deadlines. */
+  /**
+   * Opens the session, and never rejects. The waiting commands poll for the result, and retry until their deadlines.
+   */
   private async open(): Promise<void> {
     try {
       this.window = new Window(await this.calls.open(this.id, this.holder));
@@ -157,7 +160,10 @@ function drawId(random: Random): string {
   return `~${word()}${word()}`;
 }
 
-/** A spread alone would lose the options that are getters of a class, or inherited. */
+/**
+ * Copies the options. The known ones are read by name, because a spread alone would lose class getters and inherited
+ * properties.
+ */
 function copyOf(options: ApplyOptions): ApplyOptions {
   const { signal, timeoutMs, forward, term, urgent, trace, requestId } = options;
   return { ...options, signal, timeoutMs, forward, term, urgent, trace, requestId } as ApplyOptions;

@@ -36,7 +36,7 @@ export function encodeCommand<C>(command: C, options: CommandOptions<C>): Uint8A
 
 /** Returns the bytes that a client sent if they are already in the log's form. Otherwise encodes the command again. */
 export function bytesToPropose<C>(received: ReceivedCommand<C>, options: CommandOptions<C>): Uint8Array {
-  // A copy, because `validate` may use the codec's buffer again.
+  // Copy the bytes, because the codec may reuse its buffer when the command is validated.
   if (sharesMemory(options.codec)) return Buffer.from(encodeCommand(received.command, options));
   const isFit = isLogForm(received, options.hooks) && received.bytes!.length <= options.maxCommandBytes;
   return isFit ? received.bytes! : encodeCommand(received.command, options);
@@ -94,5 +94,8 @@ export function commandBytes({ data, type }: Proposal): number {
  */
 export const maxUrgentBytes = 1_024;
 
-/** A leader of any release lets a forwarded batch of such commands use all of its reserve, up to this size. */
+/**
+ * The largest forwarded batch of urgent commands, in bytes, for which a leader of any release may use its whole memory
+ * reserve.
+ */
 export const smallBatchBytes: number = 16 * maxUrgentBytes;

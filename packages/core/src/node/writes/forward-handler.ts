@@ -24,8 +24,9 @@ export class ForwardedProposals {
   }
 
   /**
-   * The request does not say whether its commands are urgent, but only small ones can be. A large batch of them may be
-   * thousands of renewals or a flood of ordinary writes, so it must not use up the reserve.
+   * Whether the leader has memory for a forwarded batch. The request does not say whether its commands are urgent, but
+   * only small commands can be. A large batch of small commands may be thousands of lease renewals or a flood of
+   * ordinary writes, so it may use only half of the memory that is reserved for urgent commands.
    */
   private hasMemoryFor(commands: ProposeRequest['commands'], bytes: number): boolean {
     const { memory } = this.parts;

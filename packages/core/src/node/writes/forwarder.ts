@@ -75,7 +75,10 @@ export class Forwarder<R> {
     return 2 * this.parts.options.heartbeatIntervalMs;
   }
 
-  /** One timer serves many batches, since most are answered within a millisecond. */
+  /**
+   * Sets the timer for the next probe. One timer serves many batches, because most get their response within a
+   * millisecond.
+   */
   private probeLater(): void {
     if (this.isTimerSet) return;
     this.isTimerSet = true;

@@ -28,11 +28,17 @@ interface Lane<R> {
   readonly forwarder: Forwarder<R>;
 }
 
-/** A new call is rejected if it would wait for this long, and for more than this share of its timeout. */
+/**
+ * A new call is rejected if its expected wait in the queue exceeds both `ms` and this `share` of its timeout, or
+ * exceeds the whole timeout.
+ */
 const longWait = { ms: 5_000, share: 1 / 6 };
 /** Urgent calls may exceed `maxPendingProposals` by this factor. */
 const urgentReserve = 1.1;
-/** How long urgent batches stay small after the leader had no room for a large one. Each takes a round trip. */
+/**
+ * How long urgent batches stay small after the leader had no room for a large one. The time is limited because each
+ * batch takes a round trip.
+ */
 const smallBatchesMs = 1_000;
 
 function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
@@ -355,7 +361,9 @@ export class Proposals<R> {
     this.enqueue(call);
   }
 
-  /** This attempt definitely reached no log: retries after a pause. */
+  /**
+   * Puts calls back into the queue, to be retried after a pause. Use it only if this attempt definitely reached no log.
+   */
   private requeue(calls: readonly ApplyCall<R>[], pauseMs = this.parts.options.heartbeatIntervalMs): void {
     const { clock, driver } = this.parts;
     for (const call of calls) {

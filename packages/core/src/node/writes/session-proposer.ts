@@ -64,8 +64,8 @@ class WrittenCall extends Call<void> {
 
 const idPattern = /^[\x21-\x7e]{1,128}$/;
 /**
- * More commands than a `ClientSession` ever has pending. It bounds the cached responses if a caller keeps sending its
- * own sequence numbers in such a session.
+ * This number exceeds the commands that a `ClientSession` can have pending. It bounds the cached responses if a caller
+ * keeps sending its own sequence numbers in such a session.
  */
 const maxOpenCommands = 200_000;
 const noCommand = new Uint8Array(0);
@@ -105,7 +105,10 @@ export class SessionCalls<C, R> {
     }
   }
 
-  /** The options for the command `i` places after the first. `acknowledged` stays, because the earlier responses are still pending. */
+  /**
+   * Returns the options for the command at offset `i` of a batch, with its sequence number. `acknowledged` does not
+   * advance with it, because the responses to the earlier commands are still pending.
+   */
   numbered(options: ApplyOptions | undefined, i: number): ApplyOptions | undefined {
     if (options?.session === undefined || !Number.isInteger(Object(options.session).sequence)) return options;
     const session = options.session as SessionCommand;
@@ -119,7 +122,7 @@ export class SessionCalls<C, R> {
    * pending commands.
    */
   private acknowledgedBefore({ id, sequence }: SessionCommand): number {
-    // `checked` rejects such a session.
+    // The result does not matter for a malformed session, because `checked` rejects it.
     if (typeof id !== 'string' || typeof sequence !== 'number') return 0;
     const hasOwner = isGeneratedId(id) || this.parts.hasOwner(id);
     return Math.max(0, sequence - (hasOwner ? maxOpenCommands : openingNumbers));

@@ -77,7 +77,10 @@ export class Contention {
     return { isFirst, ready, end };
   }
 
-  /** Observes whether the lines of these keys get any work done. `#streaks` cannot tell, because it forgets keys. */
+  /**
+   * Starts to observe whether this process commits on any of these keys. `#streaks` cannot tell that, because it evicts
+   * old keys.
+   */
   watchCommits(keys: readonly string[]): CommitWatch {
     const watched = keys.map((key) => {
       const counts = this.#watched.get(key) ?? { watches: 0, commits: 0 };

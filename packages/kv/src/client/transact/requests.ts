@@ -8,7 +8,7 @@ export const responseMs = 1_000;
 
 /**
  * The reads and commits of all transactions of one node. A call that waits in line has no request of its own, so it
- * learns of an outage from those of the others.
+ * detects an outage by the overdue requests of the other calls.
  */
 export class Requests {
   readonly #clock: Clock;

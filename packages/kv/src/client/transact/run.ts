@@ -121,7 +121,8 @@ export class Run {
    * keys does not iterate over them.
    */
   async *#scan(steps: readonly KvOperation<unknown>[], range: PageQuery): AsyncGenerator<KvEntry<unknown>, void> {
-    // Pages must not grow while the transaction can still commit. Its own writes fill pages, but do not count as reads.
+    // Keep the page size fixed if the transaction has writes. Pages must not grow while it can still commit, and
+    // `pagesOf` would count its own writes, which fill pages but are not reads.
     const keys = steps.length === 0 ? range : { ...range, limit: range.limit ?? defaultLimit };
     for await (const page of pagesOf(keys, (rest) => this.#read('scan()', () => this.#page(steps, rest)))) {
       yield* page.entries;

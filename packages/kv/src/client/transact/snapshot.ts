@@ -189,7 +189,10 @@ export class Snapshot {
     return first;
   }
 
-  /** Any member that has reached the revision gives the same answer, so this needs no quorum. */
+  /**
+   * Reads at the snapshot's revision. This needs no quorum, because every member that has reached the revision returns
+   * the same result.
+   */
   async #readAt<A>(node: KvNode, asked: MapQuery): Promise<A> {
     try {
       const at = { ...asked, revision: this.revision } as MapQuery;

@@ -36,7 +36,7 @@ export class Turns {
   #hasLost = false;
   /** The keys of the lines that the call has joined last. */
   #keys: readonly string[] = [];
-  /** One for each time that the call has had to wait. */
+  /** One `CommitWatch` for each time that the call has had to wait in line. */
   readonly #watches: CommitWatch[] = [];
 
   constructor(node: KvNode, deadline: Deadline) {
@@ -60,9 +60,9 @@ export class Turns {
   }
 
   /**
-   * The part of `waitedMs` that does not count against a job. That is none of it if the call has lost a commit, and
-   * nobody in its lines has committed meanwhile although the cluster has responded. Otherwise ten jobs that always lose
-   * would wait behind each other, and never use an attempt.
+   * The part of `waitedMs` that does not count towards a job's attempts. Normally that is all of it. It is 0 if this
+   * call has had a conflict, and no call in its lines has committed meanwhile although the cluster was responding.
+   * Otherwise ten jobs that always conflict would wait behind each other, and never use up an attempt.
    */
   get excusedMs(): number {
     const isAmongLosers = this.#hasLost && !this.#watches.some((watch) => watch.hasSeenCommit());
