@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { joinCluster } from '@raft/node';
 import { expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { newFolder } from '../../../tooling/vitest/member-setting.ts';
 import { CheckpointedDatabase } from '../../core/test/node/support/database.ts';
-import { newFolder } from '../../node/test/support/setting.ts';
 import { raft } from './support/shell.ts';
 
 it('no tool takes a checkpoint for the state', async () => {

@@ -4,8 +4,8 @@ import { joinCluster } from '@raft/node';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { eventually, newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { logEnd, logStart, snapshotDataEnd, snapshotDataStart } from '../../core/src/disk/keys.ts';
-import { eventually, newFolder, quiet } from '../../node/test/support/setting.ts';
 import { raft } from './support/shell.ts';
 
 async function outputIn(dir: string, line: string, env = {}): Promise<string> {

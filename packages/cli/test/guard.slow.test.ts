@@ -6,7 +6,7 @@ import { joinCluster } from '@raft/node';
 import { describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { Program } from '../../../tooling/processes/program.mjs';
-import { newFolder, quiet } from '../../node/test/support/setting.ts';
+import { newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { raft } from './support/shell.ts';
 
 const cli = fileURLToPath(new URL('../dist/cli.js', import.meta.url));

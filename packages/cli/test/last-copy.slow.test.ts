@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { joinCluster } from '@raft/node';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { eventually, newFolder, program, quiet } from '../../node/test/support/setting.ts';
+import { eventually, newFolder, program, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { raft } from './support/shell.ts';
 
 async function twoMembers() {

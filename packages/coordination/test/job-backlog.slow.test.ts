@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
 import { queue } from '../src/index.ts';
 import { alone, never, quiet, times } from './queues.ts';
 

@@ -1,7 +1,7 @@
 import { RaftError } from '@raft/core';
 import { describe, expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { clock } from '../../../tooling/vitest/virtual-clock.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
 import { listQueues, queue } from '../src/index.ts';
 import { alone, drain, reasonOf, times } from './queues.ts';
 

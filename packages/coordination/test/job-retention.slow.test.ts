@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
 import { queue } from '../src/index.ts';
 import { alone, outcomeOf, reasonOf, times } from './queues.ts';
 

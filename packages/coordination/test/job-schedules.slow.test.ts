@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
 import { Schedule } from '../src/calendar/schedule.ts';
 import { queue } from '../src/index.ts';
 import { alone } from './queues.ts';

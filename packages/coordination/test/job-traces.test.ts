@@ -1,8 +1,8 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createRequire } from 'node:module';
 import { afterAll, expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
 import { cron, queue } from '../src/index.ts';
 import { alone, never, quiet } from './queues.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { times } from '../../../tooling/vitest/lone-map.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
-import { times } from '../../kv/test/lone-map.ts';
 import { queue, readWriteLock, tryLock } from '../src/index.ts';
 import { failure, outcomeOf, ttlsOf } from './helpers.ts';
 import { intercepted, timeout, ttlMs } from './lock-outage-setup.ts';

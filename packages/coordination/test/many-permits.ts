@@ -2,8 +2,8 @@ import { setImmediate as turn } from 'node:timers/promises';
 import { RaftError } from '@raft/core';
 import { KvClient } from '@raft/kv';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { drawBelow, seededRandom } from '../../../tooling/vitest/random.ts';
 import { after, clock, until } from '../../../tooling/vitest/virtual-clock.ts';
-import { drawBelow, seededRandom } from '../../core/test/consensus/harness/random.ts';
 import { semaphore } from '../src/index.ts';
 
 /** A client whose results and batches of events pass through `seen`. */

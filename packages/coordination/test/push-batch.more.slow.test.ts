@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { queue } from '../src/index.ts';
 import { times } from './queues.ts';
 

@@ -1,7 +1,7 @@
 import { KvClient } from '@raft/kv';
 import { expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
 import { queue } from '../src/index.ts';
 import { alone, never, outcomeOf, times } from './queues.ts';
 

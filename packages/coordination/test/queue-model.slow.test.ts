@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { hasAllRounds } from '../../../tooling/vitest/rounds.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
 import { queue } from '../src/index.ts';
 import { QueueModel } from './queue-model.ts';
 import { reasonOf, times } from './queues.ts';

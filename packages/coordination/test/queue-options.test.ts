@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LoneMap } from '../../kv/test/lone-map.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { queue } from '../src/index.ts';
 import { alone } from './queues.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { collectWarnings, outcomeOf } from '../../../tooling/vitest/option-warnings.ts';
-import { LoneMap } from '../../kv/test/lone-map.ts';
 import { counter, cron, lock, queue, rateLimit } from '../src/index.ts';
 
 const guard = { key: 'lock', version: 1 };

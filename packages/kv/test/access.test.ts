@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
+import { all, LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 import { byteRangeOf, RangeSet } from '../src/access/ranges.ts';
 import { changeAccess, newUserToken, readAccess, readEtcd, writeEtcd } from '../src/etcd/index.ts';
 import { byteKey, storedKey } from '../src/store/byte-keys.ts';
 import { contains, rangeOf } from '../src/store/key-range.ts';
-import { all, LoneMap, set, times } from './lone-map.ts';
 import { clientOf, nodeOf, permit, sharedMap, userWith } from './users.ts';
 
 const forbidden = { code: 'RAFT_FORBIDDEN' };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LoneMap, times } from './lone-map.ts';
+import { LoneMap, times } from '../../../tooling/vitest/lone-map.ts';
 
 const MiB = 1024 * 1024;
 const value = { to: 'ann.doe.12@example.org' };

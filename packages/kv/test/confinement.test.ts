@@ -4,8 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { bytesOf } from '../../../tooling/vitest/kv-machine.ts';
 import { reads, writes } from '../src/etcd/checks.ts';
-import { bytesOf } from './helpers.ts';
 import { clientOf, nodeOf, sharedMap } from './users.ts';
 
 /** The labels of the `switch` in a validator. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { LoneMap, set } from '../../../tooling/vitest/lone-map.ts';
 import { readEtcd, writeEtcd } from '../src/etcd/index.ts';
-import { LoneMap, set } from './lone-map.ts';
 import { keysOf, put, range, txn } from './requests.ts';
 
 describe("etcd's protocol", () => {

@@ -1,11 +1,11 @@
 import { CommandRejected } from '@raft/core';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { bytesOf, cut } from '../../../tooling/vitest/kv-machine.ts';
+import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 import { bytesOfText, textOfBytes } from '../src/etcd/bytes.ts';
 import { KvStateMachine } from '../src/index.ts';
 import { byteKey, storedKey } from '../src/store/byte-keys.ts';
-import { bytesOf, cut } from './helpers.ts';
-import { LoneMap, set, times } from './lone-map.ts';
 
 const put = (key: string, lease = '') => ({ op: 'put', key, text: '1', lease, previous: false });
 const range = (key: string, end: string, more = {}) => ({

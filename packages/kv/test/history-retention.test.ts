@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { bytesOf, cut } from '../../../tooling/vitest/kv-machine.ts';
+import { all, LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 import { readEtcd, writeEtcd } from '../src/etcd/index.ts';
-import { bytesOf, cut } from './helpers.ts';
-import { all, LoneMap, set, times } from './lone-map.ts';
 import { keysOf, limitedTo, put, range } from './requests.ts';
 
 const thrownBy = (work) =>

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
+import { bytesOf, cut } from '../../../tooling/vitest/kv-machine.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { bytesOf, cut } from './helpers.ts';
 import { upgraded } from './history-setup.ts';
 
 const key = fc.constantFrom('a', 'a/1', 'a/2', 'a0', 'b', '😀', '\uffff');

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { bytesOf } from '../../../tooling/vitest/kv-machine.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { bytesOf } from './helpers.ts';
 import { upgraded } from './history-setup.ts';
 
 it('pages backwards through a deep tree', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { LoneMap, set } from '../../../tooling/vitest/lone-map.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { LoneMap, set } from './lone-map.ts';
 
 const nested = (levels, wrap) => (levels === 0 ? 0 : wrap(nested(levels - 1, wrap)));
 const step = (operation) => (kv) => kv.txn({ then: [operation] });

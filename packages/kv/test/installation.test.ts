@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
+import { cut } from '../../../tooling/vitest/kv-machine.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after, until } from '../../../tooling/vitest/virtual-clock.ts';
 import { changeAccess } from '../src/etcd/index.ts';
 import { KvStateMachine } from '../src/index.ts';
 import { inProcess } from '../src/protocol.ts';
-import { cut } from './helpers.ts';
-import { LoneMap } from './lone-map.ts';
 import { userWith } from './users.ts';
 
 /** A follower with this state machine, which holds a key, a leased key, a job and a user. */

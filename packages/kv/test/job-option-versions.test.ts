@@ -1,8 +1,8 @@
 /** Old logs replay by what these tests expect. They try every declared option, and must pass unchanged with a new one. */
 import { describe, expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { optionNamesAt } from '../src/recipes/queue/job-options.ts';
 import { metaOf, scheduleOf } from '../src/recipes/queue/records.ts';
-import { LoneMap } from './lone-map.ts';
 
 const declared = optionNamesAt(Number.POSITIVE_INFINITY);
 const ofVersion3 = ['delayMs', 'priority', 'dedupeKey', 'group', 'attempts', 'backoff'];

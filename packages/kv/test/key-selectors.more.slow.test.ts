@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LoneMap, set } from './lone-map.ts';
+import { LoneMap, set } from '../../../tooling/vitest/lone-map.ts';
 
 describe('the keys of a prefix, a start and an end', () => {
   const keys = ['a', 'a\0', 'aa', 'ab', 'ab\uffff', 'ab\uffff\uffff', 'ac', 'b', 'ba', '\uffff', '\uffffa'];

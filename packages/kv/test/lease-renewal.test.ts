@@ -1,8 +1,8 @@
 import { RaftError } from '@raft/core';
 import { describe, expect, it } from 'vitest';
+import { all, LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { renewLease } from '../src/client/renewal.ts';
-import { all, LoneMap } from './lone-map.ts';
 
 describe('a lease that renews itself', () => {
   /** `respond` gets the number of each command, from 0 for the grant, and may delay or fail it. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LoneMap, set, times } from './lone-map.ts';
+import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 
 describe('the limits', () => {
   it('defer further lease expiries to the next entry after 50,000 deleted keys, at application version 3', async () => {

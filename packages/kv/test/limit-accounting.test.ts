@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 import { writeEtcd } from '../src/etcd/index.ts';
-import { LoneMap, set, times } from './lone-map.ts';
 import { limitedTo, put, range, txn } from './requests.ts';
 
 describe('the limits', () => {

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 import { until } from '../../../tooling/vitest/virtual-clock.ts';
 import { readEtcd, writeEtcd } from '../src/etcd/index.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { LoneMap, set, times } from './lone-map.ts';
 
 const MiB = 1024 * 1024;
 const exceeded = (limit) => ({ code: 'RAFT_LIMIT_EXCEEDED', details: { limit } });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { bytesOf } from './helpers.ts';
-import { LoneMap, set, times } from './lone-map.ts';
+import { bytesOf } from '../../../tooling/vitest/kv-machine.ts';
+import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 
 const MiB = 1024 * 1024;
 const compacted = { code: 'RAFT_COMPACTED' };

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { set } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { set } from './lone-map.ts';
 
 /** Transactions and plain writes in turn, a moment apart. Returns their indexes. */
 async function pipeline(kv) {

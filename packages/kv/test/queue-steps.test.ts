@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LoneMap } from './lone-map.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 
 const prefix = '_coordination/queue/q/';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { queueVersionOf } from '../src/recipes/queue/version.ts';
-import { LoneMap } from './lone-map.ts';
 
 it.each([
   [{ type: 'push', queue: 'q' }, 'a value is missing'],

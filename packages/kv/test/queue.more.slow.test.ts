@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { hasAllRounds } from '../../../tooling/vitest/rounds.ts';
-import { LoneMap } from './lone-map.ts';
 
 const prefix = '_coordination/queue/q/';
 const paths = [

@@ -1,9 +1,9 @@
 import { expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { readEtcd } from '../src/etcd/index.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { LoneMap } from './lone-map.ts';
 
 it('the quota health check warns from 80 % usage, and a full map is logged once each time it fills', async () => {
   const logger = { debug() {}, info() {}, warn: vi.fn(), error() {} };

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { applyAt, machineWith } from '../../../tooling/vitest/kv-machine.ts';
 import type { KvPage, KvStateMachine } from '../src/index.ts';
-import { applyAt, machineWith } from './helpers.ts';
 
 function allPages(machine: KvStateMachine, prefix: string, limit: number): { keys: string[]; pages: number } {
   const keys: string[] = [];

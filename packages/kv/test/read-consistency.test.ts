@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
+import { all } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { all } from './lone-map.ts';
 
 const reads = {
   get: (kv, options) => kv.get('k', options),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { all, LoneMap, set, times } from './lone-map.ts';
+import { all, LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 
 const MiB = 1024 * 1024;
 

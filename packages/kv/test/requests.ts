@@ -1,4 +1,4 @@
-import { LoneMap } from './lone-map.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 
 export const put = (key, text = '1') => ({ op: 'put', key, text, lease: '', previous: false });
 export const range = (more = {}) => ({

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import { LoneMap, set, times } from './lone-map.ts';
+import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 
 /** A map with `count` keys, and the limits of the pages that are requested from it. */
 export async function filled(count: number, valueAt: (i: number) => unknown = () => 1) {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { all, times } from './lone-map.ts';
+import { all, times } from '../../../tooling/vitest/lone-map.ts';
 import { filled } from './scan-pages-setup.ts';
 
 async function take(count: number, entries: AsyncIterator<unknown>): Promise<void> {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LoneMap } from './lone-map.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 
 async function fill(kv, count, keyOf) {
   for (let from = 0; from < count; from += 100) {

@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { LoneMap } from './lone-map.ts';
 
 const never = () => new Promise(() => {});
 

@@ -1,7 +1,7 @@
 import { RaftError } from '@raft/core';
 import { expect } from 'vitest';
+import { applyAt, cut, machineWith } from '../../../tooling/vitest/kv-machine.ts';
 import type { KvStateMachine } from '../src/index.ts';
-import { applyAt, cut, machineWith } from './helpers.ts';
 
 /** Several blocks, with keys and values that do not fit one byte each. */
 export function someMachine(): KvStateMachine {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { bytesOf, cut, machineWith } from '../../../tooling/vitest/kv-machine.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { bytesOf, cut, machineWith } from './helpers.ts';
 import { rejects, someMachine } from './snapshot-setup.ts';
 
 describe('a snapshot', () => {

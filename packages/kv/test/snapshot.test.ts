@@ -1,8 +1,8 @@
 import { crc32 } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
+import { applyAt, bytesOf, cut, machineWith } from '../../../tooling/vitest/kv-machine.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { applyAt, bytesOf, cut, machineWith } from './helpers.ts';
-import { LoneMap } from './lone-map.ts';
 import { rejects, someMachine } from './snapshot-setup.ts';
 
 describe('a snapshot', () => {

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { applyAt, bytesOf, cut, machineWith } from '../../../tooling/vitest/kv-machine.ts';
 import { type JsonValue, jsonEqual, type KvCommand, type KvExpectation, KvStateMachine } from '../src/index.ts';
-import { applyAt, bytesOf, cut, machineWith } from './helpers.ts';
 
 interface Held {
   readonly value: JsonValue;

@@ -1,7 +1,7 @@
 import { CommandRejected, RaftError } from '@raft/core';
 import { describe, expect, test } from 'vitest';
+import { applyAt, machineWith } from '../../../tooling/vitest/kv-machine.ts';
 import { type JsonValue, type KvCommand, KvStateMachine } from '../src/index.ts';
-import { applyAt, machineWith } from './helpers.ts';
 
 describe('the key-value state machine', () => {
   test('gives different hashes to states that differ in a value, a version or a key', async () => {

@@ -3,7 +3,7 @@
  * each call.
  */
 import { describe, expect, it } from 'vitest';
-import { all, LoneMap, set, times } from './lone-map.ts';
+import { all, LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 
 class RestartingMap extends LoneMap {
   override async apply(command) {

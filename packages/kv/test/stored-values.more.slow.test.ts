@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { bytesOf } from '../../../tooling/vitest/kv-machine.ts';
+import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { bytesOfText, readEtcd, textOfBytes, writeEtcd } from '../src/etcd/index.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { bytesOf } from './helpers.ts';
-import { LoneMap, set, times } from './lone-map.ts';
 
 const MiB = 1024 * 1024;
 const document = { marker: 'größe "✓"\n', list: times(1_000, (i) => i) };

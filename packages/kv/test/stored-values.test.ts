@@ -2,9 +2,9 @@ import { jsonCodec, jsonTextOf } from '@raft/core';
 import { describe, expect, it, vi } from 'vitest';
 import { directOnly } from '../../../tooling/vitest/forms.ts';
 import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
+import { LoneMap, set, times } from '../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { KvStateMachine } from '../src/index.ts';
-import { LoneMap, set, times } from './lone-map.ts';
 
 const document = { marker: 'größe "✓"\n', list: times(1_000, (i) => i) };
 

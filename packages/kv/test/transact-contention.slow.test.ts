@@ -1,7 +1,7 @@
 import { TimeoutError } from '@raft/core';
 import { expect, it, vi } from 'vitest';
+import { seededRandom } from '../../../tooling/vitest/random.ts';
 import { after, clock, dropTimers } from '../../../tooling/vitest/virtual-clock.ts';
-import { seededRandom } from '../../core/test/consensus/harness/random.ts';
 import { KvClient, KvStateMachine } from '../src/index.ts';
 
 /** The real map behind a modelled network and disk. */

@@ -1,8 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { drawBelow, seededRandom } from '../../../tooling/vitest/random.ts';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
-import { drawBelow, seededRandom } from '../../core/test/consensus/harness/random.ts';
 import { Snapshot } from '../src/client/transact/snapshot.ts';
 
 /** A function reads some keys and pages, and writes other keys, so write skew and phantoms are the usual case. */

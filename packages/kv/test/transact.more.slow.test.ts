@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { drawBelow, seededRandom } from '../../../tooling/vitest/random.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
-import { drawBelow, seededRandom } from '../../core/test/consensus/harness/random.ts';
 import { KvClient } from '../src/index.ts';
 import { alone, entriesOf, fill, keysIn, numbered, valueAt } from './transact-setup.ts';
 

@@ -1,6 +1,6 @@
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { bytePrefixRange, changeAccess } from '../src/etcd/index.ts';
 import { KvClient } from '../src/index.ts';
-import { LoneMap } from './lone-map.ts';
 
 export const permit = (role, prefix, access = 'readwrite') => ({
   op: 'permit',

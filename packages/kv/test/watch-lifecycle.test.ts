@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
-import { set } from './lone-map.ts';
+import { set } from '../../../tooling/vitest/lone-map.ts';
 
 const bytes = Buffer.of(1);
 

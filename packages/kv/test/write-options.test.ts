@@ -1,8 +1,8 @@
 import { RaftError } from '@raft/core';
 import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { LoneMap, set } from '../../../tooling/vitest/lone-map.ts';
 import { KvClient } from '../src/index.ts';
-import { LoneMap, set } from './lone-map.ts';
 
 const bytes = Buffer.of(1);
 

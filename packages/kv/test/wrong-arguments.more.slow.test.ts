@@ -2,9 +2,9 @@ import { parse } from 'node:querystring';
 import { runInNewContext } from 'node:vm';
 import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
+import { LoneMap } from '../../../tooling/vitest/lone-map.ts';
 import { collectWarnings, outcomeOf } from '../../../tooling/vitest/option-warnings.ts';
 import { KvClient } from '../src/index.ts';
-import { LoneMap } from './lone-map.ts';
 
 const { signal } = new AbortController();
 

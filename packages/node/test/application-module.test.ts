@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
+import { newFolder } from '../../../tooling/vitest/member-setting.ts';
 import { applicationFileOf } from '../src/machines/application-module.ts';
-import { newFolder } from './support/setting.ts';
 
 const app = "import { joinCluster } from '@raft/node';";
 

@@ -5,7 +5,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { Program } from '../../../tooling/processes/program.mjs';
 import { readPage } from '../../../tooling/scripts/lib/code-blocks.mjs';
 import { root } from '../../../tooling/scripts/lib/workspace.mjs';
-import { newFolder } from './support/setting.ts';
+import { newFolder } from '../../../tooling/vitest/member-setting.ts';
 
 const rolldown = join(root, 'node_modules/rolldown/bin/cli.mjs');
 const blockOf = (page, text) => readPage(root, page).blocks.find(({ code }) => code.includes(text)).code;

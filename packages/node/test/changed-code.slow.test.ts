@@ -2,9 +2,9 @@ import { CommandRejected, RaftNode } from '@raft/core';
 import { KvClient } from '@raft/kv';
 import { defineStateMachine } from '@raft/state-machine';
 import { describe, expect, it } from 'vitest';
+import { recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { inVirtualTime, sleep } from './pairs/world.ts';
 import { DeployedCluster } from './support/deployed-cluster.ts';
-import { recordingLogger } from './support/setting.ts';
 
 const reserve = (state, seat) => state.taken.push(seat);
 const cancel = (state, seat) => void state.taken.splice(state.taken.indexOf(seat), 1);

@@ -1,7 +1,7 @@
 import { memoryStorage, RaftError } from '@raft/core';
 import { expect, it, vi } from 'vitest';
+import { newFolder } from '../../../tooling/vitest/member-setting.ts';
 import { contend } from '../src/thread/contention.ts';
-import { newFolder } from './support/setting.ts';
 
 const listenError = (code) => new Error('cannot listen', { cause: { code } });
 

@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { builtUrl, eventually, newFolder, program, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
-import { builtUrl, eventually, newFolder, program, quiet } from './support/setting.ts';
 
 const reserve = 'reserve: (state, seat) => state.taken.push(seat)';
 

@@ -3,8 +3,15 @@ import { join } from 'node:path';
 import { lock } from '@raft/coordination';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import {
+  builtUrl,
+  eventually,
+  newFolder,
+  program,
+  quiet,
+  recordingLogger,
+} from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster, startNode } from '../src/index.ts';
-import { builtUrl, eventually, newFolder, program, quiet, recordingLogger } from './support/setting.ts';
 
 const bank = new URL('support/bank.mjs', import.meta.url);
 const extendedMap = new URL('support/fragile-map.mjs', import.meta.url);

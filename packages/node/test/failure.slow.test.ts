@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { newFolder, program, quiet } from './support/setting.ts';
+import { newFolder, program, quiet } from '../../../tooling/vitest/member-setting.ts';
 
 const onlyLogs = "process.on('unhandledRejection', console.log).on('uncaughtException', console.log)";
 

@@ -6,9 +6,9 @@ import { createAuthority, issueCertificate, writeCertificateFiles } from '@raft/
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { newFolder, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
 import bank from './support/bank.mjs';
-import { newFolder, recordingLogger } from './support/setting.ts';
 
 const ids = ['node-1', 'node-2', 'node-3'];
 

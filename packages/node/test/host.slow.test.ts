@@ -2,10 +2,17 @@ import { chmodSync, chownSync, mkdirSync, renameSync, rmSync, symlinkSync, write
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { outputOf } from '../../../tooling/processes/command.mjs';
+import {
+  builtUrl,
+  eventually,
+  newFolder,
+  program,
+  quiet,
+  recordingLogger,
+} from '../../../tooling/vitest/member-setting.ts';
 import { asUser, nobody } from '../../../tooling/vitest/other-user.ts';
 import { needs } from '../../../tooling/vitest/platform.ts';
 import { joinCluster } from '../src/index.ts';
-import { builtUrl, eventually, newFolder, program, quiet, recordingLogger } from './support/setting.ts';
 
 describe('a process whose release is pruned', { timeout: 120_000 }, () => {
   /** Two releases with a link each to the same data directory. */

@@ -3,7 +3,7 @@ import { joinCluster } from '@raft/node';
 import { expect, it, onTestFinished } from 'vitest';
 import { SlowDisk, whyNoSlowDisk } from '../../../tooling/bench/lib/slow-disk.mjs';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
-import { newFolder, program, quiet } from './support/setting.ts';
+import { newFolder, program, quiet } from '../../../tooling/vitest/member-setting.ts';
 
 it.skipIf(whyNoSlowDisk() !== undefined).for([
   ['always', /its storage has not closed/],

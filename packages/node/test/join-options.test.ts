@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url';
 import { lock } from '@raft/coordination';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { eventually, newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
-import { eventually, newFolder, quiet, recordingLogger } from './support/setting.ts';
 
 const joinHere = (options) => joinCluster({ thread: false, ...options });
 

@@ -10,8 +10,15 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { outputOf } from '../../../tooling/processes/command.mjs';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { until } from '../../../tooling/processes/until.mjs';
+import {
+  block,
+  builtUrl,
+  newFolder,
+  program,
+  quiet,
+  withoutLoadWarnings,
+} from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster, startNode } from '../src/index.ts';
-import { block, builtUrl, newFolder, program, quiet, withoutLoadWarnings } from './support/setting.ts';
 
 const forms = ['member', 'shared member', 'endpoints'];
 

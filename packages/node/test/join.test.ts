@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { lock, tryLock } from '@raft/coordination';
 import { describe, expect, it } from 'vitest';
+import { newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { expectMode } from '../../../tooling/vitest/platform.ts';
 import { joinCluster } from '../src/index.ts';
-import { newFolder, quiet } from './support/setting.ts';
 
 it('two joinCluster calls on one long directory path share a member, and the second keeps the data and its lock when the first stops', async () => {
   const dir = join(newFolder(), 'deep'.repeat(40));

@@ -3,10 +3,10 @@ import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'nod
 import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { newFolder } from '../../../tooling/vitest/member-setting.ts';
 import { needs } from '../../../tooling/vitest/platform.ts';
 import { connectTo, isServed, listenIn } from '../src/local/address.ts';
 import { FramedSocket } from '../src/local/socket.ts';
-import { newFolder } from './support/setting.ts';
 
 /** Outside Windows, the name of a pipe is a Unix socket in the working directory. */
 function pretend(platform: string) {

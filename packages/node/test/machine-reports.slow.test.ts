@@ -3,10 +3,10 @@ import { defineStateMachine } from '@raft/state-machine';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { Program } from '../../../tooling/processes/program.mjs';
+import { eventually, newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
 import { expectOwnErrors } from './support/rejections.ts';
 import { Seats, seats } from './support/seats.mjs';
-import { eventually, newFolder, quiet } from './support/setting.ts';
 
 const cli = fileURLToPath(new URL('../../cli/dist/cli.js', import.meta.url));
 const counterAt = (version) =>

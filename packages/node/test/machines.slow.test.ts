@@ -5,10 +5,17 @@ import { describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { Program } from '../../../tooling/processes/program.mjs';
 import { until } from '../../../tooling/processes/until.mjs';
+import {
+  builtUrl,
+  newFolder,
+  program,
+  quiet,
+  recordingLogger,
+  withoutLoadWarnings,
+} from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
 import Alarm from './support/alarm.mjs';
 import bank from './support/bank.mjs';
-import { builtUrl, newFolder, program, quiet, recordingLogger, withoutLoadWarnings } from './support/setting.ts';
 
 const alarm = new URL('support/alarm.mjs', import.meta.url);
 

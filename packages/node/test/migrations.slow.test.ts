@@ -3,9 +3,9 @@ import { systemClock } from '@raft/core';
 import { KvClient } from '@raft/kv';
 import { defineStateMachine } from '@raft/state-machine';
 import { describe, expect, it, vi } from 'vitest';
+import { recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { inVirtualTime, sleep } from './pairs/world.ts';
 import { DeployedCluster } from './support/deployed-cluster.ts';
-import { recordingLogger } from './support/setting.ts';
 
 const initial = { mail: '', totals: {} };
 const user = (more = {}) =>

@@ -6,8 +6,8 @@ import { lock, tryLock } from '@raft/coordination';
 import { RaftNode } from '@raft/core';
 import { expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { eventually, newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
-import { eventually, newFolder, quiet, recordingLogger } from './support/setting.ts';
 
 it('a member with a different secret cannot join', async () => {
   const peers = (await freePorts(2)).map((port, i) => `${'ab'[i]}=127.0.0.1:${port}`);

@@ -3,8 +3,8 @@ import { createNode } from '@raft/config';
 import { registryDiscovery } from '@raft/core/discovery';
 import { KvStateMachine } from '@raft/kv';
 import { expect, it, onTestFinished } from 'vitest';
+import { eventually, newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.js';
-import { eventually, newFolder, quiet } from './support/setting.js';
 
 function discoveryIn(entries) {
   let id;

@@ -1,8 +1,8 @@
 import { parentMemoryLimitBytes } from '@raft/core/internal';
 import { expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { newFolder, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { startNode } from '../src/index.ts';
-import { newFolder, recordingLogger } from './support/setting.ts';
 
 vi.mock('@raft/core/internal', async (original) => ({ ...(await original()), parentMemoryLimitBytes: vi.fn() }));
 

@@ -1,7 +1,7 @@
 import { defineStateMachine } from '@raft/state-machine';
 import { expect, it } from 'vitest';
+import { seededRandom } from '../../../tooling/vitest/random.ts';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
-import { seededRandom } from '../../core/test/consensus/harness/random.ts';
 import { inVirtualTime, sleep } from './pairs/world.ts';
 import { DeployedCluster } from './support/deployed-cluster.ts';
 

@@ -3,8 +3,8 @@ import { lock } from '@raft/coordination';
 import { changeAccess, newUserToken } from '@raft/kv/access';
 import { expect, it, onTestFinished } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { newFolder, program, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster, startNode } from '../src/index.ts';
-import { newFolder, program, quiet } from './support/setting.ts';
 
 const ttlMs = 6_000;
 

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { eventually } from '../../../tooling/vitest/member-setting.ts';
 import { ThreadRenewer } from '../src/host/renewer.ts';
 import { newLeaseSlots, takeOffers } from '../src/thread/lease-slots.ts';
-import { eventually } from './support/setting.ts';
 
 it('sends a new token to the renewal thread in advance, since a blocked application could not answer a request', async () => {
   let token = 'old';

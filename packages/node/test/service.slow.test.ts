@@ -5,12 +5,12 @@ import { lock } from '@raft/coordination';
 import { isNotLeaderError, RaftNode } from '@raft/core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { block, eventually, newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import * as middleware from '../../middleware/src/index.ts';
 import { joinCluster } from '../src/index.ts';
 import { listenIn } from '../src/local/address.ts';
 import { FramedSocket } from '../src/local/socket.ts';
 import { createTestCluster } from '../src/testing/index.ts';
-import { block, eventually, newFolder, quiet, recordingLogger } from './support/setting.ts';
 
 async function isListening(port) {
   const socket = connect(port, '127.0.0.1');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { bytesOf, cut, machineWith } from '../../kv/test/helpers.ts';
+import { bytesOf, cut, machineWith } from '../../../tooling/vitest/kv-machine.ts';
 import { SectionReader } from '../src/machines/sections.ts';
 
 it.each([1, 7, 10_000])(

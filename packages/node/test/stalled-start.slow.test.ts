@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { it } from 'vitest';
-import { builtUrl, newFolder, program } from './support/setting.ts';
+import { builtUrl, newFolder, program } from '../../../tooling/vitest/member-setting.ts';
 
 it.each([
   ['waits in the thread', 'if (!isMainThread) await new Promise((done) => setTimeout(done, 1e9));', 'its thread'],

@@ -2,8 +2,8 @@ import { lock } from '@raft/coordination';
 import { joinCluster } from '@raft/node';
 import { expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { newFolder, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { ChorePace } from '../../core/src/util/chore-pace.js';
-import { newFolder, quiet } from './support/setting.ts';
 
 it('snapshots and backups run at full speed while a stop still waits for the application', {
   timeout: 90_000,

@@ -2,8 +2,8 @@ import { createRequire } from 'node:module';
 import { Writable } from 'node:stream';
 import { it } from 'vitest';
 import winston from 'winston';
+import { eventually, newFolder, program } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
-import { eventually, newFolder, program } from './support/setting.ts';
 
 const requireIn = (name: string) => createRequire(new URL(`../../${name}/package.json`, import.meta.url));
 const unsynced = { storage: { sync_writes: false } };

@@ -2,9 +2,9 @@ import { Agent, get } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it } from 'vitest';
+import { eventually, newFolder, program, quiet } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
 import { adminSocket } from '../src/local/operator.ts';
-import { eventually, newFolder, program, quiet } from './support/setting.ts';
 
 const probe = new URL('support/thread-probe.mjs', import.meta.url);
 

@@ -1,7 +1,7 @@
 import { queue } from '@raft/coordination';
 import { createTestCluster } from '@raft/node/testing';
 import { describe, expect, it } from 'vitest';
-import { seededRandom } from '../../core/test/consensus/harness/random.ts';
+import { seededRandom } from '../../../tooling/vitest/random.ts';
 
 const wait = (kv, ms) => new Promise((resolve) => kv.clock.setTimer(resolve, ms));
 const times = (length, make) => Array.from({ length }, (_, i) => make(i));

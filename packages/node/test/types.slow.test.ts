@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, it } from 'vitest';
+import { builtUrl, newFolder } from '../../../tooling/vitest/member-setting.ts';
 import { typeProblems } from '../../../tooling/vitest/type-problems.ts';
-import { builtUrl, newFolder } from './support/setting.ts';
 
 const from = (name) => JSON.stringify(fileURLToPath(builtUrl(name)));
 const right = `import { joinCluster } from ${from('node')};

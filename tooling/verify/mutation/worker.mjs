@@ -166,7 +166,7 @@ export default class extends TestRunner {
   /** @param {string} filepath @param {string[] | undefined} testIds @param {object} hooks @returns {Promise<RunnerTestFile[]>} */
   run(filepath, testIds, hooks) {
     loaded.add(filepath);
-    this.forget(/tooling\/vitest\/(virtual|kv)|packages\/[^/]+\/test\//);
+    this.forget(/tooling\/vitest\/(virtual|kv|lone-map)|packages\/[^/]+\/test\//);
     const shared = { moduleRunner: Reflect.get(this, 'moduleRunner'), _otel: Reflect.get(this, '_otel') };
     const runner = Object.assign(new TestRunner(this.config), shared, hooks);
     return startTests([{ filepath, testIds }], runner).finally(() => runs++);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { seededRandom } from '../harness/random.js';
+import { seededRandom } from '../../../../../tooling/vitest/random.ts';
 import { failover, led } from './fast-failover-setup.js';
 
 describe.each(['abc', 'abcde', 'abcdefg'])('after the leader of the nodes %s has died', (ids) => {

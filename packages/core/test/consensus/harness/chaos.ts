@@ -1,8 +1,8 @@
+import { drawBelow, seededRandom } from '../../../../../tooling/vitest/random.ts';
 import type { Random } from '../../../src/contracts/clock.js';
 import { Cluster } from './cluster.js';
 import type { SimNode } from './node.js';
 import type { TestOptions } from './options.js';
-import { drawBelow, seededRandom } from './random.js';
 
 export interface ChaosOptions {
   readonly seed: number;

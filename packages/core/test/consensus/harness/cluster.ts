@@ -1,3 +1,4 @@
+import { seededRandom } from '../../../../../tooling/vitest/random.ts';
 import type { Time } from '../../../src/consensus/state/options.js';
 import type { EntryBlock } from '../../../src/contracts/entry-block.js';
 import type { ConsensusMessage } from '../../../src/contracts/messages.js';
@@ -6,7 +7,6 @@ import { logOf } from './logs.js';
 import { agrees, type Envelope, type Filter, Network } from './network.js';
 import { SimNode } from './node.js';
 import { defaultOptions, type TestOptions } from './options.js';
-import { seededRandom } from './random.js';
 import { Schedule } from './schedule.js';
 
 export interface ClusterOptions {

@@ -1,3 +1,4 @@
+export { drawBelow, seededRandom } from '../../../../../tooling/vitest/random.ts';
 export { Cluster } from './cluster.js';
 export { VirtualDisk } from './disk.js';
 export { blockOf, command, commandsAt, configurationEntry, configurationOf, logOf, member } from './logs.js';
@@ -13,5 +14,4 @@ export {
 export type { Envelope, Filter } from './network.js';
 export type { SimNode } from './node.js';
 export { defaultOptions, type TestOptions } from './options.js';
-export { drawBelow, seededRandom } from './random.js';
 export { type Sent, Solo } from './solo.js';

@@ -1,3 +1,4 @@
+import { seededRandom } from '../../../../../tooling/vitest/random.ts';
 import { Replica } from '../../../src/consensus/replica.js';
 import type { ProposeOutcome } from '../../../src/consensus/rules/replication.js';
 import type { Effects, HardState } from '../../../src/consensus/state/effects.js';
@@ -8,7 +9,6 @@ import type { ConsensusMessage } from '../../../src/contracts/messages.js';
 import { VirtualDisk } from './disk.js';
 import { command, logOf } from './logs.js';
 import { defaultOptions, type TestOptions } from './options.js';
-import { seededRandom } from './random.js';
 
 export interface SoloOptions {
   readonly id?: string;

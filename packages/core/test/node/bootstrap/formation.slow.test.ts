@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { seededRandom } from '../../../../../tooling/vitest/random.ts';
 import { rounds } from '../../../../../tooling/vitest/rounds.ts';
 import { parseBootId } from '../../../src/consensus/state/peer-identity.js';
 import { Formation } from '../../../src/node/bootstrap/formation.js';
 import { configurationOf } from '../../consensus/harness/logs.js';
-import { seededRandom } from '../../consensus/harness/random.js';
 import { contextWith } from '../support/context.js';
 import { InitialMembers } from '../support/initial-members.js';
 

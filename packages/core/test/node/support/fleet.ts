@@ -1,6 +1,6 @@
+import { seededRandom } from '../../../../../tooling/vitest/random.ts';
 import { type Line, recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
 import { defaultTuning, MemoryRegistry, memoryDiscovery, memoryStorage, memoryTransport } from '../../../src/index.js';
-import { seededRandom } from '../../consensus/harness/random.js';
 import { after, clock } from './clock.js';
 import { TestCluster, until } from './cluster.js';
 

@@ -1,8 +1,8 @@
+import { drawBelow } from '../../../../../tooling/vitest/random.ts';
 import type { Random } from '../../../src/contracts/clock.js';
 import type { FormationMessage } from '../../../src/contracts/messages.js';
 import type { PeerAddress } from '../../../src/contracts/transport.js';
 import { Formation } from '../../../src/node/bootstrap/formation.js';
-import { drawBelow } from '../../consensus/harness/random.js';
 import { addressOf } from './cluster.js';
 import { contextWith } from './context.js';
 

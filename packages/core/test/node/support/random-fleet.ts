@@ -1,5 +1,5 @@
+import { seededRandom } from '../../../../../tooling/vitest/random.ts';
 import { memoryDiscovery } from '../../../src/index.js';
-import { seededRandom } from '../../consensus/harness/random.js';
 import { after, clock } from './clock.js';
 import { Fleet, ofGuide } from './fleet.js';
 

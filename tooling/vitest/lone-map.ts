@@ -1,7 +1,7 @@
 import { CommandRejected, RaftError } from '@raft/core';
-import { clock } from '../../../tooling/vitest/virtual-clock.ts';
-import { KvClient, KvStateMachine } from '../src/index.ts';
-import { bytesOf, cut } from './helpers.ts';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { bytesOf, cut } from './kv-machine.ts';
+import { clock } from './virtual-clock.ts';
 
 /** A state machine and its client without a node. The test sets the cluster time, and decides when a wake-up comes. */
 export class LoneMap {

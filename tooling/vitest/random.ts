@@ -1,4 +1,4 @@
-import type { Random } from '../../../src/contracts/clock.js';
+import type { Random } from '@raft/core';
 
 /** The same seed gives the same draws (mulberry32). */
 export function seededRandom(seed: number): Random {

@@ -1,14 +1,14 @@
 import { expect } from 'vitest';
-import { Program } from '../../../../tooling/processes/program.mjs';
+import { Program } from '../processes/program.mjs';
 
-export { newFolder } from '../../../../tooling/vitest/folders.ts';
+export { newFolder } from './folders.ts';
 
 export const quiet = { observability: { logging: { level: 'silent' } } };
 
 /** Blocks the event loop of the test. */
 export const block = (ms) => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 
-export const builtUrl = (name) => new URL(`../../../${name}/dist/index.js`, import.meta.url).href;
+export const builtUrl = (name) => new URL(`../../packages/${name}/dist/index.js`, import.meta.url).href;
 
 /** Runs the text of a module that has the built packages as `raft` and `recipes`, and `options`. */
 export function program(options, text, flags = [], env = {}) {
@@ -30,7 +30,7 @@ export const withoutLoadWarnings = (output) =>
 
 /** A logger that keeps its warnings. */
 export function recordingLogger() {
-  const warnings = [];
+  const warnings: string[] = [];
   return { warnings, trace() {}, debug() {}, info() {}, error() {}, warn: (_, message) => warnings.push(message) };
 }
 

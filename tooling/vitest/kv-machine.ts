@@ -1,5 +1,4 @@
-import { KvStateMachine } from '../src/index.ts';
-import type { KvCommand, KvResult } from '../src/types.ts';
+import { type KvCommand, type KvResult, KvStateMachine } from '@raft/kv';
 
 /** Applies a command as core does. */
 export function applyAt(machine: KvStateMachine, index: number, command: KvCommand): KvResult {
