@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { elect, lock, readWriteLock, semaphore } from '../src/index.ts';
-import { atVersion2 } from './earlier-member.ts';
-import { alone } from './queues.ts';
+import { atVersion2 } from './support/earlier-member.ts';
+import { alone } from './support/queues.ts';
 
 const kinds = {
   lock,

@@ -2,8 +2,8 @@ import { expect, it, vi } from 'vitest';
 import { KvCluster, take } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { counter, cron, elect, leaderOf, queue, tryLock, watchLeader } from '../src/index.ts';
-import { alone } from './calendar.ts';
-import { everyMinute } from './helpers.ts';
+import { alone } from './support/calendar.ts';
+import { everyMinute } from './support/helpers.ts';
 
 it('a member that is behind gives a stale answer only to a caller that allows it', async () => {
   await using cluster = await KvCluster.start();

@@ -11,7 +11,7 @@ import {
   semaphore,
   tryLock,
 } from '../src/index.ts';
-import { alone } from './calendar.ts';
+import { alone } from './support/calendar.ts';
 
 it('each recipe keeps its keys under its kind and its name, where operators and other releases look for them', async () => {
   await using cluster = await alone();

@@ -12,8 +12,8 @@ import {
   tryLock,
   watchLeader,
 } from '../src/index.ts';
-import { alone } from './calendar.ts';
-import { outcomeOf, ttlsOf } from './helpers.ts';
+import { alone } from './support/calendar.ts';
+import { outcomeOf, ttlsOf } from './support/helpers.ts';
 
 it('a call whose signal has aborted changes nothing', async () => {
   await using cluster = await alone();

@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after } from '../../../tooling/vitest/virtual-clock.ts';
 import { elect, leaderOf } from '../src/index.ts';
-import { alone, drain, times } from './queues.ts';
+import { alone, drain, times } from './support/queues.ts';
 
 /** Starts a write with one object for each number, without waiting, and then changes the object once more. */
 function withOneObject(numbers, write) {

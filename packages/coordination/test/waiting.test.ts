@@ -3,8 +3,8 @@ import { describe, expect, it, vi } from 'vitest';
 import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 import { after, clock } from '../../../tooling/vitest/virtual-clock.ts';
 import { lock, queue, tryLock } from '../src/index.ts';
-import { alone } from './calendar.ts';
-import { failure, outcomeOf } from './helpers.ts';
+import { alone } from './support/calendar.ts';
+import { failure, outcomeOf } from './support/helpers.ts';
 
 describe('a call that waits', () => {
   it.each([

@@ -1,5 +1,5 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { RaftError, type RaftNode } from '@raft/core';
 import { beforeEach, describe, vi } from 'vitest';
 import { repeatableFiles } from '../../scripts/lib/test-files.mjs';
@@ -28,12 +28,13 @@ export function runInForm(form: keyof typeof carriers): void {
 function clusterTestsOf(name: string): string[] {
   const folder = `packages/${name}/test`;
   const usesCluster = (file: string): boolean => {
-    const text = readFileSync(join(root, folder, file), 'utf8');
-    const helpers = [...text.matchAll(/from '\.\/([\w-]+)\.[jt]s'/g)].map(([, helper]) => `${helper}.ts`);
+    const text = readFileSync(file, 'utf8');
+    const helpers = [...text.matchAll(/from '(\.[\w./-]+)\.[jt]s'/g)]
+      .map(([, helper]) => join(dirname(file), `${helper}.ts`))
+      .filter((helper) => helper.startsWith(join(root, folder)));
     return /import .*\bKvCluster\b/.test(text) || helpers.some(usesCluster);
   };
-  const tests = readdirSync(join(root, folder)).filter((file) => repeatableFiles.includes(`${folder}/${file}`));
-  return tests.filter(usesCluster).map((file) => `${folder}/${file}`);
+  return repeatableFiles.filter((file) => file.startsWith(`${folder}/`) && usesCluster(join(root, file))).sort();
 }
 
 /** A new connection learns of its node's start by pings. Then intervals end, because a virtual day would have 86,400 pings. */

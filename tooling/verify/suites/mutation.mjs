@@ -30,7 +30,8 @@ const targets = {
   // The map applies the queue's operations, but most tests of them use the recipe.
   queue: {
     sources: /^(kv\/src\/recipes|coordination\/src)\/queue\//,
-    tests: /^(kv\/test\/(queue|quota|confinement)|coordination\/test\/(?!cron|lock|rate-limit|read-write|semaphore))/,
+    tests:
+      /^(kv\/test\/(recipes\/queue|quota|access\/confinement)|coordination\/test\/(?!calendar|cron|locks|rate-limit))/,
   },
 };
 const usage = `usage: npm run verify -- mutation [TARGET…] [options]

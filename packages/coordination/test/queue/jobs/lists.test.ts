@@ -1,0 +1,48 @@
+import { RaftError } from '@raft/core';
+import { expect, it, vi } from 'vitest';
+import { after as pause } from '../../../../../tooling/vitest/virtual-clock.ts';
+import { alone, drain } from '../../support/queues.ts';
+
+async function valuesOf(jobs, state, options) {
+  const pages = [];
+  for (let after; after !== null; ) {
+    const page = await jobs.list(state, { ...options, after });
+    pages.push(page.jobs.map(({ value }) => value));
+    after = page.next;
+  }
+  return pages;
+}
+
+it.each([
+  ['dead', 'nack'],
+  ['completed', 'ack'],
+])('%s jobs can be listed in pages, most recently ended first', async (state, end) => {
+  await using one = await alone();
+  await one.jobs.pushMany([0, 1, 2], { attempts: 1 });
+  const taken = [await one.jobs.take(), await one.jobs.take(), await one.jobs.take()];
+  for (const i of [1, 2, 0]) {
+    await taken[i][end]();
+    await pause(10);
+  }
+  expect(await valuesOf(one.jobs, state, { newestFirst: true, limit: 2 })).toEqual([[0, 2], [1]]);
+  expect(await valuesOf(one.jobs, state)).toEqual([state === 'dead' ? [0, 1, 2] : [1, 2, 0]]);
+});
+
+it('list with newestFirst is rejected for waiting jobs, and advises an upgrade if the node is too old for the option', async () => {
+  await using one = await alone();
+  await expect(one.jobs.list('waiting', { newestFirst: true })).rejects.toThrow('only dead and completed jobs');
+  vi.spyOn(one.kv.commands, 'readQueue').mockRejectedValueOnce(new RaftError('RAFT_INVALID_COMMAND', 'unknown'));
+  await expect(one.jobs.list('dead', { newestFirst: true })).rejects.toMatchObject({
+    code: 'RAFT_UNSUPPORTED_VERSION',
+    message: expect.stringContaining('Upgrade @raft/kv'),
+  });
+});
+
+it('get names the job that holds up a group', async () => {
+  await using one = await alone();
+  for (const id of ['first', 'second']) await one.jobs.push(1, { id, group: 'g' });
+  expect(await one.jobs.get('first')).not.toHaveProperty('blockedBy');
+  expect(await one.jobs.get('second')).toHaveProperty('blockedBy', 'first');
+  await drain(one.jobs, 1);
+  expect(await one.jobs.get('second')).not.toHaveProperty('blockedBy');
+});

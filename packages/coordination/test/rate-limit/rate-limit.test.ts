@@ -1,0 +1,103 @@
+import { describe, expect, it } from 'vitest';
+import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
+import { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
+import { rateLimit } from '../../src/index.ts';
+import { alone } from '../support/calendar.ts';
+import { atVersion2 } from '../support/earlier-member.ts';
+
+const prefix = '_coordination/rate/ann/';
+
+describe.each([
+  ['at version 3', alone, 10],
+  ['at version 3', alone, 1_000_000],
+  ['at version 2', atVersion2, 100],
+])('a rate limit %s (%#)', (_, start, limit) => {
+  const tenth = limit / 10;
+
+  it('counts the cost of allowed calls only, can be queried without counting, and can be reset', async () => {
+    await using cluster = await start();
+    const call = (cost, name = 'ann') => rateLimit(cluster.kv(), name, { limit, windowMs: 1_000, cost });
+    expect(await call(6 * tenth)).toEqual({ allowed: true, remaining: 4 * tenth, retryAfterMs: 0 });
+    await after(300);
+    expect(await call(5 * tenth)).toEqual({
+      allowed: false,
+      remaining: 4 * tenth,
+      retryAfterMs: expect.closeTo(700, -1),
+    });
+    expect(await call(0)).toMatchObject({ allowed: true, remaining: 4 * tenth });
+    expect(await call(4 * tenth)).toMatchObject({ allowed: true, remaining: 0 });
+    expect(await call(0)).toMatchObject({ allowed: false, remaining: 0 });
+    await after(710);
+    expect((await call(1)).remaining).toBe(6 * tenth - 1);
+    await call(1, 'ann/b');
+    await rateLimit.reset(cluster.kv(), 'ann');
+    expect((await call(0)).remaining).toEqual(limit);
+    expect((await call(0, 'ann/b')).remaining).toEqual(limit - 1);
+  });
+});
+
+describe('a large rate limit', () => {
+  it('sets retryAfterMs to when the whole cost fits, not to when the oldest call leaves the window', async () => {
+    await using cluster = await alone();
+    for (const limit of [3, 300]) {
+      const call = (thirds) => rateLimit(cluster.kv(), 'ann', { limit, windowMs: 1_000, cost: (thirds * limit) / 3 });
+      for (const _ of [1, 2, 3]) await call(1).then(() => after(100));
+      expect((await call(2)).retryAfterMs).toBeCloseTo(800, -1);
+    }
+  });
+
+  it('writes one key per unit of cost while the earlier release, which counts keys, uses the same limit', async () => {
+    await using cluster = await alone();
+    const kv = cluster.kv();
+    await kv.txn({ then: [{ type: 'append', prefix, value: 1, ttlMs: 1_000 }] });
+    const { remaining } = await rateLimit(kv, 'ann', { limit: 100, windowMs: 1_000, cost: 3 });
+    expect(remaining).toBe(96);
+    expect(await kv.count(prefix)).toBe(4);
+  });
+
+  it('works while one member is down for an upgrade from application version 2, and keeps its count afterwards', async () => {
+    await using cluster = await atVersion2(['a', 'b', 'c']);
+    const kv = cluster.kv();
+    const unaware = cluster.followingKv();
+    const remaining = async (one, cost) =>
+      (await rateLimit(one, 'ann', { limit: 1_000, windowMs: 60_000, cost })).remaining;
+    await expect(remaining(kv, 501)).rejects.toMatchObject({ code: 'RAFT_UNSUPPORTED_VERSION' });
+    await cluster.crash('c');
+    expect(await remaining(kv, 10)).toBe(990);
+    await cluster.start('c');
+    await until(() => cluster.nodes.get('a').clusterInfo().applicationVersion >= 3);
+    unaware.commands.version = async () => 2;
+    expect(await remaining(kv, 600)).toBe(390);
+    expect(await remaining(unaware, 1)).toBe(389);
+    expect(await kv.count(prefix)).toBe(11);
+  });
+
+  it('counts from zero if its key contains a malformed value', async () => {
+    await using cluster = await alone();
+    for (const value of ['text', [[1]], [[1, -5]], [[0.5, 1]], Uint8Array.of(1)]) {
+      await cluster.kv().set(`${prefix}limit-100-per-1000ms/batches`, value, { ttlMs: 1_000 });
+      expect((await rateLimit(cluster.kv(), 'ann', { limit: 100, windowMs: 1_000 })).remaining).toBe(99);
+    }
+  });
+});
+
+it('a reset deletes more keys than one command may', async () => {
+  await using cluster = await alone();
+  const kv = cluster.kv();
+  const then = Array(500).fill({ type: 'append', prefix, value: 1, ttlMs: 60_000 });
+  for (const _ of [1, 2, 3]) await kv.txn({ then });
+  await kv.setLimits({ maxKeysVisited: 1_000 });
+  await rateLimit.reset(kv, 'ann');
+  expect(await kv.count(prefix)).toBe(0);
+});
+
+it('a rate limit without a quorum throws after 2 s', async () => {
+  await using cluster = await KvCluster.start();
+  const [id] = cluster.followers;
+  cluster.network.isolate(id);
+  const start = clock.now();
+  await expect(rateLimit(cluster.kv(id), 'ann', { limit: 1, windowMs: 1 })).rejects.toMatchObject({
+    code: expect.stringMatching(/^RAFT_(ELECTION_)?TIMEOUT$/),
+  });
+  expect(clock.now() - start).toBeCloseTo(2_000, -3);
+});

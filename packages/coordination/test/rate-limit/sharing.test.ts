@@ -1,0 +1,52 @@
+import { describe, expect, it, vi } from 'vitest';
+import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
+import { after } from '../../../../tooling/vitest/virtual-clock.ts';
+import { rateLimit } from '../../src/index.ts';
+import { atVersion2 } from '../support/earlier-member.ts';
+
+describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
+  const start = version === 2 ? atVersion2 : KvCluster.start;
+  const allowedOf = async (kv, count, options) => {
+    const results = await Promise.all(Array.from({ length: count }, () => rateLimit(kv, 'ann', options)));
+    return results.filter(({ allowed }) => allowed).length;
+  };
+  /** What `rateLimit` of release 0.1.0 does. */
+  const callAsRelease = async (kv, { limit, windowMs }) => {
+    const prefix = '_coordination/rate/ann/';
+    const then = [{ type: 'append', prefix, value: 1, ttlMs: windowMs }];
+    return (await kv.txn({ if: [{ prefix, op: '<', count: limit }], then })).ok;
+  };
+
+  it('count the calls of current clients and of clients of an earlier release against the same limit', async () => {
+    await using cluster = await start(['a']);
+    const [kv, options] = [cluster.kv(), { limit: 3, windowMs: 1_000 }];
+    await callAsRelease(kv, options);
+    await after(400);
+    expect((await rateLimit(kv, 'ann', options)).remaining).toBe(1);
+    expect(await allowedOf(kv, 4, options)).toBe(1);
+    expect(await callAsRelease(kv, options)).toBe(false);
+    expect(Math.round((await rateLimit(kv, 'ann', options)).retryAfterMs / 100)).toBe(6);
+  });
+
+  it('count the calls that an earlier release stored under very high sequence numbers, but not the calls of a different limit', async () => {
+    await using cluster = await start(['a']);
+    const kv = cluster.kv();
+    await allowedOf(kv, 9, { limit: 9, windowMs: 60_000 });
+    for (const sequence of ['0999999999999999', '1000000000000000'])
+      await kv.set(`_coordination/rate/ann/${sequence}`, 1);
+    expect(await allowedOf(kv, 9, { limit: 5, windowMs: 1_000 })).toBe(3);
+  });
+
+  if (version === 2)
+    it('reject a call if a client of an earlier release uses up the limit while that call is in progress', async () => {
+      await using cluster = await start(['a']);
+      const [kv, late] = [cluster.kv(), cluster.kv()];
+      await allowedOf(kv, 2, { limit: 2, windowMs: 60_000 });
+      vi.spyOn(late, 'txn').mockImplementationOnce(async (...call) => {
+        const outcome = await kv.txn(...call);
+        await callAsRelease(kv, { limit: 9, windowMs: 1_000 });
+        return outcome;
+      });
+      expect(await allowedOf(late, 1, { limit: 1, windowMs: 1_000 })).toBe(0);
+    });
+});

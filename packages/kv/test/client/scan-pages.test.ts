@@ -1,0 +1,68 @@
+import { expect, it } from 'vitest';
+import { all, times } from '../../../../tooling/vitest/lone-map.ts';
+import { filled } from './scan-pages-setup.ts';
+
+async function take(count: number, entries: AsyncIterator<unknown>): Promise<void> {
+  for (let i = 0; i < count; i++) await entries.next();
+}
+
+const firstPages = times(10, () => 100);
+
+it('pages also grow in reverse, in a namespace and at a past revision', async () => {
+  const { map, kv, keys, limits } = await filled(3_000);
+  const revision = map.index;
+  await kv.delete(keys[5]);
+  const entries = await all(kv.namespace('p/').scan({ reverse: true, revision }));
+  expect(entries.map(({ key }) => `p/${key}`)).toEqual(keys.toReversed());
+  expect(limits()).toEqual([...firstPages, 1_000, 1_000]);
+});
+
+it('a scan with a limit keeps its pages', async () => {
+  const { map, limits } = await filled(2_000);
+  await map.keys({ limit: 100 });
+  expect(limits()).toEqual(times(20, () => 100));
+});
+
+it.each([1, 101, 1_000])('a caller who stops after %i keys reads only pages of 100', async (count) => {
+  const { kv, limits } = await filled(2_000);
+  await take(count, kv.scan());
+  expect(limits()).toEqual(firstPages.slice(0, Math.ceil(count / 100)));
+});
+
+it('large values after small ones give one page at the bound of the map, and then pages of 100', async () => {
+  const { map, keys, read } = await filled(1_400, (i) => (i < 1_000 ? 1 : 'x'.repeat(16_000)));
+  expect(await map.keys()).toEqual(keys);
+  const lengths = read.mock.settledResults.map(({ value: page }) => page.value.entries.length);
+  expect(lengths).toEqual([...firstPages, 132, 100, 100, 68]);
+});
+
+it.each([{ maxBytesTouched: 128 * 1024 }, { maxBytesTouched: 64 * 1024 }])(
+  'under %o a scan gives every key, and few of its pages are rejected',
+  async (limits) => {
+    const { map, kv, keys, read } = await filled(5_000, () => 'x'.repeat(200));
+    await kv.setLimits(limits);
+    expect(await map.keys()).toEqual(keys);
+    const rejected = read.mock.settledResults.filter(({ type }) => type === 'rejected');
+    expect(rejected.length).toBeGreaterThan(0);
+    expect(rejected.length).toBeLessThan(8);
+  },
+);
+
+it('the pages of a transaction that only reads grow', async () => {
+  const { kv, limits } = await filled(3_000);
+  expect(await kv.transact((tx) => all(tx.scan()))).toHaveLength(3_000);
+  expect(limits()).toEqual([...firstPages, 1_000, 1_000]);
+});
+
+it.each([
+  { written: 0, taken: 900 },
+  { written: 600, taken: 1_100 },
+])('a transaction that writes $written keys and stops its scan after $taken commits', async ({ written, taken }) => {
+  const { kv } = await filled(3_000);
+  await kv.transact(async (tx) => {
+    for (let i = 0; i < written; i++) tx.set(`a/${i}`, 1);
+    await take(taken, tx.scan());
+    tx.set('done', true);
+  });
+  expect(await kv.get('done')).toMatchObject({ value: true });
+});

@@ -1,0 +1,118 @@
+import { describe, expect, it } from 'vitest';
+import { KvCluster, take } from '../../../../tooling/vitest/kv-cluster.ts';
+import { after } from '../../../../tooling/vitest/virtual-clock.ts';
+import { KvStateMachine } from '../../src/index.ts';
+
+const many = (count, key = 'k') => Array.from({ length: count }, (_, value) => ({ key, value }));
+const valuesOf = async (watch, count) => (await take(watch, count)).map(({ value }) => value);
+
+describe('a watch', () => {
+  it('gives the changes of its key, prefix or range from its revision, on any node', async () => {
+    await using cluster = await KvCluster.start();
+    const kv = cluster.kv('a');
+    const live = kv.watch({ key: 'app/a' });
+    const { version: from } = await kv.set('app/a', 1);
+    for (const key of ['app', 'app/ab', 'app0', 'app/b']) await kv.set(key, key);
+    const { index } = await kv.delete('app/a');
+    expect(await take(live, 2)).toEqual([
+      { type: 'put', key: 'app/a', value: 1, version: from },
+      { type: 'delete', key: 'app/a', version: index },
+    ]);
+    expect(await valuesOf(cluster.kv('b').watch({ prefix: 'app/', from }), 4)).toEqual([
+      1,
+      'app/ab',
+      'app/b',
+      undefined,
+    ]);
+    expect(await valuesOf(cluster.kv('c').watch({ start: 'app/ab', end: 'b', from: 0 }), 3)).toEqual([
+      'app/ab',
+      'app0',
+      'app/b',
+    ]);
+    const future = valuesOf(kv.watch({ key: 'k', from: index + 3 }), 1);
+    await kv.setMany(many(3));
+    expect(await future).toEqual([2]);
+  });
+
+  it('has no gap when its node catches up from a snapshot, or restarts from one', async () => {
+    await using cluster = await KvCluster.start(undefined, { trailingLogs: 0 });
+    const [behind] = cluster.followers;
+    const { leader } = cluster;
+    const values = valuesOf(cluster.kv(behind).watch({ key: 'k' }), 52);
+    await cluster.kv(behind).set('k', 'first');
+    cluster.network.isolate(behind);
+    await cluster.kv(leader).setMany(many(50));
+    await after(5_000);
+    await cluster.nodes.get(leader).snapshot();
+    let installs = 0;
+    cluster.nodes.get(behind).on('snapshot.restored', () => installs++);
+    cluster.network.heal();
+    await cluster.kv(behind).set('k', 'last');
+    expect(await values).toEqual(['first', ...Array(50).keys(), 'last']);
+    expect(installs).toBe(1);
+    await cluster.crash(behind);
+    await cluster.start(behind);
+    expect(await valuesOf(cluster.kv(behind).watch({ key: 'k', from: 1 }), 52)).toEqual(await values);
+  });
+
+  it('ends on return while it waits, and throws when aborted or stopped', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    const abort = new AbortController();
+    const watches = [{}, { signal: abort.signal }, {}].map((rest) => cluster.kv().watch({ key: 'k', ...rest }));
+    const ends = Promise.allSettled(watches.map((watch) => watch.next()));
+    await watches[0].return();
+    abort.abort('enough');
+    await cluster.crash('a');
+    expect(await ends).toMatchObject([
+      { value: { done: true } },
+      { reason: 'enough' },
+      { reason: { code: 'RAFT_STOPPED' } },
+    ]);
+  });
+
+  it('rejects invalid options at the call', async () => {
+    await using cluster = await KvCluster.start(['a']);
+    for (const options of [
+      undefined,
+      {},
+      'key',
+      { key: 'a', prefix: 'b' },
+      { key: 'a', form: 1 },
+      { key: 'a', from: 1, initial: true },
+    ]) {
+      expect(() => cluster.kv().watch(options)).toThrow(/^(the )?watch (is not valid|was given|has no option)/);
+    }
+  });
+});
+
+describe('beside a member of application version 1', () => {
+  const older = () => Object.assign(new KvStateMachine(), { version: 1 });
+
+  it('watches work, new commands wait for the upgrade, and members agree afterwards', async () => {
+    await using cluster = new KvCluster(['a', 'b', 'c']);
+    await Promise.all([cluster.start('a'), cluster.start('b'), cluster.start('c', older())]);
+    const kv = cluster.kv('a');
+    await kv.setMany(many(3));
+    expect(await valuesOf(kv.watch({ key: 'k', from: 0 }), 3)).toEqual([0, 1, 2]);
+    await expect(kv.grant({ ttlMs: 5 })).rejects.toMatchObject({
+      code: 'RAFT_UNSUPPORTED_VERSION',
+      details: { members: ['c'] },
+    });
+    const revision = await cluster.kv('c').revision();
+    await cluster.nodes.get('c').snapshot();
+    await cluster.crash('c');
+    await cluster.start('c');
+    await expect(cluster.kv('c').watch({ key: 'k', from: revision }).next()).rejects.toMatchObject({
+      code: 'RAFT_COMPACTED',
+    });
+    expect((await cluster.kv('c').get('k', { revision })).value).toBe(2);
+    await cluster.kv('c').set('k', 3, { ttlMs: 60_000 });
+    await Promise.all(cluster.ids.map((id) => cluster.kv(id).revision()));
+    expect(new Set([...cluster.machines.values()].map((machine) => machine.digest())).size).toBe(1);
+  });
+
+  it('a wrapper state machine that does not forward the version gets an error with advice', () => {
+    const entry = { index: 1, term: 1, clusterTime: 0, version: 5, command: { type: 'grant', ttlMs: 5 } };
+    expect(() => new KvStateMachine().apply(entry)).toThrow('must pass on its version');
+  });
+});
