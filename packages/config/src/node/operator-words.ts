@@ -42,7 +42,6 @@ const phrases: readonly (readonly [string, string])[] = [
   ['make a new RaftNode', 'restart its process'],
   ['encryptedStorage(storage, { key }), or ', ''],
   ["backup({ consistency: 'local' })", '`raft backup FILE --stale`'],
-  ['raise maxStalenessMs', 'allow more staleness'],
   // The peer transport has an option of the same name.
   [
     'HTTP connections is reached; close some, or raise maxConnections',
