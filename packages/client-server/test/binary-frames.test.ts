@@ -53,11 +53,11 @@ async function responsesTo(frame, count = 1) {
   return messages;
 }
 
-function clientOf(carriesBytes: boolean) {
+function clientOf(carriesBytes: boolean, carried = (frame) => frame) {
   const frames = [];
   const { client } = localClient('a', (_url, _settings, events) => {
     const connection = server.accept({ ...idle, send: (text, sent) => sent(events.frame(text)) }, { carriesBytes });
-    const send = (frame) => frames.push(frame) && connection.receive(frame);
+    const send = (frame) => frames.push(frame) && connection.receive(carried(frame));
     return { bytesRead: 0, send, sendBytes: send, terminate: connection.ended };
   });
   return { kv: new KvClient(client), frames, [Symbol.asyncDispose]: () => client.close() };
@@ -83,6 +83,13 @@ it.each([1, long, { long: long + long }, Buffer.alloc(2_000, 7)])(
     expect(text.frames.some(Buffer.isBuffer)).toBe(false);
   },
 );
+
+it('a text frame that arrives as bytes is read as UTF-8', async () => {
+  const key = 'größe/鍵/🔑';
+  await node.apply(set(key, 'found'));
+  await using client = clientOf(true, (frame) => Buffer.from(frame));
+  expect(await client.kv.get(key)).toMatchObject({ key, value: 'found' });
+});
 
 it('bytes cross the connection without base64', async () => {
   await using client = clientOf(true);

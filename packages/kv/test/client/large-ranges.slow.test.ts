@@ -110,3 +110,16 @@ it('setMany sends 100,001 entries in several batches, so that fewer than 100,000
   expect(mostPending).toBeLessThan(100_000);
   expect(outcomes.filter(({ value }, i) => value.index === i).length).toBe(entries.length);
 });
+
+it('setMany of 100,001 entries sends what their object held at the call, also in its later batches', async () => {
+  const sent = new Set();
+  const applyMany = async (commands) => {
+    for (const { value } of commands) sent.add(value.state);
+    return commands.map(() => ({ status: 'fulfilled', value: { value: { ok: true }, index: 1 } }));
+  };
+  const value = { state: 'original' };
+  const written = new KvClient({ applyMany }).setMany(Array.from({ length: 100_001 }, () => ({ key: 'k', value })));
+  value.state = 'changed';
+  await written;
+  expect([...sent]).toEqual(['original']);
+});

@@ -4,7 +4,7 @@ import { afterAll, expect, it } from 'vitest';
 import { LoneMap } from '../../../../../tooling/vitest/lone-map.ts';
 import { after } from '../../../../../tooling/vitest/virtual-clock.ts';
 import { cron, queue } from '../../../src/index.ts';
-import { alone, never, quiet } from '../../support/queues.ts';
+import { alone, drain, never, quiet } from '../../support/queues.ts';
 
 const sdk = createRequire(new URL('../../../../observability/package.json', import.meta.url))(
   '@opentelemetry/sdk-trace-node',
@@ -55,6 +55,16 @@ it("a client's first push has its trace, and the span of a handler that throws h
     'messaging.message.id': id,
     'raft.job.attempt': 1,
   });
+});
+
+it("a client's first pushes in a span store what their object held at the call", async () => {
+  await using one = await alone();
+  const jobs = queue(one.cluster.kv(), 'q');
+  const row = {};
+  const pushes = tracer.startActiveSpan('request', () => [0, 1].map((n) => jobs.push(Object.assign(row, { n }))));
+  row.n = 'changed';
+  await Promise.all(pushes);
+  expect(await drain(one.jobs, 2)).toEqual([{ n: 0 }, { n: 1 }]);
 });
 
 it('a push in a span succeeds without its trace at application version 3', async () => {

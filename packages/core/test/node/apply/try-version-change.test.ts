@@ -108,6 +108,22 @@ describe('tryVersionChange', () => {
     expect(await totals(cluster)).toEqual([20, 20, 20]);
   });
 
+  it('that passes while a member goes down is repeated when that member returns much later', async () => {
+    await using cluster = await deployed((_, { trials }) => trials.length === 2 && after(250));
+    await until(() => cluster.errors.length > 0);
+    const follower = await cluster.follower();
+    await add(cluster, 1);
+    await until(() => cluster.trials.length === 2);
+    await follower.stop();
+    await after(500);
+    // The migration would now stop every member.
+    await add(cluster, 1);
+    await after(8_000);
+    await cluster.start(follower.nodeId);
+    await after(1_000);
+    expect([await totals(cluster), cluster.trials.length]).toEqual([[9, 9, 9], 3]);
+  });
+
   it('that blocks and throws is forgotten once its member has restarted with corrected code', async () => {
     await using cluster = await deployed((id, blocked) => blocked.trials.length === 1 && block(id, blocked));
     await until(() => cluster.errors.filter((message) => message.includes('the total is odd')).length === 2);

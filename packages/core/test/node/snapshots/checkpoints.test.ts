@@ -104,6 +104,8 @@ describe('an error of the disk', () => {
     [{ code: 'ENOSPC' }, true],
     [{ code: 'SQLITE_IOERR_WRITE' }, true],
     [{ code: 'ERR_SQLITE_ERROR', errcode: 13 }, true],
+    // The extended code SQLITE_IOERR_WRITE.
+    [{ code: 'ERR_SQLITE_ERROR', errcode: 778 }, true],
     [{ code: 'ERR_SQLITE_ERROR', errcode: 1 }, false],
   ])('in apply gives advice about the disk, and none to skip the entry: %o, %s', async (fields, isDisk) => {
     await using cluster = await DatabaseCluster.of('a');

@@ -34,7 +34,7 @@ describe('with a state machine on disk, while the leader has the whole log,', ()
     },
   );
 
-  it('a member that has only the first configuration gets a copy too', async () => {
+  it('an initial member that is added again with empty storage gets a copy too', async () => {
     await using cluster = new DatabaseCluster([...'abc'], wholeLog);
     await Promise.all(cluster.ids.map((id) => cluster.start(id)));
     await cluster.addAndSnapshot(7);
@@ -46,6 +46,25 @@ describe('with a state machine on disk, while the leader has the whole log,', ()
     changeCode(cluster);
     await cluster.start('c');
     await leader.addNode(...placeOf('c'));
+    expect(await cluster.total('c')).toBe(7);
+  });
+
+  it('an initial member that has only the first configuration gets a copy too', async () => {
+    await using cluster = new DatabaseCluster([...'abc'], wholeLog);
+    const deliver = cluster.network.deliver.bind(cluster.network);
+    const losingAppends = vi
+      .spyOn(cluster.network, 'deliver')
+      .mockImplementation((from, to, message) =>
+        to.id === 'c' && message.type === 'appendRequest' ? null : deliver(from, to, message),
+      );
+    await Promise.all(cluster.ids.map((id) => cluster.start(id)));
+    await cluster.leader();
+    expect(cluster.node('c').stats().lastLogIndex).toBe(1);
+    await cluster.node('c').stop({ graceful: false });
+    losingAppends.mockRestore();
+    await cluster.addAndSnapshot(7);
+    changeCode(cluster);
+    await cluster.start('c');
     expect(await cluster.total('c')).toBe(7);
   });
 
