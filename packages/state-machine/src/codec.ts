@@ -1,5 +1,5 @@
+import { totalmem } from 'node:os';
 import { parse, stringify } from 'devalue';
-import { maxRepeatedBytes } from './values/check.js';
 import { copyLeaf } from './values/kinds.js';
 
 const base64 = (bytes: Uint8Array): [string] => [Buffer.from(bytes).toString('base64')];
@@ -35,14 +35,15 @@ export function decodeCall<T>(bytes: Uint8Array): T {
   return parse(text, reviversOf(limited));
 }
 
+/** Refuses only a call that cannot fit into memory, because earlier releases serve any smaller one. */
 function checkRepeats(text: string): void {
   let bytes = 0;
   const count = (fields: unknown): void => {
     bytes += Buffer.byteLength(base64In(fields), 'base64');
   };
   parse(text, { Buffer: count, Bytes: count });
-  if (bytes <= text.length + maxRepeatedBytes) return;
-  throw new RangeError(`the call repeats more than ${maxRepeatedBytes} bytes: send a large value once`);
+  if (bytes <= Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY)) return;
+  throw new RangeError(`the call repeats ${bytes} bytes, which exceeds this member's memory: send a large value once`);
 }
 
 function reviversOf(read: (fields: unknown) => Buffer): Record<keyof typeof reducers, (fields: unknown) => unknown> {

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { forgedLength, refuseForgedLengths } from '../../../../tooling/vitest/forged-length.ts';
 import { callOf, node, twoBuffers, withPayload } from './spoiled-machine-calls-setup.ts';
 
@@ -30,6 +30,7 @@ describe.each(['apply', 'read'])('%s of a state machine beside the map', (method
       ),
     ],
   ])('rejects %s', async (_, reason, json) => {
+    vi.spyOn(process, 'constrainedMemory').mockReturnValue(256 * 1024 * 1024);
     const invalid = { code: 'RAFT_INVALID_COMMAND', message: expect.stringMatching(reason) };
     await refuseForgedLengths(() => expect(node[method](callOf(json))).rejects.toMatchObject(invalid));
   });

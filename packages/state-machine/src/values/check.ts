@@ -11,7 +11,6 @@ const maxDepth = 100;
  */
 const maxExpansion = 1_000_000;
 const charactersPerUnit = 256;
-export const maxRepeatedBytes: number = maxExpansion * charactersPerUnit;
 
 export interface CheckOptions {
   /** Whether to reject an object that a snapshot keeps only in part. */
