@@ -46,7 +46,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
   readonly versionOf?: (tagged: TaggedCommand) => number;
   readonly validate?: (tagged: TaggedCommand) => unknown;
   /** Only the leader runs it, so a trial that changes the state shows as a difference between the nodes. */
-  readonly tryVersionChange?: NonNullable<StateMachine['tryVersionChange']>;
+  readonly tryVersionChange?: (entry: EntryContext & { readonly previousVersion: number }) => void | Promise<void>;
 
   constructor(
     private readonly host: Host,
