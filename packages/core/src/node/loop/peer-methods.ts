@@ -67,25 +67,30 @@ interface Change<Args> {
   result: MembershipResult;
 }
 
+interface Reach {
+  /** How long the leader waits for a node that it cannot reach. */
+  readonly reachTimeoutMs?: number;
+}
+
 /**
  * The requests that only the leader serves. `LeaderRpc` sends them. Unless a row says otherwise, it does the work of
  * the method of `RaftNode` with its name, and the first release has it.
  */
 export interface LeaderMethods {
   /** Adds a learner, and promotes it once it has caught up. */
-  readonly addNode: Change<{ readonly member: NewMember }>;
+  readonly addNode: Change<Reach & { readonly member: NewMember }>;
   /** Removes a member. */
   readonly removeNode: Change<{ readonly id: string }>;
   /** Gives a learner a vote. */
-  readonly promoteNode: Change<{ readonly id: string }>;
+  readonly promoteNode: Change<Reach & { readonly id: string }>;
   /** Makes a voter a learner. */
   readonly demoteNode: Change<{ readonly id: string }>;
   /** Changes a member's address. */
   readonly updateNode: Change<{ readonly id: string; readonly address: string; readonly port?: number }>;
   /** Adds and removes several members in one change. */
-  readonly replaceNodes: Change<{ readonly add: readonly NewMember[]; readonly remove: readonly string[] }>;
+  readonly replaceNodes: Change<Reach & { readonly add: readonly NewMember[]; readonly remove: readonly string[] }>;
   /** Resets a member, so that it can start with empty storage. Since 0.1.0. */
-  readonly replaceNode: Change<{ readonly id: string; readonly address?: string; readonly port?: number }>;
+  readonly replaceNode: Change<Reach & { readonly id: string; readonly address?: string; readonly port?: number }>;
   /** A dry run of a change. A leader of the first release would ignore a flag, and make the change. Since 0.1.0. */
   readonly checkChange: {
     args: { readonly method: MembershipMethod; readonly args: object };
