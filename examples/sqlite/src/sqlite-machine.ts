@@ -4,13 +4,12 @@ import type { AppliedEntry, EntryContext, SnapshotContext, StateMachine } from '
 import type { Application, Call, Sql } from './machine/application.js';
 import { DatabaseFile, sync } from './machine/database-file.js';
 import { Group, quietly } from './machine/group.js';
-import { loadSchema, migrate, type VersionChange } from './machine/schema.js';
+import { loadSchema, migrate, resetBookkeeping, type VersionChange } from './machine/schema.js';
 import { type Attempt, attempt, read, unwrap } from './machine/statements.js';
 
 export type { Application, Call, Command, Operation, Query, Sql } from './machine/application.js';
 export { connect } from './machine/connection.js';
-export { resetBookkeeping } from './machine/schema.js';
-export { sync };
+export { resetBookkeeping, sync };
 
 export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown> {
   readonly version: number;
@@ -53,7 +52,8 @@ export class SqliteMachine implements StateMachine<Call, unknown, Call, unknown>
     return this.#awaited.get(call) ?? 1;
   }
 
-  apply(entry: AppliedEntry<Call> & EntryContext): unknown {
+  apply(applied: AppliedEntry<Call>): unknown {
+    const entry = applied as AppliedEntry<Call> & EntryContext; // A node always sets the optional fields.
     const { type } = entry.command;
     const run = (sql: Sql): Attempt => {
       const result = this.#attempt(sql, entry.command, entry);
