@@ -172,7 +172,7 @@ export class HostedMachine {
   get trials(): Trials {
     const { raftHooks, tryVersionChange } = this.machine;
     return {
-      tryVersionChange: tryVersionChange && ((entry) => this.#tryVersionChange(entry)),
+      tryVersionChange: tryVersionChange ? (entry) => this.#tryVersionChange(entry) : undefined,
       tryMigration: raftHooks?.tryMigration?.bind(raftHooks),
     };
   }

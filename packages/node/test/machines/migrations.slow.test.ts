@@ -21,7 +21,7 @@ const user = (more = {}) =>
   });
 
 /** Like `user`, but a plain state machine, which has no trial of its own. */
-const mailClass = (version) => ({
+const mailClass = (version, more = {}) => ({
   ...user(),
   create() {
     let mail = '';
@@ -41,6 +41,7 @@ const mailClass = (version) => ({
       async restore(chunks) {
         mail = await json(chunks);
       },
+      ...more,
     };
     return { ...user().create(), stateMachine };
   },
@@ -75,6 +76,17 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       );
       await cluster.at(0).apply('set', 'Ann');
       await allHave({ mail: 'ann', totals: { runs: 1 } });
+    }));
+
+  it('a class whose tryVersionChange is null migrates without a trial', () =>
+    inVirtualTime(async () => {
+      await using cluster = new DeployedCluster(1, form);
+      await cluster.joinAll(mailClass(1));
+      await cluster.at(0).apply('set', 'Ann');
+      await cluster.stop(0);
+      await cluster.join(0, mailClass(2, { tryVersionChange: null }));
+      await sleep(2_000);
+      expect((await cluster.at(0).read('all')).value).toBe('ann');
     }));
 
   it('a class with tryVersionChange keeps the old version too, until the state is corrected', () =>

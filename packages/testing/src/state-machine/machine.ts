@@ -61,7 +61,7 @@ export class CheckedMachine<C, R, Q, A> implements SimulatedMachine {
     this.version = contextOf(inner).version;
     if (inner.versionOf !== undefined) this.versionOf = (tagged) => inner.versionOf!(decode(tagged));
     if (inner.validate !== undefined) this.validate = (tagged) => inner.validate!(decode(tagged));
-    if (inner.tryVersionChange !== undefined) this.tryVersionChange = (entry) => inner.tryVersionChange!(entry);
+    if (inner.tryVersionChange) this.tryVersionChange = (entry) => inner.tryVersionChange!(entry);
   }
 
   onVersionChange(entry: EntryContext & { readonly previousVersion: number }): Promise<void> {
