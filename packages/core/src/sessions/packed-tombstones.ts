@@ -56,8 +56,10 @@ export class PackedTombstones {
     const deleted = this.deleted.slice();
     return {
       *[Symbol.iterator]() {
+        // Decoding each id alone would be most of the time that a snapshot spends on tombstones.
+        const text = ids.toString('latin1');
         for (let row = 0; row < deleted.length; row++) {
-          if (deleted[row] === 0) yield [ids.toString('latin1', offsets[row], offsets[row + 1]), highest[row]!];
+          if (deleted[row] === 0) yield [text.slice(offsets[row], offsets[row + 1]), highest[row]!];
         }
       },
     };

@@ -4,7 +4,7 @@
  *   {"ended":[[[id,highest],…],…],"keptUntil":[time,…],"sessions":[{"id":…,"outcomes":[[sequence,outcome],…]},…]}
  */
 import type { Tombstone } from './packed-tombstones.js';
-import type { Outcome, Session } from './session.js';
+import { lengthOf, type Outcome, type Session } from './session.js';
 
 interface TableImage {
   readonly ended: readonly Iterable<Tombstone>[];
@@ -23,10 +23,20 @@ interface SessionColumns {
 
 const numberFields = ['holder', 'expiresAt', 'acknowledged', 'highest', 'expiredUpTo', 'skippedUpTo'] as const;
 
-export type SessionImage = Pick<Session, 'id' | (typeof numberFields)[number]>;
+type NumberedOutcome = readonly [sequence: number, outcome: Outcome];
+
+export interface SessionImage extends Pick<Session, 'id' | (typeof numberFields)[number]> {
+  readonly outcomes: NumberedOutcome[];
+}
 
 /** A piece ends once it has this many characters, which take a few milliseconds to serialize. */
 const pieceLength = 256 * 1024;
+
+// Estimates of the characters in each part's JSON.
+const tombstoneLength = ([id]: Tombstone): number => id.length + 8;
+const outcomeLength = ([, outcome]: NumberedOutcome): number => lengthOf(outcome) + 100;
+const sessionLength = ({ id, outcomes }: SessionImage): number =>
+  outcomes.reduce((sum, outcome) => sum + outcomeLength(outcome), id.length + 120);
 
 export function columnsOf(sessions: Iterable<Session>): SessionColumns {
   let sessionCount = 0;
@@ -53,13 +63,14 @@ export function columnsOf(sessions: Iterable<Session>): SessionColumns {
 
 export function* piecesOf({ ended, keptUntil, sessions }: TableImage): Generator<string> {
   for (const [i, generation] of ended.entries()) {
-    yield* inPieces(generationText(generation, i === 0 ? '{"ended":[' : ','));
+    yield* inPieces(listText(i === 0 ? '{"ended":[' : ',', generation, tombstoneLength));
   }
   yield `]${keptUntil === undefined ? '' : `,"keptUntil":${JSON.stringify(keptUntil)}`},"sessions":[`;
   yield* inPieces(sessionsText(sessions));
   yield ']}';
 }
 
+/** Joins short texts, because each piece costs its snapshot an event-loop iteration. */
 function* inPieces(texts: Iterable<string>): Generator<string> {
   let piece = '';
   for (const text of texts) {
@@ -71,26 +82,66 @@ function* inPieces(texts: Iterable<string>): Generator<string> {
   if (piece !== '') yield piece;
 }
 
-function* generationText(generation: Iterable<Tombstone>, before: string): Generator<string> {
+function* sessionsText(sessions: SessionColumns): Generator<string> {
+  let separator = '';
+  for (const batch of batchesOf(imagesOf(sessions), sessionLength)) {
+    if (sessionLength(batch[0]!) > pieceLength) yield* largeSessionText(separator, batch[0]!);
+    else yield separator + itemsText(batch);
+    separator = ',';
+  }
+}
+
+function* largeSessionText(before: string, { outcomes, ...head }: SessionImage): Generator<string> {
+  yield* listText(`${before}${JSON.stringify(head).slice(0, -1)},"outcomes":`, outcomes, outcomeLength);
+  yield '}';
+}
+
+function* listText<T>(before: string, items: Iterable<T>, estimate: (item: T) => number): Generator<string> {
   yield `${before}[`;
   let separator = '';
-  for (const tombstone of generation) {
-    yield separator + JSON.stringify(tombstone);
+  for (const batch of batchesOf(items, estimate)) {
+    yield separator + itemsText(batch);
     separator = ',';
   }
   yield ']';
 }
 
-function* sessionsText({ ids, numbers, outcomes }: SessionColumns): Generator<string> {
-  const next = { number: 0, outcome: 0 };
-  for (const [i, id] of ids.entries()) {
-    const head: Record<string, unknown> = { id };
-    for (const name of numberFields) head[name] = numbers[next.number++];
-    yield `${i === 0 ? '' : ','}${JSON.stringify(head).slice(0, -1)},"outcomes":[`;
-    const count = numbers[next.number++]!;
-    for (let n = 0; n < count; n++) {
-      yield (n === 0 ? '' : ',') + JSON.stringify([numbers[next.number++], outcomes[next.outcome++]]);
+/** One call of `JSON.stringify` for many items is much faster than one for each. */
+const itemsText = (items: readonly unknown[]): string => JSON.stringify(items).slice(1, -1);
+
+/** Groups the items into batches that fit a piece. A longer item is alone in its batch. */
+function* batchesOf<T>(items: Iterable<T>, estimate: (item: T) => number): Generator<T[]> {
+  let batch: T[] = [];
+  let batchLength = 0;
+  for (const item of items) {
+    const length = estimate(item);
+    if (batch.length > 0 && batchLength + length > pieceLength) {
+      yield batch;
+      batch = [];
+      batchLength = 0;
     }
-    yield ']}';
+    batch.push(item);
+    batchLength += length;
+  }
+  if (batch.length > 0) yield batch;
+}
+
+function* imagesOf({ ids, numbers, outcomes }: SessionColumns): Generator<SessionImage> {
+  const next = { number: 0, outcome: 0 };
+  const take = (): number => numbers[next.number++]!;
+  for (const id of ids) {
+    // In the order of `numberFields`.
+    const image: SessionImage = {
+      id,
+      holder: take(),
+      expiresAt: take(),
+      acknowledged: take(),
+      highest: take(),
+      expiredUpTo: take(),
+      skippedUpTo: take(),
+      outcomes: [],
+    };
+    for (let left = take(); left > 0; left--) image.outcomes.push([take(), outcomes[next.outcome++]!]);
+    yield image;
   }
 }

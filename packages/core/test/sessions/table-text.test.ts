@@ -31,6 +31,21 @@ it.each([1, 2, 7, 10_000])('the table of an earlier release, read in chunks of %
   }
 });
 
+it('a table of many pieces is written alike, with large sessions among small ones, and no piece is long', async () => {
+  const listOf = (length, item) => Array.from({ length }, (_, i) => item(i));
+  const outcomesOf = (count, bytes) => listOf(count, (n) => [n + 3, outcomeOf('x'.repeat(bytes))]);
+  const large = { 0: outcomesOf(1, 300_000), 7: outcomesOf(20, 60_000), 4999: outcomesOf(10_000, 1) };
+  const text = JSON.stringify({
+    ended: [listOf(10_000, (i) => [`${i}`.padEnd(100, '.'), i]), []],
+    sessions: listOf(5_000, (i) => ({ id: `s${i}`, ...numbers, outcomes: large[i] ?? outcomesOf(i % 3, 10) })),
+  });
+  const sessions = newSessions();
+  await sessions.restore(streamOf(text, 2 ** 20));
+  const pieces = [...sessions.pieces()];
+  expect(pieces.join('') === text).toBe(true);
+  expect(Math.max(...pieces.map(({ length }) => length))).toBeLessThan(600_000);
+});
+
 it.each([0, 20, -1])('a table that ends at %i is rejected', async (end) => {
   const restored = newSessions().restore(streamOf(textOf().slice(0, end)));
   await expect(restored).rejects.toMatchObject({ code: 'RAFT_STORAGE_CORRUPT' });
