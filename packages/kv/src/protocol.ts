@@ -127,8 +127,11 @@ export interface EtcdQuery {
   readonly [inProcess]?: true;
 }
 
+/** `isGrown` marks a page whose `limit` a scan has raised by itself. Members of earlier releases ignore it. */
+type KeysQuery = KvTextQuery & { readonly isGrown?: boolean };
+
 export type MapQuery =
-  | KvTextQuery
+  | KeysQuery
   | { readonly type: 'leases'; readonly after?: string }
   | { readonly type: 'history' }
   | { readonly type: 'usage' }

@@ -47,7 +47,7 @@ import {
   query,
   typedError,
 } from './node.js';
-import { pagesOf } from './pages.js';
+import { entriesOfPages } from './pages.js';
 import { inWaves, maxPendingCalls } from './parts.js';
 import { plainTxn, plainValue, withOwnValues } from './plain-value.js';
 import type { KvTransaction, KvTransactOptions } from './transact/types.js';
@@ -365,7 +365,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
    * Iterates over all entries with a prefix. Without a `revision`, different pages may see different states.
    *
    * `limit` is the size of a page. Without it, the first 1,000 entries come in pages of 100, and later pages have up to
-   * 1,000 entries if those are small.
+   * 1,000 entries if those are small and arrive quickly.
    */
   scan<T = V>(
     this: AnyThis,
@@ -379,7 +379,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const keys = rules.scanKeys.check(range) ?? {};
     const read = async (rest: typeof range): Promise<KvPage<V>> =>
       pageFromWire(await this.#readAt<KvPage<V>>({ ...rest, type: 'range' }, call));
-    for await (const page of pagesOf(keys, read)) yield* page.entries;
+    yield* entriesOfPages(keys, read, call);
   }
 
   /** Returns the current revision. Use it to read several keys at the same revision, and to watch from the next one. */

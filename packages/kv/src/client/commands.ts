@@ -166,7 +166,7 @@ export class MapCommands {
     type Page = { readonly entries: WireEntry[]; readonly next: string | null };
     const read = async (rest: typeof range): Promise<Page> =>
       (await query<Page>(this.#node, { ...rest, type: 'range' }, options)).value;
-    for await (const page of pagesOf(range, read)) yield page.entries;
+    for await (const page of pagesOf(range, read, options)) yield page.entries;
   }
 
   async textTxn(txn: Omit<TxnCommand, 'type'>, options: CallOptions): Promise<TxnOutcome & { readonly index: number }> {

@@ -55,7 +55,7 @@ export function compileTxn(txn: TxnCommand, map: MapState, lease?: string): Step
   };
 }
 
-export function compileQuery(query: KvQuery): Read {
+export function compileQuery(query: KvQuery, maxLength: number = maxPageLength): Read {
   const at = query.revision === undefined ? undefined : ({ scale: 'version', revision: query.revision } as const);
   switch (query.type) {
     case 'get':
@@ -70,7 +70,7 @@ export function compileQuery(query: KvQuery): Read {
         at,
         limit,
         reverse,
-        maxLength: maxPageLength,
+        maxLength,
       };
     }
   }

@@ -27,6 +27,8 @@ import { readErrorOf } from './errors.js';
 import { sizesUnder } from './sizes.js';
 
 const leasesPerPage = 1_000;
+/** A scan grows its pages because its entries were small. If they then get large, a page ends at this length. */
+const grownPageLength = 256 * 1024;
 
 type NativeQuery = Exclude<MapQuery, { readonly type: 'etcd' }>;
 
@@ -73,7 +75,7 @@ function* resultOf(map: ReadableMap, query: NativeQuery, guard: Guard | undefine
       if (guard !== undefined) throw guard.denial('read users or roles');
       return query[inProcess] === true ? map.access : withoutHashes(map.access);
   }
-  const root = compileQuery(query);
+  const root = compileQuery(query, query.isGrown === true ? grownPageLength : undefined);
   const meter = map.queryMeter(false);
   guard?.step(root);
   return yield* answerOf(query.type, yield* new Reading(store, meter).query({ root }), meter, query.values);

@@ -1,4 +1,4 @@
-import { vi } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import { LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
 
 /** A map with `count` keys, and the limits of the pages that are requested from it. */
@@ -9,5 +9,8 @@ export async function filled(count: number, valueAt: (i: number) => unknown = ()
     await map.apply({ type: 'txn', then: times(100, (i) => set(keys[at + i], valueAt(at + i))) });
   }
   const read = vi.spyOn(map, 'read');
-  return { map, kv: map.kv, keys, read, limits: () => read.mock.calls.map(([{ limit }]) => limit) };
+  // A busy machine must not make pages seem slow.
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
+  return { now, map, kv: map.kv, keys, read, limits: () => read.mock.calls.map(([{ limit }]) => limit) };
 }

@@ -1,5 +1,6 @@
+import { RaftError } from '@raft/core';
 import { expect, it } from 'vitest';
-import { all, times } from '../../../../tooling/vitest/lone-map.ts';
+import { all, LoneMap, times } from '../../../../tooling/vitest/lone-map.ts';
 import { filled } from './scan-pages-setup.ts';
 
 async function take(count: number, entries: AsyncIterator<unknown>): Promise<void> {
@@ -29,11 +30,11 @@ it.each([1, 101, 1_000])('a caller who stops after %i keys reads only pages of 1
   expect(limits()).toEqual(firstPages.slice(0, Math.ceil(count / 100)));
 });
 
-it('large values after small ones give one page at the bound of the map, and then pages of 100', async () => {
+it('large values after small ones give one page of about 256 KiB, and then pages of 100', async () => {
   const { map, keys, read } = await filled(1_400, (i) => (i < 1_000 ? 1 : 'x'.repeat(16_000)));
   expect(await map.keys()).toEqual(keys);
   const lengths = read.mock.settledResults.map(({ value: page }) => page.value.entries.length);
-  expect(lengths).toEqual([...firstPages, 132, 100, 100, 68]);
+  expect(lengths).toEqual([...firstPages, 17, 100, 100, 100, 83]);
 });
 
 it.each([{ maxBytesTouched: 128 * 1024 }, { maxBytesTouched: 64 * 1024 }])(
@@ -65,4 +66,35 @@ it.each([
     tx.set('done', true);
   });
   expect(await kv.get('done')).toMatchObject({ value: true });
+});
+
+it.each([
+  { pageMs: 600, options: {} },
+  { pageMs: 30, options: { timeoutMs: 500 } },
+])('pages that take $pageMs ms with $options do not grow', async ({ pageMs, options }) => {
+  const { kv, now, limits } = await filled(1_500);
+  now.mockImplementation(() => pageMs * limits().length);
+  await all(kv.scan({}, options));
+  expect(limits()).toEqual(times(15, () => 100));
+});
+
+it.each(['RAFT_TIMEOUT', 'RAFT_OVERLOADED'])('after %s of a grown page, a scan goes on in small ones', async (code) => {
+  const { map, kv, keys, read, limits } = await filled(1_300);
+  read.mockImplementation(async (query, options) => {
+    if (query.limit > 100) throw new RaftError(code, 'too slow');
+    return LoneMap.prototype.read.call(map, query, options);
+  });
+  expect(await map.keys()).toEqual(keys);
+  expect(limits()).toEqual([...firstPages, 1_000, 100, 100, 100]);
+  expect(await kv.transact((tx) => all(tx.scan()))).toHaveLength(1_300);
+  await expect(map.keys({ limit: 200 })).rejects.toMatchObject({ code });
+});
+
+it('an abort ends a grown page within 100 entries', async () => {
+  const { kv } = await filled(1_500);
+  const controller = new AbortController();
+  const entries = kv.scan({}, { signal: controller.signal });
+  await take(1_050, entries);
+  controller.abort();
+  await expect(take(51, entries)).rejects.toBe(controller.signal.reason);
 });
