@@ -122,7 +122,7 @@ export function defineStateMachine<S extends object, C, Q = unknown, V = unknown
       codec: {
         encode: (command) => encodeCommand(command, schemas, isStrict),
         decode,
-        decodeRequest: decodeRemote,
+        requests: { inPlaceOf: decode, decode: decodeRemote },
         remote,
       },
       resultCodec: { encode, decode },

@@ -194,8 +194,9 @@ export interface Codec<T> {
   readonly remote?: Codec<unknown>;
   /**
    * Like `decode`, for a command that a caller has encoded and that is not in the log yet. It may reject more.
+   * It applies only while `decode` is still the function `inPlaceOf`, because a user's codec may wrap this one.
    *
    * @internal
    */
-  decodeRequest?(bytes: Uint8Array): T;
+  readonly requests?: { readonly inPlaceOf: unknown; decode(bytes: Uint8Array): T };
 }

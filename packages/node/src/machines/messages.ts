@@ -46,8 +46,8 @@ export function unpackRequest(data: Packed, codec: Codec<unknown>): unknown {
   if (hasForgedLength(data)) {
     throw new RaftError('RAFT_INVALID_COMMAND', 'the data of a call to a state machine must be base64 text, or null');
   }
-  if (data === null || codec.decodeRequest === undefined) return unpack(data, codec);
-  return codec.decodeRequest(Buffer.from(data, 'base64'));
+  if (data === null || codec.requests?.inPlaceOf !== codec.decode) return unpack(data, codec);
+  return codec.requests.decode(Buffer.from(data, 'base64'));
 }
 
 function hasForgedLength(data: unknown): boolean {

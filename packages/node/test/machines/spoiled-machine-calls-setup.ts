@@ -12,10 +12,21 @@ export const callOf = (json, name = 'lists') => ({ type: 'machine', name, data: 
 export const withPayload = (...items) => [{ type: 1, payload: 2 }, 'count', ...items];
 export const twoBuffers = withPayload([3, 4], ['Buffer', 5], ['Bytes', 5], [6], 'AAAA'.repeat(100));
 
+/** A user's codec that adds a byte to that of `defineStateMachine`. */
+function wrapped() {
+  const { codec, ...parts } = lists.create();
+  const encode = (command) => Buffer.concat([Buffer.of(1), codec.encode(command)]);
+  return { ...parts, codec: { ...codec, encode, decode: (bytes) => codec.decode(bytes.subarray(1)) } };
+}
+
 export const node = new RaftNode({
   nodeId: 'a',
   peers: [{ id: 'a', address: 'memory', port: 1 }],
-  stateMachine: new MapWithMachines({ lists: lists.create(), alarm: { stateMachine: new Alarm() } }),
+  stateMachine: new MapWithMachines({
+    lists: lists.create(),
+    wrapped: wrapped(),
+    alarm: { stateMachine: new Alarm() },
+  }),
   storage: memoryStorage(),
   transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
 });

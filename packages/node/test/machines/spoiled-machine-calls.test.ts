@@ -45,3 +45,9 @@ it('a wrong field in the watch of a state machine fails only that watch', async 
   await watch(valid);
   await spoilEachField(valid, (spoil) => survives(() => watch(spoil(valid))));
 });
+
+it("a codec that wraps a definition's own decodes its commands itself", async () => {
+  const data = Buffer.concat([Buffer.of(1), bytesOf(twoBuffers)]).toString('base64');
+  const { value } = await node.apply(callOf(twoBuffers));
+  expect((await node.apply({ type: 'machine', name: 'wrapped', data })).value).toEqual(value);
+});
