@@ -1,7 +1,8 @@
 import { expect, it, vi } from 'vitest';
 import { memoryTransport } from '../../src/index.js';
-import { after } from '../node/support/clock.js';
+import { after, clock } from '../node/support/clock.js';
 import { addressOf, TestCluster } from '../node/support/cluster.js';
+import { DistantCluster, defaultTiming } from '../node/support/distant-cluster.js';
 
 const maxMemoryBytes = 64 * 2 ** 20;
 
@@ -32,4 +33,24 @@ it.each([
   expect(await forwardAt(row.used)).toEqual({ outcomes: [row.outcome], isSplit: row.isSplit });
   expect(await forwardAt(0)).toEqual({ outcomes: ['applied'], isSplit: false });
   expect((await follower.read('total')).value).toBe(row.outcome === 'applied' ? 2_000 : 1_000);
+});
+
+it('after each short overload of the leader, urgent batches are soon large again', async () => {
+  await using cluster = new DistantCluster(['a', 'b'], { ...defaultTiming, maxMemoryBytes });
+  await cluster.startAll();
+  const follower = await cluster.follower();
+  const transport = cluster.transportOf.get((await cluster.leader()).nodeId);
+  cluster.roundTripMs = 100;
+  for (let overload = 0; overload < 2; overload++) {
+    transport.queuedBytes = 0.97 * maxMemoryBytes;
+    await after(2_000);
+    const start = clock.now();
+    const apply = () => follower.apply({ add: 1, pad: 'x'.repeat(700) }, { urgent: true });
+    const applied = Promise.all(Array.from({ length: 400 }, apply));
+    await after(100);
+    transport.queuedBytes = 0;
+    await applied;
+    expect(clock.now() - start).toBeGreaterThan(300);
+    expect(clock.now() - start).toBeLessThan(800);
+  }
 });

@@ -13,6 +13,7 @@ import { commandBytes, maxUrgentBytes, smallBatchBytes } from './commands.js';
 import { type Forwarded, Forwarder } from './forwarder.js';
 import { ProposalQueue } from './proposal-queue.js';
 import { StagingBuffer } from './staging-buffer.js';
+import { UrgentBatchLimit } from './urgent-batch-limit.js';
 import type { VersionGate } from './version-gate.js';
 
 export type ProposalsParts = ContextWith<
@@ -35,11 +36,6 @@ interface Lane<R> {
 const longWait = { ms: 5_000, share: 1 / 6 };
 /** Urgent calls may exceed `maxPendingProposals` by this factor. */
 const urgentReserve = 1.1;
-/**
- * How long urgent batches stay small after the leader had no room for a large one. The time is limited because each
- * batch takes a round trip.
- */
-const smallBatchesMs = 1_000;
 
 function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
   return giveUpAt === Number.POSITIVE_INFINITY;
@@ -79,7 +75,7 @@ export class Proposals<R> {
   private gated = 0;
   /** When settled calls are next dropped. */
   private sweepAt = 0;
-  private smallBatchesUntil = 0;
+  private readonly urgentLimit = new UrgentBatchLimit();
 
   constructor(private readonly parts: ProposalsParts) {
     const { calls, clock, options, driver, proposalMetrics } = parts;
@@ -224,8 +220,8 @@ export class Proposals<R> {
     for (const lane of this.lanes) {
       lane.queue.rejectLocal(notLeader);
       if (leader === null || time.now < this.holdUntil) continue;
-      const isSmall = lane === this.urgent && time.now < this.smallBatchesUntil;
-      const calls = this.take(lane, isSmall ? Math.min(maxBytes, smallBatchBytes) : maxBytes);
+      const laneBytes = lane === this.urgent ? this.urgentLimit.bytesAt(time.now) : maxBytes;
+      const calls = this.take(lane, Math.min(maxBytes, laneBytes));
       if (calls.length === 0) continue;
       this.staging.pin();
       lane.forwarder.send(leader, term, calls);
@@ -285,6 +281,7 @@ export class Proposals<R> {
       this.refused(forwarded, RaftError.fromJSON(JSON.parse(error) as RaftErrorJson));
       return;
     }
+    if (calls[0]?.isUrgent === true) this.urgentLimit.accepted(sentAt);
     proposalMetrics.forwarded(calls, { leader: from, firstIndex, term, sentAt });
     this.track(firstIndex, term, calls);
     // The entries were applied before the response arrived, so their results are gone.
@@ -293,7 +290,7 @@ export class Proposals<R> {
     if (term < replica.term) this.giveUpLater(this.logged.batches.filter((batch) => batch.term < replica.term));
   }
 
-  private refused({ leader, term, calls }: Forwarded<R>, rejection: RaftError): void {
+  private refused({ leader, term, calls, sentAt }: Forwarded<R>, rejection: RaftError): void {
     switch (rejection.code) {
       case 'RAFT_COMMAND_TOO_LARGE': {
         // The leader has a lower limit than this node. The commands that fit are sent again.
@@ -311,7 +308,7 @@ export class Proposals<R> {
       case 'RAFT_OVERLOADED': {
         const urgentBytes = calls.reduce((sum, { isUrgent, data }) => sum + (isUrgent ? data.length : 0), 0);
         if (urgentBytes <= smallBatchBytes) return this.rejectBatch(calls, rejection);
-        this.smallBatchesUntil = this.parts.clock.now() + smallBatchesMs;
+        this.urgentLimit.rejected(sentAt, this.parts.clock.now());
         return this.requeue(calls, 0);
       }
       default:

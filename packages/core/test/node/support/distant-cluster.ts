@@ -9,7 +9,11 @@ export class DistantCluster extends TestCluster {
   roundTripMs = 2;
   optionsOfEach = () => ({});
   /** The links of the members that are further away than the others. Heartbeats queue behind entries there. */
-  readonly links = new Map<string, { roundTripMs: number; bytesPerMs?: number; freeAt?: number }>();
+  readonly links = new Map<
+    string,
+    { roundTripMs: number; bytesPerMs?: number; freeAt?: number; appendDelayMs?: number }
+  >();
+  readonly transportOf = new Map();
   /** The range reads of all stores. */
   reads: { id: string; bytes: number }[] = [];
   sent: { to: string; type: string; bytes: number }[] = [];
@@ -29,13 +33,15 @@ export class DistantCluster extends TestCluster {
       const bytes = (message.blocks ?? [message.data]).reduce((sum, part) => sum + (part?.byteLength ?? 0), 0);
       this.sent.push({ to, type: message.type, bytes });
       let delayMs = (link ?? this.links.get(id) ?? this).roundTripMs / 2;
+      if (message.type === 'appendRequest') delayMs += link?.appendDelayMs ?? 0;
       if (link?.bytesPerMs !== undefined) {
         link.freeAt = Math.max(link.freeAt ?? 0, clock.now()) + (bytes + 1) / link.bytesPerMs;
         delayMs += link.freeAt - clock.now();
       }
       clock.setTimer(() => transport.send(to, message), delayMs);
     };
-    return super.make(id, { transport: { ...transport, send }, ...this.optionsOfEach(), ...overrides });
+    this.transportOf.set(id, { ...transport, send });
+    return super.make(id, { transport: this.transportOf.get(id), ...this.optionsOfEach(), ...overrides });
   }
 
   private recordingStorage(id: string): Storage {
