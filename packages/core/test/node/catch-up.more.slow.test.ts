@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { until } from './support/clock.js';
+import { placeOf } from './support/cluster.js';
 import { DistantCluster, defaultTiming } from './support/distant-cluster.js';
 
 const MiB = 1024 * 1024;
@@ -40,4 +41,22 @@ describe('a follower that catches up from the disk', () => {
     const largest = Math.max(...cluster.sent.map(({ bytes }) => bytes));
     expect(largest).toBeLessThanOrEqual(tuning?.maxAppendBytes ?? MiB);
   });
+});
+
+it.each([
+  { ids: 'bcde', tuning: {}, most: 1.5 * MiB },
+  { ids: 'b', tuning: { maxAppendBytes: MiB / 8, maxInflightBytes: MiB / 8 }, most: MiB / 2 },
+])('the reads for the followers $ids with $tuning average at most $most bytes', async ({ ids, tuning, most }) => {
+  await using cluster = new DistantCluster(['a'], { ...defaultTiming, logCacheBytes: 0, ...tuning });
+  const leader = await cluster.startAll();
+  for (const size of times(60, [100_000])) await leader.apply({ add: 1, padding: 'x'.repeat(size) });
+  for (const id of ids) {
+    cluster.links.set(id, { roundTripMs: 100 });
+    await leader.addNode(...placeOf(id), { learner: true });
+  }
+  cluster.reads = [];
+  await Promise.all([...ids].map((id) => cluster.start(id, { peers: [] })));
+  await until(() => [...ids].every((id) => cluster.machine(id).total === 60));
+  const reads = cluster.reads.filter(({ id }) => id === 'a');
+  expect(total(reads) / reads.length).toBeLessThanOrEqual(most);
 });

@@ -9,8 +9,8 @@ export function handleHeartbeatResponse(replica: RaftState, from: string, messag
   if (progress === undefined) return;
   progress.lastContact = replica.time.now;
   progress.round = Math.max(progress.round, message.round);
-  const startedAt = replica.leadership!.roundStarts.of(message.round) ?? Number.NEGATIVE_INFINITY;
-  if (message.round > 0) progress.roundTripMs = replica.time.now - startedAt;
+  const startedAt = replica.leadership!.roundStarts.of(message.round);
+  if (startedAt !== undefined) progress.noteRoundTrip(replica.time.now - startedAt);
   extendLease(replica, progress, message);
   retryLost(replica, progress);
 }

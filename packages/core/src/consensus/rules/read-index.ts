@@ -2,7 +2,7 @@ import type { Leadership } from '../state/leader-state.js';
 import { quorumValue } from '../state/quorum.js';
 import type { RaftState } from '../state/raft-state.js';
 import type { Reader } from '../state/read-queue.js';
-import { broadcastHeartbeat } from './heartbeats.js';
+import { broadcastHeartbeat, heartbeatVoters } from './heartbeats.js';
 
 /**
  * Whether this leader and `sender` are a quorum. A request of the current term then confirms the leadership as a heartbeat
@@ -40,7 +40,8 @@ export function advanceReads(replica: RaftState, leadership: Leadership): void {
   if (!leadership.reads.pending) return;
   confirmReads(replica, leadership);
   if (replica.commit < leadership.firstIndex || !leadership.reads.wantsRound(replica.time.now)) return;
-  broadcastHeartbeat(replica, leadership);
+  if (leadership.reads.hasRoundInFlight) heartbeatVoters(replica, leadership);
+  else broadcastHeartbeat(replica, leadership);
   confirmReads(replica, leadership);
 }
 

@@ -7,6 +7,8 @@ import type { RaftState } from '../state/raft-state.js';
 
 /** Each read of the log can wait behind a sync, so one read serves several appends of a follower that catches up. */
 const readAheadBytes = 4 * 1024 * 1024;
+/** With a small `maxInflightBytes`, a read fills at most this many windows. */
+const readAheadWindows = 4;
 
 export type ProposeOutcome =
   | { readonly accepted: true; readonly firstIndex: number; readonly term: number }
@@ -143,13 +145,24 @@ function blocksFor(replica: RaftState, peer: string, progress: Progress): readon
   const blocks = replica.log.cache.from(next, maxEntries, maxBytes);
   if (blocks !== undefined) return blocks;
   progress.readingFrom = next;
+  const share = readShare(replica);
   // A probe may be rejected, and what was read ahead of it would then be read again.
   const limits =
     progress.state === 'probe'
-      ? { maxEntries, maxBytes }
-      : { maxEntries: Number.POSITIVE_INFINITY, maxBytes: Math.max(maxBytes, readAheadBytes) };
+      ? { maxEntries, maxBytes: Math.min(maxBytes, share) }
+      : { maxEntries: Number.POSITIVE_INFINITY, maxBytes: share };
   replica.outbox.logReads.push({ peer, from: next, ...limits });
   return undefined;
+}
+
+/** The most bytes to read for one follower. All that catch up share one amount, because writes wait behind their reads. */
+function readShare({ leadership, log, options, time }: RaftState): number {
+  const readers = [...leadership!.progress.values()].filter(({ state, next, lastContact }) => {
+    const isActive = state !== 'snapshot' && time.now - lastContact < options.electionTimeoutMinMs;
+    return isActive && next <= log.lastIndex && log.cache.holding(next) === undefined;
+  });
+  const bytes = Math.max(options.maxAppendBytes, Math.min(readAheadBytes, readAheadWindows * options.maxInflightBytes));
+  return Math.ceil(bytes / Math.max(1, readers.length));
 }
 
 function appendRequest(

@@ -87,8 +87,8 @@ export class Progress {
   leaseUntil = Number.NEGATIVE_INFINITY;
   /** The start of the latest heartbeat round that the follower has confirmed. */
   confirmedRoundAt = Number.NEGATIVE_INFINITY;
-  /** How long the latest heartbeat response took; Infinity if the start of its round is no longer known. */
-  roundTripMs = 0;
+  /** How long the quickest heartbeat response took: the distance, without the time in queues. Null before the first. */
+  roundTripMs: number | null = null;
   /** The commit index last sent to the follower in an append. */
   commitSent = 0;
   /** Entries from here on are being read from the disk for this follower; 0 when none are. */
@@ -141,6 +141,10 @@ export class Progress {
     this.next = index + 1;
     this.fetched = [];
     this.startOver();
+  }
+
+  noteRoundTrip(ms: number): void {
+    this.roundTripMs = Math.min(this.roundTripMs ?? ms, ms);
   }
 
   /** Frees the fetched blocks once all of them were sent. */

@@ -47,6 +47,10 @@ export class ReadQueue {
     return mayOverlap ? batches.at(-1)!.startedAt + overlapAfterMs : Number.POSITIVE_INFINITY;
   }
 
+  get hasRoundInFlight(): boolean {
+    return this.batches.length > 0;
+  }
+
   get pending(): boolean {
     return this.waiting.length > 0 || this.batches.length > 0;
   }

@@ -77,8 +77,8 @@ export class Autopilot {
     const { heartbeatIntervalMs, lastContactThresholdMs, maxTrailingEntries } = options;
     if (now - progress.lastContact > heartbeatIntervalMs + lastContactThresholdMs) return false;
     // An entry can wait one round trip for room in the window, and its acknowledgement takes another. The allowance is
-    // capped, because a link that is too slow for the load has ever longer round trips.
-    const distanceMs = Math.min(2 * progress.roundTripMs, options.electionTimeoutMinMs / 2);
+    // capped, because on a link that is too slow for the load, even the quickest round trip can be long.
+    const distanceMs = Math.min(2 * (progress.roundTripMs ?? 0), options.electionTimeoutMinMs / 2);
     return progress.match + maxTrailingEntries >= logTimes.at(now - heartbeatIntervalMs - distanceMs);
   }
 

@@ -46,6 +46,9 @@ export interface Confirmed {
 export class ReadIndexes {
   /** The latest confirmed read index; null before the first. */
   newest: Confirmed | null = null;
+  /** Two earlier ones: one that is applied here, and one that replaces it once it is applied too. */
+  private reached: Confirmed | null = null;
+  private awaited: Confirmed | null = null;
   private waiting: IndexWaiter[] = [];
   private readonly asked = new Map<number, Asked>();
   private askedLeader: string | null = null;
@@ -103,6 +106,20 @@ export class ReadIndexes {
 
   confirmed(index: number, askedAt: number): void {
     if (this.newest === null || askedAt > this.newest.askedAt) this.newest = { index, askedAt };
+  }
+
+  /**
+   * A recent confirmed index of at most `appliedIndex`. On a node that lags a little under steady reads, `newest` is
+   * always replaced before it is applied.
+   */
+  confirmedUpTo(appliedIndex: number): Confirmed | null {
+    const { newest, awaited } = this;
+    if (newest === null || newest.index <= appliedIndex) return newest;
+    if (awaited === null || awaited.index <= appliedIndex) {
+      this.reached = awaited;
+      this.awaited = newest;
+    }
+    return this.reached;
   }
 
   private putBack({ waiters }: Asked): void {

@@ -247,8 +247,8 @@ export class Consistencies {
    */
   private isFresh({ maxStalenessMs }: ReadSettings): boolean {
     const { reads, applied, clock } = this.source;
-    const { newest } = reads;
-    return newest !== null && clock.now() - newest.askedAt <= maxStalenessMs && newest.index <= applied.current;
+    const confirmed = reads.confirmedUpTo(applied.current);
+    return confirmed !== null && clock.now() - confirmed.askedAt <= maxStalenessMs;
   }
 
   late<Q, A>({ stage, options }: ReadCall<Q, A>): RaftError {

@@ -8,8 +8,8 @@ import type { SnapshotReaders } from './readers.js';
 
 /** Chunks sent ahead of the receiver's responses. */
 const chunksAhead = 4;
-/** Bytes fetched from the storage at once: that many chunks of the default size. */
-const readAheadBytes = chunksAhead * 1024 * 1024;
+/** The most bytes to fetch from the storage at once: that many chunks of the default size. */
+const maxReadAheadBytes = chunksAhead * 1024 * 1024;
 /** Attempts without a response before the send is abandoned. */
 const maxAttempts = 5;
 
@@ -62,6 +62,9 @@ export class SnapshotSender {
   start(peer: string, snapshot: StoredSnapshot): void {
     this.end(peer);
     const { term } = this.parts.replica;
+    // Writes wait behind the reads of all sends, so only one send reads ahead.
+    const chunks = this.sends.size === 0 ? chunksAhead : 1;
+    const readAheadBytes = Math.min(maxReadAheadBytes, chunks * this.parts.options.snapshotChunkBytes);
     const send: SnapshotSend = {
       peer,
       snapshot,

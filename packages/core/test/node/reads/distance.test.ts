@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { after, clock } from '../support/clock.js';
+import { placeOf } from '../support/cluster.js';
 import { DistantCluster, defaultTiming } from '../support/distant-cluster.js';
 
 it.each([30, 250])('concurrent reads on the leader take one round trip of %d ms, plus at most 8 ms', async (ms) => {
@@ -20,4 +21,35 @@ it.each([30, 250])('concurrent reads on the leader take one round trip of %d ms,
   cluster.sent = [];
   await after(10 * defaultTiming.heartbeatIntervalMs);
   expect(cluster.sent.filter(({ type }) => type === 'heartbeatRequest')).toHaveLength(2 * 10);
+});
+
+it('under concurrent reads, a learner gets the periodic heartbeats and no more', async () => {
+  await using cluster = new DistantCluster(['a', 'b', 'c'], defaultTiming);
+  const leader = await cluster.startAll();
+  await cluster.start('f', { peers: [] });
+  await leader.addNode(...placeOf('f'), { learner: true });
+  await after(1_000);
+  cluster.roundTripMs = 100;
+  cluster.sent = [];
+  await Promise.all(Array.from({ length: 290 }, (_, i) => after(5 * i).then(() => leader.read('total'))));
+  const { length } = cluster.sent.filter(({ to, type }) => to === 'f' && type === 'heartbeatRequest');
+  expect(length).toBeGreaterThanOrEqual(10);
+  expect(length).toBeLessThanOrEqual(12);
+});
+
+it('bounded reads on a follower that lags wait only if the lag exceeds their bound', async () => {
+  await using cluster = new DistantCluster(['a', 'b', 'c'], defaultTiming);
+  const leader = await cluster.startAll();
+  const follower = await cluster.follower();
+  cluster.links.set(follower.nodeId, { roundTripMs: 2, appendDelayMs: 200 });
+  const waits = { 100: [], 1000: [] };
+  const read = async (maxStalenessMs: number) => {
+    const start = clock.now();
+    await follower.read('total', { consistency: 'bounded', maxStalenessMs });
+    waits[maxStalenessMs].push(clock.now() - start);
+  };
+  const step = () => Promise.all([leader.apply({ add: 1 }), read(100), read(1_000)]);
+  await Promise.all(Array.from({ length: 150 }, (_, i) => after(20 * i).then(step)));
+  expect(Math.max(...waits[1000].slice(50))).toBe(0);
+  expect(Math.min(...waits[100].slice(50))).toBeGreaterThan(100);
 });

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import type { SnapshotRequest } from '../../../src/contracts/messages.js';
 import { SnapshotSender } from '../../../src/node/snapshots/sender.js';
 import { snapshotAt } from '../../consensus/harness/index.js';
@@ -11,12 +11,13 @@ function bench() {
   const offsets: number[] = [];
   const failed: string[] = [];
   const replica = { term: 2, leadership: { round: 1 } as object | null };
+  // Taken when chunks were larger.
+  const reader = vi.fn(() => async () => Buffer.alloc(9));
   const sender = new SnapshotSender(
     contextWith({
       capabilities,
       replica,
-      // Taken when chunks were larger.
-      store: { reader: () => async () => Buffer.alloc(9) },
+      store: { reader },
       transport: { send: (_: string, { offset }: SnapshotRequest) => offsets.push(offset) },
       readers: { add: () => {}, leave: () => {} },
       options: { electionTimeoutMaxMs: 200, snapshotBytesPerSecond: 0, snapshotChunkBytes: 4 },
@@ -30,7 +31,7 @@ function bench() {
   const answer = (offset: number): void =>
     sender.answered('b', { type: 'snapshotResponse', term: 2, round: 1, snapshotIndex: 5, offset, installed: false });
   sender.start('b', { key: { origin: 'own', index: 5, term: 2 }, metadata: snapshotAt(5, 2, { size: 40 }) });
-  return { replica, sent, answer, failed };
+  return { sender, reader, replica, sent, answer, failed };
 }
 
 it("lost chunks are resent from the receiver's offset, starting with a single chunk", async () => {
@@ -81,4 +82,11 @@ it('a leader sends no further snapshot chunks once its term has changed', async 
   replica.term = 3;
   answer(8);
   expect(await sent()).toEqual([]);
+});
+
+it('the first send reads four chunks at once, and one beside it a single chunk', () => {
+  const { sender, reader } = bench();
+  sender.start('c', reader.mock.calls[0][0]);
+  sender.stopAll();
+  expect(reader.mock.calls.map(([, bytes]) => bytes)).toEqual([16, 4]);
 });
