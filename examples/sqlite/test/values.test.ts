@@ -45,8 +45,9 @@ it('binds by position, by number and by name', () => {
     ...sql('SELECT :a AS a, $b AS b WHERE :a', { a: true, $b: 2, unused: new Date() }),
     ...sql('SELECT @a AS a, ? AS b', { a: 1 }, 2),
     ...sql('SELECT:a AS a, b$c AS b FROM (SELECT@b AS b$c)', { a: 1, b: 2 }),
+    ...sql('SELECT 1 AS a, é$c AS b FROM (SELECT 2 AS é$c)'),
   ]);
-  expect(rows).toEqual(Array(6).fill({ a: 1, b: 2 }));
+  expect(rows).toEqual(Array(7).fill({ a: 1, b: 2 }));
 });
 
 it('rejects a value that SQLite lacks, and a wrong number of values', () => {

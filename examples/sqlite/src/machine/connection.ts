@@ -30,8 +30,8 @@ export function connect(path: string, { readOnly = false, now = Date.now } = {})
     // node:sqlite would ignore the rest.
     if (verbOf(text.slice(statement.sourceSQL?.length ?? text.length))) throw new Error('more than one statement');
     (statement.safeIntegers ?? statement.setReadBigInts).call(statement, true);
-    const placeholders = text.replace(quoted, ' ').match(/\?\d*|(?:[:@]|(?<![\w$])\$)[\w$\x80-\uffff]+/g) ?? [];
-    return { statement, placeholders, hasRows: statement.reader ?? statement.columns().length > 0 };
+    const found = text.replace(quoted, ' ').match(/\?\d*|(?:[:@]|(?<![\w$\x80-\uffff])\$)[\w$\x80-\uffff]+/g) ?? [];
+    return { statement, placeholders: found, hasRows: statement.reader ?? statement.columns().length > 0 };
   };
   /** Binds copies of the parameters, so that the statement can be run again later. */
   const bind = (text: string, parameters: unknown[]) => {
