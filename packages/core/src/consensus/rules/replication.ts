@@ -9,6 +9,8 @@ import type { RaftState } from '../state/raft-state.js';
 const readAheadBytes = 4 * 1024 * 1024;
 /** With a small `maxInflightBytes`, a read fills at most this many windows. */
 const readAheadWindows = 4;
+/** Smaller reads would mostly fetch parts of the same records again. */
+const minReadShareBytes = 64 * 1024;
 
 export type ProposeOutcome =
   | { readonly accepted: true; readonly firstIndex: number; readonly term: number }
@@ -162,7 +164,7 @@ function readShare({ leadership, log, options, time }: RaftState): number {
     return isActive && next <= log.lastIndex && log.cache.holding(next) === undefined;
   });
   const bytes = Math.max(options.maxAppendBytes, Math.min(readAheadBytes, readAheadWindows * options.maxInflightBytes));
-  return Math.ceil(bytes / Math.max(1, readers.length));
+  return Math.max(Math.min(options.maxAppendBytes, minReadShareBytes), Math.ceil(bytes / Math.max(1, readers.length)));
 }
 
 function appendRequest(
