@@ -127,7 +127,10 @@ export interface EtcdQuery {
   readonly [inProcess]?: true;
 }
 
-/** `isGrown` marks a page whose `limit` a scan has raised by itself. Members of earlier releases ignore it. */
+/**
+ * A long scan sets `isGrown` to whether it has raised the `limit` by itself. The page then has `boundsGrown: true`, unless
+ * the member is of an earlier release, which ignores the field.
+ */
 type KeysQuery = KvTextQuery & { readonly isGrown?: boolean };
 
 export type MapQuery =

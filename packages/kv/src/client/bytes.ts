@@ -23,8 +23,8 @@ export function fromWire<T>(holder: T): T {
   return { ...rest, value: Buffer.from(rest.value as string, 'base64') } as T;
 }
 
-export function pageFromWire<V>({ entries, next }: KvPage<V>): KvPage<V> {
-  return { entries: entries.map(fromWire), next };
+export function pageFromWire<V>(page: KvPage<V>): KvPage<V> {
+  return { ...page, entries: page.entries.map(fromWire) };
 }
 
 export function txnToWire(txn: KvTxn<unknown>): TxnCommand {

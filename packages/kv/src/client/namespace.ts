@@ -89,8 +89,9 @@ class Keys {
 
   answer(type: string, answer: unknown): unknown {
     if (type !== 'range') return this.entry(answer);
-    const { entries, next } = answer as KvPage;
-    return { entries: entries.map((one) => this.entry(one)), next: next?.slice(this.#namespace.length) ?? null };
+    const page = answer as KvPage;
+    const entries = page.entries.map((one) => this.entry(one));
+    return { ...page, entries, next: page.next?.slice(this.#namespace.length) ?? null };
   }
 
   /** Removes the prefix from the `key` of an entry, event or result, if it has one. */

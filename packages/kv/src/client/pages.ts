@@ -7,6 +7,8 @@ import { PartSize } from './parts.js';
 interface Page<E = unknown> {
   readonly entries: readonly E[];
   readonly next: string | null;
+  /** The member ends a grown page early if its entries are large. Without that, pages do not grow. */
+  readonly boundsGrown?: boolean;
 }
 
 /**
@@ -44,7 +46,8 @@ export async function* pagesOf<R extends Omit<KvRange, 'type'>, P extends Page>(
   let entriesRead = 0;
   let rest = range;
   const readPage = async (limit: number): Promise<P> => {
-    if (limit <= firstLimit) return read({ ...rest, limit });
+    if (!mayGrow || entriesRead + limit < entriesBeforeGrowth) return read({ ...rest, limit });
+    if (limit <= firstLimit) return read({ ...rest, limit, isGrown: false });
     try {
       return await read({ ...rest, limit, isGrown: true });
     } catch (error) {
@@ -60,7 +63,8 @@ export async function* pagesOf<R extends Omit<KvRange, 'type'>, P extends Page>(
     entriesRead += page.entries.length;
     // The page is measured before the caller gets it, because the caller may change its values.
     if (mayGrow && entriesRead >= entriesBeforeGrowth) {
-      parts.resize(systemClock.now() - startedAt <= quickMs ? limitAfter(page) : firstLimit);
+      const isQuick = systemClock.now() - startedAt <= quickMs;
+      parts.resize(isQuick && page.boundsGrown === true ? limitAfter(page) : firstLimit);
     }
     yield page;
     if (page.next === null) return;

@@ -78,7 +78,9 @@ function* resultOf(map: ReadableMap, query: NativeQuery, guard: Guard | undefine
   const root = compileQuery(query, query.isGrown === true ? grownPageLength : undefined);
   const meter = map.queryMeter(false);
   guard?.step(root);
-  return yield* answerOf(query.type, yield* new Reading(store, meter).query({ root }), meter, query.values);
+  const answer = yield* answerOf(query.type, yield* new Reading(store, meter).query({ root }), meter, query.values);
+  const isOfLongScan = query.type === 'range' && typeof query.isGrown === 'boolean';
+  return isOfLongScan ? Object.assign({ boundsGrown: true }, answer) : answer;
 }
 
 export function* answerOf(

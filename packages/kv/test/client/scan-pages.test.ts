@@ -98,3 +98,10 @@ it('an abort ends a grown page within 100 entries', async () => {
   controller.abort();
   await expect(take(51, entries)).rejects.toBe(controller.signal.reason);
 });
+
+it('pages do not grow on a member of an earlier release, which would not bound their bytes', async () => {
+  const { map, keys, read, limits } = await filled(1_300);
+  read.mockImplementation(({ isGrown: _, ...query }, options) => LoneMap.prototype.read.call(map, query, options));
+  expect(await map.keys()).toEqual(keys);
+  expect(limits()).toEqual(times(13, () => 100));
+});
