@@ -43,6 +43,8 @@ export interface AnyConfiguredNode extends RaftNode<never, unknown, never, unkno
 export interface Companion {
   /** @internal Set by `start`. */
   admission?: Admission;
+  /** It follows its own files, so only a reload that was asked for calls `refresh`. */
+  readonly followsFiles?: boolean;
   /** Before the node starts. */
   start?(node: AnyConfiguredNode): Promise<void>;
   /** After the node has stopped, or has failed to start. Idempotent. */

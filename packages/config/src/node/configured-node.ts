@@ -18,6 +18,7 @@ import { changedKeys, withValuesOf } from './changes.js';
 import type { Admission, Companion, MetricsPage, ReloadResult } from './companion.js';
 import { FileWatch } from './file-watch.js';
 import type { Observation } from './observation.js';
+import { type SecretHolder, SecretWatch } from './secret-watch.js';
 import { changedTuning, tuningOf, withOptions } from './tuning.js';
 
 /** The parts that `createNode` builds from a configuration. */
@@ -29,6 +30,10 @@ export interface Composition<C, R, Q, A> {
   /** Reads the configuration again. */
   readonly load: () => Promise<LoadedConfig>;
 }
+
+/** Marks a reload that a changed file has caused. */
+const automatic = Symbol('automatic');
+const pollIntervalMs = 1_000;
 
 /** A node that knows its configuration. */
 export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> extends RaftNode<C, R, Q, A> {
@@ -45,7 +50,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   #missing: readonly string[];
   /** The warnings of the last load, which a reload does not log again. */
   #warned: ReadonlySet<string>;
-  readonly #secretFiles: readonly string[];
+  /** Why the last reload was rejected; undefined if it was applied. */
+  #rejection: string | undefined;
   /** The options changed by `updateConfig` since the last load. */
   readonly #changed = new Set<keyof RaftTuning>();
   /** Without the defaults that follow from other keys. */
@@ -53,6 +59,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
   #watch: FileWatch | undefined;
+  #secretWatch: SecretWatch | undefined;
   /** Resolves when no reload is in progress. */
   #reloaded: Promise<unknown> = Promise.resolve();
 
@@ -60,7 +67,6 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     super(options);
     this.configFiles = loaded.files;
     this.sections = loaded.sections ?? {};
-    this.#secretFiles = loaded.secretFiles ?? [];
     this.#logger = options.logger;
     this.#hasRegistry = options.discovery !== undefined;
     this.#companions = companions;
@@ -128,10 +134,15 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
    * Reads the configuration again, and applies every changed live key. If it rejects with `RAFT_INVALID_CONFIG`,
    * nothing was applied. Both outcomes are logged.
    */
-  reload(): Promise<ReloadResult> {
-    const reload = this.#reloaded.then(() => this.#reload());
+  reload(): Promise<ReloadResult>;
+  /** @internal */
+  reload(cause: symbol): Promise<ReloadResult>;
+  reload(cause?: symbol): Promise<ReloadResult> {
+    const isAutomatic = cause === automatic;
+    const reload = this.#reloaded.then(() => this.#reload(isAutomatic));
     this.#reloaded = reload.catch((error: unknown) => {
-      this.#logger.error({ err: error }, 'the changed configuration was rejected; the previous one stays in effect');
+      if (!isAutomatic || String(error) !== this.#rejection) this.#logRejection(error);
+      this.#rejection = String(error);
     });
     return reload;
   }
@@ -153,14 +164,37 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   }
 
   /**
-   * Reloads whenever a configuration file or a secret's file changes, until the node stops. `intervalMs` is the polling
-   * interval, 1,000 by default. An invalid change is logged and not applied.
+   * Reloads whenever a configuration file changes, until the node stops. An invalid change is logged once, and tried
+   * again until it can be applied. `intervalMs` is the polling interval, 1,000 by default. It also applies to the files
+   * of secrets, which a running node follows in any case.
    */
-  watchConfig({ intervalMs = 1_000 }: { readonly intervalMs?: number } = {}): void {
+  watchConfig({ intervalMs = pollIntervalMs }: { readonly intervalMs?: number } = {}): void {
     this.#watch?.stop();
-    this.#watch = new FileWatch([...this.configFiles, ...this.#secretFiles], intervalMs, () => {
-      this.reload().catch(() => {});
+    this.#watch = new FileWatch(this.configFiles, intervalMs, () => {
+      // The cause can lie in a file that is not watched, such as a token's that is still to come.
+      this.reload(automatic).catch(() => this.#watch?.repeat());
     });
+    this.#watchSecrets(intervalMs);
+  }
+
+  #watchSecrets(intervalMs: number): void {
+    this.#secretWatch?.stop();
+    if (this.#stopping !== undefined) return;
+    const holder: SecretHolder = {
+      config: () => this.#config,
+      enqueue: (work) => {
+        const done = this.#reloaded.then(work).catch((error: unknown) => this.#logRejection(error));
+        this.#reloaded = done;
+        return done;
+      },
+      adopt: (next, applied, restart) => {
+        this.#adopt(next, {}, applied);
+        this.#logReload({ applied, restart });
+      },
+      // A reload would find the same problem, and both would log it.
+      reject: (error) => (this.#watch === undefined ? this.#logRejection(error) : this.#watch.repeat()),
+    };
+    this.#secretWatch = new SecretWatch(holder, intervalMs);
   }
 
   /** Reads the configuration, and rejects if it cannot be applied. */
@@ -178,29 +212,47 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     return { next, applied, restart, missing, warnings };
   }
 
-  async #reload(): Promise<ReloadResult> {
+  async #reload(isAutomatic: boolean): Promise<ReloadResult> {
     const { next, applied, restart, missing, warnings } = await this.#readChanges();
-    for (const companion of this.#companions) await companion.refresh?.(next);
+    // A rejected certificate must not keep a removed token valid.
+    const companions = this.#companions.filter(({ followsFiles }) => !(isAutomatic && followsFiles));
+    for (const companion of companions) await companion.refresh?.(next);
     const tuning = tuningOf(next);
     const back = Object.fromEntries([...this.#changed].map((name) => [name, tuning[name]]));
     const changes = this.changeOptions({ ...back, ...changedTuning(this.#config, next) });
     this.#changed.clear();
     this.#missing = missing;
-    this.#config = next;
-    for (const companion of this.#companions) companion.adopt?.(next);
-    this.tellOfConfig(changes, applied);
+    this.#rejection = undefined;
+    this.#adopt(next, changes, applied);
+    this.#secretWatch?.resume();
     for (const { path, message } of warnings) if (!this.#warned.has(message)) this.#logger.warn({ key: path }, message);
     this.#warned = new Set(warnings.map(({ message }) => message));
-    this.#logger.info({ applied, restart }, 'the configuration was reloaded');
-    if (restart.length > 0) this.#logger.warn({ restart }, 'some changed keys take effect after a restart');
+    this.#logReload({ applied, restart });
     return { applied, restart };
   }
 
+  #adopt(next: ResolvedConfig, changes: OptionChanges, applied: readonly string[]): void {
+    this.#config = next;
+    for (const companion of this.#companions) companion.adopt?.(next);
+    this.tellOfConfig(changes, applied);
+  }
+
+  #logReload({ applied, restart }: ReloadResult): void {
+    this.#logger.info({ applied, restart }, 'the configuration was reloaded');
+    if (restart.length > 0) this.#logger.warn({ restart }, 'some changed keys take effect after a restart');
+  }
+
+  #logRejection(error: unknown): void {
+    this.#logger.error({ err: error }, 'the changed configuration was rejected; the previous one stays in effect');
+  }
+
   async #startAll(): Promise<void> {
+    if (this.#secretWatch === undefined) this.#watchSecrets(pollIntervalMs);
     try {
       for (const companion of this.#companions) await companion.start?.(this);
       await super.start();
     } catch (error) {
+      this.#secretWatch?.stop();
       await this.#stopCompanions();
       throw error;
     }
@@ -208,6 +260,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
 
   async #stopAll(options: StopOptions | undefined): Promise<void> {
     this.#watch?.stop();
+    this.#secretWatch?.stop();
     try {
       await super.stop(options);
     } finally {

@@ -6,6 +6,7 @@ import { unwatchFile, watchFile } from 'node:fs';
  */
 export class FileWatch {
   #settling: NodeJS.Timeout | undefined;
+  #isStopped = false;
   readonly #files: readonly string[];
   readonly #intervalMs: number;
   readonly #onChange: () => void;
@@ -20,7 +21,13 @@ export class FileWatch {
     this.#changed();
   }
 
+  /** Reports a change again after an interval. */
+  repeat(): void {
+    if (!this.#isStopped) this.#changed();
+  }
+
   stop(): void {
+    this.#isStopped = true;
     clearTimeout(this.#settling);
     for (const file of this.#files) unwatchFile(file, this.#changed);
   }

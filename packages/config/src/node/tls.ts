@@ -21,6 +21,7 @@ export async function credentialsOf(
   const credentials = tlsFiles({ ...files, logger });
   return {
     credentials,
+    followsFiles: true,
     check: async () => tlsFiles({ ...files, checkIntervalMs: 0 }).close(),
     refresh: async () => void (await credentials.reload()),
     stop: async () => credentials.close(),

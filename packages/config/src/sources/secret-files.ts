@@ -15,10 +15,21 @@ export function secretTwin(parent: Path, name: string): string | undefined {
   return secret === name ? name + suffix : secret;
 }
 
-function keysIn(text: string): string[] {
+/** The keys in the file of a list. */
+export function keysIn(text: string): string[] {
   const keys = text.split(/[\s,]+/);
   if (keys.length > limits.keys) throw limitError('keys', null);
   return keys;
+}
+
+/** The trimmed content of a secret's file. Rejects with a `TextError`. */
+export async function readSecret(file: string): Promise<string> {
+  const content = await readText(file);
+  if (content === null) throw new TextError('does not exist', 'name a file that holds the secret');
+  if (content.isLossy) throw new TextError('is not UTF-8', 'name a text file; write a binary key as base64');
+  const text = content.text.trim();
+  if (text === '') throw new TextError('is empty', 'name a file that holds the secret');
+  return text;
 }
 
 /** Sets every secret whose `…_file` key is set to the trimmed content of that file. */
@@ -34,13 +45,9 @@ export async function withSecretFiles(
     try {
       // Already reported for an earlier file.
       if (characters > limits.bytes) return undefined;
-      const content = await readText(file);
-      if (content === null) throw new TextError('does not exist', 'name a file that holds the secret');
-      if (content.isLossy) throw new TextError('is not UTF-8', 'name a text file; write a binary key as base64');
-      characters += content.text.length;
+      const text = await readSecret(file);
+      characters += text.length;
       if (characters > limits.bytes) throw new TextError('is too large', 'keep all secrets within the limit of 1MiB');
-      const text = content.text.trim();
-      if (text === '') throw new TextError('is empty', 'name a file that holds the secret');
       files.add(file);
       return catalogKey(pathText(secretPath))?.type.form === 'list' ? keysIn(text) : text;
     } catch (error) {

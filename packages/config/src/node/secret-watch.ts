@@ -1,0 +1,141 @@
+import { stat } from 'node:fs/promises';
+import { RaftError } from '@raft/core';
+import { invalidConfig } from '../load.js';
+import { protectionRules } from '../rules/protection.js';
+import { brokenIn } from '../rules/validate.js';
+import { isLive } from '../schema/catalog.js';
+import type { ResolvedConfig } from '../schema/config.js';
+import { readSecret } from '../sources/secret-files.js';
+import { TextError } from '../syntax/limits.js';
+import { mask, printablePath } from '../values/secret.js';
+import { type FiledSecret, filedSecrets } from './filed-secrets.js';
+
+/** The node whose secrets are followed. */
+export interface SecretHolder {
+  config(): ResolvedConfig;
+  /** Runs `work` while no reload is in progress. */
+  enqueue(work: () => Promise<void>): Promise<void>;
+  /** `applied` are the keys in which `next` differs, and `restart` those whose new values need a restart. */
+  adopt(next: ResolvedConfig, applied: readonly string[], restart: readonly string[]): void;
+  reject(error: unknown): void;
+}
+
+/** The text of a file, or what is wrong with it. */
+type Reading = { readonly text: string; readonly problem?: undefined } | { readonly text?: undefined; readonly problem: string };
+
+/**
+ * Polls the files that a node's secrets were read from. Each file is judged alone and by its content, so that neither a
+ * broken file nor one that is rewritten all the time holds up another. A change counts once two polls agree, because
+ * the file may still be being written.
+ */
+export class SecretWatch {
+  readonly #holder: SecretHolder;
+  readonly #intervalMs: number;
+  #timer: NodeJS.Timeout | undefined;
+  #isStopped = false;
+  /** The previous poll, by file. */
+  #seen: ReadonlyMap<string, Reading> = new Map();
+  /** By file: the settled reading that was last reported, or first found. */
+  readonly #known = new Map<string, Reading>();
+  /** Why the changed secrets do not fit together, if that has been reported. */
+  #conflict: string | undefined;
+
+  constructor(holder: SecretHolder, intervalMs: number) {
+    this.#holder = holder;
+    this.#intervalMs = intervalMs;
+    this.resume();
+  }
+
+  /** Call it after a reload, which may have added the first file. Without files, nothing is polled. */
+  resume(): void {
+    if (this.#timer === undefined) this.#schedule(0);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    clearTimeout(this.#timer);
+  }
+
+  #schedule(delayMs: number): void {
+    this.#timer = undefined;
+    if (this.#isStopped || filedSecrets(this.#holder.config()).length === 0) return;
+    const poll = (): void => void this.#holder.enqueue(() => this.#poll()).then(() => this.#schedule(this.#intervalMs));
+    // The watch must not keep the process alive.
+    this.#timer = setTimeout(poll, delayMs).unref();
+  }
+
+  async #poll(): Promise<void> {
+    const secrets = filedSecrets(this.#holder.config());
+    const before = this.#seen;
+    const now = new Map<string, Reading>();
+    for (const file of new Set(secrets.map((secret) => secret.file))) {
+      if (await canBeReadAgain(file)) now.set(file, await readingOf(file));
+    }
+    this.#seen = now;
+    if (this.#isStopped) return;
+    const settled = new Map([...now].filter(([file, reading]) => isSame(reading, before.get(file))));
+    const restart = this.#report(secrets, settled);
+    const { next, applied } = this.#withLiveSecrets(secrets, settled);
+    if (applied.length + restart.length > 0) this.#holder.adopt(next, applied, restart);
+  }
+
+  /** Reports each file that has become unusable. Returns the keys whose files have got a text that needs a restart. */
+  #report(secrets: readonly FiledSecret[], settled: ReadonlyMap<string, Reading>): string[] {
+    const restart: string[] = [];
+    for (const [file, reading] of settled) {
+      const known = this.#known.get(file);
+      if (isSame(reading, known)) continue;
+      this.#known.set(file, reading);
+      const users = secrets.filter((secret) => secret.file === file);
+      if (reading.text === undefined) {
+        const names = users.map(({ fileKey }) => fileKey).join(' and ');
+        const message = `${names} is ${printablePath(file)}, which ${reading.problem}`;
+        this.#holder.reject(new RaftError('RAFT_INVALID_CONFIG', message));
+        continue;
+      }
+      for (const { key, holds } of users) {
+        const hasChanged = holds === undefined ? known !== undefined : !holds(reading.text);
+        if (hasChanged && !isLive(key)) restart.push(key);
+      }
+    }
+    return restart;
+  }
+
+  /** The changed secrets are checked together, because two tokens may have been swapped. */
+  #withLiveSecrets(secrets: readonly FiledSecret[], settled: ReadonlyMap<string, Reading>) {
+    const config = this.#holder.config();
+    const applied = new Set<string>();
+    let next = config;
+    for (const { key, file, holds, replace } of secrets) {
+      const text = settled.get(file)?.text;
+      if (text === undefined || replace === undefined || holds?.(text)) continue;
+      next = replace(next, text);
+      applied.add(key);
+    }
+    const origin = { originOf: () => ({ source: 'the files of the secrets', line: null }) };
+    const problems = applied.size === 0 ? [] : brokenIn(next, protectionRules, origin);
+    const conflict = problems.length === 0 ? undefined : invalidConfig(problems);
+    if (conflict !== undefined && conflict.message !== this.#conflict) this.#holder.reject(conflict);
+    this.#conflict = conflict?.message;
+    return conflict === undefined ? { next, applied: [...applied] } : { next: config, applied: [] };
+  }
+}
+
+const isSame = (one: Reading, other: Reading | undefined): boolean =>
+  one.text === other?.text && one.problem === other?.problem;
+
+/** A pipe, as from a shell's `<(…)`, gives its secret only once. */
+async function canBeReadAgain(file: string): Promise<boolean> {
+  const found = await stat(file).catch(() => undefined);
+  return found === undefined || found.isFile() || found.isDirectory();
+}
+
+async function readingOf(file: string): Promise<Reading> {
+  try {
+    const text = await readSecret(file);
+    return text === mask ? { problem: `is masked as ${mask}: write the secret itself into it` } : { text };
+  } catch (error) {
+    if (!(error instanceof TextError)) throw error;
+    return { problem: error.message };
+  }
+}
