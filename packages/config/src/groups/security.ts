@@ -23,10 +23,11 @@ export const security = group('Peer authentication, and encryption in transit an
   ),
   key_file: optionalKey('Its private key, as PEM or DER. It may be the same file.', path()),
   key_passphrase: optionalKey(
-    'The passphrase of `key_file` and `admin_api.tls.key_file`, if they are encrypted.',
+    'The passphrase of `key_file`, and of that key under `admin_api.tls` and `etcd_api.tls`, if they are encrypted.',
     secret(),
+    { live: true },
   ),
-  key_passphrase_file: secretFileKey('key_passphrase'),
+  key_passphrase_file: secretFileKey('key_passphrase', { live: true }),
   ca_file: optionalKey('The trusted certificate authorities, as PEM or DER, including the root.', path(), {
     otherwise: "the system's",
   }),

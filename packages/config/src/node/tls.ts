@@ -2,6 +2,8 @@ import type { Logger, TlsOptions, TlsSource } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
+import { withSharedRejections } from './shared-rejections.js';
+import { tlsCompanion } from './tls-companion.js';
 
 interface Files {
   readonly cert_file?: string | undefined;
@@ -12,20 +14,17 @@ interface Files {
 /** Credentials that are reloaded when their files change. Null without files; rejects if they are unusable. */
 export async function credentialsOf(
   { cert_file: certFile, key_file: keyFile, ca_file: caFile }: Files,
-  { key_passphrase }: ResolvedConfig['security'],
+  security: ResolvedConfig['security'],
   logger: Logger,
 ): Promise<(Companion & { readonly credentials: TlsSource }) | null> {
   if (certFile === undefined || keyFile === undefined) return null;
   const { tlsFiles } = await load('@raft/security');
-  const files = { certFile, keyFile, keyPassphrase: key_passphrase?.reveal(), ...(caFile !== undefined && { caFile }) };
-  const credentials = tlsFiles({ ...files, logger });
-  return {
-    credentials,
-    followsFiles: true,
-    check: async () => tlsFiles({ ...files, checkIntervalMs: 0 }).close(),
-    refresh: async () => void (await credentials.reload()),
-    stop: async () => credentials.close(),
-  };
+  const files = { certFile, keyFile, keyPassphrase: security.key_passphrase?.reveal(), ...(caFile !== undefined && { caFile }) };
+  const credentials = withSharedRejections(logger, (own) => tlsFiles({ ...files, logger: own }));
+  // A port that serves the member's own certificate must not take one that the member rejects as a server's.
+  if (certFile === security.cert_file && !security.skip_verify) credentials.requireUsage?.('serverAuth');
+  const open = (keyPassphrase: string | undefined) => tlsFiles({ ...files, keyPassphrase, checkIntervalMs: 0 });
+  return { credentials, ...tlsCompanion(credentials, open, security, logger) };
 }
 
 /** The TLS settings between nodes. */

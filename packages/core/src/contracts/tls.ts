@@ -13,6 +13,13 @@ export interface TlsSource {
   readonly current: TlsCredentials;
   /** Calls `listener` after `current` has changed. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void;
+  /** Why a replacement is rejected, while `current` stays in use. The health check `certificates` reports it. */
+  readonly problem?: Error | undefined;
+  /**
+   * A transport calls it for each end of a connection at which peers verify the certificate. The source then keeps a
+   * valid certificate whose key usage allows that, rather than take one whose usage does not.
+   */
+  requireUsage?(usage: 'serverAuth' | 'clientAuth'): void;
 }
 
 /** TLS options of a transport or server. */

@@ -144,4 +144,6 @@ export interface Transport {
   certificate?(): string | null;
   /** The certificate authorities that this node trusts now, as PEM text; null without TLS, or with those of the system. */
   authorities?(): string | null;
+  /** Why a replacement of the certificate is rejected; null if none is. A health check reports it. */
+  certificateProblem?(): string | null;
 }

@@ -1,4 +1,5 @@
-import { stat } from 'node:fs/promises';
+import { createHash } from 'node:crypto';
+import { readFile, stat } from 'node:fs/promises';
 
 export interface FileWatchOptions {
   readonly paths: readonly string[];
@@ -27,10 +28,17 @@ export class FileWatch {
   #timer: NodeJS.Timeout | undefined;
   #seen = '';
   #handled = '';
+  /** By path: the digest of the content that had this stamp. */
+  readonly #digests = new Map<string, { readonly stamp: string; readonly digest: string }>();
 
   constructor(options: FileWatchOptions) {
     this.#options = options;
     this.#timer = this.#schedulePoll();
+  }
+
+  /** Reports a change at the next poll, even if there is none. */
+  repeat(): void {
+    this.#handled = '';
   }
 
   stop(): void {
@@ -43,12 +51,28 @@ export class FileWatch {
     return setTimeout(() => void this.#poll(), this.#options.intervalMs).unref();
   }
 
+  /** By its stamp alone, a file that is written again and again with the same content would never settle. */
+  async #digestOf(path: string): Promise<string> {
+    const stamp = await stampOf(path);
+    const known = this.#digests.get(path);
+    if (known?.stamp === stamp) return known.digest;
+    try {
+      const digest = createHash('sha256').update(await readFile(path)).digest('hex');
+      this.#digests.set(path, { stamp, digest });
+      return digest;
+    } catch {
+      return 'unreadable';
+    }
+  }
+
   async #poll(): Promise<void> {
-    const stamp = (await Promise.all(this.#options.paths.map(stampOf))).join(' ');
+    const stamp = (await Promise.all(this.#options.paths.map((path) => this.#digestOf(path)))).join(' ');
     const isSettled = stamp === this.#seen;
     this.#seen = stamp;
-    if (isSettled && stamp !== this.#handled && this.#timer !== undefined && (await this.#options.onChange())) {
+    if (isSettled && stamp !== this.#handled && this.#timer !== undefined) {
       this.#handled = stamp;
+      // After a rejection, a return to the earlier files is a change too.
+      if (!(await this.#options.onChange())) this.repeat();
     }
     if (this.#timer !== undefined) this.#timer = this.#schedulePoll();
   }

@@ -3,6 +3,7 @@ import { createSecureContext } from 'node:tls';
 import type { TlsCredentials } from '@raft/core';
 import { certificatesOfFile, keyOfFile } from '../certificates/read-files.js';
 import type { CertificateFiles } from '../certificates/write-files.js';
+import type { RequiredUsages } from './key-usage.js';
 
 export interface CredentialFiles extends CertificateFiles {
   /** The passphrase of an encrypted key. Default: none. */
@@ -46,11 +47,12 @@ export function credentialsFrom(
 const isValidNow = ({ validFrom, validTo }: X509Certificate): boolean =>
   Date.parse(validFrom) <= Date.now() && Date.now() < Date.parse(validTo);
 
-/** Throws if `next` would replace a valid certificate with an invalid one. */
-export function checkReplacement(current: TlsCredentials, next: TlsCredentials, { certFile }: CertificateFiles): void {
+/** Rejects if `next` would replace a valid certificate with one that is invalid, or lacks a required usage. */
+export async function checkReplacement(current: TlsCredentials, next: TlsCredentials, { certFile }: CertificateFiles, usages: RequiredUsages): Promise<void> {
   const old = new X509Certificate(current.cert);
   const replacement = new X509Certificate(next.cert);
-  if (isValidNow(replacement) || !isValidNow(old)) return;
+  if (!isValidNow(old)) return;
+  if (isValidNow(replacement)) return usages.check(current, next, certFile);
   const period = `valid from ${replacement.validFrom} to ${replacement.validTo}`;
   throw new Error(`the certificate in ${certFile} is ${period}, and the current one is still valid`);
 }

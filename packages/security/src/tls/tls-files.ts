@@ -12,6 +12,7 @@ import { type CertificateDetails, inspectCertificates } from '../certificates/in
 import { configError, reasonOf } from '../errors.js';
 import { notify } from '../notify.js';
 import { FileWatch } from './file-watch.js';
+import { RequiredUsages, type Usage } from './key-usage.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
 
 export interface TlsFilesOptions extends CredentialFiles {
@@ -36,6 +37,10 @@ export interface TlsFiles extends TlsSource {
    * are unusable; the current credentials then stay in use.
    */
   reload(): Promise<boolean>;
+  /** Rejects as `reload` would if the files held `next`. It changes nothing. */
+  checkReplacement?(next: TlsCredentials): Promise<void>;
+  /** Sets the passphrase with which the key is read from now on. */
+  changePassphrase?(keyPassphrase: string | undefined): void;
   /** Every certificate in use: the holder's own first, the authorities last. */
   expiry(): CertificateExpiry[];
   /** Stops polling. `current` keeps its value. Idempotent. */
@@ -45,7 +50,8 @@ export interface TlsFiles extends TlsSource {
 const rejection = (error: unknown): RaftError => configError('TLS credentials', [reasonOf(error)], error);
 
 class WatchedTlsFiles implements TlsFiles {
-  readonly #files: CredentialFiles;
+  #files: CredentialFiles;
+  readonly #usages = new RequiredUsages();
   readonly #logger: LoggerLike;
   readonly #listeners = new Set<() => void>();
   readonly #watch: FileWatch | undefined;
@@ -92,6 +98,22 @@ class WatchedTlsFiles implements TlsFiles {
     return reload;
   }
 
+  requireUsage(usage: Usage): void {
+    this.#usages.add(usage);
+  }
+
+  async checkReplacement(next: TlsCredentials): Promise<void> {
+    await checkReplacement(this.#current, next, this.#files, this.#usages).catch((error: unknown) => {
+      throw rejection(error);
+    });
+  }
+
+  changePassphrase(keyPassphrase: string | undefined): void {
+    if (keyPassphrase === this.#files.keyPassphrase) return;
+    this.#files = { ...this.#files, keyPassphrase };
+    this.#watch?.repeat();
+  }
+
   expiry(): CertificateExpiry[] {
     const { cert, ca = '' } = this.#current;
     return inspectCertificates(`${cert}\n${ca}`).map(({ subject, notAfter, daysLeft }) => ({
@@ -109,7 +131,7 @@ class WatchedTlsFiles implements TlsFiles {
     try {
       const contents = await Promise.all(pathsOf(this.#files).map((path) => readFile(path)));
       const next = credentialsFrom(this.#files, contents);
-      checkReplacement(this.#current, next, this.#files);
+      await checkReplacement(this.#current, next, this.#files, this.#usages);
       this.#problem = undefined;
       return this.#replaceBy(next);
     } catch (error) {
@@ -152,6 +174,7 @@ class WatchedTlsFiles implements TlsFiles {
  * Unusable files are rejected, and the current credentials stay in use.
  *
  * An expired certificate is accepted at start, so that the node can report it, but never replaces a valid one.
+ * Nor does one whose key usage the peers of a transport would reject.
  *
  * @throws {RaftError} `RAFT_INVALID_CONFIG` when the files cannot be read or used.
  */

@@ -17,7 +17,7 @@ export function reportCertificateProblems(tls: TlsOptions | undefined, context: 
     if (own === undefined) return;
     const trusted = certificatesIn(ca ?? rootCertificates.join('\n'));
     const now = clock.wallNow();
-    const chain = chainOf(own, [...trusted, ...intermediates], now);
+    const chain = chainOf(own, [...trusted, ...intermediates], trusted, now);
     const problems = [...usageProblems(own, tls), ...nameProblems(own, identity.nodeId, tls), ...expired(chain, now)];
     for (const problem of problems) logger.error({}, `peers will reject this node's certificate: ${problem}`);
     // Node may trust more than its bundled roots, and OpenSSL's trust settings can make any certificate an anchor.
@@ -31,13 +31,22 @@ export function reportCertificateProblems(tls: TlsOptions | undefined, context: 
   }
 }
 
+/** Tells the source of the credentials what peers demand of a renewed certificate. */
+export function requireUsages(tls: TlsOptions | undefined): void {
+  if (tls === undefined || tls.skipVerify || !('current' in tls.credentials)) return;
+  for (const usage of neededUsages(tls)) tls.credentials.requireUsage?.(usage);
+}
+
+const neededUsages = ({ mutual = true }: TlsOptions) =>
+  mutual ? (['serverAuth', 'clientAuth'] as const) : (['serverAuth'] as const);
+
 function certificatesIn(pem: string): X509Certificate[] {
   const blocks = String(pem).match(/-----BEGIN [\w ]*CERTIFICATE-----[^-]+-----END [\w ]*CERTIFICATE-----/g) ?? [];
   return blocks.map((block) => new X509Certificate(block));
 }
 
-function* usageProblems(own: X509Certificate, { mutual = true }: TlsOptions): Generator<string> {
-  const needed = mutual ? (['serverAuth', 'clientAuth'] as const) : (['serverAuth'] as const);
+function* usageProblems(own: X509Certificate, tls: TlsOptions): Generator<string> {
+  const needed = neededUsages(tls);
   const missing = needed.filter((usage) => !allowsUsage(own, usage));
   if (missing.length === 0) return;
   yield `its extended key usage lacks '${missing.join("' and '")}'. Issue one with '${needed.join("' and '")}'`;
@@ -64,17 +73,19 @@ const isSelfSigned = (one: X509Certificate): boolean => one.subject === one.issu
 
 const oneLine = (name: string | undefined): string => `'${name?.replaceAll('\n', ', ') ?? ''}'`;
 
-/** The certificate and its issuers, as far as they are known. Among several issuers, a valid one is preferred. */
-function chainOf(own: X509Certificate, others: readonly X509Certificate[], now: number): X509Certificate[] {
+/** The certificate and its issuers, as far as they are known. Among several issuers, a valid one is preferred, and then a root. */
+function chainOf(own: X509Certificate, others: readonly X509Certificate[], trusted: readonly X509Certificate[], now: number): X509Certificate[] {
   if (isSelfSigned(own)) return [own];
   const issuers = others.filter((other) => own.checkIssued(other) && own.verify(other.publicKey));
-  const issuer = issuers.find((one) => isCurrent(one, now)) ?? issuers[0];
+  const current = issuers.filter((one) => isCurrent(one, now));
+  const issuer = current.find((one) => trusted.includes(one) && isSelfSigned(one)) ?? current[0] ?? issuers[0];
   if (issuer === undefined) return [own];
   return [
     own,
     ...chainOf(
       issuer,
       others.filter((other) => other !== issuer),
+      trusted,
       now,
     ),
   ];

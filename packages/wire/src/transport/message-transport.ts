@@ -13,7 +13,7 @@ import { Names } from '../names/names.js';
 import { Acceptor } from './acceptor.js';
 import { isWildcard, loopbackFor } from './address.js';
 import { type Carrier, FrameKind } from './carrier.js';
-import { reportCertificateProblems } from './certificate-check.js';
+import { reportCertificateProblems, requireUsages } from './certificate-check.js';
 import { Compressor } from './compressor.js';
 import type { Environment } from './environment.js';
 import { LogThrottle } from './log-throttle.js';
@@ -59,6 +59,7 @@ export class MessageTransport implements AdjustableTransport {
   ) {
     const onChange = (status: CircuitStatus): void => this.onCircuit(status);
     this.circuits = new Circuits({ ...usable(settings.circuitBreaker), onChange });
+    requireUsages(settings.tls);
   }
 
   get maxMessageBytes(): number {
@@ -147,6 +148,11 @@ export class MessageTransport implements AdjustableTransport {
   authorities(): string | null {
     const { tls } = this.settings;
     return tls === undefined ? null : (currentCredentials(tls).ca ?? null);
+  }
+
+  certificateProblem(): string | null {
+    const credentials = this.settings.tls?.credentials;
+    return credentials !== undefined && 'current' in credentials ? (credentials.problem?.message ?? null) : null;
   }
 
   /** @internal */

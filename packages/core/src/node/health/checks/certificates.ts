@@ -50,6 +50,9 @@ export function certificatesCheck(
       if (!logged.includes(key)) logger.warn({}, `${message}: ${nextStep}`);
     }
     logged = problems.map(({ key }) => key);
+    // The source of the credentials logs a rejection itself.
+    const ofListeners = [...listeners].map(({ credentials }) => ('current' in credentials ? credentials.problem : null));
+    problems.push(...rejections([transport.certificateProblem?.(), ...ofListeners.map((one) => one?.message)]));
     return findings.length === 0 ? null : combined(problems.length > 0 ? problems : findings);
   };
 }
@@ -67,33 +70,48 @@ type Pem = string | null | undefined;
 function worstInChain(name: string, chain: Pem, authorities: Pem, now: number): Finding[] {
   const [own, ...intermediates] = parse(chain);
   if (own === undefined) return [];
-  const findings = [validity(own, name, renewOwn, now)];
-  let others = [...intermediates, ...parse(authorities)];
-  for (let issued = own; !issued.checkIssued(issued); ) {
-    // During a rotation there are several issuers: one valid issuer is enough.
-    const issuers = others.filter((other) => issued.checkIssued(other));
-    const [best] = issuers
-      .map((issuer) => ({
-        issuer,
-        finding: validity(issuer, `the certificate of ${nameOf(issuer)}`, renewIssuer, now),
-      }))
-      .sort((a, b) => severity(a.finding) - severity(b.finding));
-    if (best === undefined) break;
-    findings.push(best.finding);
-    others = others.filter((other) => !issuers.includes(other));
-    issued = best.issuer;
-  }
-  return [findings.reduce((worst, finding) => (severity(finding) > severity(worst) ? finding : worst))];
+  return [worse(validity(own, name, renewOwn, now), worstIssuer(own, parse(authorities), intermediates, now))];
+}
+
+/**
+ * The worst finding on the best path from `issued` to an authority; none if no issuer is known. There are several paths
+ * during a rotation, and with a cross-signed root. Like OpenSSL, it looks at the chain only if no issuer is trusted.
+ */
+function worstIssuer(
+  issued: X509Certificate,
+  trusted: readonly X509Certificate[],
+  sent: readonly X509Certificate[],
+  now: number,
+): Finding | undefined {
+  if (issued.checkIssued(issued)) return undefined;
+  const isIssuer = (other: X509Certificate): boolean => issued.checkIssued(other);
+  const without = (all: readonly X509Certificate[]) => all.filter((other) => !isIssuer(other));
+  const paths = (trusted.some(isIssuer) ? trusted : sent).filter(isIssuer).map((issuer) => {
+    const finding = validity(issuer, `the certificate of ${nameOf(issuer)}`, renewIssuer, now);
+    return worse(finding, worstIssuer(issuer, without(trusted), without(sent), now));
+  });
+  return paths.sort((a, b) => severity(a) - severity(b))[0];
+}
+
+/** Ports often share their files, so each problem is named once. */
+function rejections(problems: readonly (string | null | undefined)[]): Finding[] {
+  return [...new Set(problems)].flatMap((problem) => {
+    if (typeof problem !== 'string') return [];
+    const message = `the previous files stay in use, because the new ones are rejected (${problem})`;
+    return [{ level: 'degraded', message, nextStep: 'correct the files; a running node reloads them', key: message }];
+  });
 }
 
 const severity = ({ level }: HealthFinding): number => ['healthy', 'degraded', 'unhealthy'].indexOf(level);
+
+const worse = (one: Finding, other: Finding = one): Finding => (severity(other) > severity(one) ? other : one);
 
 const nameOf = ({ subject = 'without a name' }: X509Certificate): string =>
   `the authority ${subject.replaceAll('\n', ', ')}`;
 
 function parse(pem: Pem): X509Certificate[] {
   // `pem` may be a Buffer despite its type: Node's TLS servers accept one, so JavaScript programs pass one.
-  const blocks = String(pem).match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
+  const blocks = String(pem).match(/-----BEGIN (TRUSTED |)CERTIFICATE-----[^-]+-----END \1CERTIFICATE-----/g) ?? [];
   return blocks.flatMap((block) => {
     try {
       return new X509Certificate(block);
