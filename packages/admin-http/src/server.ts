@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import { type AddressInfo, isIP, type Socket } from 'node:net';
+import nodeTls from 'node:tls';
 import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
 import { ByteBudget } from '@raft/core/internal';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
@@ -202,12 +203,15 @@ class Server implements AdminServer {
   }
 }
 
-function secureOptions({ credentials, mutual = true, minVersion = 'TLSv1.2', ciphers }: TlsOptions): ServerOptions {
+function secureOptions({ credentials, mutual = true, minVersion = defaultVersion(), ciphers }: TlsOptions): ServerOptions {
   const { cert, key, ca } = 'current' in credentials ? credentials.current : credentials;
   // A client certificate is optional, because a client can also use a token.
   const asks = { requestCert: mutual && ca !== undefined, rejectUnauthorized: false };
   return { cert, key, minVersion, ...(ca !== undefined && { ca }), ...(ciphers !== undefined && { ciphers }), ...asks };
 }
+
+/** Node's `--tls-min-v1.3` raises the default. No flag lowers it. */
+const defaultVersion = () => (nodeTls.DEFAULT_MIN_VERSION === 'TLSv1.3' ? 'TLSv1.3' : 'TLSv1.2');
 
 function isLoopback(host: string): boolean {
   return host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));

@@ -1,6 +1,7 @@
-import { heapBytes, type LoggerLike, RaftError, type TlsCredentials, type TlsSource } from '@raft/core';
+import { heapBytes, type LoggerLike, RaftError, type TlsCredentials, type TlsOptions, type TlsSource } from '@raft/core';
 import { maxTxnLength } from '@raft/kv/etcd';
 import { type Role, roles } from '@raft/security';
+import { policyIn, policyProblems, type TlsPolicy } from './tls-policy.js';
 
 export interface EtcdServerOptions {
   /** Default `127.0.0.1`. */
@@ -9,8 +10,11 @@ export interface EtcdServerOptions {
   readonly port?: number;
   /** This member's URL in the member list. Default: `url`, unless `host` is a wildcard. */
   readonly advertiseUrl?: string;
-  /** Serves over TLS. With a `ca`, every client needs a certificate from it, which gives its role. Default: plain text. */
-  readonly tls?: TlsCredentials | TlsSource;
+  /**
+   * Serves over TLS. With a `ca`, every client needs a certificate from it, which gives its role. To restrict versions
+   * or ciphers, give `{ credentials, minVersion, ciphers }`. Default: plain text.
+   */
+  readonly tls?: TlsCredentials | TlsSource | Pick<TlsOptions, 'credentials' | 'minVersion' | 'ciphers'>;
   /** The role of a client certificate that names none. Default: its requests are denied. */
   readonly defaultRole?: Role;
   /** Required to listen on a non-loopback address without client certificates. Default false. */
@@ -47,14 +51,21 @@ type Defaulted =
   | 'maxConnections'
   | 'maxStreams'
   | 'maxWatchers';
-export type Settings = EtcdServerOptions & Required<Pick<EtcdServerOptions, Defaulted>>;
+export type Settings = Omit<EtcdServerOptions, 'tls'> &
+  Required<Pick<EtcdServerOptions, Defaulted>> & {
+    readonly tls?: TlsCredentials | TlsSource | undefined;
+    readonly tlsPolicy?: TlsPolicy;
+  };
 
 export const currentOf = (tls: TlsCredentials | TlsSource): TlsCredentials => ('current' in tls ? tls.current : tls);
 
 /** Fills in the defaults. Throws `RAFT_INVALID_CONFIG`, listing all problems. */
 export function settingsOf(options: EtcdServerOptions): Settings {
   const { host = '127.0.0.1', port = 2_379, maxRequestBytes = 1_572_864, maxTxnOperations = 128 } = options;
-  const { progressIntervalMs = 600_000, tls, defaultRole, advertiseUrl } = options;
+  const { progressIntervalMs = 600_000, tls: given, defaultRole, advertiseUrl } = options;
+  const hasPolicy = given !== undefined && 'credentials' in given && !('current' in given || 'cert' in given);
+  const tls = hasPolicy ? given.credentials : given;
+  const tlsPolicy = hasPolicy ? policyIn(given) : {};
   const { maxConnections = 4_096, maxStreams = 10_000, maxWatchers = Math.floor(heapBytes() / 16_384) } = options;
   const counts = { maxConnections, maxStreams, maxWatchers };
   const within = (name: string, value: number, min: number, max: number): string | false =>
@@ -70,12 +81,13 @@ export function settingsOf(options: EtcdServerOptions): Settings {
     advertiseUrl !== undefined && !/^https?:\/\/\S{1,2000}$/.test(advertiseUrl) && 'advertiseUrl must be an HTTP URL',
     defaultRole !== undefined && !roles.includes(defaultRole) && `defaultRole must be one of ${roles.join(', ')}`,
     defaultRole !== undefined && !authenticates && 'defaultRole needs client certificates: give tls a ca',
+    ...policyProblems(tlsPolicy),
     isOpen &&
       options.allowUnauthenticated !== true &&
       `anyone who reaches ${host} could change the map: give tls a ca for client certificates, or set allowUnauthenticated`,
   ].filter((problem) => problem !== false);
   if (problems.length === 0) {
-    return { ...options, ...counts, host, port, maxRequestBytes, maxTxnOperations, progressIntervalMs };
+    return { ...options, ...counts, tls, tlsPolicy, host, port, maxRequestBytes, maxTxnOperations, progressIntervalMs };
   }
   throw new RaftError('RAFT_INVALID_CONFIG', `etcdServer: ${problems.join('; ')}`, { details: { problems } });
 }

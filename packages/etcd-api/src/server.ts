@@ -25,6 +25,9 @@ export function etcdServer(node: MapNode, options: EtcdServerOptions = {}): Etcd
   return new Server(new Backend(node), settingsOf(options));
 }
 
+// `@raft/config` looks for this mark, because an older release of this package would not apply a TLS policy.
+Reflect.defineProperty(etcdServer, Symbol.for('@raft/etcd-api.tlsPolicy'), { value: true });
+
 class Server implements EtcdServer {
   readonly #router: Router;
   readonly #listener: Listener;

@@ -17,6 +17,7 @@ import {
   word,
 } from '../schema/value-type.js';
 import { bufferKeys } from './buffers.js';
+import { tlsPolicyKeys } from './tls-policy.js';
 
 const token = z.strictObject({
   token: requiredKey('The token, sent as `Authorization: Bearer …`.', secret()),
@@ -45,6 +46,7 @@ export const adminApi = group('The HTTP interface for operators.', {
     cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', path()),
     key_file: optionalKey('Its private key, as PEM.', path()),
     ca_file: optionalKey('The certificate authorities trusted for client certificates, as PEM.', path()),
+    ...tlsPolicyKeys('on this port'),
   }),
   enable_auth: key('Require a token.', flag(), false),
   api_key: optionalKey('A token with the role `admin`.', secret(), { live: true }),

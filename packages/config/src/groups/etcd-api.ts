@@ -1,6 +1,7 @@
 import { type GroupConfig, group, key, optionalKey } from '../schema/key.js';
 import { address, choice, count, duration, flag, listeningPort, path, size, word } from '../schema/value-type.js';
 import { bufferKeys } from './buffers.js';
+import { tlsPolicyKeys } from './tls-policy.js';
 
 const positive = () => count({ min: 1, max: 2 ** 31 - 1 });
 
@@ -17,6 +18,7 @@ export const etcdApi = group("etcd's v3 protocol, for a node whose state machine
     cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', path()),
     key_file: optionalKey('Its private key, as PEM.', path()),
     ca_file: optionalKey('Require client certificates from these authorities, as PEM. They give the role.', path()),
+    ...tlsPolicyKeys('on this port'),
   }),
   default_role: optionalKey(
     'The role of a client certificate that names none. Without it, such a client is denied.',

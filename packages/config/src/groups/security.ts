@@ -1,5 +1,6 @@
 import { type GroupConfig, group, key, optionalKey, secretFileKey } from '../schema/key.js';
-import { choice, flag, list, path, secret, text, word } from '../schema/value-type.js';
+import { flag, list, path, secret, word } from '../schema/value-type.js';
+import { tlsPolicyKeys } from './tls-policy.js';
 
 /** 32 bytes: 64 hexadecimal digits, or 43 of base64 (either alphabet) with optional padding. */
 const keyText = '[0-9a-fA-F]{64}|[A-Za-z0-9+/_-]{43}=?';
@@ -12,8 +13,6 @@ const peerName = () =>
     'a DNS name or URI such as `{id}.raft.svc`, `*.raft.svc` or `spiffe://example.org/{id}`',
     /^(?:(?:\*\.)?(?:[\w-]|\{id\})+(?:\.(?:[\w-]|\{id\})+)*|[a-z][a-z0-9+.-]*:(?:[^\s{}*]|\{id\})+)$/,
   );
-
-const tlsVersions = { 12: 'TLSv1.2', tls12: 'TLSv1.2', 13: 'TLSv1.3', tls13: 'TLSv1.3' } as const;
 
 export const security = group('Peer authentication, and encryption in transit and at rest.', {
   enable_tls: key('Encrypt traffic between nodes.', flag(), false),
@@ -41,12 +40,7 @@ export const security = group('Peer authentication, and encryption in transit an
     list(peerName()),
     { otherwise: '`["{id}"]`' },
   ),
-  min_tls_version: key(
-    'The oldest version of TLS that is accepted.',
-    choice(['TLSv1.2', 'TLSv1.3'], tlsVersions),
-    'TLSv1.2',
-  ),
-  cipher_suites: optionalKey('OpenSSL cipher names, in order of preference.', list(text()), { otherwise: "Node's" }),
+  ...tlsPolicyKeys('between nodes'),
   skip_verify: key('Accept any certificate: encryption without authentication. For tests.', flag(), false),
   cluster_secret: optionalKey(
     'A shared secret with which nodes authenticate each other. It encrypts nothing. For networks without TLS.',

@@ -9,6 +9,7 @@ import { load } from './packages.js';
 import { renamed } from './renamed.js';
 import { adminLimitsOf } from './server-limits.js';
 import { credentialsOf } from './tls.js';
+import { tlsPolicyOf } from './tls-policy.js';
 import { advertised } from './transport.js';
 
 /** The admin API. It starts before the node and stops after it, so that it can report on both. */
@@ -16,6 +17,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
   const { admin_api: api } = config;
   if (!api.enabled) return [];
   const { adminServer, admitter } = await load('@raft/admin-http');
+  const policy = tlsPolicyOf(config, 'admin_api');
   const tls = await credentialsOf(api.tls, config.security, logger);
   const access = await accessOf(config, logger);
   let stop = async (): Promise<void> => {};
@@ -36,7 +38,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
         checkReload: () => node.checkReload(),
         metrics: (accept) => node.metrics(accept),
         logger,
-        ...(tls !== null && { tls: { credentials: tls.credentials } }),
+        ...(tls !== null && { tls: { credentials: tls.credentials, ...policy } }),
         ...access?.options,
       });
       if (access !== null) {

@@ -10,6 +10,7 @@ import { type FromCode, nodeOptions } from './node-options.js';
 import { Observation } from './observation.js';
 import { checkPackages } from './packages.js';
 import { scheduledBackups } from './scheduled-backups.js';
+import { laxPortsWarning } from './tls-policy.js';
 
 /** How the configuration is read, and the parts of a node that only code can supply. */
 export interface CreateNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown>
@@ -46,6 +47,8 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   const originOf = () => ({ source: loaded.files.at(-1) ?? 'the configuration', line: null });
   const exposed = fromCode.transport === undefined ? brokenIn(config, [openPeerPort], { originOf }, 'should') : [];
   for (const { path, message } of [...warnings, ...exposed]) logger.warn({ key: path }, message);
+  const lax = laxPortsWarning(config);
+  if (lax !== undefined) logger.warn({ key: 'security' }, lax);
   await checkPackages(config, fromCode);
   const observation = new Observation();
   const check: NonNullable<Companion['check']> = (next) => checkPackages(next, fromCode);

@@ -1,4 +1,4 @@
-import { type Logger, toLogger } from '@raft/core';
+import type { Logger } from '@raft/core';
 
 interface Source {
   readonly problem: Error | undefined;
@@ -17,7 +17,7 @@ export function withSharedRejections<S extends Source>(logger: Logger, open: (lo
   const isRepeated = (error: unknown): boolean =>
     error instanceof Error && sources.some(({ problem }) => problem !== error && problem?.message === error.message);
   const source = open({
-    ...toLogger(logger),
+    ...logger,
     error(fields, message) {
       if (!isRepeated(Reflect.get(fields, 'err'))) logger.error(fields, message);
     },

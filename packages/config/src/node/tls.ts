@@ -22,7 +22,8 @@ export async function credentialsOf(
   const files = { certFile, keyFile, keyPassphrase: security.key_passphrase?.reveal(), ...(caFile !== undefined && { caFile }) };
   const credentials = withSharedRejections(logger, (own) => tlsFiles({ ...files, logger: own }));
   // A port that serves the member's own certificate must not take one that the member rejects as a server's.
-  if (certFile === security.cert_file && !security.skip_verify) credentials.requireUsage?.('serverAuth');
+  const isVerified = (security.enable_tls || security.enable_mtls) && !security.skip_verify;
+  if (isVerified && certFile === security.cert_file) credentials.requireUsage?.('serverAuth');
   const open = (keyPassphrase: string | undefined) => tlsFiles({ ...files, keyPassphrase, checkIntervalMs: 0 });
   return { credentials, ...tlsCompanion(credentials, open, security, logger) };
 }

@@ -1,4 +1,5 @@
 import { storageAliases } from '../groups/storage.js';
+import { defaultTlsVersion } from '../groups/tls-policy.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import { isLoopback, isUndialable } from '../values/address.js';
 import { isMasked } from '../values/secret.js';
@@ -69,6 +70,18 @@ export const advice: readonly Rule[] = [
     must: 'be left out without `security.enable_mtls` or `security.enable_tls`: it is not used',
     holds: ({ security }) => security.enable_tls || security.enable_mtls || security.peer_names === undefined,
   },
+  ...(['admin_api', 'etcd_api'] as const).flatMap((api): Rule[] => [
+    {
+      key: `${api}.tls.min_tls_version`,
+      must: `be left out without \`${api}.tls.cert_file\`: the port has no TLS`,
+      holds: ({ [api]: { tls } }) => tls.cert_file !== undefined || tls.min_tls_version === defaultTlsVersion,
+    },
+    {
+      key: `${api}.tls.cipher_suites`,
+      must: `be left out without \`${api}.tls.cert_file\`: the port has no TLS`,
+      holds: ({ [api]: { tls } }) => tls.cert_file !== undefined || tls.cipher_suites === undefined,
+    },
+  ]),
   {
     key: 'security.enable_encryption',
     must: 'be true when there is a `security.encryption_key`: it is not used',

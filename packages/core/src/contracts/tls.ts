@@ -33,7 +33,7 @@ export interface TlsOptions {
    * as the wildcard `*.raft.prod.svc`, can act as any node. Default `['{id}']`: the common name or a DNS name is the id.
    */
   readonly peerNames?: readonly string[];
-  /** Default `TLSv1.2`. */
+  /** Default `TLSv1.2`, or `TLSv1.3` under Node's `--tls-min-v1.3`. */
   readonly minVersion?: 'TLSv1.2' | 'TLSv1.3';
   /** In the notation of OpenSSL. Default: Node's. */
   readonly ciphers?: string;

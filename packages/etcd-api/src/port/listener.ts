@@ -80,7 +80,7 @@ export class Listener {
     if (tls === undefined) return createServer(this.#accept);
     const context = () => {
       const { cert, key, ca } = currentOf(tls);
-      return { cert, key, ...(ca !== undefined && { ca }) };
+      return { cert, key, ...this.#settings.tlsPolicy, ...(ca !== undefined && { ca }) };
     };
     const requestCert = context().ca !== undefined;
     const options = { ...context(), requestCert, handshakeTimeout: 10_000, ALPNProtocols: ['h2', 'http/1.1'] };

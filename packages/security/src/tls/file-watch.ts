@@ -65,14 +65,20 @@ export class FileWatch {
     }
   }
 
+  /** Whether a file has been written since the poll. It may then have been read in part, although it ends up the same. */
+  async #wasWritten(): Promise<boolean> {
+    const { paths } = this.#options;
+    const stamps = await Promise.all(paths.map(stampOf));
+    return paths.some((path, i) => stamps[i] !== this.#digests.get(path)?.stamp);
+  }
+
   async #poll(): Promise<void> {
     const stamp = (await Promise.all(this.#options.paths.map((path) => this.#digestOf(path)))).join(' ');
     const isSettled = stamp === this.#seen;
     this.#seen = stamp;
     if (isSettled && stamp !== this.#handled && this.#timer !== undefined) {
       this.#handled = stamp;
-      // After a rejection, a return to the earlier files is a change too.
-      if (!(await this.#options.onChange())) this.repeat();
+      if (!(await this.#options.onChange()) || (await this.#wasWritten())) this.repeat();
     }
     if (this.#timer !== undefined) this.#timer = this.#schedulePoll();
   }

@@ -1,5 +1,5 @@
 import { constants, X509Certificate } from 'node:crypto';
-import {
+import nodeTls, {
   type ConnectionOptions,
   createSecureContext,
   type PeerCertificate,
@@ -26,7 +26,8 @@ export function onCredentialsChange({ credentials }: TlsOptions, listener: () =>
  */
 export function secureContextOptions(tls: TlsOptions): SecureContextOptions {
   const { cert, key, ca } = currentCredentials(tls);
-  const { minVersion = 'TLSv1.2', ciphers } = tls;
+  // Node's `--tls-min-v1.3` raises the default. No flag lowers it.
+  const { minVersion = nodeTls.DEFAULT_MIN_VERSION === 'TLSv1.3' ? 'TLSv1.3' : 'TLSv1.2', ciphers } = tls;
   const options: SecureContextOptions = {
     cert,
     key,
