@@ -5,7 +5,8 @@ import type { CertificateAndKey } from './certificate-and-key.js';
 
 /** A validated authority, in the form that node-forge needs. */
 export interface Issuer {
-  readonly subject: forge.pki.CertificateField[];
+  /** The subject exactly as it is encoded. Forge's list of fields would split a part that has several, as `OU=…+CN=…`. */
+  readonly name: forge.asn1.Asn1;
   /** The subject key identifier; `undefined` if the certificate has none. */
   readonly keyIdentifier: string | undefined;
   readonly notAfter: Date;
@@ -28,12 +29,13 @@ function keyIdentifierOf(certificate: forge.pki.Certificate): string | undefined
   return forge.util.hexToBytes(String(extension.subjectKeyIdentifier));
 }
 
-/** Forge parses UTF-8 names as raw bytes but encodes them when writing, so they must be decoded in between. */
-function readName({ attributes }: forge.pki.Certificate['subject']): forge.pki.CertificateField[] {
-  return attributes.map((field) => {
-    const isUtf8 = (field.valueTagClass as unknown) === forge.asn1.Type.UTF8;
-    return isUtf8 ? { ...field, value: forge.util.decodeUtf8(String(field.value)) } : field;
-  });
+/** The subject follows the serial number, the algorithm, the issuer and the validity (RFC 5280, §4.1). */
+function encodedSubject({ tbsCertificate }: forge.pki.Certificate): forge.asn1.Asn1 {
+  // The version, which may precede them, is the only one of these with a tag of its own.
+  const fields = (tbsCertificate.value as forge.asn1.Asn1[]).filter(
+    ({ tagClass }) => tagClass === forge.asn1.Class.UNIVERSAL,
+  );
+  return fields[4]!;
 }
 
 /** Validates and parses an authority. Throws `RAFT_INVALID_CONFIG` if it cannot sign. */
@@ -45,9 +47,10 @@ export function issuerFrom(authority: CertificateAndKey): Issuer {
     throw configError('authority', [`certificate and key must be PEM (${reasonOf(error)})`], error);
   }
   if (problems.length > 0) throw configError('authority', problems);
-  const certificate = forge.pki.certificateFromPem(authority.cert);
+  // Node leaves out the trust settings of `openssl x509 -addtrust`, which forge cannot parse.
+  const certificate = forge.pki.certificateFromPem(new X509Certificate(authority.cert).toString());
   return {
-    subject: readName(certificate.subject),
+    name: encodedSubject(certificate),
     keyIdentifier: keyIdentifierOf(certificate),
     notAfter: certificate.validity.notAfter,
     key: authority.key,

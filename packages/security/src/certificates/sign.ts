@@ -20,10 +20,12 @@ function newSerialNumber(): string {
 }
 
 /** Signs with OpenSSL in a worker thread: forge's own RSA would block the event loop for hundreds of milliseconds. */
-async function signWith(key: string, certificate: forge.pki.Certificate): Promise<string> {
+async function signWith(key: string, certificate: forge.pki.Certificate, issuerName?: forge.asn1.Asn1): Promise<string> {
   // Signing with a dummy key makes forge set the algorithm and build the bytes to sign.
   const dummyKey = { sign: () => '' } as unknown as forge.pki.rsa.PrivateKey;
   certificate.sign(dummyKey, forge.md.sha256.create());
+  // The issuer follows the version, the serial number and the algorithm (RFC 5280, §4.1).
+  if (issuerName !== undefined) (certificate.tbsCertificate.value as forge.asn1.Asn1[])[3] = issuerName;
   const content = Buffer.from(forge.asn1.toDer(certificate.tbsCertificate).getBytes(), 'latin1');
   const signature = await promisify(sign)('sha256', content, key);
   certificate.signature = signature.toString('latin1');
@@ -34,7 +36,7 @@ async function signWith(key: string, certificate: forge.pki.Certificate): Promis
 export async function makeCertificate(
   content: CertificateContent,
   keyBits: number,
-  issuer?: Pick<Issuer, 'subject' | 'key'>,
+  issuer?: Pick<Issuer, 'name' | 'key'>,
 ): Promise<CertificateAndKey> {
   const { publicKey, privateKey } = await newKeyPair('rsa', {
     modulusLength: keyBits,
@@ -47,7 +49,7 @@ export async function makeCertificate(
   certificate.validity.notBefore = content.notBefore;
   certificate.validity.notAfter = content.notAfter;
   certificate.setSubject(content.subject);
-  certificate.setIssuer(issuer?.subject ?? content.subject);
+  certificate.setIssuer(content.subject);
   certificate.setExtensions([...content.extensions]);
-  return { cert: await signWith(issuer?.key ?? privateKey, certificate), key: privateKey };
+  return { cert: await signWith(issuer?.key ?? privateKey, certificate, issuer?.name), key: privateKey };
 }
