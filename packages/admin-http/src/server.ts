@@ -203,7 +203,12 @@ class Server implements AdminServer {
   }
 }
 
-function secureOptions({ credentials, mutual = true, minVersion = defaultVersion(), ciphers }: TlsOptions): ServerOptions {
+function secureOptions({
+  credentials,
+  mutual = true,
+  minVersion = defaultVersion(),
+  ciphers,
+}: TlsOptions): ServerOptions {
   const { cert, key, ca } = 'current' in credentials ? credentials.current : credentials;
   // A client certificate is optional, because a client can also use a token.
   const asks = { requestCert: mutual && ca !== undefined, rejectUnauthorized: false };

@@ -1,4 +1,11 @@
-import { heapBytes, type LoggerLike, RaftError, type TlsCredentials, type TlsOptions, type TlsSource } from '@raft/core';
+import {
+  heapBytes,
+  type LoggerLike,
+  RaftError,
+  type TlsCredentials,
+  type TlsOptions,
+  type TlsSource,
+} from '@raft/core';
 import { maxTxnLength } from '@raft/kv/etcd';
 import { type Role, roles } from '@raft/security';
 import { policyIn, policyProblems, type TlsPolicy } from './tls-policy.js';

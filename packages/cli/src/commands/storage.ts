@@ -81,7 +81,8 @@ export function addStorageCommands(program: Command, { io, act }: Shell): void {
           if (store.rekey === undefined) throw needs('encryption: set security.enable_encryption');
           if (invocation.isDry('re-encrypt every record with the current key')) return ExitCode.healthy;
           await store.rekey();
-          const next = store.compact === undefined ? 'until the store reuses it' : 'until you run `raft storage compact`';
+          const next =
+            store.compact === undefined ? 'until the store reuses it' : 'until you run `raft storage compact`';
           const text = `every record is encrypted with the current key. Freed space may keep the old records ${next}`;
           invocation.print.one('storage', { rekeyed: true }, text);
           return ExitCode.healthy;

@@ -14,7 +14,11 @@ export const tlsPolicyKeys = (port: string) => ({
     choice(['TLSv1.2', 'TLSv1.3'], spellings),
     defaultTlsVersion,
   ),
-  cipher_suites: optionalKey(`The ciphers that are accepted ${port}, by OpenSSL's names and in order of preference.`, list(text()), {
-    otherwise: "Node's",
-  }),
+  cipher_suites: optionalKey(
+    `The ciphers that are accepted ${port}, by OpenSSL's names and in order of preference.`,
+    list(text()),
+    {
+      otherwise: "Node's",
+    },
+  ),
 });

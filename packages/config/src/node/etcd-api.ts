@@ -25,9 +25,11 @@ export async function etcdApiOf(
   }
   const policy = tlsPolicyOf(config, 'etcd_api');
   // An older @raft/etcd-api takes only credentials, and has Node's defaults.
-  const hasPolicy = api.tls.cert_file !== undefined && (policy.minVersion !== defaultTlsVersion || policy.ciphers !== undefined);
+  const hasPolicy =
+    api.tls.cert_file !== undefined && (policy.minVersion !== defaultTlsVersion || policy.ciphers !== undefined);
   if (hasPolicy && !(Symbol.for('@raft/etcd-api.tlsPolicy') in etcdServer)) {
-    const message = 'etcd_api.tls.min_tls_version and etcd_api.tls.cipher_suites need a newer @raft/etcd-api: upgrade it';
+    const message =
+      'etcd_api.tls.min_tls_version and etcd_api.tls.cipher_suites need a newer @raft/etcd-api: upgrade it';
     throw new RaftError('RAFT_INVALID_CONFIG', message);
   }
   const tls = await credentialsOf(api.tls, config.security, logger);

@@ -21,7 +21,9 @@ export interface SecretHolder {
 }
 
 /** The text of a file, or what is wrong with it. */
-type Reading = { readonly text: string; readonly problem?: undefined } | { readonly text?: undefined; readonly problem: string };
+type Reading =
+  | { readonly text: string; readonly problem?: undefined }
+  | { readonly text?: undefined; readonly problem: string };
 
 /**
  * Polls the files that a node's secrets were read from. Each file is judged alone and by its content, so that neither a

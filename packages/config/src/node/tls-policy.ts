@@ -38,7 +38,10 @@ function laxKeys(port: Policy, strict: Policy): (keyof Policy)[] {
   const hasOlderVersion = own.hasTls12 && !other.hasTls12;
   const hasMoreCiphers =
     exceeds(own.suites13, other.suites13) || (own.hasTls12 && other.hasTls12 && exceeds(own.suites12, other.suites12));
-  return [...(hasOlderVersion ? ['min_tls_version' as const] : []), ...(hasMoreCiphers ? ['cipher_suites' as const] : [])];
+  return [
+    ...(hasOlderVersion ? ['min_tls_version' as const] : []),
+    ...(hasMoreCiphers ? ['cipher_suites' as const] : []),
+  ];
 }
 
 /** As in Node: the names `TLS_…` are those of TLS 1.3, and a list with no others turns TLS 1.2 off. */

@@ -19,7 +19,12 @@ export async function credentialsOf(
 ): Promise<(Companion & { readonly credentials: TlsSource }) | null> {
   if (certFile === undefined || keyFile === undefined) return null;
   const { tlsFiles } = await load('@raft/security');
-  const files = { certFile, keyFile, keyPassphrase: security.key_passphrase?.reveal(), ...(caFile !== undefined && { caFile }) };
+  const files = {
+    certFile,
+    keyFile,
+    keyPassphrase: security.key_passphrase?.reveal(),
+    ...(caFile !== undefined && { caFile }),
+  };
   const credentials = withSharedRejections(logger, (own) => tlsFiles({ ...files, logger: own }));
   // A port that serves the member's own certificate must not take one that the member rejects as a server's.
   const isVerified = (security.enable_tls || security.enable_mtls) && !security.skip_verify;

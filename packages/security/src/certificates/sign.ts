@@ -20,7 +20,11 @@ function newSerialNumber(): string {
 }
 
 /** Signs with OpenSSL in a worker thread: forge's own RSA would block the event loop for hundreds of milliseconds. */
-async function signWith(key: string, certificate: forge.pki.Certificate, issuerName?: forge.asn1.Asn1): Promise<string> {
+async function signWith(
+  key: string,
+  certificate: forge.pki.Certificate,
+  issuerName?: forge.asn1.Asn1,
+): Promise<string> {
   // Signing with a dummy key makes forge set the algorithm and build the bytes to sign.
   const dummyKey = { sign: () => '' } as unknown as forge.pki.rsa.PrivateKey;
   certificate.sign(dummyKey, forge.md.sha256.create());

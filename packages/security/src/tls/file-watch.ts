@@ -57,7 +57,9 @@ export class FileWatch {
     const known = this.#digests.get(path);
     if (known?.stamp === stamp) return known.digest;
     try {
-      const digest = createHash('sha256').update(await readFile(path)).digest('hex');
+      const digest = createHash('sha256')
+        .update(await readFile(path))
+        .digest('hex');
       this.#digests.set(path, { stamp, digest });
       return digest;
     } catch {

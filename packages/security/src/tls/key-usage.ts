@@ -55,7 +55,10 @@ async function refusedUsages({ cert, key, ca = '' }: TlsCredentials): Promise<Us
   const signal = AbortSignal.any([ended.signal, AbortSignal.timeout(handshakeTimeoutMs)]);
   client.once('close', () => ended.abort());
   try {
-    const handshake = Promise.all([once(server, 'secureConnection', { signal }), once(client, 'secureConnect', { signal })]);
+    const handshake = Promise.all([
+      once(server, 'secureConnection', { signal }),
+      once(client, 'secureConnect', { signal }),
+    ]);
     server.emit('connection', far);
     const [[accepted]] = await handshake;
     const verifiers: [Usage, TLSSocket][] = [

@@ -48,7 +48,12 @@ const isValidNow = ({ validFrom, validTo }: X509Certificate): boolean =>
   Date.parse(validFrom) <= Date.now() && Date.now() < Date.parse(validTo);
 
 /** Rejects if `next` would replace a valid certificate with one that is invalid, or lacks a required usage. */
-export async function checkReplacement(current: TlsCredentials, next: TlsCredentials, { certFile }: CertificateFiles, usages: RequiredUsages): Promise<void> {
+export async function checkReplacement(
+  current: TlsCredentials,
+  next: TlsCredentials,
+  { certFile }: CertificateFiles,
+  usages: RequiredUsages,
+): Promise<void> {
   const old = new X509Certificate(current.cert);
   const replacement = new X509Certificate(next.cert);
   if (!isValidNow(old)) return;

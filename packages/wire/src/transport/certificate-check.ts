@@ -74,7 +74,12 @@ const isSelfSigned = (one: X509Certificate): boolean => one.subject === one.issu
 const oneLine = (name: string | undefined): string => `'${name?.replaceAll('\n', ', ') ?? ''}'`;
 
 /** The certificate and its issuers, as far as they are known. Among several issuers, a valid one is preferred, and then a root. */
-function chainOf(own: X509Certificate, others: readonly X509Certificate[], trusted: readonly X509Certificate[], now: number): X509Certificate[] {
+function chainOf(
+  own: X509Certificate,
+  others: readonly X509Certificate[],
+  trusted: readonly X509Certificate[],
+  now: number,
+): X509Certificate[] {
   if (isSelfSigned(own)) return [own];
   const issuers = others.filter((other) => own.checkIssued(other) && own.verify(other.publicKey));
   const current = issuers.filter((one) => isCurrent(one, now));

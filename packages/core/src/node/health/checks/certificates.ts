@@ -51,7 +51,9 @@ export function certificatesCheck(
     }
     logged = problems.map(({ key }) => key);
     // The source of the credentials logs a rejection itself.
-    const ofListeners = [...listeners].map(({ credentials }) => ('current' in credentials ? credentials.problem : null));
+    const ofListeners = [...listeners].map(({ credentials }) =>
+      'current' in credentials ? credentials.problem : null,
+    );
     problems.push(...rejections([transport.certificateProblem?.(), ...ofListeners.map((one) => one?.message)]));
     return findings.length === 0 ? null : combined(problems.length > 0 ? problems : findings);
   };
