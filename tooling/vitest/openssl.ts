@@ -10,6 +10,10 @@ export interface CertificateRequest {
   readonly names?: string;
   /** Default `serverAuth,clientAuth`. */
   readonly usage?: string;
+  /** Instead of `usage` and `isAuthority`: the extensions, one for each line. */
+  readonly extensions?: string;
+  /** Default 20. With -1, it has expired. */
+  readonly days?: number;
   /** The name of the signing authority. Default `root`. */
   readonly issuer?: string;
   readonly isAuthority?: boolean;
@@ -50,10 +54,13 @@ export class OpensslFiles {
   issue(name: string, request: CertificateRequest): { certFile: string; keyFile: string; caFile: string } {
     const { subject = '/', names, usage = 'serverAuth,clientAuth', issuer = 'root', isAuthority, isRsa } = request;
     const purpose = isAuthority ? 'basicConstraints=critical,CA:TRUE' : `extendedKeyUsage=${usage}`;
-    this.write('extensions', `${purpose}\n${names === undefined ? '' : `subjectAltName=critical,${names}\n`}`);
+    this.write(
+      'extensions',
+      `${request.extensions ?? purpose}\n${names === undefined ? '' : `subjectAltName=critical,${names}\n`}`,
+    );
     this.run(`req -new ${isRsa ? '-newkey rsa:2048 -nodes' : ecKey} -keyout ${name}.key -subj ${subject} -out request`);
     this.run(
-      `x509 -req -in request -CA ${issuer}.crt -CAkey ${issuer}.key -CAcreateserial -days 20 -extfile extensions -out ${name}.crt`,
+      `x509 -req -in request -CA ${issuer}.crt -CAkey ${issuer}.key -CAcreateserial -days ${request.days ?? 20} -extfile extensions -out ${name}.crt`,
     );
     return { certFile: this.path(`${name}.crt`), keyFile: this.path(`${name}.key`), caFile: this.path('root.crt') };
   }

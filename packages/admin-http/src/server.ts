@@ -12,6 +12,7 @@ import { rejectForeignNames } from './http/browsers.js';
 import { callerOf } from './http/caller.js';
 import { rejectClient } from './http/client-errors.js';
 import { Connections, exchanges } from './http/exchange.js';
+import { logRejectedCertificate } from './http/rejected-certificate.js';
 import type { AnyNode } from './node.js';
 import type { AdminServerOptions } from './options.js';
 import { reworded } from './reword.js';
@@ -101,6 +102,7 @@ class Server implements AdminServer {
         onRequest,
       );
       this.#server = server;
+      server.on('secureConnection', (socket) => logRejectedCertificate(socket, this.#logger));
       const { credentials } = tls;
       const renew = (): void => server.setSecureContext(secureOptions(tls));
       this.#endTls = 'onChange' in credentials ? credentials.onChange(renew) : () => {};

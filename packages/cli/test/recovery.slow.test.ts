@@ -2,8 +2,9 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { adminServer } from '@raft/admin-http';
+import { createNode } from '@raft/config';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
-import { KvStateMachine } from '@raft/kv';
+import { KvClient, KvStateMachine } from '@raft/kv';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { expectMode } from '../../../tooling/vitest/platform.ts';
 import { freePort, startCluster } from './support/cluster.js';
@@ -46,6 +47,33 @@ it('a backup of a cluster is restored into the storage of a new one', async () =
   expect([tried.code, tried.notes]).toEqual([2, expect.stringContaining('the cluster had d')]);
   expect((await raft(['recover', ...config], {}, ['d'])).code).toBe(0);
 }, 60_000);
+
+it.each(['sqlite', 'lmdb'])(
+  '%s: rekey names the compaction, which leaves no plain text',
+  async (type) => {
+    const path = join(folder, `plain-${type}`);
+    const base = { node_id: 'a', peers: ['a=127.0.0.1:1'], transport: { type: 'memory' }, storage: { type, path } };
+    const options = { env: {}, stateMachine: new KvStateMachine() };
+    const node = await createNode({ ...base, admin_api: { enabled: false } }, options);
+    onTestFinished(() => node.stop());
+    await node.start();
+    const kv = new KvClient(node);
+    await Promise.all(Array.from({ length: 200 }, (_, i) => kv.set(`key ${i}`, `a readable value ${i}`)));
+    await node.stop();
+    const isReadable = () =>
+      readdirSync(path, { recursive: true, withFileTypes: true }).some(
+        (entry) => entry.isFile() && readFileSync(join(entry.parentPath, entry.name)).includes('a readable value'),
+      );
+    expect(isReadable()).toBe(true);
+
+    const security = { enable_encryption: true, encryption_key: 'ab'.repeat(32), previous_encryption_keys: ['none'] };
+    writeFileSync(`${path}.json`, JSON.stringify({ ...base, security }));
+    expect((await raft(['storage', 'rekey', '-c', `${path}.json`])).out).toContain('raft storage compact');
+    expect((await raft(['storage', 'compact', '-c', `${path}.json`])).code).toBe(0);
+    expect(isReadable()).toBe(false);
+  },
+  60_000,
+);
 
 it('an encrypted backup needs its key, from a flag, a variable or the configuration', async () => {
   await using cluster = await startCluster(['a']);

@@ -180,7 +180,10 @@ it('the procedures of the runbook work as they are printed', async () => {
   };
   const encrypted = { enable_encryption: true, encryption_key: 'ab'.repeat(32) };
   configure(three, (id) => ({ ...tls(id), ...encrypted, previous_encryption_keys: ['none'] }));
-  for (const id of three) await run('raft storage rekey -c n1.yaml', id);
+  for (const id of three) {
+    await run('raft storage rekey -c n1.yaml', id);
+    await run('raft storage compact -c n1.yaml', id);
+  }
   configure(three, (id) => ({ ...tls(id), ...encrypted }));
   start(...three);
   await expectCluster(...three);

@@ -1,11 +1,14 @@
-import { writeFileSync } from 'node:fs';
+import { renameSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { type Config, createNode, createStorage, describeConfig, loadConfig } from '@raft/config';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
 import { Sum } from '../../../tooling/vitest/sum.ts';
 import { valueAt } from '../src/path.js';
 import { catalog } from '../src/schema/catalog.js';
 import { variableOf } from '../src/sources/environment.js';
 import type { Secret } from '../src/values/secret.js';
+import { statusOf } from './support/admin.js';
 import { fileWith, temporaryDirectory } from './support/files.js';
 import { problemsOf } from './support/problems.js';
 
@@ -81,6 +84,169 @@ security: { previous_encryption_keys_file: ${fileWith(`${key}\nnone\n`)} }`;
     await vi.waitFor(() => expect(reload).toHaveResolved(), 20_000);
     writeFileSync(api_key_file, 'the second');
     await vi.waitFor(() => expect(node.config.admin_api.api_key?.reveal()).toBe('the second'), 20_000);
+  });
+});
+
+describe('a running node', () => {
+  /** In one step, so that no poll finds the file empty. */
+  function replace(file: string, text: string): void {
+    writeFileSync(`${file}.new`, text);
+    renameSync(`${file}.new`, file);
+  }
+
+  const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 20_000, interval: 10 });
+  const [first, second, third] = ['a', 'b', 'c'].map((letter) => letter.repeat(40));
+
+  async function running({ isWatched = true, tokens = [], ...more }) {
+    const api_key_file = fileWith('the first key');
+    const textWith = (tokens: object[]) =>
+      JSON.stringify({
+        node_id: 'a',
+        transport: { type: 'memory' },
+        storage: { type: 'memory' },
+        admin_api: { bind_port: 0, enable_auth: true, api_key_file, tokens },
+        ...more,
+      });
+    const file = fileWith(textWith(tokens));
+    const lines: Line[] = [];
+    const node = await createNode(file, { stateMachine: new Sum(), env: {}, logger: recordingLogger(lines) });
+    onTestFinished(() => node.stop());
+    if (isWatched) node.watchConfig({ intervalMs: 10 });
+    await node.start();
+    const url = lines.find(({ message }) => message === 'serving administrators')?.fields.url;
+    let rounds = 0;
+    return {
+      node,
+      file,
+      lines,
+      setTokens: (tokens: object[]) => replace(file, textWith(tokens)),
+      accepts: async (token: string) => (await statusOf(`${url}/status`, token)) === 200,
+      errors: () => lines.filter(({ level }) => level === 'error').map(({ fields }) => String(fields.err)),
+      /** Waits for several more polls, by changing another secret. */
+      async polls(count: number) {
+        for (let i = 0; i < count; i++) {
+          const text = `key ${rounds++}`;
+          replace(api_key_file, text);
+          await eventually(() => expect(node.config.admin_api.api_key?.reveal()).toBe(text));
+        }
+      },
+    };
+  }
+
+  it('follows the file of a token that a reload has added, and that arrives later', async () => {
+    const { setTokens, accepts, errors, polls } = await running({});
+    const token_file = join(temporaryDirectory(), 'token');
+    setTokens([{ role: 'read', token_file }]);
+    await eventually(() => expect(errors()).not.toEqual([]));
+    await polls(5);
+    replace(token_file, first);
+    await eventually(async () => expect(await accepts(first)).toBe(true));
+    replace(token_file, second);
+    await eventually(async () => expect(await accepts(second)).toBe(true));
+    expect(await accepts(first)).toBe(false);
+    expect(errors()).toEqual([expect.stringContaining('which does not exist')]);
+  });
+
+  it('follows a token without watchConfig, and takes nothing else from the configuration file', async () => {
+    const token_file = fileWith(first);
+    const { node, setTokens, accepts, errors } = await running({
+      isWatched: false,
+      tokens: [{ role: 'read', token_file }],
+    });
+    await node.updateConfig({ heartbeatIntervalMs: 200 });
+    setTokens([{ role: 'read', token: third }]);
+    replace(token_file, second);
+    await eventually(async () => expect(await accepts(second)).toBe(true));
+    expect([await accepts(first), await accepts(third)]).toEqual([false, false]);
+    expect(node.config.raft.heartbeat_interval).toBe(200);
+    rmSync(token_file);
+    await eventually(() =>
+      expect(errors()).toEqual([expect.stringMatching(/tokens\[0\].token_file .* does not exist/)]),
+    );
+  }, 60_000);
+
+  it.each([
+    ['is empty', (file: string) => replace(file, '')],
+    ['does not exist', (file: string) => rmSync(file)],
+    ['is masked', (file: string) => replace(file, '***')],
+  ])('keeps a token whose file %s, says so once, and follows the others', async (problem, spoil) => {
+    const token_file = fileWith(first);
+    const { accepts, errors, polls } = await running({ tokens: [{ role: 'read', token_file }] });
+    spoil(token_file);
+    await eventually(() => expect(errors()).not.toEqual([]));
+    await polls(5);
+    expect(await accepts(first)).toBe(true);
+    replace(token_file, second);
+    await eventually(async () => expect(await accepts(first)).toBe(false));
+    expect(errors()).toEqual([expect.stringContaining(problem)]);
+  });
+
+  it('follows a token while the configuration file has an error, and while another file never rests', async () => {
+    const [token_file, restless] = [fileWith(first), fileWith(third)];
+    const tokens = [token_file, restless].map((token_file) => ({ role: 'read', token_file }));
+    const { file, accepts } = await running({ tokens });
+    replace(file, 'node_id: [');
+    let writes = 0;
+    const timer = setInterval(() => replace(restless, third + writes++), 1);
+    try {
+      replace(token_file, second);
+      await eventually(async () => expect(await accepts(first)).toBe(false));
+    } finally {
+      clearInterval(timer);
+    }
+  });
+
+  it('takes two tokens that are swapped one after the other', async () => {
+    const files = [fileWith(first), fileWith(second)];
+    const { node, errors } = await running({ tokens: files.map((token_file) => ({ role: 'read', token_file })) });
+    replace(files[0], second);
+    await eventually(() => expect(errors()).toEqual([expect.stringContaining('differ from each other')]));
+    replace(files[1], first);
+    await eventually(() =>
+      expect(node.config.admin_api.tokens.map(({ token }) => token.reveal())).toEqual([second, first]),
+    );
+  });
+
+  it.each(['cluster_secret', 'encryption_key', 'previous_encryption_keys'])(
+    'warns once that a new %s needs a restart',
+    async (name) => {
+      const file = fileWith(key);
+      const { lines, polls } = await running({ security: { [`${name}_file`]: file } });
+      await eventually(() => expect(lines.map(({ message }) => message)).toContain('the configuration was reloaded'));
+      const warned = () =>
+        lines.filter(({ message }) => message.includes('after a restart')).map(({ fields }) => fields.restart);
+      await polls(2);
+      expect(warned()).toEqual([]);
+      replace(file, 'cd'.repeat(32));
+      await polls(3);
+      expect(warned()).toEqual([[`security.${name}`]]);
+    },
+  );
+
+  it("warns that a registry's new certificate needs a restart", async () => {
+    const ca_file = fileWith('one');
+    const lines: Line[] = [];
+    const config = {
+      node_id: 'a',
+      bind_addr: 'host',
+      transport: { type: 'memory' },
+      storage: { type: 'memory' },
+      admin_api: { enabled: false, api_key_file: fileWith('first') },
+      discovery: { type: 'consul', endpoints: ['https://127.0.0.1:1'], ca_file },
+    } as const;
+    const node = await createNode(config, { stateMachine: new Sum(), env: {}, logger: recordingLogger(lines) });
+    onTestFinished(() => node.stop());
+    node.watchConfig({ intervalMs: 10 });
+    let writes = 0;
+    await vi.waitFor(
+      () => {
+        replace(ca_file, `version ${writes++}`);
+        expect(lines).toContainEqual(
+          expect.objectContaining({ level: 'warn', fields: { restart: ['discovery.ca_file'] } }),
+        );
+      },
+      { timeout: 20_000, interval: 200 },
+    );
   });
 });
 

@@ -1,5 +1,12 @@
 import { X509Certificate } from 'node:crypto';
-import { accessControl, inspectCertificates, readCertificateFile, renewCertificate, tlsFiles } from '@raft/security';
+import {
+  accessControl,
+  inspectCertificates,
+  issueCertificate,
+  readCertificateFile,
+  renewCertificate,
+  tlsFiles,
+} from '@raft/security';
 import { afterAll, describe, expect, it, vi } from 'vitest';
 import { OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { sharedAuthority } from './support/authority.js';
@@ -122,4 +129,16 @@ describe('a certificate with an empty subject', () => {
     pki.issue('unit', { subject: '/OU=raft-read', names: 'DNS:monitor' });
     expect(callerWith('unit.crt')).toEqual({ name: 'DNS:monitor', role: 'read' });
   });
+});
+
+it.each([
+  ['a part with several fields', '/O=Corp/OU=PKI+CN=Corp', ''],
+  ['letters beyond ASCII', '/O=Müller/CN=証明', ''],
+  ['fields that forge does not know', '/DC=example/organizationIdentifier=VAT1/CN=Corp', ''],
+  ['trust settings', '/CN=Corp', ' -addtrust serverAuth -addtrust clientAuth'],
+])('openssl accepts what is issued by an authority that has %s', async (_, subject, trust) => {
+  pki.run(`req -x509 -key rsa.key -utf8 -multivalue-rdn -subj ${subject} -out corp.crt`);
+  const authority = { cert: String(pki.run(`x509 -in corp.crt${trust}`)), key: pki.text('rsa.key') };
+  pki.write('issued.crt', (await issueCertificate({ authority, nodeId: 'node-1' })).cert);
+  expect(String(pki.run('verify -CAfile corp.crt issued.crt'))).toContain('OK');
 });

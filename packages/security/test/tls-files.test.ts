@@ -136,6 +136,25 @@ describe('credentials from files', () => {
     ]);
   });
 
+  it('have no problem any more once the earlier files are back', async () => {
+    const files = await place();
+    const source = opened({ ...files, checkIntervalMs: 10 });
+    await writeCertificateFiles(files, second, replace);
+    await eventually(() => expect(source.current).toEqual(second));
+    writeFileSync(files.keyFile, first.key);
+    await eventually(() => expect(source.problem).toBeDefined());
+    writeFileSync(files.keyFile, second.key);
+    await eventually(() => expect(source.problem).toBeUndefined());
+  });
+
+  it('are reloaded although a file is written again and again with the same content', async () => {
+    const files = await place();
+    const source = opened({ ...files, checkIntervalMs: 20 });
+    await writeCertificateFiles(files, second, replace);
+    const timer = setInterval(() => writeFileSync(files.caFile, first.ca!), 1);
+    await eventually(() => expect(source.current).toEqual(second)).finally(() => clearInterval(timer));
+  });
+
   it('stay in use when OpenSSL rejects the new key as too small', async () => {
     const files = await place();
     const source = opened({ ...files, checkIntervalMs: 0 });

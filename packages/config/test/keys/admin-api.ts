@@ -8,7 +8,7 @@ import { listener, secureStatusOf, serving, statusOf } from '../support/admin.js
 import { authorityCertificate, certificateFiles, operatorCertificate } from '../support/certificates.js';
 import { outcomeOf } from '../support/outcome.js';
 import { problemsOf } from '../support/problems.js';
-import { type Observation, type Observations, reachesServer, readsSecret } from './observation.js';
+import { followsPolicy, type Observation, type Observations, reachesServer, readsSecret } from './observation.js';
 
 const withoutToken = 401;
 
@@ -178,4 +178,6 @@ export const adminTls: Observations<NonNullable<AdminAPIConfig['tls']>> = {
   cert_file: https,
   key_file: https,
   ca_file: https,
+  min_tls_version: followsPolicy,
+  cipher_suites: followsPolicy,
 };

@@ -1,4 +1,4 @@
-import { reachesServer, shownBy } from './observation.js';
+import { followsPolicy, reachesServer, shownBy } from './observation.js';
 
 const file = 'config/test/etcd-api.test.ts';
 const served = shownBy([file, 'is served only when enabled, at the configured address and with the configured limits']);
@@ -21,4 +21,10 @@ export const etcdApi = {
   max_connection_buffered_bytes: reachesServer,
 };
 
-export const etcdTls = { cert_file: secured, key_file: secured, ca_file: secured };
+export const etcdTls = {
+  cert_file: secured,
+  key_file: secured,
+  ca_file: secured,
+  min_tls_version: followsPolicy,
+  cipher_suites: followsPolicy,
+};

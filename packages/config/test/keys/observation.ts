@@ -56,3 +56,9 @@ export const readsSecret = shownBy(['config/test/secret-files.test.ts', 'is read
 
 /** For the limits of the servers, whose own tests show what their options do. */
 export const reachesServer = shownBy(['config/test/server-limits.test.ts', 'the limits of the servers reach them']);
+
+/** For the TLS versions and ciphers of the ports for clients. */
+export const followsPolicy = shownBy([
+  'config/test/tls-policy.slow.test.ts',
+  'each port follows its own policy, also after a renewal',
+]);

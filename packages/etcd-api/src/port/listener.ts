@@ -8,6 +8,7 @@ import { currentOf, type Settings } from '../options.js';
 import type { Connection, Router } from '../router.js';
 import { Http1Requests } from './http1-requests.js';
 import { startSession } from './http2-session.js';
+import { logRejectedCertificates } from './rejected-certificates.js';
 
 /** The first bytes of HTTP/2's preface. No method of HTTP/1.1 starts with them. */
 const http2Start = 'PRI';
@@ -33,6 +34,7 @@ export class Listener {
     this.#settings = settings;
     this.#router = router;
     this.#server = this.#createServer();
+    logRejectedCertificates(this.#server, logger);
     // HTTP/2 has no error for a whole connection that clients would show, so they see it closed and try another member.
     this.#server.maxConnections = settings.maxConnections;
     this.#server.on('drop', () =>

@@ -20,7 +20,10 @@ export class BackgroundRekey {
     const { signal } = this.#controller;
     try {
       const records = await rekey(signal);
-      logger.info({ records }, 'all records are encrypted with the key in use: previous keys are no longer needed');
+      logger.info(
+        { records },
+        'all records are encrypted with the key in use: previous keys are no longer needed. Freed space keeps the old records until the store is compacted',
+      );
     } catch (error) {
       if (signal.aborted) return;
       const message = 'older records could not be encrypted with the key in use; the next start tries again';

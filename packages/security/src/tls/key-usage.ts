@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { duplexPair } from 'node:stream';
-import { connect, createServer, type TLSSocket } from 'node:tls';
+import { connect, createSecureContext, createServer, type TLSSocket } from 'node:tls';
 import type { TlsCredentials } from '@raft/core';
 
 /** An end of a connection, by the name of its extended key usage (RFC 5280). */
@@ -44,10 +44,13 @@ async function lostUsages(current: TlsCredentials, next: TlsCredentials): Promis
  */
 async function refusedUsages({ cert, key, ca = '' }: TlsCredentials): Promise<Usage[]> {
   // OpenSSL reports only the last error. The chain itself is trusted here, so that an unknown issuer hides nothing.
-  const options = { cert, key, ca: ca + cert, allowPartialTrustChain: true, rejectUnauthorized: false };
+  const secureContext = createSecureContext({ cert, key, ca: ca + cert, allowPartialTrustChain: true });
+  const servername = 'self';
   const [near, far] = duplexPair();
-  const server = createServer({ ...options, requestCert: true });
-  const client = connect({ ...options, socket: near, checkServerIdentity: () => undefined });
+  const server = createServer({ requestCert: true, rejectUnauthorized: false });
+  // A server ignores `allowPartialTrustChain` among its own options.
+  server.addContext(servername, secureContext);
+  const client = connect({ socket: near, secureContext, servername, rejectUnauthorized: false });
   server.on('tlsClientError', (error) => client.destroy(error));
   server.on('secureConnection', (socket) => socket.on('error', () => {}));
   client.on('error', () => {});

@@ -1,0 +1,122 @@
+import tls from 'node:tls';
+import { adminServer } from '@raft/admin-http';
+import { loadConfig } from '@raft/config';
+import { etcdServer } from '@raft/etcd-api';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { OpensslFiles } from '../../../tooling/vitest/openssl.ts';
+import { secureContextOptions } from '../../wire/src/transport/tls.js';
+import { laxPortsWarning } from '../src/node/tls-policy.js';
+import { pemsIn, securedMember, servedAt } from './support/secured-member.js';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const pki = new OpensslFiles();
+afterAll(() => pki.remove());
+const issued = () => pemsIn(pki.issue('node', { names: 'DNS:a,IP:127.0.0.1' }));
+const pems = issued();
+
+const [strong, weak] = ['ECDHE-ECDSA-AES256-GCM-SHA384', 'ECDHE-ECDSA-AES128-SHA'];
+const only13 = { min_tls_version: 'TLSv1.3' };
+const onlyStrong = { cipher_suites: [strong] };
+
+/** The names of the ports that accept TLS 1.2 with this cipher. */
+async function accepting(ports: Record<string, number>, ciphers: string): Promise<string[]> {
+  const names = Object.keys(ports);
+  const served = await Promise.all(
+    names.map((name) => servedAt(ports[name], { ...pems, maxVersion: 'TLSv1.2', ciphers })),
+  );
+  return names.filter((_, i) => served[i] !== null);
+}
+
+it.each([
+  [{ admin: only13, etcd: onlyStrong }, ['peer', 'etcd'], ['peer']],
+  [{ admin: onlyStrong, etcd: only13 }, ['peer', 'admin'], ['peer']],
+  [{ security: only13 }, ['admin', 'etcd'], ['admin', 'etcd']],
+])('each port follows its own policy, also after a renewal: %j', async (settings, withStrong, withWeak) => {
+  const { node, ports, replace, logged } = await securedMember(pems, settings);
+  for (let round = 0; round < 2; round++) {
+    expect([await accepting(ports, strong), await accepting(ports, weak)]).toEqual([withStrong, withWeak]);
+    for (const port of Object.values(ports)) expect(await servedAt(port, pems)).not.toBeNull();
+    replace(issued());
+    await node.reload();
+  }
+  expect(logged('warn').filter((line) => line.includes('TLS policy'))).toHaveLength('security' in settings ? 1 : 0);
+});
+
+it.each([
+  [{}, {}, undefined],
+  [only13, {}, 'min_tls_version'],
+  [only13, only13, undefined],
+  [only13, { cipher_suites: ['TLS_AES_256_GCM_SHA384'] }, undefined],
+  [onlyStrong, {}, 'cipher_suites'],
+  [onlyStrong, { cipher_suites: [strong, weak] }, 'cipher_suites'],
+  [onlyStrong, only13, undefined],
+  [{ cipher_suites: [strong, weak] }, onlyStrong, undefined],
+  [{ ...only13, cipher_suites: ['TLS_AES_256_GCM_SHA384'] }, only13, 'cipher_suites'],
+])('with security %j and ports %j, the warning names %s', async (policy, ofPorts, name) => {
+  const files = { cert_file: 'a.crt', key_file: 'a.key' };
+  const port = { enabled: true, tls: { ...files, ...ofPorts } };
+  const source = { node_id: 'a', security: { enable_tls: true, ...files, ...policy }, admin_api: port, etcd_api: port };
+  const { config } = await loadConfig(source, { env: {} });
+  expect(laxPortsWarning(config)?.split(', set ')[1]).toBe(name && `admin_api.tls.${name}, etcd_api.tls.${name}`);
+});
+
+describe.each(['admin', 'etcd'])('under %s_api.tls', (port) => {
+  it('unknown ciphers stop the start, and the error names the key', async () => {
+    const starting = securedMember(pems, { [port]: { cipher_suites: ['NONSENSE'] } });
+    await expect(starting).rejects.toThrow(`${port}_api.tls.cipher_suites cannot be used`);
+  });
+
+  it('a policy without a certificate is warned of', async () => {
+    const { warnings } = await loadConfig(
+      { node_id: 'a', [`${port}_api`]: { tls: { ...only13, ...onlyStrong } } },
+      { env: {} },
+    );
+    expect(warnings.map(({ path }) => path)).toEqual([
+      `${port}_api.tls.min_tls_version`,
+      `${port}_api.tls.cipher_suites`,
+    ]);
+  });
+});
+
+it('etcdServer refuses a wrong policy', async () => {
+  const { node } = await securedMember(pems);
+  const options = { tls: { credentials: pems, minVersion: 'TLSv1', ciphers: 'NONSENSE' } };
+  expect(() => etcdServer(node, options)).toThrow(/tls.minVersion must .*; tls.ciphers must/);
+});
+
+it('an @raft/etcd-api that cannot follow a policy is refused, but only if there is one', async () => {
+  vi.doMock('@raft/etcd-api', async (original) => {
+    const real = await original();
+    return { ...real, etcdServer: (...args) => real.etcdServer(...args) };
+  });
+  onTestFinished(() => vi.doUnmock('@raft/etcd-api'));
+  await expect(securedMember(pems, { etcd: only13 })).rejects.toThrow('need a newer @raft/etcd-api');
+  expect((await securedMember(pems)).node.state).toBe('running');
+});
+
+it("Node's --tls-min-v1.3 raises the default, in code and in a configuration", async () => {
+  const { node } = await securedMember(pems);
+  // The flag does nothing but set this.
+  const before = tls.DEFAULT_MIN_VERSION;
+  tls.DEFAULT_MIN_VERSION = 'TLSv1.3';
+  onTestFinished(() => {
+    tls.DEFAULT_MIN_VERSION = before;
+  });
+  const servers = [
+    adminServer(node, { port: 0, tls: { credentials: pems } }),
+    etcdServer(node, { port: 0, tls: pems }),
+  ];
+  for (const server of servers) {
+    onTestFinished(() => server.stop());
+    await server.start();
+    const port = Number(new URL(server.url).port);
+    expect(await servedAt(port, pems)).toBe(pems.cert);
+    expect(await servedAt(port, { ...pems, minVersion: 'TLSv1.2', maxVersion: 'TLSv1.2' })).toBeNull();
+  }
+  expect(secureContextOptions({ credentials: pems }).minVersion).toBe('TLSv1.3');
+  vi.resetModules();
+  const { config } = await (await import('../src/load.js')).loadConfig({ node_id: 'a' }, { env: {} });
+  const groups = [config.security, config.admin_api.tls, config.etcd_api.tls];
+  expect(groups.map(({ min_tls_version }) => min_tls_version)).toEqual(Array(3).fill('TLSv1.3'));
+});
