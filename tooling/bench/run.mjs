@@ -5,6 +5,8 @@ import { basename, join, resolve } from 'node:path';
 import { statusOf } from '../processes/family.mjs';
 import { checkArguments, forms, readArguments, rejectArguments } from '../scripts/lib/arguments.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
+import { checkMethod, originOf } from './figures/method.mjs';
+import { checkPlaces, figuresOf, published, writeFigures } from './figures/pages.mjs';
 import { formatTable } from './report/table.mjs';
 
 /**
@@ -33,6 +35,7 @@ import { formatTable } from './report/table.mjs';
 const usage = `npm run bench                                    lists the suites
 npm run bench -- --suite cluster                 runs one and prints a table; several are separated by commas
   --json                                         prints one object instead
+  --write                                        measures as the manual says, and replaces the suite's figures there
   --quick                                        a few short windows: a smoke test, not a measurement
   --clients 1,64  --bytes 16,256                 other loads
   --rounds 5  --seconds 2                        how many windows each, and how long
@@ -49,10 +52,11 @@ const cache = join(root, '.cache', 'bench');
 const { values } = readArguments(usage, {
   options: {
     suite: { type: 'string' },
-    json: { type: 'boolean', default: false },
-    quick: { type: 'boolean', default: false },
-    costs: { type: 'boolean', default: false },
-    profile: { type: 'boolean', default: false },
+    json: { type: 'boolean' },
+    write: { type: 'boolean' },
+    quick: { type: 'boolean' },
+    costs: { type: 'boolean' },
+    profile: { type: 'boolean' },
     clients: { type: 'string' },
     bytes: { type: 'string' },
     rounds: { type: 'string' },
@@ -65,7 +69,7 @@ const { values } = readArguments(usage, {
     keys: { type: 'string' },
     megabytes: { type: 'string' },
     data: { type: 'string' },
-    against: { type: 'string', multiple: true, default: [] },
+    against: { type: 'string', multiple: true },
   },
 });
 const { clients, bytes, keys, megabytes, nodes, rounds, seconds } = values;
@@ -73,14 +77,10 @@ checkArguments({ clients, bytes, keys, megabytes }, forms.integers, usage);
 checkArguments({ nodes, rounds }, forms.count, usage);
 checkArguments({ 'sync-ms': values['sync-ms'], 'network-ms': values['network-ms'] }, forms.integer, usage);
 checkArguments({ seconds }, forms.positive, usage);
-const checkouts = [{ suffix: '', root }, ...values.against.map(otherCheckout)];
+const checkouts = [{ suffix: '', root }, ...(values.against ?? []).map(otherCheckout)];
 
 const suitesWithConditions = ['catch-up', 'cluster', 'conditions', 'large-state', 'round-trips', 'stacks', 'stores'];
-const conditions = Object.fromEntries(
-  Object.entries({ nodes: values.nodes, syncMs: values['sync-ms'], networkMs: values['network-ms'] }).flatMap(
-    ([name, value]) => numbers(value)?.map((number) => [name, number]) ?? [],
-  ),
-);
+const hasConditions = Object.keys(conditionsOf(values)).length > 0;
 
 const suites = readdirSync(new URL('suites', import.meta.url)).map((file) => basename(file, '.mjs'));
 const wanted = values.suite?.split(',') ?? [];
@@ -88,26 +88,53 @@ const unknown = wanted.filter((suite) => !suites.includes(suite));
 if (unknown.length > 0) {
   process.stderr.write(`unknown suite "${unknown.join(', ')}"; choose from: ${suites.join(', ')}\n`);
   process.exitCode = 1;
-} else if (Object.keys(conditions).length > 0 && !wanted.every((suite) => suitesWithConditions.includes(suite))) {
+} else if (values.write) {
+  await measureAndWrite();
+} else if (hasConditions && !wanted.every((suite) => suitesWithConditions.includes(suite))) {
   process.stderr.write(`--nodes, --sync-ms and --network-ms work only with: ${suitesWithConditions.join(', ')}\n`);
   process.exitCode = 1;
 } else if (wanted.length === 0) {
   for (const suite of suites) process.stdout.write(`${suite.padEnd(12)} ${(await load(suite)).about}\n`);
 } else {
-  for (const suite of wanted) await measure(suite);
+  for (const suite of wanted) await measure(suite, values);
 }
 
-/** @param {string} suite */
-async function measure(suite) {
+async function measureAndWrite() {
+  orRefuse(() => {
+    if (wanted.length === 0) throw new Error(`--write needs --suite with some of: ${[...published.keys()].join(',')}.`);
+    for (const suite of wanted) checkPlaces(root, suite);
+    for (const suite of wanted) checkMethod(suite, values, process);
+  });
+  const origin = originOf(root);
+  /** @type {Map<string, unknown>} */
+  const results = new Map();
+  for (const suite of wanted) results.set(suite, await measure(suite, figuresOf(suite).options));
+  const pages = orRefuse(() => writeFigures(root, results, origin));
+  process.stderr.write(`Wrote the figures of ${origin.release} to ${pages.join(', ')}.\n`);
+}
+
+/** Ends the script with the message of a step that throws. @template T @param {() => T} step @returns {T} */
+function orRefuse(step) {
+  try {
+    return step();
+  } catch (error) {
+    process.stderr.write(`${/** @type {Error} */ (error).message} No figure was written.\n`);
+    return process.exit(1);
+  }
+}
+
+/** Prints the result, and returns its data. @param {string} suite @param {typeof values} options */
+async function measure(suite, options) {
   await removeLeftovers();
   const folder = join(values.data ?? cache, `data-${process.pid}`);
   await mkdir(folder, { recursive: true });
   try {
     const { about, run } = await load(suite);
-    const result = await run(await contextOf(folder));
+    const result = await run(await contextOf(folder, options));
     const json = `${JSON.stringify({ suite, about, ...result.data, tables: result.tables })}\n`;
     const text = `${result.tables.map(formatTable).join('\n\n')}\n`;
     process.stdout.write(values.json ? json : text);
+    return result.data;
   } finally {
     await rm(folder, { recursive: true, force: true });
   }
@@ -131,28 +158,38 @@ async function removeLeftovers() {
 
 /**
  * @param {string} folder
+ * @param {typeof values} options
  * @returns {Promise<Context>}
  */
-async function contextOf(folder) {
-  const profiles = values.profile ? join(cache, 'profiles') : undefined;
+async function contextOf(folder, options) {
+  const { quick = false, costs = false } = options;
+  const profiles = options.profile ? join(cache, 'profiles') : undefined;
   if (profiles !== undefined) await mkdir(profiles, { recursive: true });
   return {
     folder,
     checkouts,
-    transports: values.transport?.split(','),
-    storages: values.storage?.split(','),
-    clients: numbers(values.clients),
-    bytes: numbers(values.bytes),
-    keys: numbers(values.keys),
-    megabytes: numbers(values.megabytes),
-    conditions,
-    quick: values.quick,
-    rounds: Number(values.rounds ?? (values.quick ? 1 : 5)),
-    windowMs: 1_000 * Number(values.seconds ?? (values.quick ? 0.2 : 2)),
-    costs: values.costs,
+    transports: options.transport?.split(','),
+    storages: options.storage?.split(','),
+    clients: numbers(options.clients),
+    bytes: numbers(options.bytes),
+    keys: numbers(options.keys),
+    megabytes: numbers(options.megabytes),
+    conditions: conditionsOf(options),
+    quick,
+    rounds: Number(options.rounds ?? (quick ? 1 : 5)),
+    windowMs: 1_000 * Number(options.seconds ?? (quick ? 0.2 : 2)),
+    costs,
     profiles,
     log: (line) => process.stderr.write(`${line}\n`),
   };
+}
+
+/** @param {typeof values} options */
+function conditionsOf(options) {
+  const given = { nodes: options.nodes, syncMs: options['sync-ms'], networkMs: options['network-ms'] };
+  return Object.fromEntries(
+    Object.entries(given).flatMap(([name, value]) => (value === undefined ? [] : [[name, Number(value)]])),
+  );
 }
 
 /** @param {string} path */

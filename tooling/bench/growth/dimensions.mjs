@@ -113,7 +113,7 @@ const table = [
   ['watchers of one key', 100, 'a write', 50, watchers(() => 'hot')],
   ['watchers of a key each', 500, 'a write', 1_000, watchers((n) => `key/${n}`)],
   ['waiters for a lock', 100, 'a handover', 200, line(() => 1)],
-  ['permits, and as many waiters', 100, 'a handover', 20, line((size) => size)],
+  ['permits of a semaphore, and as many waiters', 100, 'a handover', 20, line((size) => size)],
   ['held locks', 20, 'an idle second', 5, heldLocks],
   ['delayed jobs', 2_000, 'a job', 300, backlog((n) => ({ delayMs: hourMs + n }))],
   ['groups with a job each', 2_000, 'a job', 300, backlog((n) => ({ group: `group-${n}` }))],

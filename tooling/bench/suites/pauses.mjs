@@ -12,8 +12,10 @@ export async function run(context) {
   const [keys = context.quick ? 3_000 : 300_000] = context.keys ?? [];
   const head = ['during', 'seconds', 'median ms', 'p90 ms', 'max ms', 'median over calm'];
   const tables = [];
+  const all = [];
   for (const { root, suffix } of context.checkouts) {
     const results = await measureChores(context, root, keys);
+    all.push(...results.map((result) => ({ ...result, name: result.name + suffix })));
     const calm = results[0]?.median ?? Number.NaN;
     const rows = results.map(({ name, seconds, median, p90, max }) => [
       name,
@@ -21,7 +23,7 @@ export async function run(context) {
     ]);
     tables.push({ title: `100 writes a second on the leader, with ${keys} keys${suffix}`, head, rows });
   }
-  return { data: { keys }, tables };
+  return { data: { keys, results: all }, tables };
 }
 
 /** @param {import('../run.mjs').Context} context @param {string} root @param {number} keys */

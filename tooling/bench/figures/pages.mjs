@@ -1,0 +1,107 @@
+/** `--write`: replaces the figures of suites in the manual and in the README. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { moreTables } from './more-tables.mjs';
+import { performanceTables } from './performance-tables.mjs';
+
+/**
+ * @typedef {object} Figures what the manual shows of a suite. Each function takes the `data` of that suite's result.
+ * @property {Record<string, string>} options of the command line, with which the suite is measured
+ * @property {string} head the first two lines of its table
+ * @property {(data: never) => string[][]} rows
+ * @property {Record<string, (data: never) => string[]>} [readme] the next cells of the README's rows, by their first
+ *
+ * @typedef {{ release: string, processor: string, system: string }} Origin
+ * @typedef {{ page: string, from: string, to: string, text: (data: never, origin: Origin) => string }} Place
+ *   what stands between `from` and the next `to` is replaced
+ */
+
+const tablesByPage = { 'docs/reference/performance.md': performanceTables, 'tooling/bench/README.md': moreTables };
+
+/** By suite. @type {Map<string, Figures & { page: string }>} */
+export const published = new Map(
+  Object.entries(tablesByPage).flatMap(([page, tables]) =>
+    Object.entries(tables).map(([suite, figures]) => [suite, { page, ...figures }]),
+  ),
+);
+
+/** @param {string} suite */
+export function figuresOf(suite) {
+  const figures = published.get(suite);
+  if (figures !== undefined) return figures;
+  throw new Error(`The manual has no table of "${suite}". Choose from: ${[...published.keys()].join(', ')}.`);
+}
+
+/** The arguments that measure a suite as the manual does. @param {string} suite */
+export function argumentsOf(suite) {
+  const options = Object.entries({ suite, ...figuresOf(suite).options });
+  return options.map(([name, value]) => `--${name} ${value}`).join(' ');
+}
+
+/** Throws unless the pages have a place for all figures of the suite. @param {string} root @param {string} suite */
+export function checkPlaces(root, suite) {
+  for (const place of placesOf(suite)) locate(readFileSync(join(root, place.page), 'utf8'), place);
+}
+
+/**
+ * Changes no page unless all figures and their places exist.
+ * @param {string} root
+ * @param {Map<string, unknown>} results the `data` of each suite
+ * @param {Origin} origin
+ * @returns {string[]} the pages
+ */
+export function writeFigures(root, results, origin) {
+  /** @type {Map<string, string>} */
+  const pages = new Map();
+  for (const [suite, data] of results) {
+    for (const place of placesOf(suite)) {
+      const text = pages.get(place.page) ?? readFileSync(join(root, place.page), 'utf8');
+      const { start, end } = locate(text, place);
+      try {
+        const figures = place.text(/** @type {never} */ (data), origin);
+        pages.set(place.page, text.slice(0, start) + figures + text.slice(end));
+      } catch (cause) {
+        const problem = /** @type {Error} */ (cause).message;
+        throw new Error(`The run of "${suite}" is incomplete: ${problem}. Repeat it on an idle machine.`, { cause });
+      }
+    }
+  }
+  for (const [page, text] of pages) writeFileSync(join(root, page), text);
+  return [...pages.keys()];
+}
+
+/** @param {string} suite @returns {Place[]} */
+function placesOf(suite) {
+  const { page, head, rows, readme = {} } = figuresOf(suite);
+  /** @type {Place} */
+  const table = {
+    page,
+    from: `<!-- npm run bench -- --suite ${suite} --write -->`,
+    to: `<!-- end of ${suite} -->`,
+    text(data, { release, processor, system }) {
+      const lines = rows(data).map((cells) => `|${cellsOf(cells)}`);
+      const caption = `Measured with ${release} on ${processor}, ${system} (\`${argumentsOf(suite)}\`).`;
+      return ['', head, ...lines, '', caption, ''].join('\n');
+    },
+  };
+  /** @type {Place[]} */
+  const readmeRows = Object.entries(readme).map(([label, cells]) => ({
+    page: 'README.md',
+    from: `| ${label} |`,
+    to: '\n',
+    text: (data, { release, processor }) => cellsOf([...cells(data), `${release} on ${processor}`]),
+  }));
+  return [table, ...readmeRows];
+}
+
+/** @param {string[]} cells */
+const cellsOf = (cells) => cells.map((cell) => (cell === '' ? ' |' : ` ${cell} |`)).join('');
+
+/** @param {string} text @param {Place} place */
+function locate(text, { page, from, to }) {
+  if (text.split(from).length !== 2) throw new Error(`${page} must contain "${from}" exactly once. Restore that.`);
+  const start = text.indexOf(from) + from.length;
+  const end = text.indexOf(to, start);
+  if (end === -1) throw new Error(`${page} lacks ${JSON.stringify(to)} after "${from}". Restore that.`);
+  return { start, end };
+}

@@ -1,0 +1,236 @@
+/** The tables of the manual's page on performance, and the README's rows, by suite. */
+import { median } from '../lib/statistics.mjs';
+import { find, findRow, fixed, integer, latencies, rateOver, rounded, twoDigits } from './cells.mjs';
+
+/**
+ * @typedef {import('./pages.mjs').Figures} Figures
+ * @typedef {{ rows: import('../lib/compare.mjs').Row[] }} Rates
+ * @typedef {Record<'kills' | 'transfers', Record<string, import('../lib/distribution.mjs').Distribution>>} Failovers
+ * @typedef {{ operation: string, on: string, isConcurrent: boolean }} CallKind
+ * @typedef {CallKind & { networkMs: number, limitMs: number, p50Ms: Record<string, number> }} Call
+ * @typedef {{ subject: string, networkMs: number, limitMs: number, timesMs: number[] }} CatchUp
+ * @typedef {{ calls: Call[], catchUps: CatchUp[] }} Distances
+ * @typedef {{ results: { name: string, size: number, operation: string, usual: number[], tenfold: number[] }[] }} Growth
+ * @typedef {{ rows: { subject: string, clients: number, jobsPerSecond: number, delayMs: { p50: number } }[] }} Jobs
+ */
+
+const etcd = 'etcd through the Go client';
+const remoteClient = 'joinCluster through @raft/client';
+const tunedHashicorp = 'hashicorp/raft, tuned';
+const ourStack = 'grpc + sqlite';
+const threeMembers = '@raft, three members';
+const durableBullMq = 'BullMQ, Redis with appendfsync always';
+
+/** @type {Figures} */
+const failover = {
+  options: { rounds: '2' },
+  head: '| event | median ms | worst of 10, ms |\n|---|--:|--:|',
+  rows(/** @type {Failovers} */ { kills, transfers }) {
+    const events = {
+      'The leader transfers leadership, as it does at `stop()`': transfers['grpc, on a follower'],
+      "The leader's process is killed": kills.grpc,
+      'The same, with 64 writers on a follower': kills['grpc, 64 writers'],
+      "The process of etcd's leader is killed": kills.etcd,
+      "The same, with 64 writers on a follower's HTTP gateway": kills['etcd, 64 writers'],
+    };
+    return Object.entries(events).map(([label, pauses]) => [label, integer(pauses?.median), integer(pauses?.max)]);
+  },
+  readme: {
+    "Writes resume after the leader's process is killed": (/** @type {Failovers} */ { kills }) => [
+      `${twoDigits(kills.grpc && kills.grpc.median / 1_000)} s`,
+      `etcd: ${twoDigits(kills.etcd && kills.etcd.median / 1_000)} s. After a silent loss, we too need 1 to 2 s.`,
+    ],
+  },
+};
+
+/** @type {Figures} */
+const lone = {
+  options: { rounds: '3', seconds: '1' },
+  head: '| subject | p50 ms | p99 ms | CPU ms per write |\n|---|--:|--:|--:|',
+  rows(/** @type {Rates} */ { rows }) {
+    const subjects = {
+      '`joinCluster`': 'joinCluster',
+      '`joinCluster`, from another process through `@raft/client`': remoteClient,
+      'the least Node program, without Raft': 'Node without Raft',
+      'etcd, through its Go client': etcd,
+      'hashicorp/raft, tuned': tunedHashicorp,
+    };
+    return Object.entries(subjects).map(([label, subject]) => {
+      const row = findRow(rows, { subject });
+      return [label, ...latencies(row), rounded(row.median.cpuMicrosPerOperation / 1_000)];
+    });
+  },
+};
+
+/** The name of this subject includes its version. @param {string} subject */
+const isEtcd = (subject) => subject.startsWith('etcd ');
+
+/** @param {Call[]} calls @param {CallKind} kind @param {number} networkMs */
+function callCells(calls, kind, networkMs) {
+  const { limitMs, p50Ms } = find(calls, { networkMs, ...kind });
+  const etcdMs = Object.entries(p50Ms).find(([subject]) => isEtcd(subject))?.[1];
+  return [integer(limitMs), rounded(p50Ms[ourStack]), rounded(etcdMs)];
+}
+
+/** @param {CatchUp[]} catchUps @param {number} networkMs */
+function catchUpCells(catchUps, networkMs) {
+  const ours = find(catchUps, { networkMs, subject: ourStack });
+  const theirs = find(
+    catchUps.filter(({ subject }) => isEtcd(subject)),
+    { networkMs },
+  );
+  return [ours.limitMs, median(ours.timesMs), median(theirs.timesMs)].map(integer);
+}
+
+const callKinds = {
+  'a read on the leader': { operation: 'read', on: 'leader', isConcurrent: false },
+  'concurrent reads on the leader': { operation: 'read', on: 'leader', isConcurrent: true },
+  'concurrent reads on a follower': { operation: 'read', on: 'follower', isConcurrent: true },
+  'a write on the leader': { operation: 'write', on: 'leader', isConcurrent: false },
+  'concurrent writes on the leader': { operation: 'write', on: 'leader', isConcurrent: true },
+  'a write on a follower': { operation: 'write', on: 'follower', isConcurrent: false },
+  'concurrent writes on a follower': { operation: 'write', on: 'follower', isConcurrent: true },
+};
+
+/** @type {Figures} */
+const roundTrips = {
+  options: { rounds: '3', seconds: '4' },
+  head: '| | limit at 2 ms | ours | etcd | limit at 30 ms | ours | etcd |\n|---|--:|--:|--:|--:|--:|--:|',
+  rows: (/** @type {Distances} */ { calls, catchUps }) => [
+    ...Object.entries(callKinds).map(([label, kind]) => [
+      label,
+      ...callCells(calls, kind, 2),
+      ...callCells(calls, kind, 30),
+    ]),
+    ['a restarted follower catches up on 3,000 writes', ...catchUpCells(catchUps, 2), ...catchUpCells(catchUps, 30)],
+  ],
+  readme: {
+    'Concurrent reads on the leader, with 30 ms between members': (/** @type {Distances} */ { calls }) => {
+      const [limit, ours, theirs] = callCells(calls, callKinds['concurrent reads on the leader'], 30);
+      return [`${ours} ms`, `etcd: ${theirs} ms. One round trip takes ${limit} ms.`];
+    },
+  },
+};
+
+/** @type {Figures} */
+const peers = {
+  options: { rounds: '3', seconds: '1' },
+  head: "| subject | clients | writes/s | p50 ms | p99 ms | × tuned hashicorp/raft | leader's resident MiB |\n|---|--:|--:|--:|--:|--:|--:|",
+  rows(/** @type {Rates} */ { rows }) {
+    const subjects = {
+      '`joinCluster`': 'joinCluster',
+      '`joinCluster` on a follower': 'joinCluster on a follower',
+      'TCP, SQLite, counter': 'tcp + sqlite + counter',
+      'hashicorp/raft at its defaults': 'hashicorp/raft',
+    };
+    return Object.entries(subjects).flatMap(([label, subject]) =>
+      [1, 64, 1_024].map((clients) => {
+        const row = findRow(rows, { subject, clients });
+        return [
+          clients === 1 ? label : '',
+          integer(clients),
+          integer(row.median.operationsPerSecond),
+          ...latencies(row),
+          rateOver(row, tunedHashicorp),
+          integer(row.median.firstResidentBytes / 2 ** 20),
+        ];
+      }),
+    );
+  },
+};
+
+/** @param {number} clients */
+const remotePuts =
+  (clients) =>
+  (/** @type {Rates} */ { rows }) => {
+    const row = findRow(rows, { subject: remoteClient, operation: 'put', clients });
+    return [`${twoDigits(row.median.operationsPerSecond)}/s`, `${rateOver(row, etcd)} times the rate of etcd`];
+  };
+
+const mapOperations = /** @type {const} */ (['put', 'get']);
+const mapClients = [1, 64, 256];
+
+/** @type {Figures} */
+const remote = {
+  options: { rounds: '3', seconds: '1' },
+  head: '| operation | clients | through `@raft/client`, ops/s | p50 ms | p99 ms | × etcd |\n|---|--:|--:|--:|--:|--:|',
+  rows: (/** @type {Rates} */ { rows }) =>
+    mapOperations.flatMap((operation) =>
+      mapClients.map((clients) => {
+        const row = findRow(rows, { subject: remoteClient, operation, clients });
+        const rate = integer(row.median.operationsPerSecond);
+        return [clients === 1 ? operation : '', integer(clients), rate, ...latencies(row), rateOver(row, etcd)];
+      }),
+    ),
+  readme: { 'Puts by 64 clients': remotePuts(64), 'Puts by 1 client': remotePuts(1) },
+};
+
+/** @type {Figures} */
+const etcdApi = {
+  options: { rounds: '3', seconds: '1' },
+  head: '| operation | × etcd, 1 client | 64 clients | 256 clients |\n|---|--:|--:|--:|',
+  rows(/** @type {Rates} */ { rows }) {
+    const subject = 'joinCluster through the Go client';
+    return mapOperations.map((operation) => [
+      operation,
+      ...mapClients.map((clients) => rateOver(findRow(rows, { subject, operation, clients }), etcd)),
+    ]);
+  },
+};
+
+/** @type {Figures} */
+const growth = {
+  options: {},
+  head: '| number of | usual | cost of | CPU time | bytes | entries | syncs |\n|---|--:|---|--:|--:|--:|--:|',
+  rows: (/** @type {Growth} */ { results }) =>
+    results.map(({ name, size, operation, usual, tenfold }) => [
+      name,
+      integer(size),
+      operation,
+      ...tenfold.map((cost, kind) => fixed(cost / (usual[kind] ?? Number.NaN))),
+    ]),
+};
+
+/** @type {Figures} */
+const jobs = {
+  options: { rounds: '3', seconds: '2' },
+  head: '| queue | jobs/s, 1 client | 64 clients | delay p50 ms, 1 client | 64 clients |\n|---|--:|--:|--:|--:|',
+  rows(/** @type {Jobs} */ { rows }) {
+    const subjects = {
+      'one member': '@raft, one member',
+      'three members': threeMembers,
+      'BullMQ, Redis at its defaults, which can lose jobs': 'BullMQ, Redis at its defaults (not durable)',
+      'BullMQ, Redis with `appendfsync always`': durableBullMq,
+      'pg-boss': 'pg-boss, PostgreSQL',
+    };
+    return Object.entries(subjects).map(([label, subject]) => {
+      const loads = [1, 64].map((clients) => find(rows, { subject, clients }));
+      return [
+        label,
+        ...loads.map(({ jobsPerSecond }) => integer(jobsPerSecond)),
+        ...loads.map(({ delayMs }) => rounded(delayMs.p50)),
+      ];
+    });
+  },
+  readme: {
+    'Jobs with 64 clients': (/** @type {Jobs} */ { rows }) => {
+      const ours = find(rows, { subject: threeMembers, clients: 64 }).jobsPerSecond;
+      const theirs = find(rows, { subject: durableBullMq, clients: 64 }).jobsPerSecond;
+      return [
+        `${twoDigits(ours)}/s`,
+        `${fixed(ours / theirs)} times the rate of BullMQ on one Redis that syncs every write`,
+      ];
+    },
+  },
+};
+
+export const performanceTables = {
+  failover,
+  lone,
+  'round-trips': roundTrips,
+  peers,
+  remote,
+  'etcd-api': etcdApi,
+  growth,
+  jobs,
+};
