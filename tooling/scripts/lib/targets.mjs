@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { buildAloud } from './build.mjs';
+import { lint } from './lint.mjs';
 import { compiler, localTool } from './local-tools.mjs';
 import { withProjects } from './test-arguments.mjs';
 import { root } from './workspace.mjs';
@@ -43,8 +44,8 @@ export const targets = {
     command: (args) => ({ ...vitest('quick', args), cwd: process.cwd() }),
   },
   'test:all': { needsBuild: true, drivers: allDrivers, command: (args) => vitest('all', args) },
-  lint: { needsBuild: false, command: (args) => biome(['--error-on-warnings', ...args]) },
-  'lint:fix': { needsBuild: false, command: (args) => biome(['--write', ...args]) },
+  lint: { needsBuild: false, run: (args) => lint(['--error-on-warnings', ...args], []) },
+  'lint:fix': { needsBuild: false, run: (args) => lint(['--write', ...args], ['--fix']) },
   typecheck: {
     needsBuild: true,
     command: (args) => compiler(['-b', 'tsconfig.json', 'tsconfig.check.json', ...args]),
@@ -81,9 +82,4 @@ function script(path) {
 /** @param {'quick' | 'all'} set @param {string[]} args */
 export function vitest(set, args) {
   return { ...localTool('vitest/vitest.mjs', ['run', ...withProjects(args)]), env: { RAFT_TESTS: set } };
-}
-
-/** @param {string[]} args */
-function biome(args) {
-  return localTool('@biomejs/biome/bin/biome', ['check', ...args]);
 }
