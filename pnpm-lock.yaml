@@ -1109,6 +1109,9 @@ importers:
       better-sqlite3:
         specifier: ^12.11.1
         version: 12.11.1
+      fast-check:
+        specifier: ^4.10.2
+        version: 4.10.2
 
   packages/state-machine:
     dependencies:
@@ -1244,7 +1247,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/wire':
-        specifier: workspace:>=0.6.1
+        specifier: workspace:^
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1272,7 +1275,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:>=0.6.0
+        specifier: workspace:^
         version: link:../wire
     devDependencies:
       '@raft/core':

@@ -1,10 +1,16 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { request } from 'node:https';
+import { Agent, request } from 'node:https';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { run as raft } from '@raft/cli';
-import { createAuthority, issueCertificate, issueClientCertificate, writeCertificateFiles } from '@raft/security';
+import {
+  createAuthority,
+  issueCertificate,
+  issueClientCertificate,
+  revokeCertificates,
+  writeCertificateFiles,
+} from '@raft/security';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { endAll, run } from './programs.ts';
@@ -12,7 +18,7 @@ import { endAll, run } from './programs.ts';
 const folder = mkdtempSync(join(tmpdir(), 'raft-authentication-'));
 const [port, adminPort] = await freePorts(2);
 const authority = await createAuthority({ keyBits: 2048 });
-const [certFile, keyFile, caFile, configFile] = ['a.crt', 'a.key', 'ca.crt', 'a.json'].map((name) =>
+const [certFile, keyFile, caFile, crlFile, configFile] = ['a.crt', 'a.key', 'ca.crt', 'ca.crl', 'a.json'].map((name) =>
   join(folder, name),
 );
 const [admin, reader, alice] = ['admin', 'reader', 'alice'].map((name) => ({
@@ -26,7 +32,7 @@ function configure(tokens: Record<string, string>, enabled = true) {
     bind_port: adminPort,
     enable_auth: true,
     tokens: Object.entries(tokens).map(([name, role]) => ({ name, role, token: `token-of-${name}` })),
-    tls: { cert_file: certFile, key_file: keyFile, ca_file: caFile },
+    tls: { cert_file: certFile, key_file: keyFile, ca_file: caFile, crl_file: crlFile },
   };
   const parts = { peers: ['a=memory:1'], transport: { type: 'memory' }, storage: { type: 'memory' } };
   writeFileSync(configFile, JSON.stringify({ http: { port }, consensus: { node_id: 'a', ...parts, admin_api } }));
@@ -51,6 +57,7 @@ beforeAll(async () => {
     { certFile, keyFile, caFile },
     await issueCertificate({ authority, nodeId: 'a', hosts: ['127.0.0.1'] }),
   );
+  writeFileSync(crlFile, revokeCertificates({ authority }).crl);
   configure({ admin: 'admin', reader: 'read', alice: 'user' });
   node = run('node', [configFile]);
   await node.prints(/"serving"/);
@@ -127,6 +134,16 @@ it('an open watch ends when its token is removed', async () => {
   const rest = await text(revoked);
   expect([rest.includes('RAFT_UNAUTHENTICATED'), rest.includes('a/later')]).toEqual([true, false]);
   expect(await kept.some((chunk) => chunk.includes('a/later'))).toBe(true);
+}, 30_000);
+
+it('a revoked certificate loses its open watch, and cannot resume its session', async () => {
+  const { cert, key } = await issueClientCertificate({ authority, name: 'carol', role: 'write' });
+  const carol = { cert, key, agent: new Agent() };
+  expect(await statusOf('PUT /kv/c', carol, 1)).toBe(201);
+  const watch = text(await open('GET /watch?prefix=c', carol));
+  writeFileSync(crlFile, revokeCertificates({ authority, certs: [cert] }).crl);
+  await expect(watch).rejects.toThrow('aborted');
+  expect(await statusOf('PUT /kv/c', carol, 2)).toBe(401);
 }, 30_000);
 
 it('does not start with authentication that it cannot enforce', async () => {

@@ -1,3 +1,4 @@
+import { constants } from 'node:crypto';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import { type AddressInfo, isIP, type Socket } from 'node:net';
@@ -64,6 +65,8 @@ export function adminServer(node: AnyNode, options: AdminServerOptions = {}): Ad
 const portProperty = Symbol.for('@raft/admin-http.port');
 
 class Server implements AdminServer {
+  /** Tells `@raft/config` that this version enforces revocation lists. */
+  readonly guardsConnections = true;
   readonly #api;
   readonly #clients: ClientGateway;
   readonly #connections: Connections;
@@ -104,6 +107,10 @@ class Server implements AdminServer {
       this.#server = server;
       server.on('secureConnection', (socket) => logRejectedCertificate(socket, this.#logger));
       const { credentials } = tls;
+      // A withdrawn certificate counts as none, because the client may still have a token.
+      if ('current' in credentials) {
+        server.prependListener('secureConnection', (socket) => credentials.guardConnection?.(socket));
+      }
       const renew = (): void => server.setSecureContext(secureOptions(tls));
       this.#endTls = 'onChange' in credentials ? credentials.onChange(renew) : () => {};
     }
@@ -213,7 +220,10 @@ function secureOptions({
 }: TlsOptions): ServerOptions {
   const { cert, key, ca } = 'current' in credentials ? credentials.current : credentials;
   // A client certificate is optional, because a client can also use a token.
-  const asks = { requestCert: mutual && ca !== undefined, rejectUnauthorized: false };
+  const requestCert = mutual && ca !== undefined;
+  // A resumed session would skip the check of the certificate, and a renegotiation could swap it.
+  const checksOnce = { secureOptions: constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTIATION };
+  const asks = { requestCert, rejectUnauthorized: false, ...(requestCert && checksOnce) };
   return { cert, key, minVersion, ...(ca !== undefined && { ca }), ...(ciphers !== undefined && { ciphers }), ...asks };
 }
 

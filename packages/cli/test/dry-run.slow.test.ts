@@ -73,6 +73,7 @@ const table: readonly (readonly [string, string, string, RegExp])[] = [
   ['dev', '--data @/dev', '--nodes 0', /whole number/],
   ['certs init', '--dir @/new', '--dir @/certs', /already exists/],
   ['certs issue', 'b --dir @/certs', 'a --dir @/certs', /already exists/],
+  ['certs revoke', 'a --dir @/certs', 'b --dir @/certs', /b\.crt/],
   ['certs renew', 'a --dir @/certs', 'b --dir @/certs', /b\.(crt|key)/],
   ['context add', 'other --endpoint http://127.0.0.1:9', 'other', /--endpoint/],
   ['context use', 'second', 'other', /no context/],

@@ -116,6 +116,7 @@ it('every command prints JSON with -o json', async () => {
       'backup verify | @/backup',
     ],
     ...['certs init | --dir @', 'certs issue | n --dir @', 'certs renew | n --dir @', 'certs inspect | @/n.crt'],
+    'certs revoke | n --dir @',
     ...['context add | c -e localhost:1', 'context use | c', 'context list', 'context remove | c'],
     ...['leader stepdown | --dry-run', 'leader transfer | --to a', `member update | a ${a}`],
     ...[

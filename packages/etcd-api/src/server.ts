@@ -29,6 +29,8 @@ export function etcdServer(node: MapNode, options: EtcdServerOptions = {}): Etcd
 Reflect.defineProperty(etcdServer, Symbol.for('@raft/etcd-api.tlsPolicy'), { value: true });
 
 class Server implements EtcdServer {
+  /** Tells `@raft/config` that this version enforces revocation lists. */
+  readonly guardsConnections = true;
   readonly #router: Router;
   readonly #listener: Listener;
   readonly #stopped = new AbortController();

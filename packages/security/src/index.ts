@@ -38,4 +38,5 @@ export {
   type RekeyResult,
 } from './encryption/storage.js';
 export { credentialRoleOf, type UserAccessRequest, type UserPrincipal } from './frozen.js';
+export { type RevokeOptions, type RevokeResult, revokeCertificates } from './revocation/revoke.js';
 export { type CertificateExpiry, type TlsFiles, type TlsFilesOptions, tlsFiles } from './tls/tls-files.js';

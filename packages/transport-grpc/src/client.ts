@@ -5,7 +5,7 @@ import { Duplex } from 'node:stream';
 import { connect as connectTls } from 'node:tls';
 import type { PeerAddress, TlsOptions } from '@raft/core';
 import { grpcContentType } from '@raft/wire/grpc';
-import { clientOptions, type DialEvents, hostAndPort, type TransportSettings } from '@raft/wire/transport';
+import { clientOptions, type DialEvents, guardPeer, hostAndPort, type TransportSettings } from '@raft/wire/transport';
 import { MessageStream } from './message-stream.js';
 import { raftTransport } from './service.js';
 import { framesOver, StreamConnection } from './stream-connection.js';
@@ -101,7 +101,10 @@ function openSocket(
   // Node would throw as well, and leave a handle open.
   if (port < 1 || port > 65_535) throw new RangeError(`there is no port ${port}`);
   if (tls === undefined) return connect({ host, port, lookup });
-  return connectTls({ host, port, lookup, servername: serverName, ALPNProtocols: ['h2'], ...clientOptions(tls, id) });
+  const options = { host, port, lookup, servername: serverName, ALPNProtocols: ['h2'], ...clientOptions(tls, id) };
+  const socket = connectTls(options);
+  // HTTP/2 takes the socket over in this same event, and Node aborts the process if it is destroyed by then.
+  return socket.once('secureConnect', () => process.nextTick(guardPeer, socket, tls));
 }
 
 /** Calls `onEnd` when the call is over, after `onError` unless the peer has ended it with the status OK. */

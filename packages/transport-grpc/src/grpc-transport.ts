@@ -29,6 +29,9 @@ export function grpcTransport({ reflection = false, ...options }: GrpcTransportO
 }
 
 class GrpcTransport extends MessageTransport {
+  /** Tells `@raft/config` that this version enforces revocation lists. */
+  readonly guardsConnections = true;
+
   constructor(
     settings: TransportSettings,
     private readonly unaryCalls: UnaryCalls,

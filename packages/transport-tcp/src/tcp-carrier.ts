@@ -8,6 +8,7 @@ import {
   clientOptions,
   type DialEvents,
   Entrance,
+  guardPeer,
   OpenSockets,
   type TransportSettings,
 } from '@raft/wire/transport';
@@ -60,7 +61,9 @@ export class TcpCarrier implements Carrier {
       // Node would throw as well, and leave a handle open.
       if (port < 1 || port > 65_535) throw new RangeError(`there is no port ${port}`);
       if (tls === undefined) return connect(where, onReady);
-      const socket = connectTls({ ...where, ...clientOptions(tls, id) }, onReady);
+      const socket = connectTls({ ...where, ...clientOptions(tls, id) }, () => {
+        if (guardPeer(socket, tls)) onReady();
+      });
       // Node ignores the `noDelay` option with TLS.
       return socket.setNoDelay(true);
     } catch (error) {

@@ -1,3 +1,4 @@
+import { constants } from 'node:crypto';
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { TlsSource } from '@raft/core';
@@ -25,11 +26,15 @@ export class HttpServer {
     }
     // A client certificate is optional, because a client can also use a token.
     const asks = { requestCert: tls.current.ca !== undefined, rejectUnauthorized: false };
+    // A resumed session would skip the check of the certificate, and a renegotiation could swap it.
+    const secureOptions = constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTIATION;
+    const context = () => ({ ...tls.current, ...(asks.requestCert && { secureOptions }) });
     const server = createSecureServer(
-      { ...limits, ...tls.current, ...asks, handshakeTimeout: limits.headersTimeout },
+      { ...limits, ...context(), ...asks, handshakeTimeout: limits.headersTimeout },
       onRequest,
     );
-    tls.onChange(() => server.setSecureContext(tls.current));
+    server.prependListener('secureConnection', (socket) => tls.guardConnection?.(socket));
+    tls.onChange(() => server.setSecureContext(context()));
     this.#server = server;
   }
 

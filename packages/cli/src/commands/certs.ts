@@ -16,6 +16,8 @@ import {
   writeCertificateFiles,
 } from '@raft/security';
 import { type Command, Option } from 'commander';
+import { keepReplaced } from '../certs/replaced.js';
+import { revoke } from '../certs/revoke.js';
 import { readKeyPair } from '../connection/tls.js';
 import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
@@ -128,11 +130,24 @@ export function addCertificateCommands(program: Command, { io, act }: Shell): vo
         const renewed = await renewCertificate({ authority, cert, ...(hosts.length > 0 && { hosts }) });
         await checkWritable(dir);
         if (invocation.isDry(`renew the certificate of ${name} in ${dir}`)) return ExitCode.healthy;
+        await keepReplaced(dir, name, cert);
         await writeCertificateFiles(files, renewed, { replace: true });
         const details = { ...files, ...inspectCertificates(renewed.cert)[0] };
         const [before, after] = [cert, renewed.cert].map((pem) => inspectCertificates(pem)[0]?.hosts.join(', '));
         const change = hosts.length === 0 ? '' : ` for ${after}, in place of ${before}`;
         invocation.print.one('certificate', details, `${dir}/${name}.crt was renewed${change}`);
+        return ExitCode.healthy;
+      }),
+    );
+  withDir(certs.command('revoke'))
+    .argument(
+      '[certificates...]',
+      'certificate files, or names, which include what renew has replaced; none: only write the list',
+    )
+    .description("add certificates to ca.crl, the list for every node's security.crl_file")
+    .action(
+      act(async (targets: string[], { dir }: Folder, command: Command) => {
+        await revoke(targets, { dir, ...readAuthority(dir, io.env) }, Invocation.of(command, io));
         return ExitCode.healthy;
       }),
     );

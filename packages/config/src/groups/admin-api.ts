@@ -46,6 +46,9 @@ export const adminApi = group('The HTTP interface for operators.', {
     cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', path()),
     key_file: optionalKey('Its private key, as PEM.', path()),
     ca_file: optionalKey('The certificate authorities trusted for client certificates, as PEM.', path()),
+    crl_file: optionalKey('The revocation lists for client certificates.', path(), {
+      otherwise: '`security.crl_file`',
+    }),
     ...tlsPolicyKeys('on this port'),
   }),
   enable_auth: key('Require a token.', flag(), false),

@@ -18,6 +18,9 @@ export const etcdApi = group("etcd's v3 protocol, for a node whose state machine
     cert_file: optionalKey('The certificate, as PEM. It is reloaded when the file changes.', path()),
     key_file: optionalKey('Its private key, as PEM.', path()),
     ca_file: optionalKey('Require client certificates from these authorities, as PEM. They give the role.', path()),
+    crl_file: optionalKey('The revocation lists for client certificates.', path(), {
+      otherwise: '`security.crl_file`',
+    }),
     ...tlsPolicyKeys('on this port'),
   }),
   default_role: optionalKey(

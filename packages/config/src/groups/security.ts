@@ -30,6 +30,10 @@ export const security = group('Peer authentication, and encryption in transit an
   ca_file: optionalKey('The trusted certificate authorities, as PEM or DER, including the root.', path(), {
     otherwise: "the system's",
   }),
+  crl_file: optionalKey(
+    '[Revocation lists](security.md#revocation-lists), as `raft certs revoke` writes them. Replace the file, and revoked certificates lose their connections within seconds.',
+    path(),
+  ),
   enable_mtls: key(
     'Mutual TLS: a peer is accepted only under the `node_id` in its certificate. Implies `enable_tls`.',
     flag(),

@@ -7,6 +7,7 @@ import { forOperators } from './operator-words.js';
 import { adminAccessNames } from './option-names.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
+import { checkEnforces, crlFileOf } from './revocation.js';
 import { adminLimitsOf } from './server-limits.js';
 import { credentialsOf } from './tls.js';
 import { tlsPolicyOf } from './tls-policy.js';
@@ -45,6 +46,7 @@ export async function adminOf(config: ResolvedConfig, logger: Logger): Promise<C
         server.admission = { tls: tls?.credentials ?? null, admit: admitter(node, access.options.access) };
       }
       stop = () => started.stop();
+      checkEnforces(crlFileOf(api.tls, config.security), started, '@raft/admin-http');
       await started.start();
       logger.info({ url: started.url }, 'serving administrators');
     },

@@ -4,6 +4,7 @@ import type { ResolvedConfig } from '../schema/config.js';
 import { isWildcard, serverUrl } from '../values/address.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
+import { checkEnforces, crlFileOf } from './revocation.js';
 import { etcdLimitsOf } from './server-limits.js';
 import { credentialsOf } from './tls.js';
 import { tlsPolicyOf } from './tls-policy.js';
@@ -49,6 +50,7 @@ export async function etcdApiOf(
         ...(tls !== null && { tls: hasPolicy ? { credentials: tls.credentials, ...policy } : tls.credentials }),
       });
       stop = () => started.stop();
+      checkEnforces(crlFileOf(api.tls, config.security), started, '@raft/etcd-api');
       await started.start();
       logger.info({ url: started.url }, "serving etcd's protocol");
     },

@@ -2,6 +2,7 @@ import type { Logger, TlsOptions, TlsSource } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
+import { checkEnforces, crlFileOf } from './revocation.js';
 import { withSharedRejections } from './shared-rejections.js';
 import { tlsCompanion } from './tls-companion.js';
 
@@ -9,23 +10,33 @@ interface Files {
   readonly cert_file?: string | undefined;
   readonly key_file?: string | undefined;
   readonly ca_file?: string | undefined;
+  readonly crl_file?: string | undefined;
 }
 
 /** Credentials that are reloaded when their files change. Null without files; rejects if they are unusable. */
 export async function credentialsOf(
-  { cert_file: certFile, key_file: keyFile, ca_file: caFile }: Files,
+  port: Files,
   security: ResolvedConfig['security'],
   logger: Logger,
 ): Promise<(Companion & { readonly credentials: TlsSource }) | null> {
+  const { cert_file: certFile, key_file: keyFile, ca_file: caFile } = port;
   if (certFile === undefined || keyFile === undefined) return null;
   const { tlsFiles } = await load('@raft/security');
+  const crlFile = crlFileOf(port, security);
   const files = {
     certFile,
     keyFile,
+    crlFile,
     keyPassphrase: security.key_passphrase?.reveal(),
     ...(caFile !== undefined && { caFile }),
   };
   const credentials = withSharedRejections(logger, (own) => tlsFiles({ ...files, logger: own }));
+  try {
+    checkEnforces(crlFile, credentials, '@raft/security');
+  } catch (error) {
+    credentials.close();
+    throw error;
+  }
   // A port that serves the member's own certificate must not take one that the member rejects as a server's.
   const isVerified = (security.enable_tls || security.enable_mtls) && !security.skip_verify;
   if (isVerified && certFile === security.cert_file) credentials.requireUsage?.('serverAuth');

@@ -5,6 +5,7 @@ import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
 import { circuitLimits } from './resilience.js';
+import { checkEnforces, crlFileOf } from './revocation.js';
 import type { NodeTls } from './tls.js';
 
 /** A transport whose circuits to its peers can be changed. */
@@ -71,14 +72,19 @@ export async function transportOf(
   { tls, network }: TransportParts,
 ): Promise<AdjustableTransport | Transport> {
   const options = { ...transportOptions(config), ...(tls !== null && { tls: tls.options }) };
+  const crlFile = tls === null ? undefined : crlFileOf(config.security, config.security);
+  const checked = (made: AdjustableTransport): AdjustableTransport => {
+    checkEnforces(crlFile, made, `@raft/transport-${config.transport.type}`);
+    return made;
+  };
   switch (config.transport.type) {
     case 'grpc': {
       const { grpcTransport } = await load('@raft/transport-grpc');
-      return grpcTransport(options);
+      return checked(grpcTransport(options));
     }
     case 'tcp': {
       const { tcpTransport } = await load('@raft/transport-tcp');
-      return tcpTransport(options);
+      return checked(tcpTransport(options));
     }
     case 'memory':
       return memoryTransport({ network: network ?? new MemoryNetwork(), host: options.host, port: options.port });

@@ -12,6 +12,9 @@ export async function unreadableFiles(config: ResolvedConfig, given: Layer): Pro
     ...(config.security.enable_tls || config.security.enable_mtls ? tlsKeys('security') : []),
     ...(config.admin_api.enabled ? tlsKeys('admin_api.tls') : []),
     ...(config.etcd_api.enabled ? tlsKeys('etcd_api.tls') : []),
+    'security.crl_file',
+    ...(config.admin_api.enabled ? ['admin_api.tls.crl_file'] : []),
+    ...(config.etcd_api.enabled ? ['etcd_api.tls.crl_file'] : []),
     ...tlsKeys('discovery'),
     'discovery.kubeconfig',
   ];

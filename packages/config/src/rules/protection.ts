@@ -23,6 +23,14 @@ export const protectionRules: readonly Rule[] = [
     holds: ({ security }) => !security.enable_mtls || security.ca_file !== undefined,
   },
   {
+    key: 'security.crl_file',
+    must: 'be left out unless certificates are checked against a `ca_file`: that of `security` with TLS, of `admin_api.tls` or of `etcd_api.tls`',
+    holds: (config) =>
+      config.security.crl_file === undefined ||
+      (usesTls(config) && !config.security.skip_verify && config.security.ca_file !== undefined) ||
+      (config.admin_api.tls.ca_file ?? config.etcd_api.tls.ca_file) !== undefined,
+  },
+  {
     key: 'security.peer_names',
     must: 'have at least one name',
     holds: ({ security }) => security.peer_names?.length !== 0,
@@ -90,6 +98,11 @@ function tlsRules(api: 'admin_api' | 'etcd_api'): Rule[] {
       key: `${api}.tls.ca_file`,
       must: `be left out unless there is an \`${api}.tls.cert_file\``,
       holds: ({ [api]: { tls } }) => tls.ca_file === undefined || tls.cert_file !== undefined,
+    },
+    {
+      key: `${api}.tls.crl_file`,
+      must: `be left out unless there is an \`${api}.tls.ca_file\``,
+      holds: ({ [api]: { tls } }) => tls.crl_file === undefined || tls.ca_file !== undefined,
     },
   ];
 }

@@ -8,7 +8,14 @@ import { listener, secureStatusOf, serving, statusOf } from '../support/admin.js
 import { authorityCertificate, certificateFiles, operatorCertificate } from '../support/certificates.js';
 import { outcomeOf } from '../support/outcome.js';
 import { problemsOf } from '../support/problems.js';
-import { followsPolicy, type Observation, type Observations, reachesServer, readsSecret } from './observation.js';
+import {
+  followsPolicy,
+  type Observation,
+  type Observations,
+  reachesServer,
+  readsSecret,
+  revokes,
+} from './observation.js';
 
 const withoutToken = 401;
 
@@ -178,6 +185,7 @@ export const adminTls: Observations<NonNullable<AdminAPIConfig['tls']>> = {
   cert_file: https,
   key_file: https,
   ca_file: https,
+  crl_file: revokes,
   min_tls_version: followsPolicy,
   cipher_suites: followsPolicy,
 };

@@ -1,4 +1,4 @@
-import { followsPolicy, reachesServer, shownBy } from './observation.js';
+import { followsPolicy, reachesServer, revokes, shownBy } from './observation.js';
 
 const file = 'config/test/etcd-api.test.ts';
 const served = shownBy([file, 'is served only when enabled, at the configured address and with the configured limits']);
@@ -25,6 +25,7 @@ export const etcdTls = {
   cert_file: secured,
   key_file: secured,
   ca_file: secured,
+  crl_file: revokes,
   min_tls_version: followsPolicy,
   cipher_suites: followsPolicy,
 };

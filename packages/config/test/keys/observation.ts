@@ -54,6 +54,12 @@ export function handedOn(
 /** For every `…_file` key of a secret. */
 export const readsSecret = shownBy(['config/test/secret-files.test.ts', 'is read from its file, trimmed']);
 
+/** For every `crl_file`. */
+export const revokes = shownBy([
+  'config/test/revocation.slow.test.ts',
+  'each port has its own list, or else that of security',
+]);
+
 /** For the limits of the servers, whose own tests show what their options do. */
 export const reachesServer = shownBy(['config/test/server-limits.test.ts', 'the limits of the servers reach them']);
 

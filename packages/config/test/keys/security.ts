@@ -4,7 +4,7 @@ import { silentLogger, type TlsOptions } from '@raft/core';
 import { expect } from 'vitest';
 import { tlsOf } from '../../src/node/tls.js';
 import { certificateFiles } from '../support/certificates.js';
-import { handedOn, type Observation, type Observations, readsSecret, shownBy } from './observation.js';
+import { handedOn, type Observation, type Observations, readsSecret, revokes, shownBy } from './observation.js';
 
 const mutual = shownBy(['config/test/tls.slow.test.ts', 'nodes with enable_mtls talk to each other, and to nobody']);
 const encrypted = shownBy(['config/test/encryption.test.ts', 'hides what is stored from whoever has no key']);
@@ -34,6 +34,7 @@ export const security: Observations<SecurityConfig> = {
   cert_file: mutual,
   key_file: mutual,
   ca_file: mutual,
+  crl_file: revokes,
   enable_mtls: mutual,
   key_passphrase: shownBy([
     'config/test/tls.slow.test.ts',

@@ -1,4 +1,4 @@
-import { createAuthority, issueCertificate, issueClientCertificate } from '@raft/security';
+import { createAuthority, issueCertificate, issueClientCertificate, revokeCertificates } from '@raft/security';
 import { fileWith } from './files.js';
 
 /** Made once for a test file: new keys take seconds. */
@@ -21,6 +21,10 @@ export const authorityCertificate = async (): Promise<string> => (await authorit
 
 /** A certificate of a client with the role `admin`. */
 export const operatorCertificate = operator;
+
+/** The file of a list that revokes these certificates; it is gone after the test. */
+export const listFile = async (...certs: string[]): Promise<string> =>
+  fileWith(revokeCertificates({ authority: await authority(), certs }).crl);
 
 /** The files of a node's certificate, as a configuration names them; they are gone after the test. */
 export async function certificateFiles(nodeId: string) {

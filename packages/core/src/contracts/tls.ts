@@ -20,6 +20,14 @@ export interface TlsSource {
    * valid certificate whose key usage allows that, rather than take one whose usage does not.
    */
   requireUsage?(usage: 'serverAuth' | 'clientAuth'): void;
+  /**
+   * Transports and servers call it with each `TLSSocket`, right after its handshake. It destroys the socket within seconds once the other
+   * end's certificate is revoked, loses its authority, or expires. If that has happened already, it clears `socket.authorized`, sets
+   * `socket.authorizationError` and returns false, and the caller decides. Without it, certificates are checked only at the handshake.
+   *
+   * @param options `outlivesExpiry`: expiry does not end the connection. Default false.
+   */
+  guardConnection?(socket: object, options?: { readonly outlivesExpiry?: boolean }): boolean;
 }
 
 /** TLS options of a transport or server. */

@@ -1,3 +1,4 @@
+import { constants } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer as createHttp1Server } from 'node:http';
 import type { Http2Session } from 'node:http2';
@@ -15,6 +16,8 @@ const http2Start = 'PRI';
 /** A connection that has sent nothing for this long is closed. */
 const silentMs = 60_000;
 const graceMs = 1_000;
+/** A resumed session would skip the check of the client's certificate, and a renegotiation could swap it. */
+const secureOptions = constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTIATION;
 
 /** One port for HTTP/2 and HTTP/1.1, with or without TLS. The first bytes of a connection tell which it speaks. */
 export class Listener {
@@ -82,11 +85,14 @@ export class Listener {
     if (tls === undefined) return createServer(this.#accept);
     const context = () => {
       const { cert, key, ca } = currentOf(tls);
-      return { cert, key, ...this.#settings.tlsPolicy, ...(ca !== undefined && { ca }) };
+      return { cert, key, ...this.#settings.tlsPolicy, ...(ca !== undefined && { ca, secureOptions }) };
     };
     const requestCert = context().ca !== undefined;
     const options = { ...context(), requestCert, handshakeTimeout: 10_000, ALPNProtocols: ['h2', 'http/1.1'] };
-    const server = createTlsServer(options, this.#accept);
+    const server = createTlsServer(options, (socket) => {
+      if ('current' in tls && tls.guardConnection?.(socket) === false) socket.destroy();
+      else this.#accept(socket);
+    });
     // Node leaves a connection open whose handshake has timed out.
     server.on('tlsClientError', (_, socket) => socket.destroy());
     if ('onChange' in tls) this.#unsubscribe = tls.onChange(() => server.setSecureContext(context()));

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import type { TLSSocket } from 'node:tls';
 import {
   type LoggerLike,
   type RaftError,
@@ -14,8 +15,14 @@ import { notify } from '../notify.js';
 import { FileWatch } from './file-watch.js';
 import { RequiredUsages, type Usage } from './key-usage.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
+import { Withdrawals } from './withdrawals.js';
 
 export interface TlsFilesOptions extends CredentialFiles {
+  /**
+   * A file of revocation lists, as PEM, DER or base64, of at most 8 MiB. It needs `caFile`, and is reloaded like it. A list counts for the
+   * authority that has signed it, whatever its dates. Default: none.
+   */
+  readonly crlFile?: string | undefined;
   /**
    * Polling interval in milliseconds; 0: only `reload` reads the files again. A change takes effect once two polls
    * agree. Default 1,000.
@@ -33,7 +40,7 @@ export interface TlsFiles extends TlsSource {
   /** Why the current files were rejected; `undefined` when they are in use. */
   readonly problem: RaftError | undefined;
   /**
-   * Reads the files now, and resolves to whether the credentials changed. Rejects with `RAFT_INVALID_CONFIG` if they
+   * Reads the files now, and resolves to whether the credentials or lists changed. Rejects with `RAFT_INVALID_CONFIG` if they
    * are unusable; the current credentials then stay in use.
    */
   reload(): Promise<boolean>;
@@ -55,12 +62,13 @@ class WatchedTlsFiles implements TlsFiles {
   readonly #logger: LoggerLike;
   readonly #listeners = new Set<() => void>();
   readonly #watch: FileWatch | undefined;
+  readonly #withdrawals: Withdrawals;
   #current: TlsCredentials;
   #problem: RaftError | undefined;
   /** Serializes reloads, so that the last one wins. Never rejects. */
   #lastReload: Promise<unknown> = Promise.resolve();
 
-  constructor({ checkIntervalMs = 1000, logger = silentLogger, ...files }: TlsFilesOptions) {
+  constructor({ checkIntervalMs = 1000, logger = silentLogger, crlFile, ...files }: TlsFilesOptions) {
     this.#files = files;
     this.#logger = toLogger(logger ?? silentLogger);
     const paths = pathsOf(files);
@@ -73,6 +81,7 @@ class WatchedTlsFiles implements TlsFiles {
         'the TLS certificate has expired, and will be rejected. Renew it; a restart is not needed',
       );
     }
+    this.#withdrawals = new Withdrawals(this.#current, { crlFile, intervalMs: checkIntervalMs, logger: this.#logger });
     if (checkIntervalMs === 0) return;
     this.#watch = new FileWatch({ paths, intervalMs: checkIntervalMs, onChange: () => this.#onFilesChanged() });
   }
@@ -82,7 +91,7 @@ class WatchedTlsFiles implements TlsFiles {
   }
 
   get problem(): RaftError | undefined {
-    return this.#problem;
+    return this.#problem ?? this.#withdrawals.problem;
   }
 
   onChange(listener: () => void): () => void {
@@ -92,7 +101,19 @@ class WatchedTlsFiles implements TlsFiles {
     return () => void this.#listeners.delete(entry);
   }
 
-  reload(): Promise<boolean> {
+  guardConnection(socket: object, { outlivesExpiry = false } = {}): boolean {
+    // The contract has no type for it, because the core's types do not need Node's.
+    return this.#withdrawals.guard(socket as TLSSocket, outlivesExpiry);
+  }
+
+  async reload(): Promise<boolean> {
+    const reloads = [this.#reloadCredentials(), this.#withdrawals.reload()];
+    // Each takes effect even if the other is rejected.
+    await Promise.allSettled(reloads);
+    return (await Promise.all(reloads)).includes(true);
+  }
+
+  #reloadCredentials(): Promise<boolean> {
     const reload = this.#lastReload.then(() => this.#reload());
     this.#lastReload = Promise.allSettled([reload]);
     return reload;
@@ -125,6 +146,7 @@ class WatchedTlsFiles implements TlsFiles {
 
   close(): void {
     this.#watch?.stop();
+    this.#withdrawals.close();
   }
 
   async #reload(): Promise<boolean> {
@@ -144,6 +166,7 @@ class WatchedTlsFiles implements TlsFiles {
     const { cert, key, ca } = this.#current;
     if (next.cert === cert && next.key === key && next.ca === ca) return false;
     this.#current = next;
+    this.#withdrawals.adopt(next);
     const [own] = this.expiry();
     this.#logger.info({ ...own }, 'TLS credentials were reloaded');
     for (const listener of [...this.#listeners]) this.#notify(listener);
@@ -159,7 +182,7 @@ class WatchedTlsFiles implements TlsFiles {
   async #onFilesChanged(): Promise<boolean> {
     const before = this.#problem?.message;
     try {
-      await this.reload();
+      await this.#reloadCredentials();
       return true;
     } catch (error) {
       const message = reasonOf(error);
@@ -171,7 +194,8 @@ class WatchedTlsFiles implements TlsFiles {
 
 /**
  * Loads TLS credentials from PEM or DER files, for transports and servers. When the files are replaced, new connections use them.
- * Unusable files are rejected, and the current credentials stay in use.
+ * Unusable files are rejected, and the current credentials stay in use. An open connection ends when the other end's certificate is revoked
+ * or loses its authority, and a client's also when it expires.
  *
  * An expired certificate is accepted at start, so that the node can report it, but never replaces a valid one.
  * Nor does one whose key usage the peers of a transport would reject.

@@ -5,7 +5,7 @@ import { hostAndPort } from './address.js';
 import { LogThrottle } from './log-throttle.js';
 import { OpenSockets } from './open-sockets.js';
 import type { TransportSettings } from './options.js';
-import { acceptorContextOptions, onCredentialsChange, serverOptions } from './tls.js';
+import { acceptorContextOptions, guardPeer, onCredentialsChange, serverOptions } from './tls.js';
 
 export interface EntranceOptions {
   /** ALPN protocols to offer over TLS. Default: none. */
@@ -65,6 +65,7 @@ export class Entrance {
     const alpn = alpnProtocols === undefined ? {} : { ALPNProtocols: alpnProtocols };
     const server = createTlsServer({ noDelay, ...alpn, ...serverOptions(tls, connectionTimeoutMs) });
     server.on('secureConnection', (socket) => {
+      if (!guardPeer(socket, tls)) return;
       // A certificate signed by the CA identifies the connection as part of the cluster.
       if (socket.authorized) this.admit(socket);
       onSocket(socket);

@@ -46,8 +46,9 @@ export function secureContextOptions(tls: TlsOptions): SecureContextOptions {
 
 /** The context options to set on a server whenever its certificate changes. */
 export function acceptorContextOptions(tls: TlsOptions): SecureContextOptions {
-  // No session resumption: a resumed session would skip the certificate check.
-  return { ...secureContextOptions(tls), secureOptions: constants.SSL_OP_NO_TICKET };
+  // No session resumption: a resumed session would skip the certificate check. A renegotiation could swap the certificate.
+  const secureOptions = constants.SSL_OP_NO_TICKET | constants.SSL_OP_NO_RENEGOTIATION;
+  return { ...secureContextOptions(tls), secureOptions };
 }
 
 /** Server options. With `mutual`, a client needs a certificate signed by the CA. */
@@ -68,6 +69,22 @@ export function clientOptions(tls: TlsOptions, peerId: string): ConnectionOption
     rejectUnauthorized: !tls.skipVerify,
     checkServerIdentity: (_host, certificate) => wrongName(certificate, peerId, tls.peerNames),
   };
+}
+
+/**
+ * Call it right after the handshake, at both ends. The socket is destroyed if the peer's certificate is revoked or loses its authority,
+ * now or later. Returns false if that was now. Expiry ends nothing: members' certificates tend to expire together, which would stop
+ * the cluster.
+ */
+export function guardPeer(socket: TLSSocket, { credentials, skipVerify }: TlsOptions): boolean {
+  if (skipVerify || !isSource(credentials)) return true;
+  if (credentials.guardConnection?.(socket, { outlivesExpiry: true }) !== false) return true;
+  // An accepted socket has no listener for errors yet.
+  socket.on('error', () => {});
+  socket.destroy(
+    new Error(`the peer's certificate is no longer valid (${socket.authorizationError}): it needs a new one`),
+  );
+  return false;
 }
 
 /**

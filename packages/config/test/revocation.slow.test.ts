@@ -1,0 +1,110 @@
+import { request } from 'node:https';
+import { createNode, loadConfig } from '@raft/config';
+import { KvStateMachine } from '@raft/kv';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
+import { certificateFiles, listFile, operatorCertificate } from './support/certificates.js';
+import { fileWith } from './support/files.js';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+/** The package that behaves like a release without revocation lists. */
+const old = vi.hoisted(() => ({ name: '' }));
+
+vi.mock('../src/node/packages.js', async (importOriginal) => {
+  const original = await importOriginal();
+  const factories = ['tlsFiles', 'tcpTransport', 'grpcTransport', 'adminServer', 'etcdServer'];
+  const withoutGuard = (made: object) => {
+    Reflect.deleteProperty(made, 'guardsConnections');
+    return 'guardConnection' in made
+      ? { current: made.current, onChange: () => () => {}, close: () => made.close() }
+      : made;
+  };
+  async function load(name: string) {
+    const module = await original.load(name);
+    if (name !== old.name) return module;
+    const factory = factories.find((one) => one in module);
+    return { ...module, [factory]: (...args) => withoutGuard(module[factory](...args)) };
+  }
+  return { ...original, load };
+});
+
+/** Starts a node with TLS on all three ports, and resolves with the URLs of the two for clients. */
+async function start({ security = {}, admin = {}, etcd = {}, type = 'tcp' }) {
+  const tls = await certificateFiles('a');
+  const lines: Line[] = [];
+  const config = {
+    node_id: 'a',
+    bind_addr: '127.0.0.1',
+    bind_port: 0,
+    peers: [{ id: 'a', address: '127.0.0.1', port: 1 }],
+    transport: { type },
+    storage: { type: 'memory' },
+    security: { enable_mtls: true, ...tls, ...security },
+    admin_api: { bind_port: 0, enable_auth: true, tls: { ...tls, ...admin } },
+    etcd_api: { enabled: true, bind_port: 0, tls: { ...tls, ...etcd } },
+  };
+  const node = await createNode(config, {
+    env: {},
+    stateMachine: new KvStateMachine(),
+    logger: recordingLogger(lines),
+  });
+  onTestFinished(() => node.stop({ graceful: false }));
+  await node.start();
+  const [adminUrl, etcdUrl] = lines
+    .filter(({ message }) => message.startsWith('serving'))
+    .map(({ fields }) => fields.url);
+  return [`${adminUrl}/status`, `${etcdUrl}/version`];
+}
+
+async function acceptsOperator(url: string): Promise<boolean> {
+  const options = { ...(await operatorCertificate()), agent: false };
+  return new Promise((resolve) => {
+    const sent = request(url, options, (response) => resolve(response.resume().statusCode === 200));
+    sent.on('error', () => resolve(false)).end();
+  });
+}
+
+it('each port has its own list, or else that of security', async () => {
+  const [empty, revoking] = [
+    { crl_file: await listFile() },
+    { crl_file: await listFile((await operatorCertificate()).cert) },
+  ];
+  const accepted = async (lists: object) => Promise.all((await start(lists)).map(acceptsOperator));
+  expect(await accepted({ security: revoking, admin: empty })).toEqual([true, false]);
+  expect(await accepted({ security: revoking, etcd: empty })).toEqual([false, true]);
+  expect(await accepted({ admin: revoking, etcd: revoking })).toEqual([false, false]);
+});
+
+it.each(['security', 'admin', 'etcd'])('an unusable list of %s stops the start', async (port) => {
+  const crl_file = fileWith('not a list');
+  await expect(start({ [port]: { crl_file } })).rejects.toThrow(`${crl_file} cannot be used as a revocation list`);
+});
+
+it.each(['security', 'transport-tcp', 'transport-grpc', 'admin-http', 'etcd-api'])(
+  'a @raft/%s that would ignore the list stops the start, and works without one',
+  async (name) => {
+    old.name = `@raft/${name}`;
+    onTestFinished(() => void Object.assign(old, { name: '' }));
+    const type = name === 'transport-grpc' ? 'grpc' : 'tcp';
+    await expect(start({ type, security: { crl_file: await listFile() } })).rejects.toMatchObject({
+      code: 'RAFT_INVALID_CONFIG',
+      message: expect.stringContaining(`the installed @raft/${name} is too old to enforce "crl_file"`),
+    });
+    expect(await Promise.all((await start({ type })).map(acceptsOperator))).toEqual([true, true]);
+  },
+);
+
+const pair = { cert_file: 'a.crt', key_file: 'a.key', crl_file: 'ca.crl' };
+
+it.each([
+  ['security.crl_file', { security: { crl_file: 'ca.crl' } }],
+  ['security.crl_file', { security: { enable_tls: true, ...pair } }],
+  ['security.crl_file', { security: { enable_mtls: true, skip_verify: true, ca_file: 'ca.crt', ...pair } }],
+  ['admin_api.tls.crl_file', { admin_api: { tls: pair } }],
+  ['etcd_api.tls.crl_file', { etcd_api: { tls: pair } }],
+])('%s is rejected where it would revoke nothing', async (key, settings) => {
+  await expect(loadConfig({ node_id: 'a', ...settings }, { env: {} })).rejects.toThrow(
+    new RegExp(`${key}.*be left out`, 's'),
+  );
+});

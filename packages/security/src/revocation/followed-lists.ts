@@ -1,0 +1,108 @@
+import type { X509Certificate } from 'node:crypto';
+import type { LoggerLike, RaftError } from '@raft/core';
+import { configError, reasonOf } from '../errors.js';
+import { FileWatch } from '../tls/file-watch.js';
+import type { RevocationList } from './list.js';
+import { type Lists, readLists, readListsSync } from './list-file.js';
+
+export interface FollowedListsOptions {
+  readonly path: string;
+  /** 0: only `reload` reads the file again. */
+  readonly intervalMs: number;
+  readonly logger: LoggerLike;
+  /** The authorities that are known now. */
+  readonly authorities: () => readonly X509Certificate[];
+  readonly onChange: () => void;
+}
+
+/** The revocation lists in force. Their file is followed apart from the certificates, so that a fault in one does not hold up the other. */
+export class FollowedLists {
+  readonly #options: FollowedListsOptions;
+  readonly #watch: FileWatch | undefined;
+  #inFile: Lists = [];
+  #current: Lists = [];
+  #problem: RaftError | undefined;
+  /** Serializes reloads, so that the last one wins. Never rejects. */
+  #lastReload: Promise<unknown> = Promise.resolve();
+
+  /** Throws if the file is unusable. */
+  constructor(options: FollowedListsOptions) {
+    const { path, intervalMs } = options;
+    this.#options = options;
+    this.#adopt(readListsSync(path));
+    if (intervalMs === 0) return;
+    this.#watch = new FileWatch({ paths: [path], intervalMs, onChange: () => this.#onFileChanged() });
+  }
+
+  get current(): Lists {
+    return this.#current;
+  }
+
+  get problem(): RaftError | undefined {
+    return this.#problem;
+  }
+
+  /** Resolves to whether the lists changed. Rejects if the file is unusable; the current lists then stay in force. */
+  reload(): Promise<boolean> {
+    const reload = this.#lastReload.then(() => this.#reload());
+    this.#lastReload = Promise.allSettled([reload]);
+    return reload;
+  }
+
+  close(): void {
+    this.#watch?.stop();
+  }
+
+  async #reload(): Promise<boolean> {
+    const lists = await readLists(this.#options.path).catch((error: unknown) => {
+      const before = this.#problem?.message;
+      this.#problem = configError('TLS credentials', [reasonOf(error)], error);
+      if (this.#problem.message !== before) {
+        this.#options.logger.error({ err: this.#problem }, `${reasonOf(error)}. The current list stays in use`);
+      }
+      throw this.#problem;
+    });
+    this.#problem = undefined;
+    if (lists === this.#inFile) return false;
+    this.#adopt(lists);
+    this.#options.onChange();
+    return true;
+  }
+
+  /** A file that could not be read is tried again. One with wrong content is not, because parsing is costly. */
+  async #onFileChanged(): Promise<boolean> {
+    try {
+      await this.reload();
+      return true;
+    } catch (error) {
+      return !isSystemError(error);
+    }
+  }
+
+  /** A list stays in force until the file has another of its authority: a wrong or corrupt file must not undo a revocation. */
+  #adopt(lists: Lists): void {
+    const { path: file, logger } = this.#options;
+    const authorities = this.#options.authorities();
+    const signerOf = (list: RevocationList) => authorities.find((authority) => list.isSignedBy(authority));
+    const kept = this.#current.filter((old) => {
+      const signer = signerOf(old);
+      return signer !== undefined && !lists.some((list) => list.isSignedBy(signer));
+    });
+    this.#inFile = lists;
+    this.#current = [...lists, ...kept];
+    logger.info({ file, revoked: lists.reduce((sum, { size }) => sum + size, 0) }, 'the revocation list was loaded');
+    if (lists.some((list) => signerOf(list) === undefined)) {
+      const next =
+        'Unless it is from an intermediate that only peers or clients send, it revokes nothing: copy the right one';
+      logger.warn({ file }, `a revocation list is signed by none of the known authorities. ${next}`);
+    }
+    if (kept.length > 0) {
+      const next = 'Its last list stays in force until a restart: add it to the file again';
+      logger.warn({ file }, `the file no longer has the revocation list of a trusted authority. ${next}`);
+    }
+  }
+}
+
+function isSystemError(error: unknown): boolean {
+  return error instanceof Error && ('syscall' in error || isSystemError(error.cause));
+}

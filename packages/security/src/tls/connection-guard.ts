@@ -1,0 +1,137 @@
+import { createHash, X509Certificate } from 'node:crypto';
+import type { TLSSocket } from 'node:tls';
+import type { LoggerLike } from '@raft/core';
+import type { RevocationList } from '../revocation/list.js';
+import { peerChains } from './peer-chains.js';
+import type { Fault, Trust, Verdict } from './trust.js';
+
+/** The connections that have the same certificates. They are judged together. */
+interface Holder {
+  readonly own: X509Certificate;
+  readonly sent: readonly X509Certificate[];
+  readonly outlivesExpiry: boolean;
+  readonly sockets: Set<TLSSocket>;
+  /** Undefined until it is judged, and after the authorities or lists have changed. */
+  verdict: Verdict | undefined;
+}
+
+export interface GuardOptions {
+  readonly trust: () => Trust;
+  readonly lists: () => readonly RevocationList[];
+  readonly logger: LoggerLike;
+}
+
+/** Polling follows a step of the wall clock, which a timer for each expiry would miss. */
+const sweepIntervalMs = 1_000;
+/** Judging thousands of holders at once would delay heartbeats. */
+const sliceMs = 10;
+const maxLogged = 1_000;
+
+const explanations: Readonly<Record<Fault, string>> = {
+  CERT_REVOKED: 'it is revoked. Its holder needs a new one',
+  CERT_UNTRUSTED: 'its authority is no longer trusted. Its holder needs one from a trusted authority',
+  CERT_HAS_EXPIRED: 'it has expired, or its issuer has. Its holder needs a new one',
+};
+
+/** TLS checks a certificate only at the handshake. This ends the connections whose certificates become invalid later. */
+export class ConnectionGuard {
+  readonly #options: GuardOptions;
+  /** By the hash of their certificates. A sweep removes those without connections. */
+  readonly #holders = new Map<string, Holder>();
+  /** A rejected holder tries again at once, so each certificate is logged once. */
+  readonly #logged = new Set<string>();
+  /** Set while there are holders. It does not keep the process alive. */
+  #timer: NodeJS.Timeout | undefined;
+
+  constructor(options: GuardOptions) {
+    this.#options = options;
+  }
+
+  /** See `TlsSource.guardConnection`. */
+  add(socket: TLSSocket, outlivesExpiry: boolean): boolean {
+    if (socket.destroyed) return false;
+    if (!socket.authorized) return true;
+    const holder = this.#holderOf(socket, outlivesExpiry);
+    const fault = holder === undefined ? 'CERT_UNTRUSTED' : this.#faultOf(holder);
+    if (holder === undefined || fault !== undefined) {
+      if (holder !== undefined) this.#log(holder);
+      Object.assign(socket, { authorized: false, authorizationError: fault });
+      return false;
+    }
+    // A second handshake could bring another certificate.
+    socket.disableRenegotiation();
+    holder.sockets.add(socket);
+    socket.once('close', () => holder.sockets.delete(socket));
+    return true;
+  }
+
+  /** Call it after the authorities or the lists have changed. It counts for open connections after `delayMs`, and for new ones at once. */
+  judgeAgain(delayMs: number): void {
+    for (const holder of this.#holders.values()) holder.verdict = undefined;
+    this.#logged.clear();
+    this.#sweepIn(delayMs);
+  }
+
+  #holderOf(socket: TLSSocket, outlivesExpiry: boolean): Holder | undefined {
+    let holder: Holder | undefined;
+    for (const [own, ...sent] of peerChains(socket)) {
+      if (own === undefined) break;
+      const hash = createHash('sha256').update(Buffer.concat([own, ...sent]));
+      const key = `${outlivesExpiry} ${hash.digest('base64')}`;
+      holder = this.#holders.get(key) ?? {
+        own: new X509Certificate(own),
+        sent: sent.map((raw) => new X509Certificate(raw)),
+        outlivesExpiry,
+        sockets: new Set(),
+        verdict: undefined,
+      };
+      this.#holders.set(key, holder);
+      // OpenSSL has just found a trusted chain that has not expired, so any other fault may come from an incomplete one.
+      const fault = this.#faultOf(holder);
+      if (fault === undefined || fault === 'CERT_REVOKED') break;
+    }
+    if (this.#timer === undefined) this.#sweepIn(sweepIntervalMs);
+    return holder;
+  }
+
+  #faultOf(holder: Holder): Fault | undefined {
+    const { own, sent, outlivesExpiry, verdict } = holder;
+    const now = Date.now();
+    if (verdict !== undefined && (verdict.fault !== undefined || now < verdict.validUntil)) return verdict.fault;
+    const { trust, lists } = this.#options;
+    holder.verdict = trust().judge(own, sent, lists(), outlivesExpiry ? undefined : now);
+    return holder.verdict.fault;
+  }
+
+  #sweepIn(delayMs: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = this.#holders.size === 0 ? undefined : setTimeout(() => this.#sweep(), delayMs).unref();
+  }
+
+  /** After a pause it starts from the top, where the holders are judged already and cost almost nothing. */
+  #sweep(): void {
+    const deadline = performance.now() + sliceMs;
+    for (const [key, holder] of this.#holders) {
+      const { verdict, sockets } = holder;
+      if (sockets.size > 0 && this.#faultOf(holder) !== undefined) {
+        this.#log(holder);
+        for (const socket of sockets) socket.destroy();
+        sockets.clear();
+      }
+      if (sockets.size === 0) this.#holders.delete(key);
+      if (holder.verdict !== verdict && performance.now() > deadline) return this.#sweepIn(0);
+    }
+    this.#sweepIn(sweepIntervalMs);
+  }
+
+  #log({ own, verdict }: Holder): void {
+    if (verdict?.fault === undefined || this.#logged.has(own.fingerprint256)) return;
+    if (this.#logged.size >= maxLogged) this.#logged.clear();
+    this.#logged.add(own.fingerprint256);
+    const fields = { subject: own.subject?.replaceAll('\n', ', '), serialNumber: own.serialNumber };
+    this.#options.logger.warn(
+      fields,
+      `a certificate is rejected, also on open connections: ${explanations[verdict.fault]}`,
+    );
+  }
+}

@@ -1,0 +1,134 @@
+import { once } from 'node:events';
+import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { guardedServer, Pki } from './support/pki.js';
+
+const dayMs = 24 * 60 * 60 * 1000;
+const pki = new Pki();
+
+beforeAll(() => {
+  pki.root('other');
+  pki.issue('middle', { subject: '/CN=middle', isAuthority: true });
+  for (const name of ['server', 'alice', 'bob']) pki.issue(name, { subject: `/CN=${name}` });
+  pki.issue('carol', { subject: '/CN=carol', issuer: 'middle' });
+  pki.issue('dave', { subject: '/CN=dave', issuer: 'other' });
+  pki.reissue('alice', 'alice', 'root', '-days 2');
+  pki.reissue('middle-brief', 'middle', 'root', '-days 2');
+  pki.reissue('middle-expired', 'middle', 'root', '-days -1');
+  pki.reissue('middle-crossed', 'middle', 'other');
+});
+afterAll(() => pki.remove());
+afterEach(() => void vi.useRealTimers());
+
+const useVirtualTime = () => vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout'] });
+
+function passDays(days: number): void {
+  vi.setSystemTime(Date.now() + days * dayMs);
+  vi.advanceTimersByTime(1_000);
+}
+
+it("a client's connection ends when its certificate or its issuer expires, and no other does", async () => {
+  useVirtualTime();
+  const { open, lines } = await guardedServer(pki, {});
+  const all = [await open('alice'), await open('carol', 'middle-brief'), await open('bob')];
+  passDays(1);
+  expect(all.map(({ socket }) => socket.destroyed)).toEqual([false, false, false]);
+  passDays(2);
+  expect(all.map(({ socket }) => socket.destroyed)).toEqual([true, true, false]);
+  expect(lines).toEqual(Array(2).fill(expect.stringMatching(/^warn: a certificate is rejected.*has expired/)));
+});
+
+it('a connection outlasts an issuer whose renewed certificate is trusted too', async () => {
+  useVirtualTime();
+  const caFile = pki.write('ca', pki.text('middle-brief.crt', 'middle.crt', 'root.crt'));
+  const { socket } = await (await guardedServer(pki, { caFile })).open('carol');
+  passDays(3);
+  expect(socket.destroyed).toBe(false);
+});
+
+it("a member's connection outlives its certificate, also across a reload, but not its revocation", async () => {
+  useVirtualTime();
+  const [caFile, crlFile] = [pki.write('ca', pki.text('root.crt')), pki.write('crl', pki.list('root', []))];
+  const { open, files } = await guardedServer(pki, { caFile, crlFile }, { outlivesExpiry: true });
+  const { socket } = await open('alice');
+  passDays(3);
+  pki.write('ca', pki.text('root.crt', 'other.crt'));
+  await files.reload();
+  vi.advanceTimersByTime(5_000);
+  expect(socket.destroyed).toBe(false);
+  pki.write('crl', pki.list('root', ['alice']));
+  await files.reload();
+  vi.advanceTimersByTime(1_000);
+  expect(socket.destroyed).toBe(true);
+});
+
+it('removing an authority ends its connections, also those whose handshake began before', async () => {
+  useVirtualTime();
+  const caFile = pki.write('ca', pki.text('root.crt', 'middle.crt', 'other.crt'));
+  const { open, resultOf, files } = await guardedServer(pki, { caFile });
+  const all = [await open('bob'), await open('carol'), await open('dave'), await open('carol', 'middle-crossed')];
+  // An intermediate without its root is not trusted.
+  pki.write('ca', pki.text('middle.crt', 'other.crt'));
+  await files.reload();
+  expect(await resultOf('bob')).toBe('CERT_UNTRUSTED');
+  expect(await resultOf('bob', 'root')).toBe('CERT_UNTRUSTED');
+  expect(await resultOf('carol', 'middle-crossed')).toBe('valid');
+  vi.advanceTimersByTime(3_000);
+  expect(all.slice(0, 3).map(({ socket }) => socket.destroyed)).toEqual([true, true, false]);
+});
+
+it.each([
+  ['an intermediate that the client sends', ['root.crt'], ['carol', 'middle']],
+  ['a chain in any order, with strangers', ['root.crt'], ['carol', 'root', 'other', 'middle']],
+  ['an expired intermediate before its renewal', ['root.crt'], ['carol', 'middle-expired', 'middle']],
+  ['a cross-signed intermediate', ['other.crt'], ['carol', 'middle-crossed']],
+  ['an intermediate with trust settings, without its root', ['middle.trusted'], ['carol', 'middle', 'root']],
+  ['a self-signed certificate that is trusted itself', ['other.crt'], ['other']],
+])('what OpenSSL accepts stays valid: %s', async (_, trusted, [name, ...sent]) => {
+  useVirtualTime();
+  pki.run('x509 -in middle.crt -addtrust serverAuth -addtrust clientAuth -out middle.trusted');
+  const { open } = await guardedServer(pki, { caFile: pki.write('ca', pki.text(...trusted)) });
+  const { socket, result } = await open(name, ...sent);
+  passDays(1);
+  expect([result, socket.destroyed]).toEqual(['valid', false]);
+});
+
+it('a list reaches a certificate below an intermediate, whatever else its holder sends', async () => {
+  const crlFile = pki.write('crl', pki.list('middle', ['carol']));
+  const { resultOf, files } = await guardedServer(pki, { crlFile });
+  expect(await resultOf('carol', 'middle')).toBe('CERT_REVOKED');
+  expect(await resultOf('carol', 'middle-expired', 'middle')).toBe('CERT_REVOKED');
+  pki.write('crl', pki.list('root', ['middle']));
+  await files.reload();
+  expect([await resultOf('carol', 'middle'), await resultOf('bob')]).toEqual(['CERT_REVOKED', 'valid']);
+});
+
+it('a revocation ends every connection of its holder, is logged once, and leaves no timer behind', async () => {
+  useVirtualTime();
+  const crlFile = pki.write('crl', pki.list('root', []));
+  const { open, resultOf, files, lines } = await guardedServer(pki, { crlFile });
+  const onChange = vi.fn();
+  files.onChange(onChange);
+  const leaked = [];
+  for (let i = 0; i < 20; i++) leaked.push((await open('alice')).socket);
+  const { socket: other } = await open('bob');
+  pki.write('crl', pki.list('root', ['alice']));
+  expect([await files.reload(), await files.reload()]).toEqual([true, false]);
+  vi.advanceTimersByTime(1_000);
+  expect(leaked.filter(({ destroyed }) => !destroyed)).toEqual([]);
+  expect([await resultOf('alice'), await resultOf('alice'), other.destroyed]).toEqual([
+    'CERT_REVOKED',
+    'CERT_REVOKED',
+    false,
+  ]);
+  expect(lines.filter((line) => line.includes('it is revoked'))).toHaveLength(1);
+  // Transports would renew their connections, which members with expired certificates cannot.
+  expect(onChange).not.toHaveBeenCalled();
+  await once(other.destroy(), 'close');
+  vi.advanceTimersByTime(1_000);
+  expect(vi.getTimerCount()).toBe(0);
+});
+
+it('a node says that its own certificate is revoked', async () => {
+  const { lines } = await guardedServer(pki, { crlFile: pki.write('crl', pki.list('root', ['server'])) });
+  expect(lines).toContainEqual(expect.stringMatching(/^error: this node's own certificate is revoked/));
+});
