@@ -6,6 +6,7 @@ import { cors } from 'hono/cors';
 import * as z from 'zod';
 import { Identities } from './access/identify.js';
 import { StateCalls } from './access/state-calls.js';
+import { whileAuthorized } from './access/while-authorized.js';
 import { Collector } from './cluster/collector.js';
 import { dashboardPage, toDashboard } from './dashboard.js';
 import { rejectForeignPages } from './http/browsers.js';
@@ -14,6 +15,7 @@ import { timeoutQuery } from './http/durations.js';
 import { EventStreams } from './http/event-streams.js';
 import { exchanges } from './http/exchange.js';
 import { ownProblem } from './http/own-problem.js';
+import { isStream } from './http/stream-response.js';
 import { validated } from './http/validate.js';
 import type { AnyNode } from './node.js';
 import { openApi } from './openapi.js';
@@ -149,11 +151,15 @@ async function serve(
   const action = `${route.method} ${route.path}`;
   const credentials = credentialsOf(request.headers, caller);
   await identities.prepare(credentials);
-  const identity = identities.authorize(credentials, action, role, route.allowsUsers === true);
+  const authorize = () => identities.authorize(credentials, action, role, route.allowsUsers === true);
+  const identity = authorize();
   const calls = new StateCalls(identities, identity);
   const call = { ...(await callOf(route, request, params, caller, services)), calls, isUser: identity.isUser };
   const audited = { subject: subjectOf(call.body), changes: calls.collectChanges() };
-  return identities.perform(identity, () => perform(call), audited);
+  // The token may have been removed while the body arrived. For a change, `perform` checks that.
+  if (role === 'read' && route.body !== undefined) authorize();
+  const response = await identities.perform(identity, () => perform(call), audited);
+  return isStream(response) ? whileAuthorized(response, authorize) : response;
 }
 
 /** The member that a change is about, for the audit log. */

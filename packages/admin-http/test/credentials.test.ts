@@ -32,6 +32,31 @@ describe('a token', () => {
     expect(await jsonOf(get('/access', headers))).toMatchObject({ name: role, role });
   });
 
+  it.each(['/events', '/backup'])('that is removed ends its stream of %s', async (path) => {
+    const authenticator = tokenAuthenticator({ tokens });
+    const { get, node } = await startApi({ access: accessControl({ authenticator }) });
+    const [removed, kept] = [await get(path, as('admin')), await get('/events', as('read'))];
+    authenticator.replace({ tokens: tokens.filter(({ role }) => role !== 'admin') });
+    await node.barrier();
+    await expect(removed.arrayBuffer()).rejects.toMatchObject({ code: 'RAFT_UNAUTHENTICATED' });
+    const reader = kept.body.getReader();
+    expect((await reader.read()).done).toBe(false);
+    await reader.cancel();
+  });
+
+  it('that is removed while the body of a read arrives reads nothing', async () => {
+    const authenticator = tokenAuthenticator({ tokens });
+    const { api } = await startApi({ access: accessControl({ authenticator }) });
+    const pull = (controller) => {
+      authenticator.replace({ apiKey: 'another' });
+      controller.enqueue(Buffer.from('{"query":null}'));
+      controller.close();
+    };
+    const body = new ReadableStream({ pull }, { highWaterMark: 0 });
+    const init = { method: 'POST', headers: as('read'), body, duplex: 'half' };
+    expect(await statusOf(api.fetch(new Request('http://localhost/consensus/read', init)))).toBe(401);
+  });
+
   it('is not needed without access control', async () => {
     const { get } = await startApi();
     expect(await jsonOf(get('/access'))).toEqual({ name: null, role: 'admin', reason: null });

@@ -3,3 +3,6 @@ export function streamResponse(body: ReadableStream<Uint8Array>, type: string): 
   const headers = { 'Content-Type': type, 'Cache-Control': 'no-store, no-transform', 'X-Accel-Buffering': 'no' };
   return new Response(body, { headers });
 }
+
+/** Whether `streamResponse` has made it. */
+export const isStream = (response: Response): boolean => response.headers.has('X-Accel-Buffering');
