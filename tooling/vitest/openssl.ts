@@ -1,4 +1,5 @@
 import { execFileSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -12,7 +13,7 @@ export interface CertificateRequest {
   readonly usage?: string;
   /** Instead of `usage` and `isAuthority`: the extensions, one for each line. */
   readonly extensions?: string;
-  /** Default 20. With -1, it has expired. */
+  /** Default 20. With 0, it has expired. */
   readonly days?: number;
   /** The name of the signing authority. Default `root`. */
   readonly issuer?: string;
@@ -62,7 +63,14 @@ export class OpensslFiles {
     this.run(
       `x509 -req -in request -CA ${issuer}.crt -CAkey ${issuer}.key -CAcreateserial -days ${request.days ?? 20} -extfile extensions -out ${name}.crt`,
     );
+    if (request.days === 0) this.waitForExpiry(`${name}.crt`);
     return { certFile: this.path(`${name}.crt`), keyFile: this.path(`${name}.key`), caFile: this.path('root.crt') };
+  }
+
+  /** Blocks for the one second in which a certificate of `-days 0` is valid. A recent OpenSSL refuses negative days. */
+  waitForExpiry(file: string): void {
+    const end = Date.parse(new X509Certificate(this.text(file)).validTo) + 1_000;
+    while (Date.now() <= end) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
   }
 
   remove(): void {

@@ -17,6 +17,7 @@ const ofAdmin = (request: CertificateRequest) =>
 function root(name: string, days = 3_650): string {
   pki.issue(name, { subject: `/CN=${name}`, isAuthority: true });
   pki.run(`x509 -req -in request -signkey ${name}.key -days ${days} -extfile extensions -out ${name}.crt`);
+  if (days === 0) pki.waitForExpiry(`${name}.crt`);
   return pki.text(`${name}.crt`);
 }
 
@@ -57,7 +58,7 @@ describe('an intermediate with the trust settings of the guide', () => {
   });
 
   it('is watched by the health check', async () => {
-    pki.issue('ended', { subject: '/CN=ended', isAuthority: true, days: -1 });
+    pki.issue('ended', { subject: '/CN=ended', isAuthority: true, days: 0 });
     const trusted = String(pki.run('x509 -in ended.crt -addtrust serverAuth -addtrust clientAuth'));
     const { check } = await securedMember({ ...ofNode('ended'), ca: trusted });
     expect(await check()).toMatchObject({ level: 'unhealthy', message: expect.stringContaining('CN=ended expired') });
@@ -65,7 +66,7 @@ describe('an intermediate with the trust settings of the guide', () => {
 });
 
 describe('a root that an expired one has cross-signed', () => {
-  const old = root('old', -1);
+  const old = root('old', 0);
   const fresh = root('fresh');
   const cross = String(
     pki.run('x509 -req -in request -CA old.crt -CAkey old.key -CAcreateserial -days 400 -extfile extensions'),
@@ -105,6 +106,21 @@ it('clients that follow the steps of a change of authority are served throughout
   expect(await answers(oldClient)).not.toContain(200);
 });
 
+it('a rejected renewal holds up only a CA file that drops the authority of the certificate in use', async () => {
+  const [own, other] = [pki.text('root.crt'), root('other')];
+  const { node, ports, replace } = await securedMember({ ...ofNode('root'), ca: own + other });
+  const [ofOwn, ofOther] = [ofAdmin({}), ofAdmin({ issuer: 'other' })];
+  const answers = async () => [await asAdmin(ports, ofOwn), await asAdmin(ports, ofOther)];
+  const forClients = pemsIn(pki.issue('node', { names: 'DNS:a', usage: 'clientAuth', issuer: 'other' }));
+  replace({ ...forClients, ca: other });
+  const problem = () => node.admission.tls.problem?.message;
+  await eventually(() => expect(problem()).toContain('key usage'));
+  expect(await answers()).toEqual([200, 200]);
+  replace({ ca: own });
+  await eventually(async () => expect(await answers()).toEqual([200, 401]));
+  expect(problem()).toContain('key usage');
+});
+
 it('the log names the cause of a rejected client certificate, on both ports', async () => {
   const { ports, lines } = await securedMember(ofNode('root'));
   const said = () => lines.filter(({ message }) => message.includes('rejected a client certificate'));
@@ -113,7 +129,7 @@ it('the log names the cause of a rejected client certificate, on both ports', as
   expect(said()).toEqual([]);
   root('foreign');
   const kinds = {
-    CERT_HAS_EXPIRED: { days: -1 },
+    CERT_HAS_EXPIRED: { days: 0 },
     UNABLE_TO_VERIFY_LEAF_SIGNATURE: { issuer: 'foreign' },
     INVALID_PURPOSE: { usage: 'serverAuth' },
   };

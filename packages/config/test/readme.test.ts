@@ -31,7 +31,7 @@ it('the quick start of the README is test/quick-start.ts, and works with its fil
 }, 60_000);
 
 it('the error messages in the reference are exact', async () => {
-  const [, message = ''] = /```\nRAFT_INVALID_CONFIG: ([\s\S]*?)\n```/.exec(reference) ?? [];
+  const [, message = ''] = /```text\nRAFT_INVALID_CONFIG: ([\s\S]*?)\n```/.exec(reference) ?? [];
   const file = join(temporaryDirectory(), 'node-1.yaml');
   const keys = ['raft:', '  hartbeat_interval: 1s', '  pre_vote: true', '  election_timeout_min: 200ms'];
   writeFileSync(

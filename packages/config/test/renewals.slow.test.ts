@@ -71,7 +71,7 @@ describe('a renewal', () => {
     ['is for servers, without mutual TLS', {}, { usage: 'serverAuth' }, { enable_mtls: false, enable_tls: true }],
     ['is for clients, with skip_verify', {}, { usage: 'clientAuth' }, { skip_verify: true }],
     ['is for servers, like the current one', { usage: 'serverAuth' }, { usage: 'serverAuth' }, {}],
-    ['is for servers, and the current one has expired', { days: -1 }, { usage: 'serverAuth' }, {}],
+    ['is for servers, and the current one has expired', { days: 0 }, { usage: 'serverAuth' }, {}],
   ])('is adopted on every port if it %s', async (_, current, request, security) => {
     const { node, replace, ports } = await securedMember(issued(current), { security });
     const next = issued(request);

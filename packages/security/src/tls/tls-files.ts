@@ -15,6 +15,7 @@ import { notify } from '../notify.js';
 import { FileWatch } from './file-watch.js';
 import { RequiredUsages, type Usage } from './key-usage.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
+import { withNewAuthorities } from './new-authorities.js';
 import { Withdrawals } from './withdrawals.js';
 
 export interface TlsFilesOptions extends CredentialFiles {
@@ -41,7 +42,7 @@ export interface TlsFiles extends TlsSource {
   readonly problem: RaftError | undefined;
   /**
    * Reads the files now, and resolves to whether the credentials or lists changed. Rejects with `RAFT_INVALID_CONFIG` if they
-   * are unusable; the current credentials then stay in use.
+   * are unusable; the current certificate and key then stay in use.
    */
   reload(): Promise<boolean>;
   /** Rejects as `reload` would if the files held `next`. It changes nothing. */
@@ -157,6 +158,7 @@ class WatchedTlsFiles implements TlsFiles {
       this.#problem = undefined;
       return this.#replaceBy(next);
     } catch (error) {
+      this.#replaceBy(await withNewAuthorities(this.#current, this.#files.caFile));
       this.#problem = rejection(error);
       throw this.#problem;
     }
