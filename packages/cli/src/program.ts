@@ -36,9 +36,11 @@ import { terminalOf } from './output/terminal.js';
 import type { Shell } from './shell.js';
 import { cliVersion } from './version.js';
 
+const commandsWithNamespaces = ['kv', 'lease', 'lock', 'queue', 'cron'];
+
 /** Any other command would ignore the option, and `raft apply` would then write outside the namespace. */
 function checkNamespace(program: Command, command: Command): void {
-  if (program.opts().namespace === undefined || ['kv', 'lease', 'lock', 'queue', 'cron'].includes(command.name())) {
+  if (program.opts().namespace === undefined || commandsWithNamespaces.includes(command.name())) {
     return;
   }
   throw invalidArgument(`\`raft ${command.name()}\` has no namespaces: leave out --namespace`);
@@ -112,7 +114,10 @@ export function makeProgram(shell: Shell): Command {
     .option('--cert <file>', 'a client certificate; RAFT_CERT')
     .option('--key <file>', 'its key, unless it is in the same file; RAFT_KEY')
     .option('--context <name>', 'a context saved with `raft context add`; RAFT_CONTEXT')
-    .option('--namespace <prefix>', 'for kv, lock, queue and cron: work under this key prefix; RAFT_NAMESPACE')
+    .option(
+      '--namespace <prefix>',
+      `for ${commandsWithNamespaces.join(', ')}: work under this key prefix; RAFT_NAMESPACE`,
+    )
     .addOption(new Option('-o, --output <format>', 'RAFT_OUTPUT (else table)').choices([...formats]))
     .addOption(new Option('--timeout <duration>', 'request timeout').argParser(milliseconds).default(30_000, '30s'))
     .option('-y, --yes', 'skip confirmation prompts', false)
