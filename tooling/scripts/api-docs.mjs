@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { Application, Converter, IndexEvent, PageEvent, ReflectionKind, TSConfigReader } from 'typedoc';
 import { packages } from './lib/packages.mjs';
 import { stagePages } from './lib/site-pages.mjs';
+import { withWrappingNames } from './lib/site-tables.mjs';
 import { root } from './lib/workspace.mjs';
 
 /** Import names by source file. @type {Map<string, string>} */
@@ -18,7 +19,7 @@ for (const { path, manifest } of packages.values()) {
   }
 }
 
-const { index, parents } = stagePages();
+const { index, parents } = stagePages(join(root, '.cache', 'site-pages'));
 const typedoc = await Application.bootstrap(
   {
     name: '@raft',
@@ -32,7 +33,7 @@ const typedoc = await Application.bootstrap(
     sortEntryPoints: false,
     sort: ['documents-first', 'kind', 'alphabetical-ignoring-documents'],
     navigation: { includeFolders: false },
-    highlightLanguages: ['bash', 'javascript', 'json', 'typescript', 'yaml', 'sql', 'proto', 'ini', 'docker'],
+    highlightLanguages: ['bash', 'javascript', 'json', 'typescript', 'yaml', 'sql', 'proto', 'ini', 'docker', 'nginx'],
     ignoredHighlightLanguages: ['zone'],
     excludeInternal: true,
     excludeExternals: true,
@@ -70,6 +71,9 @@ typedoc.renderer.on(IndexEvent.PREPARE_INDEX, ({ searchResults, searchFields, se
 // TypeDoc links to the index by its directory, which a browser opens only through a web server.
 typedoc.renderer.on(PageEvent.END, (page) => {
   page.contents = page.contents?.replace(/href="\.\.\/?(?=[#"])/g, 'href="../index.html') ?? '';
+});
+typedoc.renderer.on(PageEvent.END, (page) => {
+  page.contents = withWrappingNames(page.contents ?? '');
 });
 
 const project = await typedoc.convert();
