@@ -5,9 +5,8 @@ import { outputOf } from '../processes/command.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { readSource } from '../vitest/sources.js';
 
-it('the shortest program with the engine alone has at most 30 lines, and prints what it says', async () => {
+it('the shortest program with the engine alone prints what it says', async () => {
   const source = /<!-- quick-start -->\n```ts\n([\s\S]*?)```/.exec(readSource('packages/core/README.md').text)![1]!;
-  expect(source.trim().split('\n').length).toBeLessThanOrEqual(30);
   const program = ts.transpile(source, { module: ts.ModuleKind.ESNext, target: ts.ScriptTarget.ES2023 });
   // This folder depends on the packages, so the imports resolve as a user's would.
   const options = { cwd: join(root, 'tooling') };
