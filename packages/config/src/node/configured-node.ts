@@ -31,8 +31,6 @@ export interface Composition<C, R, Q, A> {
   readonly load: () => Promise<LoadedConfig>;
 }
 
-/** Marks a reload that a changed file has caused. */
-const automatic = Symbol('automatic');
 const pollIntervalMs = 1_000;
 
 /** A node that knows its configuration. */
@@ -59,6 +57,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
   #watch: FileWatch | undefined;
+  /** True while the watch calls `reload`. It uses the public method, because applications may have wrapped that. */
+  #isWatchCalling = false;
   #secretWatch: SecretWatch | undefined;
   /** Resolves when no reload is in progress. */
   #reloaded: Promise<unknown> = Promise.resolve();
@@ -134,11 +134,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
    * Reads the configuration again, and applies every changed live key. If it rejects with `RAFT_INVALID_CONFIG`,
    * nothing was applied. Both outcomes are logged.
    */
-  reload(): Promise<ReloadResult>;
-  /** @internal */
-  reload(cause: symbol): Promise<ReloadResult>;
-  reload(cause?: symbol): Promise<ReloadResult> {
-    const isAutomatic = cause === automatic;
+  reload(): Promise<ReloadResult> {
+    const isAutomatic = this.#isWatchCalling;
     const reload = this.#reloaded.then(() => this.#reload(isAutomatic));
     this.#reloaded = reload.catch((error: unknown) => {
       if (!isAutomatic || String(error) !== this.#rejection) this.#logRejection(error);
@@ -171,8 +168,10 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   watchConfig({ intervalMs = pollIntervalMs }: { readonly intervalMs?: number } = {}): void {
     this.#watch?.stop();
     this.#watch = new FileWatch(this.configFiles, intervalMs, () => {
+      this.#isWatchCalling = true;
       // The cause can lie in a file that is not watched, such as a token's that is still to come.
-      this.reload(automatic).catch(() => this.#watch?.repeat());
+      this.reload().catch(() => this.#watch?.repeat());
+      this.#isWatchCalling = false;
     });
     this.#watchSecrets(intervalMs);
   }
