@@ -2,10 +2,11 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { testedFolders, testFiles } from './tooling/scripts/lib/test-files.mjs';
+import { hasOnlyVariants, testedFolders, testFiles } from './tooling/scripts/lib/test-files.mjs';
 import { root } from './tooling/scripts/lib/workspace.mjs';
 import preset from './tooling/vitest/preset.ts';
-import { ShortReporter } from './tooling/vitest/short-reporter.ts';
+
+const isQuick = process.env.RAFT_TESTS === 'quick';
 
 // Projects with one root share compiled modules. Otherwise each would compile the packages that it imports again.
 const fsModuleCachePath = mkdtempSync(join(tmpdir(), 'raft-test-modules-'));
@@ -30,8 +31,10 @@ function byIsolation() {
   const changesWorker =
     /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|support\/frameworks|@opentelemetry\/sdk|getActiveResourcesInfo|collectWarnings|runInForm|node:v8/;
   const isIsolated = (file: string) => changesWorker.test(readFileSync(join(root, file), 'utf8'));
+  // Vitest would load a file only to find that none of its tests is wanted.
+  const files = testFiles.filter((file) => !(isQuick && hasOnlyVariants(file)));
   return [true, false].map((isolate) => {
-    const include = testFiles.filter((file) => isIsolated(file) === isolate);
+    const include = files.filter((file) => isIsolated(file) === isolate);
     const name = isolate ? 'isolated' : 'shared';
     // A project's own number of workers would override `--maxWorkers`.
     const { maxWorkers: _, ...test } = preset.test;
@@ -44,6 +47,6 @@ export default defineConfig({
     projects: process.argv.some((arg) => arg.startsWith('--project')) ? byPackage() : byIsolation(),
     experimental,
     maxWorkers: preset.test?.maxWorkers,
-    ...(process.env.RAFT_TESTS === 'quick' && { reporters: [new ShortReporter()] }),
+    ...(isQuick && { reporters: preset.test?.reporters }),
   },
 });

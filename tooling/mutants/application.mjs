@@ -65,6 +65,6 @@ export const application = [
     file: 'consensus/rules/roles.ts',
     find: 'Math.max(log.clusterTime, replica.clusterClock.knownSince(log.lastTerm))',
     replace: 'log.clusterTime',
-    test: 'node/apply/time.more.slow.test.ts',
+    test: 'node/apply/time.test.ts',
   },
 ];

@@ -1,4 +1,4 @@
-const test = 'node/leadership/task-drain.more.slow.test.ts';
+const test = 'node/leadership/task-drain.test.ts';
 
 /** @type {import('./mutant.mjs').Mutant[]} */
 export const leaderTasks = [

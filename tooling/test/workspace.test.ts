@@ -1,10 +1,18 @@
 import { execFileSync } from 'node:child_process';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { repeatableFiles, testFiles } from '../scripts/lib/test-files.mjs';
+import { hasOnlyVariants, repeatableFiles, testFiles } from '../scripts/lib/test-files.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
-import { apps, packages } from './workspace-setup.ts';
+
+const packages = membersOf('packages');
+const apps = membersOf('apps');
+
+function membersOf(folder: string): string[] {
+  return readdirSync(join(root, folder))
+    .map((name) => `${folder}/${name}`)
+    .filter((path) => existsSync(join(root, path, 'package.json')));
+}
 
 const folderByName = new Map([...packages, ...apps].map((folder) => [manifestOf(folder).name, folder]));
 
@@ -118,3 +126,14 @@ function referencesOf(file: string): string[] {
 function foldersOf(dependencies: Record<string, string>): string[] {
   return Object.keys(dependencies).flatMap((name) => folderByName.get(name) ?? []);
 }
+
+test('every test file is either quick or slow, and every package has quick ones', { tags: ['variant'] }, () => {
+  const linesOf = (file: string, args: string[], env = {}) =>
+    execFileSync(file, args, { cwd: root, encoding: 'utf8', env: { ...process.env, ...env } }).match(/\S+$/gm);
+  const listed = (RAFT_TESTS: string, ...filter: string[]) =>
+    linesOf(process.execPath, ['node_modules/vitest/vitest.mjs', 'list', ...filter, '--filesOnly'], { RAFT_TESTS });
+  const files = linesOf('git', ['ls-files', '-co', '--exclude-standard', '*.test.*[jt]s', '*.test.tsx']);
+  const [quick, slow] = [listed('quick'), listed('all', '.slow.test.ts', ...testFiles.filter(hasOnlyVariants))];
+  expect([...quick, ...slow].sort()).toEqual(files.filter((file) => existsSync(join(root, file))).sort());
+  expect([...packages, ...apps].filter((folder) => !quick.some((file) => file.startsWith(`${folder}/`)))).toEqual([]);
+});

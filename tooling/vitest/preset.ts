@@ -9,6 +9,8 @@ const conditions = ['@raft/source', 'node', 'development|production'];
 
 const isQuick = process.env.RAFT_TESTS === 'quick';
 
+const inThisFolder = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
+
 const quickFlags = [
   // In short tests, inlining costs the optimizing compiler more time than it saves.
   '--no-turbo-inlining',
@@ -26,8 +28,10 @@ export default defineConfig({
   oxc: { target: 'es2023' },
   test: {
     include: ['test/**/*.test.ts', 'src/**/*.test.ts'],
-    // `npm test` leaves out the slow files: see docs/internals/testing.md.
+    // `npm test` leaves out the slow files and the variants: see docs/internals/testing.md.
     exclude: isQuick ? ['**/*.slow.test.ts'] : [],
+    tags: [{ name: 'variant', description: 'A further seed or case of a topic, or one that takes long.' }],
+    ...(isQuick && { tagsFilter: ['!variant'], reporters: [inThisFolder('short-reporter.ts')] }),
     environment: 'node',
     pool: 'forks',
     // Many tests make a node without a logger fail.
@@ -43,6 +47,6 @@ export default defineConfig({
     // More than the cores of a small machine, because many tests wait for other processes and for timers.
     maxWorkers: 4,
     restoreMocks: true,
-    setupFiles: [fileURLToPath(new URL('after-each-file.ts', import.meta.url))],
+    setupFiles: [inThisFolder('after-each-file.ts')],
   },
 });

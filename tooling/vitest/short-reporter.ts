@@ -1,7 +1,17 @@
+import type { RunnerTask, RunnerTestFile } from 'vitest';
 import { DefaultReporter, type TestModule, type TestSpecification } from 'vitest/node';
 
+/** Vitest marks what its filter of tags leaves out as skipped. The totals keep that word for tests that cannot run here. */
+function withoutVariants<Task extends RunnerTask>(tasks: readonly Task[]): Task[] {
+  return tasks.flatMap((task): Task[] => {
+    if (task.type === 'test') return task.mode === 'skip' && task.tags?.includes('variant') ? [] : [task];
+    const kept = withoutVariants(task.tasks);
+    return kept.length === 0 && task.mode === 'skip' ? [] : [{ ...task, tasks: kept }];
+  });
+}
+
 /** Prints failures, progress and the totals. `--reporter=default` also lists the files that pass, and their output. */
-export class ShortReporter extends DefaultReporter {
+export default class ShortReporter extends DefaultReporter {
   #files = 0;
   #finished = 0;
 
@@ -20,5 +30,10 @@ export class ShortReporter extends DefaultReporter {
     this.#finished++;
     // A terminal shows Vitest's own progress.
     if (!this.isTTY && this.#finished % 50 === 0) this.log(`${this.#finished} of ${this.#files} files`);
+  }
+
+  override reportTestSummary(files: RunnerTestFile[], errors: unknown[], leakCount: number): void {
+    super.reportTestSummary(withoutVariants(files), errors, leakCount);
+    this.log('`npm run test:all` also runs the variants and the slow files.');
   }
 }

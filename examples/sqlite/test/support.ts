@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { MemoryNetwork, memoryTransport } from '@raft/core';
 import { onTestFinished } from 'vitest';
 import { newFolder } from '../../../tooling/vitest/folders.ts';
 import { startMember } from '../src/member.js';
@@ -18,6 +19,19 @@ export function plainDatabase(more = '') {
   exec(`BEGIN; ${shop.migrations[0]}; INSERT INTO products VALUES ('tea', 'Tea', 1000000); ${more}; COMMIT`);
   close();
   return path;
+}
+
+export function settingsOf(...ids) {
+  const network = new MemoryNetwork();
+  const peers = ids.map((id, i) => ({ id, address: 'memory', port: i + 1 }));
+  return peers.map((self) => ({
+    dir: join(newFolder(), self.id),
+    self,
+    peers,
+    get options() {
+      return { transport: memoryTransport({ network, port: self.port }) };
+    },
+  }));
 }
 
 export async function start(settings, application = shop) {

@@ -29,3 +29,23 @@ it('a command gets past a member that hangs behind the only endpoint', async () 
   gateway.answerFor = () => answers.shift();
   expect(await through(gateway.url, 'leader')).toMatchObject({ code: 0 });
 });
+
+it.each(Object.keys(foreignAnswers))(
+  'a change that meets %s is sent once, and reported as in doubt',
+  { tags: ['variant'] },
+  async (kind) => {
+    const gateway = await startGateway(cluster.leader.server.url);
+    for (const words of [
+      'member remove c --yes',
+      `leader transfer --to ${cluster.follower.node.nodeId} --yes`,
+      'config reload',
+    ]) {
+      const posted = [];
+      gateway.answerFor = ({ method, url }) =>
+        method === 'POST' && posted.push(url) ? foreignAnswers[kind] : undefined;
+      const finished = await through(gateway.url, words);
+      expect(finished, words).toEqual({ code: 4, out: '', notes: expect.stringContaining('may have taken effect') });
+      expect(posted).toHaveLength(1);
+    }
+  },
+);

@@ -1,11 +1,26 @@
 import { deflateSync } from 'node:zlib';
 import { heartbeat, plain, snapshotChunk } from '@raft/testing/transport';
 import { decodeMessage, decompressMessage, encodeMessage } from '@raft/wire';
-import { FrameKind } from '@raft/wire/transport';
+import { type Frame, FrameKind } from '@raft/wire/transport';
 import { describe, expect, it } from 'vitest';
-import { frameOf, large } from './compression-setup.js';
-import { startNode } from './support/bench.js';
+import type { TcpTransportOptions } from '../src/index.js';
+import { startListener, startNode } from './support/bench.js';
 import { RawSocket } from './support/raw-socket.js';
+
+const large = snapshotChunk(1, 50_000);
+
+/** The frame in which a node with `options` sends a large message to a peer with `features`. */
+async function frameOf(options: TcpTransportOptions, features: readonly string[]): Promise<Frame> {
+  const listener = await startListener();
+  const { node } = await startNode(options);
+  node.transport.addPeer({ id: 'raw', ...listener.address });
+  node.transport.send('raw', large);
+  for (let index = 0; ; index++) {
+    const raw = await listener.connection(index);
+    const { lane } = await raw.accept({ features });
+    if (lane === 'snapshot') return (await raw.hears(2))[1]!;
+  }
+}
 
 describe('compression', () => {
   it('makes a large message small, towards a peer that can read it', async () => {
@@ -50,5 +65,27 @@ describe('compression', () => {
     await node.stop();
     await raw.isClosed();
     expect(node.lateCalls).toBe(0);
+  });
+
+  it.each<[string, TcpTransportOptions, readonly string[]]>([
+    ['by default', {}, ['deflate']],
+    ['towards a peer that does not say that it can read it', { compression: { enabled: true } }, []],
+    ['below the threshold', { compression: { enabled: true, thresholdBytes: 60_000 } }, ['deflate']],
+  ])('is not used %s', { tags: ['variant'] }, async (_when, options, features) => {
+    const { deflated, payload } = await frameOf(options, features);
+    expect(deflated).toBe(false);
+    expect(payload).toStrictEqual(encodeMessage(large));
+  });
+
+  it('a message that inflates beyond the limit is rejected', { tags: ['variant'] }, async () => {
+    const { node, logger } = await startNode({ maxMessageBytes: 65_536 });
+    const raw = await RawSocket.greet(node.transport.address());
+    await raw.answer();
+    const bomb = deflateSync(Buffer.alloc(32 * 1024 * 1024));
+    expect(bomb.length).toBeLessThan(65_536);
+    raw.say(FrameKind.message, bomb, true);
+    await raw.isClosed();
+    expect(node.received).toStrictEqual([]);
+    expect(logger.at('warn')).toStrictEqual([expect.stringMatching(/a compressed message is malformed/)]);
   });
 });

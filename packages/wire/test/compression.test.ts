@@ -1,3 +1,4 @@
+import { deflateSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { compressMessage, decompressMessage } from '../src/index.js';
 
@@ -13,5 +14,10 @@ describe('compression', () => {
 
   it('rejects corrupt bytes', async () => {
     await expect(decompressMessage(Buffer.from('not compressed'), 100)).rejects.toThrow(refused);
+  });
+
+  it('stops at the limit, however much would follow', { tags: ['variant'] }, async () => {
+    const bomb = deflateSync(Buffer.alloc(64 * 1024 * 1024));
+    await expect(decompressMessage(bomb, 1024 * 1024)).rejects.toThrow(refused);
   });
 });

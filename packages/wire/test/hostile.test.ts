@@ -1,11 +1,21 @@
-import { EntryBlock } from '@raft/core';
+import { EntryBlock, RaftError } from '@raft/core';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { raft } from '../generated/raft.js';
-import { decodeMessage, encodeMessage, wireLimits } from '../src/index.js';
+import { decodeHandshake, decodeHandshakeReply, decodeMessage, encodeMessage, wireLimits } from '../src/index.js';
 import { anyMessage } from './arbitraries.js';
-import { expectOrderly } from './hostile-setup.js';
+
+/** Decoding any bytes must return a value or throw `RAFT_CONNECTION_FAILED`. */
+function expectOrderly(decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array): void {
+  try {
+    decode(bytes);
+  } catch (error) {
+    expect(error).toBeInstanceOf(RaftError);
+    expect((error as RaftError).code).toBe('RAFT_CONNECTION_FAILED');
+    expect((error as RaftError).fatal).toBe(false);
+  }
+}
 
 function envelope(body: Parameters<typeof raft.v1.Envelope.encode>[0]): Uint8Array {
   return raft.v1.Envelope.encode(body).finish();
@@ -72,6 +82,31 @@ describe('hostile bytes', () => {
   it('endlessly nested groups are rejected', () => {
     expect(() => decodeMessage(Buffer.alloc(1_000_000, (20 << 3) | 3))).toThrow(malformed);
   });
+
+  it.each(Object.entries(decoders))(
+    '%s throws only RAFT_CONNECTION_FAILED on random bytes',
+    { tags: ['variant'] },
+    (_name, decode) => {
+      fc.assert(
+        fc.property(fc.uint8Array({ maxLength: 400 }), (bytes) => expectOrderly(decode, bytes)),
+        { numRuns: rounds(2000) },
+      );
+    },
+  );
+
+  it('a message with changed bytes decodes to another message or throws RAFT_CONNECTION_FAILED', {
+    tags: ['variant'],
+  }, () => {
+    const change = fc.record({ at: fc.nat(), to: fc.nat(255) });
+    fc.assert(
+      fc.property(anyMessage, fc.array(change, { minLength: 1, maxLength: 5 }), (message, changes) => {
+        const bytes = Buffer.from(encodeMessage(message));
+        for (const { at, to } of changes) bytes[at % bytes.length] = to;
+        expectOrderly(decodeMessage, bytes);
+      }),
+      { numRuns: rounds(3000) },
+    );
+  });
 });
 
 function envelopeWithTerm(varint: Buffer): Uint8Array {
@@ -82,3 +117,5 @@ function envelopeWithTerm(varint: Buffer): Uint8Array {
 function proposal(member: raft.v1.Member.$Properties): raft.v1.Formation.$Properties {
   return { phase: 1, state: 1, proposal: { id: 'p', members: [member] } };
 }
+
+const decoders = { decodeMessage, decodeHandshake, decodeHandshakeReply };

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { filesIn } from './files.mjs';
 import { root } from './workspace.mjs';
@@ -16,10 +16,13 @@ export const testFiles = testedFolders.flatMap((folder) =>
   filesIn(join(root, folder, 'test'), /\.test\.ts$/).map((name) => `${folder}/test/${name.replaceAll('\\', '/')}`),
 );
 
-/** Further seeds and variants of the quick tests. They need no more than those do. */
-export const variantFiles = testFiles.filter((file) => file.endsWith('.more.slow.test.ts'));
+/** @param {string} file */
+export const isSlow = (file) => file.endsWith('.slow.test.ts');
 
-/** By package, the other slow files that take only seconds and need no server. */
+/** Whether the tag is on the whole file. @param {string} file */
+export const hasOnlyVariants = (file) => /^\/\/ @module-tag variant$/m.test(readFileSync(join(root, file), 'utf8'));
+
+/** By package, the slow files that take only seconds and need no server. */
 const shortSlowFiles = {
   cli: ['directory', 'dry-run', 'files', 'operations', 'recovery', 'wait'],
   client: ['access', 'failover', 'guarantees', 'order'],
@@ -41,8 +44,7 @@ const shortSlowFiles = {
 
 /** The files that `tooling/test/forms` and mutation testing choose from, to run them many times. */
 export const repeatableFiles = [
-  ...testFiles.filter((file) => !file.endsWith('.slow.test.ts')),
-  ...variantFiles,
+  ...testFiles.filter((file) => !isSlow(file)),
   ...Object.entries(shortSlowFiles).flatMap(([folder, names]) =>
     names.map((name) => `packages/${folder}/test/${name}.slow.test.ts`),
   ),

@@ -5,7 +5,7 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { skippedTests } from './corrections.mjs';
 import { redirectSources } from './public-tests.mjs';
 
-/** Fault scenarios and randomized searches take minutes, and show nothing about the API. */
+/** Fault scenarios and randomized searches take minutes, and show nothing about the API. In 0.10.0, `.more` marks variants. */
 const scenarios = [
   /(?<!\.more)\.slow\.|simulat|linearizability-(brute|speed|wing|kv)|conformance|hostile|hanging-up|slow-disk|damage|corruption|lost-writes/,
   /^packages\/core\/.*(regressions|bootstrap|discovery|identity|repair|upkeep|autopilot|availability|watchdogs|overload|settling)/,
@@ -69,6 +69,7 @@ async function runVitest(version, copy, include) {
       hookTimeout: 60_000,
     },
     testNamePattern: `^(?![^]*(${skipped.join('|')}))`,
+    tags: [{ name: 'variant' }],
     // A released test that depends on timing cannot be repaired any more.
     retry: 1,
     chaiConfig: { truncateThreshold: 200 },

@@ -61,7 +61,7 @@ export const transport: Observations<TransportConfig> = {
   compression_threshold: handedOn(
     { transport: { compression_threshold: 70 } },
     ['transport.compression.thresholdBytes', 70],
-    ['transport-tcp/test/compression.more.slow.test.ts', 'below the threshold'],
+    ['transport-tcp/test/compression.test.ts', 'below the threshold'],
   ),
   enable_multiplexing: handedOn(
     { transport: { enable_multiplexing: false } },

@@ -1,5 +1,6 @@
 import { KvClient } from '@raft/kv';
 import { expect, it } from 'vitest';
+import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
 import { LoneMap } from '../../../../tooling/vitest/lone-map.ts';
 import { after, clock } from '../../../../tooling/vitest/virtual-clock.ts';
 import { queue } from '../../src/index.ts';
@@ -150,4 +151,20 @@ it("pushes are sent within a second even if the request for the cluster's applic
   await after(1_001);
   expect(await queue(map.kv, 'q').size()).toBe(5);
   await pushed;
+});
+
+it('low limits on work and on the size of a command fail no push, and keep their order', {
+  tags: ['variant'],
+}, async () => {
+  await using cluster = await KvCluster.start(['a'], { maxCommandBytes: 4_096 });
+  await cluster.kv().setLimits({ maxKeysVisited: 100 });
+  const jobs = queue(cluster.kv(), 'q');
+  await Promise.all(times(700, (i) => jobs.push(i, { attempts: 2 })));
+  expect(await valuesOf(jobs)).toEqual(times(700, (i) => i));
+
+  const map = new LoneMap();
+  await map.kv.setLimits({ maxKeysVisited: 100 });
+  const { index } = map;
+  await Promise.all(times(300, (i) => queue(map.kv, 'q').push(i, { attempts: 2 })));
+  expect(map.index).toBe(index + 2);
 });

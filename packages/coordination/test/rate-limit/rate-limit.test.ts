@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { directOnly } from '../../../../tooling/vitest/forms.ts';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
 import { after, clock, until } from '../../../../tooling/vitest/virtual-clock.ts';
 import { rateLimit } from '../../src/index.ts';
@@ -101,3 +102,32 @@ it('a rate limit without a quorum throws after 2 s', async () => {
   });
   expect(clock.now() - start).toBeCloseTo(2_000, -3);
 });
+
+directOnly('the shorter tests cover the carriers')(
+  'a large rate limit holds in every window using one small key, and allows a rejected call after retryAfterMs',
+  { tags: ['variant'] },
+  async () => {
+    await using cluster = await alone();
+    const [kv, limit, windowMs, allowed] = [cluster.kv(), 3_000, 6_400, []];
+    const usedIn = (ms) => allowed.reduce((sum, [at, cost]) => sum + (at > clock.now() - ms ? cost : 0), 0);
+    let [rejections, longest] = [0, 0];
+    for (let i = 0; i < 180; i++, await after((i * 7) % 40)) {
+      const options = { limit, windowMs, cost: 1 + ((i * 37) % 70) };
+      const { retryAfterMs } = await rateLimit(kv, 'ann', options);
+      if (retryAfterMs > 0) {
+        rejections++;
+        expect(usedIn(windowMs + windowMs / 64 + 1) + options.cost).toBeGreaterThan(limit);
+        await after(retryAfterMs);
+        expect((await rateLimit(kv, 'ann', options)).allowed).toBe(true);
+      }
+      allowed.push([clock.now(), options.cost]);
+      expect(usedIn(windowMs)).toBeLessThanOrEqual(limit);
+      longest = Math.max(longest, (await kv.range({ prefix })).entries[0].value.length);
+    }
+    expect(rejections).toBeGreaterThan(0);
+    expect(longest).toBe(65);
+    expect(await kv.usage()).toMatchObject({ keys: 1, leases: 1 });
+    await after(windowMs + 100);
+    expect(await kv.usage()).toMatchObject({ keys: 0, leases: 0 });
+  },
+);

@@ -49,4 +49,20 @@ describe.each([2, 3])('rate limits on one name, at version %i,', (version) => {
       });
       expect(await allowedOf(late, 1, { limit: 1, windowMs: 1_000 })).toBe(0);
     });
+
+  it('count their calls separately if their windows or limits differ', { tags: ['variant'] }, async () => {
+    await using cluster = await start(['a', 'b', 'c']);
+    const limits = [
+      { limit: 3, windowMs: 200 },
+      { limit: 3, windowMs: 60_000 },
+      { limit: 5, windowMs: 200 },
+    ];
+    const round = () => Promise.all(limits.map((options, i) => allowedOf(cluster.kv(cluster.ids[i]), 8, options)));
+    expect(await round()).toEqual([3, 3, 5]);
+    await after(50);
+    expect((await rateLimit(cluster.kv(), 'ann', limits[2])).retryAfterMs).toBeLessThanOrEqual(151);
+    await after(200);
+    expect(await rateLimit(cluster.kv(), 'ann', limits[0])).toEqual({ allowed: true, remaining: 2, retryAfterMs: 0 });
+    expect(await round()).toEqual([2, 0, 5]);
+  });
 });

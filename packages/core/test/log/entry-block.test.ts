@@ -1,9 +1,29 @@
 import { crc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, it, vi } from 'vitest';
-import { blockHeaderBytes, EntryBlock, EntryType, type Proposal } from '../../src/contracts/entry-block.js';
+import { blockHeaderBytes, EntryBlock, EntryType, entrySize, type Proposal } from '../../src/contracts/entry-block.js';
 import { isFatal } from '../../src/contracts/errors.js';
-import { batches, corrupt, times } from './entry-block-setup.js';
+
+const types = fc.constantFrom(...Object.values(EntryType));
+const proposals: fc.Arbitrary<Proposal> = fc.record(
+  {
+    type: types,
+    data: fc.uint8Array({ maxLength: 40 }),
+    trace: fc.string({ unit: 'binary-ascii', maxLength: 60 }),
+  },
+  { requiredKeys: ['type', 'data'] },
+);
+const batches = fc.array(proposals, { minLength: 1, maxLength: 12 });
+const times = { clusterTime: 12.5, wallTime: 1_700_000_000_000 };
+
+function corrupt(bytes: Uint8Array): unknown {
+  try {
+    EntryBlock.decode(bytes);
+  } catch (error) {
+    return error;
+  }
+  return undefined;
+}
 
 /** The same bytes with a valid checksum: corruption that only the structure reveals. */
 function resealed(bytes: Buffer): Buffer {
@@ -55,6 +75,37 @@ describe('a block of entries', () => {
   it('rejects a trace that does not fit', () => {
     const entry = { type: EntryType.normal, data: Buffer.alloc(0), trace: 'x'.repeat(256) };
     expect(() => EntryBlock.encode(1, 1, times, [entry])).toThrow(/256 bytes/);
+  });
+
+  it('is unchanged after encoding and decoding', { tags: ['variant'] }, () => {
+    const places = fc.record({
+      index: fc.integer({ min: 1, max: 2 ** 52 }),
+      term: fc.integer({ min: 0, max: 2 ** 52 }),
+    });
+    fc.assert(
+      fc.property(batches, places, fc.double({ noNaN: true }), (batch, { index, term }, clusterTime) => {
+        const block = EntryBlock.encode(index, term, { ...times, clusterTime }, batch);
+        const read = EntryBlock.decode(Uint8Array.from(block.bytes));
+        expect(read).toMatchObject({
+          firstIndex: index,
+          term,
+          count: batch.length,
+          lastIndex: index + batch.length - 1,
+        });
+        expect(read.entries()).toEqual(
+          batch.map(({ type, data, trace = '' }, i) => ({
+            index: index + i,
+            term,
+            type,
+            data: Buffer.from(data),
+            trace,
+            clusterTime,
+            wallTime: times.wallTime,
+          })),
+        );
+        expect(read.byteLength).toBe(blockHeaderBytes + batch.reduce((sum, entry) => sum + entrySize(entry), 0));
+      }),
+    );
   });
 });
 
@@ -114,6 +165,17 @@ describe('corruption', () => {
       }),
       { numRuns: 500 },
     );
+  });
+
+  it('of any single byte is detected, whatever its new value', { tags: ['variant'] }, () => {
+    for (let at = 0; at < bytes.length; at++) {
+      for (let flip = 1; flip < 256; flip++) {
+        const damaged = Buffer.from(bytes);
+        damaged[at]! ^= flip;
+        if (corrupt(damaged) === undefined) expect.fail(`byte ${at} with ${flip} went unnoticed`);
+      }
+    }
+    expect(corrupt(bytes)).toBeUndefined();
   });
 });
 

@@ -170,3 +170,22 @@ describe('logging', () => {
     expect(sink.warn).toHaveBeenLastCalledWith({ droppedLines: 1_800 }, 'later');
   });
 });
+
+it('dead-server cleanup waits long enough for a reboot, and keeps three voters', { tags: ['variant'] }, async () => {
+  const timing = {
+    heartbeatIntervalMs: 10_000,
+    electionTimeoutMinMs: 30_000,
+    electionTimeoutMaxMs: 60_000,
+    healthCheckIntervalMs: 0,
+  };
+  await using cluster = await TestCluster.start([...ids, 'd', 'e'], { deadServerCleanup: true, ...timing });
+  const node = await cluster.leader();
+  await cluster.node('d').stop();
+  await cluster.node('e').stop();
+  await after(20 * 60_000);
+  expect(configurationOf(node).voters).toHaveLength(5);
+  await after(15 * 60_000);
+  await cluster.node('c').stop();
+  await after(60 * 60_000);
+  expect(configurationOf(node).voters).toEqual(ids);
+});

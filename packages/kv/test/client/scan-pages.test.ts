@@ -1,7 +1,20 @@
 import { RaftError } from '@raft/core';
-import { expect, it } from 'vitest';
-import { all, LoneMap, times } from '../../../../tooling/vitest/lone-map.ts';
-import { filled } from './scan-pages-setup.ts';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { all, LoneMap, set, times } from '../../../../tooling/vitest/lone-map.ts';
+
+/** A map with `count` keys, and the limits of the pages that are requested from it. */
+async function filled(count: number, valueAt: (i: number) => unknown = () => 1) {
+  const map = new LoneMap();
+  const keys = times(count, (i) => `p/${100_000 + i}`);
+  for (let at = 0; at < count; at += 100) {
+    await map.apply({ type: 'txn', then: times(100, (i) => set(keys[at + i], valueAt(at + i))) });
+  }
+  const read = vi.spyOn(map, 'read');
+  // A busy machine must not make pages seem slow.
+  const now = vi.spyOn(performance, 'now').mockReturnValue(0);
+  onTestFinished(() => now.mockRestore());
+  return { now, map, kv: map.kv, keys, read, limits: () => read.mock.calls.map(([{ limit }]) => limit) };
+}
 
 async function take(count: number, entries: AsyncIterator<unknown>): Promise<void> {
   for (let i = 0; i < count; i++) await entries.next();
@@ -104,4 +117,10 @@ it('pages do not grow on a member of an earlier release, which would not bound t
   read.mockImplementation(({ isGrown: _, ...query }, options) => LoneMap.prototype.read.call(map, query, options));
   expect(await map.keys()).toEqual(keys);
   expect(limits()).toEqual(times(13, () => 100));
+});
+
+it('a scan of 100,000 small keys takes at most 120 reads', { tags: ['variant'] }, async () => {
+  const { map, keys, limits } = await filled(100_000);
+  expect((await map.keys()).join()).toBe(keys.join());
+  expect(limits().length).toBeLessThanOrEqual(120);
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { jsonValues, longRunsOf } from '../../../../tooling/vitest/spoil.ts';
+import { jsonValues, longRunsOf, spoilEachField } from '../../../../tooling/vitest/spoil.ts';
 import { accessChangesProblem } from '../../src/access/checks.ts';
 import { writes } from '../../src/etcd/checks.ts';
 import { jobOptionNames } from '../../src/recipes/queue/job-options.ts';
@@ -70,4 +70,22 @@ describe('the valid inputs include', () => {
     const pushes = [commands.push, commands.pushAt].flatMap(({ then }) => Object.keys(then[0]));
     expect(pushes).toEqual(expect.arrayContaining([...jobOptionNames]));
   });
+});
+
+async function survives(command): Promise<void> {
+  const maps = new TwinMaps();
+  if (maps.apply(command).rejected === undefined) await maps.goOn();
+}
+
+describe('with one wrong field, the map does not throw, and a restored copy continues like the original', {
+  tags: ['variant'],
+}, () => {
+  it.each(Object.entries(commands))('in the command %s', async (_, command) => {
+    expect(new TwinMaps().apply(command).rejected ?? '').not.toContain('not valid');
+    await spoilEachField([command], (spoil) => survives(spoil([command])[0]), { draws: 1 });
+  });
+
+  it.each(Object.entries(storedKeys))('in the key %s', (path, value) =>
+    spoilEachField([value], (spoil) => survives(write(path, spoil([value])[0])), { draws: 1 }),
+  );
 });

@@ -1,7 +1,51 @@
+import { RaftNode } from '@raft/core';
 import { describe, expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
+import { clock } from '../../../../tooling/vitest/virtual-clock.ts';
 import { readEtcd } from '../../src/etcd/index.ts';
-import { disasters, numbersOf } from './restore-setup.ts';
+
+const etcdRevision = async (node) => (await readEtcd(node, { op: 'status' })).value.revision;
+
+/** Writes, and returns every number that a client could keep. */
+async function numbersOf(cluster) {
+  const kv = cluster.kv('a');
+  const lease = await kv.grant({ ttlMs: 600_000 });
+  const { results, index } = await kv.txn({
+    then: [
+      { type: 'set', key: 'config', value: 'changed' },
+      { type: 'append', prefix: 'jobs/', value: 1 },
+    ],
+  });
+  return {
+    lease: BigInt(lease.id),
+    index,
+    sequence: results[1].sequence,
+    etcd: await etcdRevision(cluster.nodes.get('a')),
+  };
+}
+
+/** Each way loses the writes of `work`, and returns its result. */
+const disasters = {
+  async restore(cluster, work) {
+    const backup = await cluster.backup();
+    const result = await work();
+    await cluster.restore(backup);
+    return result;
+  },
+  async recovery(cluster, work) {
+    await cluster.nodes.get('c').barrier();
+    await cluster.crash('c');
+    const result = await work();
+    await Promise.all(['a', 'b'].map((id) => cluster.crash(id)));
+    await RaftNode.recoverCluster({ storage: cluster.storages.get('c'), nodeId: 'c', clock });
+    await cluster.start('c');
+    for (const id of ['a', 'b']) {
+      cluster.storages.delete(id);
+      await Promise.all([cluster.start(id), cluster.nodes.get('c').addNode(id, 'memory', id.charCodeAt(0))]);
+    }
+    return result;
+  },
+};
 
 const compacted = { code: 'RAFT_COMPACTED' };
 
@@ -37,5 +81,17 @@ describe.each(Object.keys(disasters))('after a %s', (name) => {
       expect((await kv.watch({ key: 'config', from: restoredRevision + 1 }).next()).value.version).toBe(index);
     }
     expect(new Set([...cluster.machines.values()].map((machine) => machine.digest())).size).toBe(1);
+  });
+
+  it('revisions, versions, lease ids and sequence numbers continue above those of the lost cluster', {
+    tags: ['variant'],
+  }, async () => {
+    await using test = await start();
+    const { cluster, kept, lost } = test;
+    expect(await cluster.kv('b').get('config')).toMatchObject({ value: 'kept', version: kept.version });
+    const first = await numbersOf(cluster);
+    for (const number of Object.keys(lost)) expect(first[number], number).toBeGreaterThan(lost[number]);
+    expect((await cluster.kv().cas('config', { version: lost.index }, 'stale')).ok).toBe(false);
+    expect((await cluster.kv().revoke(String(lost.lease))).existed).toBe(false);
   });
 });

@@ -1,9 +1,31 @@
 import { crc32 } from 'node:zlib';
+import { RaftError } from '@raft/core';
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyAt, bytesOf, cut, machineWith } from '../../../../tooling/vitest/kv-machine.ts';
 import { LoneMap } from '../../../../tooling/vitest/lone-map.ts';
 import { KvStateMachine } from '../../src/index.ts';
-import { rejects, someMachine } from './snapshot-setup.ts';
+
+/** Several blocks, with keys and values that do not fit one byte each. */
+function someMachine(): KvStateMachine {
+  const machine = machineWith(Array.from({ length: 3_000 }, (_, i) => `schlüssel/${i}/😀`));
+  applyAt(machine, 2 ** 40 + 7, { type: 'set', key: 'late', value: 'x'.repeat(200_000) });
+  applyAt(machine, 2 ** 40 + 8, { type: 'set', key: '語', value: { text: '語'.repeat(50_000) } });
+  return machine;
+}
+
+async function rejects(bytes: Uint8Array): Promise<void> {
+  const machine = machineWith(['kept']);
+  const before = await machine.stateHash();
+  const error: unknown = await machine.restore(cut(bytes, [1_000])).then(
+    () => undefined,
+    (reason: unknown) => reason,
+  );
+  expect(error).toBeInstanceOf(RaftError);
+  expect(error).toMatchObject({ code: 'RAFT_SNAPSHOT_FAILED', retryable: false });
+  expect((error as RaftError).message).toMatch(/corrupt/);
+  expect(await machine.stateHash()).toBe(before);
+}
 
 describe('a snapshot', () => {
   test('with the right checksum and a record that is not valid JSON is rejected as corrupt', async () => {
@@ -77,6 +99,40 @@ describe('a snapshot', () => {
     bytes[7] = 9;
     await expect(new KvStateMachine().restore(cut(bytes))).rejects.toThrow('its format version 9 is not supported');
     await expect(new KvStateMachine().restore(cut(Buffer.from('{"a":1,"b":2}')))).rejects.toThrow('not a snapshot');
+  });
+
+  test.each([[[1]], [[7, 1, 64]], [[65_536]], [[1_048_576]]])(
+    'is restored from pieces of %j bytes',
+    { tags: ['variant'] },
+    async (sizes) => {
+      const machine = someMachine();
+      const restored = new KvStateMachine();
+      await restored.restore(cut(await bytesOf(machine.snapshot()), sizes));
+      expect(await restored.stateHash()).toBe(await machine.stateHash());
+      expect(restored.query({ type: 'get', key: 'late' })?.version).toBe(2 ** 40 + 7);
+    },
+  );
+
+  test('with any bit changed is rejected', { tags: ['variant'] }, async () => {
+    const bytes = await bytesOf(machineWith(['a', 'b', 'c']).snapshot());
+    for (let bit = 0; bit < 8 * bytes.length; bit++) {
+      const corrupt = Buffer.from(bytes);
+      corrupt[bit >>> 3]! ^= 1 << (bit & 7);
+      await rejects(corrupt);
+    }
+  });
+
+  test('with bytes changed, removed or repeated anywhere is rejected', { tags: ['variant'] }, async () => {
+    const bytes = await bytesOf(someMachine().snapshot());
+    const place = fc.nat(bytes.length - 1);
+    const property = fc.asyncProperty(place, fc.integer({ min: 1, max: 5_000 }), fc.nat(2), async (at, count, how) => {
+      const end = Math.min(bytes.length, at + count);
+      const piece = Buffer.from(bytes.subarray(at, end));
+      for (let i = 0; how === 0 && i < piece.length; i++) piece[i]! ^= 0xff;
+      const middle = how === 0 ? [piece] : how === 1 ? [] : [piece, piece];
+      await rejects(Buffer.concat([bytes.subarray(0, at), ...middle, bytes.subarray(end)]));
+    });
+    await fc.assert(property, { numRuns: 60 });
   });
 });
 

@@ -1,10 +1,31 @@
 import { queue } from '@raft/coordination';
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { KvClient, KvStateMachine } from '@raft/kv';
+import { defineStateMachine } from '@raft/state-machine';
 import { describe, expect, it } from 'vitest';
+import { machineNode } from '../../src/machines/client.ts';
+import { MapWithMachines } from '../../src/machines/map-with-machines.ts';
+import { clusterAsker } from '../../src/machines/not-deployed.ts';
 import { createTestCluster } from '../../src/testing/cluster.ts';
+import { inVirtualTime, sleep } from '../pairs/world.ts';
 import Alarm from '../support/alarm.mjs';
 import { expectOwnErrors } from '../support/rejections.ts';
 import { Seats, seats } from '../support/seats.mjs';
-import { bank, bankWithBonus } from './machines-setup.ts';
+
+function book(state, cents) {
+  state.balance += cents;
+  if (state.balance < 0n) throw new Error('overdrawn');
+  return state.balance;
+}
+const first = { initial: { balance: 0n }, commands: { book }, queries: { balance: ({ balance }) => balance } };
+const bank = defineStateMachine(first);
+const bankWithBonus = defineStateMachine({
+  ...first,
+  commands: { book, double: (state) => book(state, state.balance) },
+  version: 2,
+  since: { double: 2 },
+  migrate: { 2: (state) => void book(state, 100n) },
+});
 
 describe('in a test cluster', () => {
   it('commands of state machines keep value types, report rejections, and stay in order with map writes', async () => {
@@ -58,5 +79,140 @@ describe('in a test cluster', () => {
     [{ own: Object.assign(new Alarm(), { lastApplied: () => 0 }) }, 'has lastApplied'],
   ])('wrong machines are rejected (%#)', async (machines, message) => {
     await expect(createTestCluster({ machines })).rejects.toThrow(message);
+  });
+});
+
+describe('on three members', { tags: ['variant'] }, () => {
+  const peers = ['a', 'b', 'c'].map((id, i) => ({ id, address: 'memory', port: i + 1 }));
+
+  const scenario = (steps) => () =>
+    inVirtualTime(async () => {
+      const [network, stores, nodes] = [new MemoryNetwork(), peers.map(() => memoryStorage()), []];
+      const restored = [];
+      async function deploy(i, definition) {
+        await nodes[i]?.stop();
+        nodes[i] = new RaftNode({
+          nodeId: peers[i].id,
+          peers,
+          stateMachine: definition ? new MapWithMachines({ bank: definition.create() }) : new KvStateMachine(),
+          storage: stores[i],
+          transport: memoryTransport({ network, port: peers[i].port }),
+          trailingLogs: 0,
+        });
+        nodes[i].on('snapshot.restored', ({ nodeId }) => restored.push(nodeId));
+        nodes[i].closed.catch(() => {});
+        await nodes[i].start();
+        await sleep(5_000);
+      }
+      const deployAll = (definition) => Promise.all(peers.map((_, i) => deploy(i, definition)));
+      const askerOf = (node) => clusterAsker(async () => node.clusterInfo());
+      const bankAt = (i) =>
+        bankWithBonus.client(machineNode(nodes[i], 'bank', { made: bankWithBonus }, askerOf(nodes[i])));
+      try {
+        await steps({ nodes, restored, deploy, deployAll, bankAt });
+      } finally {
+        await Promise.all(nodes.map((node) => node.stop({ graceful: false })));
+      }
+    });
+  const notYet = { code: 'RAFT_UNSUPPORTED_VERSION' };
+
+  it(
+    'a newly added state machine rejects calls until it is deployed on every member, and can be removed again until then',
+    scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
+      await deployAll();
+      for (const i of [0, 1]) await deploy(i, bank);
+      for (const i of [0, 2]) await expect(bankAt(i).apply('book', 1n)).rejects.toMatchObject(notYet);
+      await expect(bankAt(0).read('balance')).rejects.toMatchObject(notYet);
+      await nodes[1].snapshot();
+      await deploy(1);
+      expect(nodes[1].state).toBe('running');
+      for (const i of [1, 2]) await deploy(i, bank);
+      expect((await bankAt(2).apply('book', 1n)).value).toBe(1n);
+    }),
+  );
+
+  it(
+    "a state machine's version rises once, when every member has the new version",
+    scenario(async ({ deploy, deployAll, bankAt }) => {
+      await deployAll(bank);
+      for (const i of [0, 1]) await deploy(i, bankWithBonus);
+      await expect(bankAt(0).apply('double')).rejects.toMatchObject(notYet);
+      expect((await bankAt(0).apply('book', 1n)).value).toBe(1n);
+      await deploy(2, bankWithBonus);
+      await deployAll(bankWithBonus);
+      expect((await bankAt(2).apply('double')).value).toBe(202n);
+    }),
+  );
+
+  it(
+    'every member shows the versions, and the error names the members that block an upgrade',
+    scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
+      const expectShown = (among, machine, versions) => {
+        for (const i of among) {
+          const info = nodes[i].clusterInfo();
+          expect(info.machines).toEqual([{ name: 'bank', ...machine }]);
+          expect(info.nodes.map(({ machines }) => machines && (machines.bank ?? 0))).toEqual(versions);
+        }
+      };
+      await deployAll();
+      expect(JSON.stringify(nodes[0].clusterInfo())).not.toContain('machines');
+
+      await deploy(0, bank);
+      expectShown([0, 1, 2], { version: 0, latestVersion: 1, heldBackBy: ['b', 'c'] }, [1, 0, 0]);
+      await expect(bankAt(0).read('balance')).rejects.toThrow('start, b (not deployed), c (not deployed)');
+      await expect(bankAt(2).apply('book', 1n)).rejects.toThrow('start, b (not deployed), c (not deployed)');
+
+      await deployAll(bank);
+      await nodes[2].stop();
+      await sleep(15_000);
+      expectShown([0, 1], { version: 0, latestVersion: 1, heldBackBy: [] }, [1, 1, null]);
+      await deploy(2, bank);
+      await bankAt(0).apply('book', 1n);
+      for (const i of [0, 1]) await deploy(i, bankWithBonus);
+      expectShown([0, 1, 2], { version: 1, latestVersion: 2, heldBackBy: ['c'] }, [2, 2, 1]);
+      await expect(bankAt(1).apply('double')).rejects.toMatchObject({
+        message: expect.stringContaining('start, c (1)'),
+        details: { machine: 'bank', members: ['c'] },
+      });
+
+      await nodes[2].stop();
+      await sleep(15_000);
+      expectShown([0, 1], { version: 1, latestVersion: 2, heldBackBy: ['c'] }, [2, 2, null]);
+      await expect(bankAt(1).apply('double')).rejects.toThrow('start, c (not reached)');
+
+      await deploy(2, bankWithBonus);
+      expectShown([0, 1, 2], { version: 2, latestVersion: 2, heldBackBy: [] }, [2, 2, 2]);
+    }),
+  );
+
+  it(
+    'a state machine reaches a lagging member through a snapshot',
+    scenario(async ({ nodes, restored, deploy, deployAll, bankAt }) => {
+      await deployAll(bankWithBonus);
+      await nodes[2].stop();
+      for (let i = 0; i < 10; i++) await bankAt(0).apply('book', 1n);
+      await new KvClient(nodes[0]).set('key', 1);
+      await sleep(60_000);
+      for (const i of [0, 1]) await nodes[i].snapshot();
+      await deploy(2, bankWithBonus);
+      expect(restored).toEqual(['c']);
+      expect((await bankAt(2).apply('double')).value).toBe(220n);
+      expect((await new KvClient(nodes[2]).get('key')).value).toBe(1);
+    }),
+  );
+
+  describe.each(['log', 'snapshot'])('a member whose %s needs a newer state machine', (source) => {
+    it.each([['without the state machine'], ['with an earlier version', bank]])(
+      'fails when started %s, and has all its data when restarted with the newer state machine',
+      (_, older) =>
+        scenario(async ({ nodes, deploy, deployAll, bankAt }) => {
+          await deployAll(bankWithBonus);
+          await bankAt(2).apply('book', 1n);
+          if (source === 'snapshot') await nodes[2].snapshot();
+          await expect(deploy(2, older).then(() => Promise.reject(nodes[2].failure))).rejects.toThrow(/state machine/);
+          await deploy(2, bankWithBonus);
+          expect((await bankAt(2).read('balance')).value).toBe(101n);
+        })(),
+    );
   });
 });

@@ -1,6 +1,34 @@
 import { describe, expect, it } from 'vitest';
+import { seededRandom } from '../../../../../tooling/vitest/random.ts';
+import { Cluster } from '../harness/cluster.js';
 import { defaultOptions } from '../harness/options.js';
-import { failover, hint, led } from './fast-failover-setup.js';
+
+/** A cluster whose leader `a` has no lease. */
+function led(ids, shape = {}) {
+  const cluster = new Cluster({ voters: [...ids], ...shape });
+  for (const node of cluster.up) node.replica.wantLease(false);
+  cluster.elect('a');
+  cluster.advance(1_500);
+  return cluster;
+}
+
+const hint = (cluster, id, about = 'a') => cluster.node(id).give((replica, time) => replica.peerDown(about, time));
+
+/** Kills the leader just after a write. `lateMs` delays the hint of every follower but `b`. */
+function failover(cluster, lateMs = 0) {
+  const { term } = cluster.leader;
+  cluster.leader.propose('last');
+  cluster.node('a').crash();
+  cluster.advance(5);
+  const killedAt = cluster.now;
+  hint(cluster, 'b');
+  cluster.advance(lateMs);
+  for (const { id } of cluster.up) hint(cluster, id);
+  cluster.advanceUntil(() => cluster.leader !== undefined, 10_000);
+  const ms = cluster.now - killedAt;
+  cluster.advance(3_000);
+  return { ms, leader: cluster.leader.id, elections: cluster.leader.term - term };
+}
 
 const preVotesOf = (cluster, from) => cluster.network.count({ from, to: 'a', type: 'voteRequest' });
 
@@ -9,6 +37,24 @@ describe.each(['abc', 'abcde', 'abcdefg'])('after the leader of the nodes %s has
     const cluster = led(ids);
     cluster.network.drop({ from: 'a', where: ({ to }) => to !== 'b' });
     expect(failover(cluster, 300)).toEqual({ ms: 375, leader: 'b', elections: 1 });
+  });
+
+  it.each([
+    ['syncs of 50 to 150 ms', 100, false],
+    ['syncs of 150 to 450 ms', 300, false],
+    ['priorities that cancel the order of the ids', 2, true],
+    ['such priorities and slow syncs', 100, true],
+  ])('a single election is enough, even with %s', { tags: ['variant'] }, (_, syncMs, hasPriorities) => {
+    const priorities = [...ids].map((id, i) => [id, { electionPriority: 100 - 15 * (ids.length - 1 - i) }]);
+    const splits = Array.from({ length: 20 }, (_, seed) => seed).filter((seed) => {
+      const random = seededRandom(seed);
+      const cluster = led(ids, { seed, nodeOptions: hasPriorities ? Object.fromEntries(priorities) : {} });
+      const delays = {};
+      cluster.network.latency = ({ from, to }) => (delays[from + to] ??= 0.3 + random());
+      for (const node of cluster.up) node.diskDelayMs = syncMs * (0.5 + random());
+      return failover(cluster).elections > 1;
+    });
+    expect(splits).toEqual([]);
   });
 });
 

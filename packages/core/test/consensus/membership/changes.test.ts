@@ -1,6 +1,21 @@
 import { describe, expect, it } from 'vitest';
-import { appendResponse, Cluster, configurationOf, defaultOptions, Solo } from '../harness/index.js';
-import { change, timeout, voters } from './changes-setup.js';
+import {
+  appendResponse,
+  Cluster,
+  configurationOf,
+  defaultOptions,
+  type SimNode,
+  Solo,
+  type TestOptions,
+} from '../harness/index.js';
+
+const voters = ['a', 'b', 'c'];
+const timeout = defaultOptions.electionTimeoutMaxMs;
+
+function change(leader: SimNode, voters: readonly string[]): ReturnType<SimNode['replica']['changeMembership']> {
+  const { members } = configurationOf({ voters });
+  return leader.give((replica, time) => replica.changeMembership({ members, voters, learners: [] }, time));
+}
 
 it("a readmitted member's new incarnation is not credited with the acknowledgements of its old one", () => {
   const cluster = new Cluster({ voters });
@@ -101,5 +116,34 @@ describe('safety of membership changes', () => {
     cluster.advance(timeout);
     for (const node of cluster.up) expect(node.applied).toEqual(['before', 'after']);
     expect(a.replica.configuration).toMatchObject({ voters, oldVoters: null });
+  });
+});
+
+const protections: Readonly<Record<string, TestOptions>> = {
+  'with pre-vote': {},
+  'without pre-vote': { preVote: false },
+  'without anything that protects a leader': { preVote: false, checkQuorum: false, leaderStickinessMs: 0 },
+};
+
+describe('a removed node that keeps campaigning', { tags: ['variant'] }, () => {
+  it.each(Object.entries(protections))('does not disturb the cluster for 1,000 timeouts: %s', (_name, options) => {
+    const cluster = new Cluster({ voters: [...voters, 'd'], options });
+    const a = cluster.elect('a');
+    // Node d comes back after the leader has given up telling it of its removal.
+    cluster.isolate('d');
+    expect(change(a, voters).accepted).toBe(true);
+    cluster.advance(60_000);
+    cluster.rejoin('d');
+    const { term } = a;
+    let asked = 0;
+    for (let i = 0; i < 1_000; i++) {
+      cluster.advance(timeout);
+      asked += cluster.network.count({ from: 'd', type: 'voteRequest' });
+      cluster.network.sent.length = 0;
+    }
+    expect(asked).toBeGreaterThanOrEqual(3_000);
+    expect(cluster.leader?.status).toMatchObject({ id: 'a', term });
+    cluster.propose('still here');
+    for (const id of voters) expect(cluster.node(id).applied).toEqual(['still here']);
   });
 });

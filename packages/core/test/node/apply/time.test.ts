@@ -1,7 +1,38 @@
+import { json } from 'node:stream/consumers';
 import { describe, expect, it } from 'vitest';
 import { after, clock, until } from '../support/clock.js';
 import { TestCluster } from '../support/cluster.js';
-import { alarms, clusterOf, timeOn } from './time-setup.js';
+
+/** A command sets an alarm that many milliseconds later. */
+function alarms() {
+  let state = { pending: [], rung: [] };
+  return {
+    apply({ command, clusterTime, wallTime }) {
+      if (command !== null) state.pending.push(clusterTime + command);
+      return { clusterTime, wallTime };
+    },
+    nextWakeTime: () => (state.pending.length === 0 ? undefined : Math.min(...state.pending)),
+    onWake({ clusterTime }) {
+      state.rung.push(...state.pending.filter((at) => at <= clusterTime).map((at) => clusterTime - at));
+      state.pending = state.pending.filter((at) => at > clusterTime);
+    },
+    query: () => state.rung,
+    async *snapshot() {
+      yield Buffer.from(JSON.stringify(state));
+    },
+    async restore(stream) {
+      state = await json(stream);
+    },
+  };
+}
+
+async function clusterOf(ids, make = alarms) {
+  const cluster = new TestCluster(ids);
+  await Promise.all(ids.map((id) => cluster.start(id, { stateMachine: make() })));
+  return cluster;
+}
+
+const timeOn = async (node) => (await node.apply(null)).value.clusterTime;
 
 it("apply gets the leader's wall time", async () => {
   await using cluster = await clusterOf(['a', 'b']);
@@ -21,6 +52,28 @@ describe('the cluster time of an idle cluster', () => {
     await cluster.start(leader.nodeId, { stateMachine: alarms() });
     expect((await timeOn(follower)) - before).toBeLessThan(1_000);
   });
+
+  it.each(['transfer', 'crash', 'restart of the followers, then crash'])(
+    'still includes the time since the last log entry when the leader changes by a %s',
+    { tags: ['variant'] },
+    async (change) => {
+      await using cluster = await clusterOf(['a', 'b', 'c']);
+      const leader = await cluster.leader();
+      const follower = (await cluster.follower()).nodeId;
+      const [before, started] = [await timeOn(leader), clock.now()];
+      await after(61_000);
+      for (const id of change.startsWith('restart') ? cluster.ids.filter((one) => one !== leader.nodeId) : []) {
+        await cluster.node(id).stop();
+        await cluster.start(id, { stateMachine: alarms() });
+        await after(1_500);
+      }
+      await (change === 'transfer' ? leader.transferLeadership() : leader.stop({ graceful: false }));
+      await until(() => cluster.node(follower).leader !== null && cluster.node(follower).leader !== leader.nodeId);
+      const passed = (await timeOn(cluster.node(follower))) - before;
+      expect(passed).toBeGreaterThan(clock.now() - started - 1_000);
+      expect(passed).toBeLessThanOrEqual(clock.now() - started + 10);
+    },
+  );
 });
 
 describe('a state machine that asks to be woken', () => {

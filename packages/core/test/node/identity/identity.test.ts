@@ -1,8 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import { memoryStorage } from '../../../src/index.js';
+import { memoryStorage, type PeerAddress, type RaftNode, type Storage } from '../../../src/index.js';
 import { after } from '../support/clock.js';
 import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
-import { conflict, copied, rejectionOf, startFrom, three, write } from './identity-setup.js';
+import { copyOf } from '../support/copy.js';
+
+const three = ['a', 'b', 'c'];
+
+async function write(cluster: TestCluster, count: number): Promise<void> {
+  const leader = await cluster.leader();
+  for (let i = 0; i < count; i++) await leader.apply({ add: 1 });
+}
+
+/** Copies a follower's current data. */
+async function copied(cluster: TestCluster): Promise<{ readonly id: string; readonly copy: Storage }> {
+  const { nodeId: id } = await cluster.follower();
+  return { id, copy: await copyOf(cluster.storages.get(id)!) };
+}
+
+async function startFrom(
+  cluster: TestCluster,
+  id: string,
+  storage: Storage,
+  overrides: { readonly peers?: PeerAddress[] } = {},
+): Promise<RaftNode<never, never>> {
+  await cluster.node(id).stop({ graceful: false });
+  cluster.storages.set(id, storage);
+  return (await cluster.start(id, overrides)) as never;
+}
+
+async function rejectionOf(node: { readonly state: string; readonly failure: unknown }): Promise<unknown> {
+  await until(() => node.state === 'failed');
+  return node.failure;
+}
+
+const conflict = { code: 'RAFT_IDENTITY_CONFLICT', message: expect.stringContaining('replaceNode') };
 
 describe('an old copy of the data', () => {
   it('is rejected by a leader to which the node has acknowledged entries that the copy lacks', async () => {
@@ -21,6 +52,21 @@ describe('an old copy of the data', () => {
     const { id, copy } = await copied(cluster);
     await after(100);
     expect(await rejectionOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
+  });
+
+  it('is rejected once the node has restarted since, and the advised fix works', { tags: ['variant'] }, async () => {
+    await using cluster = await TestCluster.start(three);
+    await write(cluster, 3);
+    const { id, copy } = await copied(cluster);
+    await restart(cluster, id);
+    expect(await rejectionOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
+
+    const leader = await cluster.leader();
+    await leader.removeNode(id);
+    cluster.storages.delete(id);
+    await cluster.start(id, { peers: [] });
+    await leader.addNode(...placeOf(id));
+    expect((await cluster.node(id).read('total')).value).toBe(3);
   });
 });
 
@@ -75,4 +121,22 @@ describe('admission at a start', () => {
     await write(cluster, 1);
     expect((await cluster.node('a').read('total')).value).toBe(2);
   });
+
+  it('succeeds for twenty new learners at once, which know only the leader', { tags: ['variant'] }, async () => {
+    await using cluster = await TestCluster.start(three);
+    const leader = await cluster.leader();
+    const ids = [...'defghijklmnopqrstuvw'];
+    const learners = await Promise.all(
+      ids.map((id) => cluster.start(id, { peers: [leader.nodeId, id].map(addressOf) })),
+    );
+    for (const id of ids) await leader.addNode(...placeOf(id), { learner: true });
+    const { index } = await leader.apply({ add: 1 });
+    await until(() => learners.every((node) => node.clusterInfo().lastApplied >= index), { withinMs: 2_000 });
+  });
 });
+
+async function restart(cluster: TestCluster, id: string): Promise<void> {
+  await cluster.node(id).stop({ graceful: false });
+  await cluster.start(id);
+  await cluster.node(id).barrier();
+}

@@ -1,8 +1,18 @@
+import { Readable } from 'node:stream';
 import { describe, expect, it } from 'vitest';
-import { after } from '../support/clock.js';
-import { placeOf, TestCluster, until } from '../support/cluster.js';
-import { Fleet } from '../support/fleet.js';
-import { atLimit } from './voter-limit-setup.js';
+import { memoryStorage, RaftNode } from '../../../src/index.js';
+import { after, clock } from '../support/clock.js';
+import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
+import { Fleet, leaving, ofGuide } from '../support/fleet.js';
+
+/** Three voters at a limit of three, and the node `d`, which is not a member yet. */
+async function atLimit() {
+  const cluster = await TestCluster.start(['a', 'b', 'c'], { maxVoters: 3, minQuorum: 2, stabilizationTimeMs: 100 });
+  await cluster.start('d', { peers: [] });
+  const leader = await cluster.leader();
+  const other = ['a', 'b'].find((id) => id !== leader.nodeId);
+  return Object.assign(cluster, { first: leader, other, members: () => leader.configuration().configuration });
+}
 
 describe('with maxVoters', () => {
   it('addNode does not succeed while the new learner cannot store the log', async () => {
@@ -47,5 +57,68 @@ describe('with maxVoters', () => {
 
   it.each([{ maxVoters: 3 }, { maxVoters: 1, minQuorum: 0 }])('%j is rejected with the reason', (options) => {
     expect(() => new TestCluster(['a'], options).make('a')).toThrow('so it could never be replaced');
+  });
+
+  it.each([
+    [ofGuide, true],
+    [leaving, false],
+  ])(
+    'three new instances that crash after 20 s leave the old ones writing: %j',
+    { tags: ['variant'] },
+    async (options, writes) => {
+      await using fleet = await Fleet.of(3, options);
+      const added = await fleet.add(3);
+      await after(20_000);
+      await fleet.crash(...added);
+      const write = fleet.node('i1').apply({ add: 1 });
+      await (writes ? expect(write).resolves.toBeDefined() : expect(write).rejects.toThrow());
+      if (writes) await fleet.settles();
+    },
+  );
+
+  it('addNode ends with a learner that is healthy, says why it waits, and votes once a voter is removed', {
+    tags: ['variant'],
+  }, async () => {
+    await using cluster = await atLimit();
+    await cluster.first.addNode(...placeOf('d'));
+    await after(2_000);
+    const d = cluster.node('d');
+    expect(cluster.members().learners).toEqual(['d']);
+    expect(d.why()).toContain('at its limit of 3 voters (maxVoters)');
+    for (const node of [d, cluster.first]) {
+      expect((await node.healthCheck()).status).toBe('healthy');
+      expect(node.clusterInfo().nodes.map((one) => one.waitsForVacancy)).toEqual([...Array(3), true]);
+    }
+    await cluster.first.removeNode(cluster.other);
+    await until(() => cluster.members().voters.includes('d'), { withinMs: 100 });
+  });
+
+  it('all nodes that were restored from one backup join, and the last waits', { tags: ['variant'] }, async () => {
+    await using old = await TestCluster.start(['a']);
+    await old.node('a').apply({ add: 7 });
+    const backup = await Readable.from(old.node('a').backup()).toArray();
+    await using cluster = new TestCluster(['a', 'b', 'c', 'd'], { maxVoters: 3, minQuorum: 2 });
+    for (const nodeId of cluster.ids) {
+      cluster.storages.set(nodeId, memoryStorage());
+      await RaftNode.restore(Readable.from(backup), cluster.storages.get(nodeId), {
+        nodeId,
+        ...addressOf(nodeId),
+        clock,
+      });
+    }
+    const nodes = await Promise.all(cluster.ids.map((id) => cluster.start(id)));
+    await until(() => nodes.every((node) => node.clusterInfo().totalNodes === 4));
+    await after(2_000);
+    for (const node of nodes)
+      expect([(await node.read('total')).value, node.clusterInfo().clusterSize]).toEqual([7, 3]);
+  });
+
+  it('a leaver passes its vote on, unless there are more voters than the limit', { tags: ['variant'] }, async () => {
+    await using fleet = await Fleet.of(6, ofGuide);
+    await fleet.add(2);
+    await fleet.stop('i2');
+    expect(fleet.configuration.learners).toEqual(['i7', 'i8']);
+    await fleet.stop('i3');
+    expect(fleet.configuration.learners).toEqual(['i8']);
   });
 });

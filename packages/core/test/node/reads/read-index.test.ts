@@ -1,8 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import { memoryTransport, type Transport } from '../../../src/index.js';
+import { memoryTransport, type StateMachine, type Transport } from '../../../src/index.js';
 import { after, clock } from '../support/clock.js';
-import { addressOf, TestCluster, until } from '../support/cluster.js';
-import { Stepwise } from './read-index-setup.js';
+import { addressOf, placeOf, TestCluster, until } from '../support/cluster.js';
+import type { Add } from '../support/counter.js';
+
+/** A slow state machine, whose query shows whether a change is in progress. */
+class Stepwise implements StateMachine<Add, number, 'total', number> {
+  changes = 0;
+  private isWhole = true;
+
+  apply(): Promise<number> {
+    return this.change();
+  }
+
+  query(): number {
+    return Number(this.isWhole);
+  }
+
+  async *snapshot(): AsyncGenerator<Uint8Array> {
+    yield Buffer.from('x');
+  }
+
+  async restore(snapshot: AsyncIterable<Uint8Array>): Promise<void> {
+    for await (const _ of snapshot);
+    await this.change();
+  }
+
+  private async change(): Promise<number> {
+    this.isWhole = false;
+    this.changes++;
+    await after(50);
+    this.isWhole = true;
+    return 0;
+  }
+}
 
 const leased = { enableLeasedReads: true };
 
@@ -66,6 +97,23 @@ describe('a linearizable read', () => {
     await (await cluster.leader()).apply({ add: 3 });
     const answers = await Promise.all(ids.map((id) => cluster.node(id).read('total', { timeoutMs: 2_000 })));
     expect(answers.map(({ value }) => value)).toEqual([3, 3, 3]);
+  });
+
+  it('is not served by a leader that was replaced and does not know it', { tags: ['variant'] }, async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c'], { checkQuorum: false });
+    const old = await cluster.leader();
+    await old.apply({ add: 1 });
+    cluster.network.isolate(old.nodeId);
+    await until(() => [...cluster.nodes.values()].some((node) => node !== old && node.isLeader));
+    const leader = [...cluster.nodes.values()].find((node) => node !== old && node.isLeader)!;
+    expect((await leader.apply({ add: 1 })).value).toBe(2);
+    expect(old.isLeader).toBe(true);
+    await expect(old.read('total', { timeoutMs: 500 })).rejects.toMatchObject({
+      code: 'RAFT_TIMEOUT',
+      retryable: true,
+    });
+    cluster.network.heal();
+    expect((await old.read('total')).value).toBe(2);
   });
 });
 
@@ -158,6 +206,19 @@ describe('a state machine that applies asynchronously', () => {
     expect((await node.read('total')).value).toBe(1);
     await applying;
   });
+
+  it('is not queried while it restores a snapshot', { tags: ['variant'] }, async () => {
+    await using cluster = await TestCluster.start(['a'], { trailingLogs: 0, trailingBytes: 0 });
+    const leader = await cluster.leader();
+    await leader.apply({ add: 1 });
+    await leader.snapshot();
+    const stateMachine = new Stepwise();
+    const joining = await cluster.start('b', { peers: [], stateMachine });
+    const added = leader.addNode(...placeOf('b'));
+    await until(() => stateMachine.changes === 1);
+    expect((await joining.read('total', local)).value).toBe(1);
+    await added;
+  });
 });
 
 it('a response comes with the index of the state that it was read from', async () => {
@@ -232,6 +293,41 @@ describe('a leadership task', () => {
     leader.onLeadership(() => Promise.reject(new Error('cannot work here')));
     await until(() => [...cluster.nodes.values()].some((node) => node !== leader && node.isLeader));
     expect(leader.isLeader).toBe(false);
+  });
+
+  it('that fails everywhere does not make leadership rotate endlessly', { tags: ['variant'] }, async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c']);
+    let runs = 0;
+    const fail = (): Promise<void> => {
+      runs++;
+      return Promise.reject(new Error('the database is down'));
+    };
+    for (const node of cluster.nodes.values()) node.onLeadership(fail);
+    const { term } = await cluster.leader();
+    await after(10_000);
+    expect(runs).toBeGreaterThanOrEqual(3);
+    expect((await cluster.leader()).term - term).toBeLessThan(20);
+  });
+
+  it('is not restarted before it has finished', { tags: ['variant'] }, async () => {
+    await using cluster = await TestCluster.start(['a', 'b', 'c']);
+    const leader = await cluster.leader();
+    let [atOnce, most, runs] = [0, 0, 0];
+    leader.onLeadership(async () => {
+      most = Math.max(most, ++atOnce);
+      runs++;
+      await after(300);
+      atOnce--;
+    });
+    for (let i = 0; i < 5; i++) {
+      await after(20);
+      cluster.network.isolate(leader.nodeId);
+      await after(95);
+      cluster.network.heal();
+    }
+    await after(2_000);
+    expect(runs).toBeGreaterThan(0);
+    expect(most).toBe(1);
   });
 });
 

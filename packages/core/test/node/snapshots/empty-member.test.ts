@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { after } from '../support/clock.js';
 import { placeOf } from '../support/cluster.js';
 import { CheckpointedDatabase, Database, DatabaseCluster } from '../support/database.js';
-import { MiB, withSpace } from './checkpoints-setup.js';
+import { MiB, withSpace } from '../support/disk-space.js';
 
 const wholeLog = { trailingLogs: 10_000, trailingBytes: 64 * MiB };
 

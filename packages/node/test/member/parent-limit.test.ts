@@ -1,0 +1,24 @@
+// @module-tag variant
+
+import { parentMemoryLimitBytes } from '@raft/core/internal';
+import { expect, it, vi } from 'vitest';
+import { freePorts } from '../../../../tooling/processes/ports.mjs';
+import { newFolder, recordingLogger } from '../../../../tooling/vitest/member-setting.ts';
+import { startNode } from '../../src/index.ts';
+
+vi.mock('@raft/core/internal', async (original) => ({ ...(await original()), parentMemoryLimitBytes: vi.fn() }));
+
+it.each([
+  [256, undefined, ['8MiB']],
+  [256, '8MiB', []],
+  [512, '33MiB', ['32MiB']],
+  [65_536, '12GiB', []],
+  [undefined, '12GiB', []],
+])("with a parent cgroup's limit of %s MiB and the quota %s, a member advises %j", async (limit, quota, advice) => {
+  parentMemoryLimitBytes.mockReturnValue(limit && limit * 1024 * 1024);
+  const logger = recordingLogger();
+  const peers = `a=127.0.0.1:${await freePorts(1)}`;
+  const member = await startNode({ id: 'a', peers, dir: newFolder(), logger, config: { map: { quota } } });
+  await member.stop();
+  expect(logger.warnings.flatMap((text) => /parent cgroup.*map\.quota to (\w+)/.exec(text)?.[1] ?? [])).toEqual(advice);
+});

@@ -1,3 +1,0 @@
-import { readmeTests } from '../../../tooling/vitest/storage-readme.js';
-
-readmeTests(new URL('..', import.meta.url), () => import('./quick-start.js'));

@@ -1,0 +1,39 @@
+// @module-tag variant
+
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { beforeAll, expect, test } from 'vitest';
+import { outputOf } from '../processes/command.mjs';
+import { freePorts } from '../processes/ports.mjs';
+
+let loaded: Record<string, string[]>;
+
+beforeAll(async () => {
+  const dir = mkdtempSync(join(tmpdir(), 'raft-loaded-'));
+  const program = fileURLToPath(new URL('fixtures/loaded-modules.mjs', import.meta.url));
+  loaded = JSON.parse(await outputOf(process.execPath, ['--no-warnings', program, dir, String(await freePorts(1))]));
+  rmSync(dir, { recursive: true });
+});
+
+const libraryOf = (file: string) => /.*node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1];
+const ownPackageOf = (file: string) => /.*packages\/([^/]+)\/dist/.exec(file)?.[1];
+const namesIn = (files: string[], nameOf) => [...new Set(files.flatMap((file) => nameOf(file) ?? []))].sort();
+
+test.each(['core', 'kv', 'coordination'])('@raft/%s loads a few files, and no other package', (name) => {
+  expect(namesIn(loaded[name], libraryOf)).toEqual([]);
+  expect(namesIn(loaded[name], ownPackageOf)).toEqual([name]);
+  expect(loaded[name].length).toBeLessThan(10);
+});
+
+test('a member without a configuration file, a log line or an admin API loads only its transport and its store', () => {
+  const own = ['config', 'core', 'resilience', 'storage-sqlite', 'transport-grpc', 'wire'];
+  expect(namesIn(loaded.member, ownPackageOf)).toEqual(own);
+  expect(loaded.member.filter(ownPackageOf).length).toBeLessThan(25);
+  const ofTransport = /^(@grpc\/grpc-js|@js-sdsl\/ordered-map|protobufjs|long)$/;
+  const ofStore =
+    /^(better-sqlite3|bindings|file-uri-to-path|fs-native-extensions|which-runtime|require-addon|bare-.*)$/;
+  const others = namesIn(loaded.member, libraryOf).filter((name) => !ofTransport.test(name) && !ofStore.test(name));
+  expect(others).toEqual([]);
+});
