@@ -19,6 +19,14 @@ export const maxRaisedSequence = 8e15;
 /** The longest TTL: about 300 years, so that every deadline is a safe integer. */
 export const maxTtlMs = 1e13;
 
+/**
+ * For the `default` of a check's `switch`, which only invalid input reaches. The call does not compile while a valid
+ * kind has no `case`. A new command would otherwise be rejected, and the result of a logged command can never change.
+ */
+export function unknownKindProblem(_kind: never, problem: string): Problem {
+  return problem;
+}
+
 export function keyProblem(key: unknown): Problem {
   if (typeof key !== 'string') return 'a key must be a string';
   if (key === '') return 'a key must not be empty';

@@ -14,12 +14,13 @@ import {
   sequenceDigits,
   ttlProblem,
   unknownFieldProblem,
+  unknownKindProblem,
   valueProblem,
   wireValueProblem,
 } from '../checks/fields.js';
 import { isJsonText } from '../etcd/bytes.js';
 import { etcdWriteProblem } from '../etcd/checks.js';
-import { hasBounds, newLease } from '../protocol.js';
+import { hasBounds, type MapCommand, newLease, type WireOperation } from '../protocol.js';
 import { deliveryConditionProblem, pushProblem, queueStepProblem } from '../recipes/queue/checks.js';
 import { rateProblem } from '../recipes/rate/command.js';
 import { limitRanges } from '../store/limits.js';
@@ -36,7 +37,8 @@ export function withoutPayload(command: unknown): unknown {
 /** Commands are untrusted, so every field is checked. The result depends only on the command, so all nodes agree. */
 export function commandProblem(command: unknown): Problem {
   if (!isObject(command)) return 'a command must be an object';
-  switch (command.type) {
+  const type = command.type as MapCommand['type'];
+  switch (type) {
     case 'set':
       if (command.expect !== undefined) return 'a set command takes no expect field: use cas';
       return keyProblem(command.key) ?? plainValueProblem(command);
@@ -77,7 +79,10 @@ export function commandProblem(command: unknown): Problem {
     case 'memberQuota':
       return only(command, 'member', 'quotaBytes', 'members') ?? memberQuotaProblem(command);
     default:
-      return "a command's type must be set, cas, delete, txn, grant, keepAlive, revoke, compact or limitHistory";
+      return unknownKindProblem(
+        type,
+        "a command's type must be set, cas, delete, txn, grant, keepAlive, revoke, compact or limitHistory",
+      );
   }
 }
 
@@ -164,7 +169,8 @@ function conditionProblem(condition: Fields): Problem {
 
 function operationProblem(operation: Fields): Problem {
   const { key, prefix, start, end } = operation;
-  switch (operation.type) {
+  const type = operation.type as WireOperation['type'];
+  switch (type) {
     case 'set':
       return writeProblem(operation, 'key') ?? keyProblem(key);
     case 'append':
@@ -194,7 +200,10 @@ function operationProblem(operation: Fields): Problem {
       if (typeof prefix === 'string') return only(operation, 'prefix');
       return only(operation, 'lease') ?? leaseProblem(operation.lease);
     default:
-      return 'type must be set, append, increment, delete, deleteRange, get, range, count or timeToLive';
+      return unknownKindProblem(
+        type,
+        'type must be set, append, increment, delete, deleteRange, get, range, count or timeToLive',
+      );
   }
 }
 

@@ -7,15 +7,18 @@ import {
   optionalTextProblem,
   type Problem,
   unknownFieldProblem,
+  unknownKindProblem,
 } from '../checks/fields.js';
 import { etcdReadProblem } from '../etcd/checks.js';
+import type { MapQuery } from '../protocol.js';
 import { queueQueryProblem } from '../recipes/queue/checks.js';
 
 export function queryProblem(query: unknown): Problem {
   if (!isObject(query)) return 'a query must be an object, such as {"type": "get", "key": "user:123"}';
   const revision = optionalIntegerProblem('revision', query.revision, 0);
   if (![undefined, 'text', 'none'].includes(query.values as string)) return 'values must be text or none';
-  switch (query.type) {
+  const type = query.type as MapQuery['type'];
+  switch (type) {
     case 'get':
       return keyProblem(query.key) ?? revision;
     case 'count':
@@ -40,7 +43,7 @@ export function queryProblem(query: unknown): Problem {
     case 'access':
       return undefined;
     default:
-      return "a query's type must be get, range or count";
+      return unknownKindProblem(type, "a query's type must be get, range or count");
   }
 }
 

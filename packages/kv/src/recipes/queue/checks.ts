@@ -10,6 +10,7 @@ import {
   type Problem,
   ttlProblem,
   unknownFieldProblem,
+  unknownKindProblem,
   valueProblem,
   wireValueProblem,
 } from '../../checks/fields.js';
@@ -25,6 +26,7 @@ import {
   scheduledOptionNamesAt,
 } from './job-options.js';
 import { scheduleRuleProblem } from './schedule-rule.js';
+import type { KvQueueAction, KvQueueQuery } from './types.js';
 import { isJobId, pushVersionOf, queueVersionOf } from './version.js';
 
 export const maxErrorLength = 2_000;
@@ -82,7 +84,8 @@ export function queueStepProblem(step: Fields): Problem {
   const version = queueVersionOf(step);
   const newer = (...names: string[]): string[] => (version >= since.jobControls ? names : []);
   const ofStop = version >= since.crashReports ? ['isCrash'] : version === since.suspects ? ['isEarly'] : [];
-  switch (step.action) {
+  const action = step.action as KvQueueAction['action'];
+  switch (action) {
     case 'claim':
       return (
         only('count', 'ttlMs', 'worker', 'waiter', ...newer('idleMs', 'lease', 'stalled')) ??
@@ -132,7 +135,7 @@ export function queueStepProblem(step: Fields): Problem {
     case 'configure':
       return only('paused', 'concurrency', 'rate') ?? queueSettingsProblem(step);
     default:
-      return 'the type queue is reserved for the queues of @raft/coordination';
+      return unknownKindProblem(action, 'the type queue is reserved for the queues of @raft/coordination');
   }
 }
 
@@ -158,8 +161,9 @@ export function queueSettingsProblem({ paused = false, concurrency, rate = null 
 }
 
 export function queueQueryProblem(query: Fields): Problem {
-  const { read, namespace = '', now, id, state, limit, after } = query;
+  const { namespace = '', now, id, state, limit, after } = query;
   const date = Number.isFinite(now) ? undefined : 'now must be a number';
+  const read = query.read as KvQueueQuery['read'];
   switch (read) {
     case 'version':
     case 'time':
@@ -196,7 +200,7 @@ export function queueQueryProblem(query: Fields): Problem {
         optionalTextProblem('after', after)
       );
     default:
-      return 'the type queue is reserved for the queues of @raft/coordination';
+      return unknownKindProblem(read, 'the type queue is reserved for the queues of @raft/coordination');
   }
 }
 
