@@ -1,14 +1,14 @@
 export { maxKeyBytes, maxRangeLimit } from './checks/fields.js';
-export {
-  KvClient,
-  type KvDeleteOptions,
-  type KvDone,
-  type KvGrantOptions,
-  type KvHistory,
-  type KvReadOptions,
-  type KvSetOptions,
-  type KvWritten,
-} from './client/client.js';
+export type {
+  KvDeleteOptions,
+  KvDone,
+  KvGrantOptions,
+  KvHistory,
+  KvReadOptions,
+  KvSetOptions,
+  KvWritten,
+} from './client/call-types.js';
+export { KvClient } from './client/client.js';
 export type { KvDeleteAllOptions, KvDeleted } from './client/delete-all.js';
 export type { KvLease, KvRenewedLease } from './client/lease.js';
 export type { KvMirror, KvMirrorEvents, KvMirrorOptions } from './client/mirror/types.js';

@@ -1,34 +1,24 @@
 // biome-ignore-all lint/complexity/noArguments: rejects surplus arguments without declaring them.
 
-import { isUint8Array } from 'node:util/types';
-import {
-  type ApplyOptions,
-  type ApplyResult,
-  type Clock,
-  RaftError,
-  type ReadOptions,
-  systemClock,
-  type WatchBatch,
-} from '@raft/core';
+import { type ApplyOptions, type Clock, type ReadOptions, systemClock, type WatchBatch } from '@raft/core';
 import { Holdings } from '@raft/core/internal';
 import type { JsonFields, JsonValue, KvInput, KvStepInput } from '../json.js';
 import type { KvLimitChanges, KvUsage } from '../protocol.js';
 import { namespaceProblem } from '../recipes/layout.js';
 import type { KvCondition, KvExpiry, KvLeaseStatus, KvOperation, KvTxn, KvTxnResult } from '../txn-types.js';
-import type {
-  KvCommand,
-  KvEntry,
-  KvEvent,
-  KvExpectation,
-  KvKeys,
-  KvPage,
-  KvQuery,
-  KvRange,
-  KvResult,
-} from '../types.js';
+import type { KvCommand, KvEntry, KvEvent, KvExpectation, KvKeys, KvPage, KvRange } from '../types.js';
 import { nativeAttachments } from '../values.js';
 import { checkNode, entriesOf, expectationOf, honouredKeys, rules, txnOptionsOf, withoutTraces } from './arguments.js';
 import { fromWire, pageFromWire, resultsFromWire, txnToWire } from './bytes.js';
+import type {
+  KvDeleteOptions,
+  KvDone,
+  KvGrantOptions,
+  KvHistory,
+  KvReadOptions,
+  KvSetOptions,
+  KvWritten,
+} from './call-types.js';
 import { MapCommands } from './commands.js';
 import { deleteAll, type KvDeleteAllOptions, type KvDeleted } from './delete-all.js';
 import { type KvLease, type KvRenewedLease, keepRenewed, leaseOf, managedLeaseOf } from './lease.js';
@@ -36,72 +26,19 @@ import { withCompleteGuards } from './lock-guard.js';
 import { Mirror } from './mirror/mirror.js';
 import type { KvMirror, KvMirrorOptions } from './mirror/types.js';
 import { namespaced } from './namespace.js';
-import {
-  applyOnce,
-  checked,
-  countOfNothing,
-  inOrder,
-  type KvNode,
-  leaseExpired,
-  notProposed,
-  query,
-  typedError,
-} from './node.js';
+import { applyOnce, checked, countOfNothing, inOrder, type KvNode, leaseExpired, query, typedError } from './node.js';
 import { entriesOfPages } from './pages.js';
-import { inWaves, maxPendingCalls } from './parts.js';
-import { plainTxn, plainValue, withOwnValues } from './plain-value.js';
+import { plainTxn, plainValue } from './plain-value.js';
+import { allLeases, readAt } from './reads.js';
 import type { KvTransaction, KvTransactOptions } from './transact/types.js';
 import { update } from './transact/update.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
-
-/** The result of a write and its log index. Pass the index as `minIndex` to read the write on another node. */
-export type KvWritten<V = JsonValue> = KvResult<V> & { readonly index: number };
-/** The result of an unconditional write, which always succeeds. */
-export type KvDone = Extract<KvWritten, { ok: true }>;
+import { applyWrite, done, expiryOf, isPlain, needsCondition, setMany, written } from './writes.js';
 
 /** What a method returns, for each client of the union `S`. */
 type ResultOf<S, Method extends string> = S extends Record<Method, (...call: never[]) => infer R> ? R : never;
 // biome-ignore lint/suspicious/noExplicitAny: otherwise `this` has the type `S` in a mock's method, which hides its other members.
 type AnyThis = any;
-
-export interface KvSetOptions extends ApplyOptions, KvExpiry {}
-
-export interface KvDeleteOptions<V = JsonValue> extends ApplyOptions {
-  /** Delete only if this condition holds. Default: delete unconditionally. */
-  readonly expect?: KvExpectation<V>;
-}
-
-export interface KvReadOptions extends ReadOptions {
-  /**
-   * Reads the state after this log index. Throws `RAFT_COMPACTED` if the history no longer has it. Default: the current
-   * state.
-   */
-  readonly revision?: number;
-}
-
-export interface KvGrantOptions extends ApplyOptions {
-  readonly ttlMs: number;
-  /** Renews the lease in the background until it is revoked, which keeps the process alive. Default false. */
-  readonly renew?: boolean;
-}
-
-export interface KvHistory {
-  /**
-   * The lowest `from` that is valid for a watch of any key. A key whose replaced values were not dropped can be watched
-   * from an earlier revision.
-   */
-  readonly oldestRevision: number;
-  /**
-   * The number of changes in the history. A restricted user gets 0, because the number includes other users' changes.
-   */
-  readonly changes: number;
-  /** The oldest revisions are compacted when there are more changes than this. Default 1,000,000. */
-  readonly maxChanges: number;
-  /** Replaced values are dropped when they take more bytes than this. Default 64 MiB. */
-  readonly maxBytes: number;
-  /** In a cluster that was restored or recovered: its first revision. Keys with a lower version were inherited. */
-  readonly restoredRevision?: number;
-}
 
 /**
  * A client for the cluster's key-value map, usable through any node. Throws the errors of `apply` and `read`. An
@@ -178,7 +115,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async get(key: string, options?: KvReadOptions): Promise<KvEntry<V> | null> {
     const call = rules.get.check(options, arguments[2]);
     if (typeof key !== 'string') throw rules.get.error('is not valid: a key must be a string');
-    return fromWire(await this.#readAt<KvEntry<V> | null>({ type: 'get', key }, call));
+    return fromWire(await readAt<KvEntry<V> | null>(this.#node, { type: 'get', key }, call));
   }
 
   /**
@@ -194,7 +131,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const call = rules.set.check(options, arguments[3]);
     const step = { type: 'set', key, value: plainValue(value, 'value') as V } as const;
     if (!isPlain(value, call)) return done(await this.#changeIf(key, undefined, { ...step, ...expiryOf(call) }, call));
-    // `#change` is inlined here to save a promise on the hot path.
+    // `applyWrite` is inlined here to save a promise on the hot path.
     try {
       return done(written(await this.#node.apply(checked(step as KvCommand), inOrder(this.#node, call))));
     } catch (error) {
@@ -211,27 +148,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     options?: KvSetOptions,
   ): Promise<PromiseSettledResult<KvDone>[]> {
     const call = rules.setMany.check(options, arguments[2]);
-    const given = entriesOf(entries, call);
-    // A longer list is sent in waves, and the caller may change its values meanwhile.
-    const list = given.length > maxPendingCalls ? withOwnValues(given) : given;
-    const isNumbered = call?.session !== undefined && 'sequence' in call.session;
-    if (list.every(({ value }) => isPlain(value, call))) {
-      const commands = list.map(({ key, value }) =>
-        checked<KvCommand>({ type: 'set', key, value: value as JsonValue }),
-      );
-      const send = (wave: readonly KvCommand[]) =>
-        this.#node.applyMany(wave, inOrder(this.#node, call && rules.write.pick(call)));
-      return (await (isNumbered ? send(commands) : inWaves(commands, send))).map((outcome) =>
-        outcome.status === 'rejected'
-          ? { status: 'rejected', reason: typedError(outcome.reason) }
-          : { status: 'fulfilled', value: done(written(outcome.value)) },
-      );
-    }
-    if (isNumbered) {
-      throw notProposed('setMany with bytes or an expiry takes no sequence number: use txn');
-    }
-    for (const { key, value } of list) checked(txnToWire({ then: [{ type: 'set', key, value, ...expiryOf(call) }] }));
-    return inWaves(list, (wave) => Promise.allSettled(wave.map(({ key, value }) => this.set<T>(key, value, call))));
+    return setMany(this.#node, entriesOf(entries, call), call, (key, value) => this.set<T>(key, value, call));
   }
 
   /**
@@ -248,7 +165,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const expected = expectationOf(key, expect as KvExpectation<V>);
     const step = { type: 'set', key, value: plainValue(value, 'value') as V } as const;
     if (isPlain(value, call) && !needsCondition(expected)) {
-      return this.#change({ type: 'cas', key, expect: expected, value: step.value } as KvCommand, call);
+      return applyWrite<V>(this.#node, { type: 'cas', key, expect: expected, value: step.value } as KvCommand, call);
     }
     return this.#changeIf(key, { ...expected, key }, { ...step, ...expiryOf(call) }, call);
   }
@@ -256,10 +173,10 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   /** Removes a key; `existed` tells whether it was there. */
   async delete<E = V>(key: string, options?: KvDeleteOptions<KvInput<V, E>>): Promise<KvWritten<V>> {
     const { expect, ...call } = rules.delete.check(options, arguments[2], options?.expect) ?? {};
-    if (expect === undefined) return this.#change({ type: 'delete', key }, call);
+    if (expect === undefined) return applyWrite<V>(this.#node, { type: 'delete', key }, call);
     const expected = expectationOf(key, expect as KvExpectation<V>);
     if (needsCondition(expected)) return this.#changeIf(key, { ...expected, key }, { type: 'delete', key }, call);
-    return this.#change({ type: 'delete', key, expect: expected } as KvCommand, call);
+    return applyWrite<V>(this.#node, { type: 'delete', key, expect: expected } as KvCommand, call);
   }
 
   /** Removes the keys of a prefix or range, atomically. For more than one command may delete, use `deleteAll`. */
@@ -351,14 +268,14 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   range<_T = V>(range?: Omit<KvRange, 'type'>, options?: KvReadOptions): Promise<KvPage<V>>;
   async range(range: Omit<KvRange, 'type'> = {}, options?: KvReadOptions): Promise<KvPage<V>> {
     const call = rules.range.check(options, arguments[2], honouredKeys(range, options, this.prefix));
-    return pageFromWire(await this.#readAt<KvPage<V>>({ ...rules.rangeKeys.check(range), type: 'range' }, call));
+    return pageFromWire(await readAt<KvPage<V>>(this.#node, { ...rules.rangeKeys.check(range), type: 'range' }, call));
   }
 
   /** Counts the keys with a prefix, or in a range. */
   async count(keys: string | KvKeys = '', options?: KvReadOptions): Promise<number> {
     const range = typeof keys === 'string' ? { prefix: keys } : rules.countKeys.required(keys);
     const call = rules.count.check(options, arguments[2], honouredKeys(range, options, this.prefix));
-    return this.#readAt<number>({ ...range, type: 'count' }, call);
+    return readAt<number>(this.#node, { ...range, type: 'count' }, call);
   }
 
   /**
@@ -378,7 +295,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     const call = rules.scan.check(options, arguments[2], honouredKeys(range, options, this.prefix));
     const keys = rules.scanKeys.check(range) ?? {};
     const read = async (rest: typeof range): Promise<KvPage<V>> =>
-      pageFromWire(await this.#readAt<KvPage<V>>({ ...rest, type: 'range' }, call));
+      pageFromWire(await readAt<KvPage<V>>(this.#node, { ...rest, type: 'range' }, call));
     yield* entriesOfPages(keys, read, call);
   }
 
@@ -460,17 +377,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
 
   /** Iterates over all leases, those of keys with a `ttlMs` included. */
   async *leases(options?: ReadOptions): AsyncGenerator<Omit<KvLeaseStatus, 'remainingMs'>, void> {
-    const call = rules.leases.check(options, arguments[1]);
-    for (let after = ''; ; ) {
-      const { value: page } = await query<Omit<KvLeaseStatus, 'remainingMs'>[]>(
-        this.#node,
-        { type: 'leases', after },
-        call,
-      );
-      if (page.length === 0) return;
-      yield* page;
-      after = page.at(-1)!.id;
-    }
+    yield* allLeases(this.#node, rules.leases.check(options, arguments[1]));
   }
 
   /** How far back the history reaches on the node that answers, and its limits. */
@@ -510,26 +417,6 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     return (await applyOnce(this.#node, { type: 'grant', ttlMs }, call)).value.id;
   }
 
-  /**
-   * Moves `options.revision` into the query. Callers may give it in either argument, but the node has no such option.
-   */
-  async #readAt<A>(asked: KvQuery, options: KvReadOptions | undefined): Promise<A> {
-    if (options?.revision === undefined) return (await query<A>(this.#node, asked, options)).value;
-    const { revision } = options;
-    if ((asked.revision ?? revision) !== revision) {
-      throw rules.read.error(`was given two revisions, ${asked.revision} and ${revision}: give one`);
-    }
-    return (await query<A>(this.#node, { ...asked, revision }, rules.read.pick(options))).value;
-  }
-
-  async #change(command: KvCommand, options: ApplyOptions | undefined): Promise<KvWritten<V>> {
-    try {
-      return written<V>(await this.#node.apply(checked(command), inOrder(this.#node, options)));
-    } catch (error) {
-      throw typedError(error);
-    }
-  }
-
   /** Uses a transaction for a write that the single-key commands of application version 1 cannot express. */
   async #changeIf(
     key: string,
@@ -542,30 +429,4 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
     if (!ok) return { ok, current: results[0], index };
     return { ok, version: step.type === 'set' ? index : 0, existed: results[0].existed, index };
   }
-}
-
-function isPlain(value: unknown, options: KvExpiry | undefined): boolean {
-  return options?.lease === undefined && options?.ttlMs === undefined && !isUint8Array(value);
-}
-
-/** Whether only the condition of a transaction can express the expectation. */
-function needsCondition(expect: KvExpectation<unknown>): boolean {
-  return 'op' in expect || 'exists' in expect || ('value' in expect && isUint8Array(expect.value));
-}
-
-function expiryOf({ lease, ttlMs }: KvExpiry = {}): KvExpiry {
-  return { ...(lease !== undefined && { lease }), ...(ttlMs !== undefined && { ttlMs }) };
-}
-
-/** `V` is asserted by the caller and not checked. */
-function written<V>({ value, index }: ApplyResult<KvResult>): KvWritten<V> {
-  const result = value as KvResult<V>;
-  if (result.ok) return { ok: true, version: result.version, existed: result.existed, index };
-  return { ok: false, current: fromWire(result.current), index };
-}
-
-/** Narrows the result of an unconditional write, which always succeeds. */
-function done<V>(result: KvWritten<V>): KvDone {
-  if (result.ok) return result;
-  throw RaftError.internal('an unconditional set reported a failed condition');
 }
