@@ -4,6 +4,7 @@ import { toLogForm } from '@raft/core/internal';
 import { KvClient, KvStateMachine } from '@raft/kv';
 import { encodeBinaryFrame } from '@raft/wire/client';
 import { afterAll, expect, it, vi } from 'vitest';
+import { drawBelow, seededRandom } from '../../../tooling/vitest/random.ts';
 import { localClient } from '../../client/src/carrier.ts';
 import { ClientServer } from '../src/index.ts';
 
@@ -135,11 +136,8 @@ it.each([
 });
 
 it.each([1, 2, 3])('corrupt frames get a result or a typed error, and stop no member (seed %i)', async (seed) => {
-  let state = seed;
-  const below = (count) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((state / 2 ** 32) * count);
-  };
+  const random = seededRandom(seed);
+  const below = (count) => drawBelow(random, count);
   const pieces = ['"', '\\', '}', '[', ',', '\0', '\x01', '\xff', '-', '9', 'text', 'json', 'null', '__proto__'];
   const corrupt = (bytes: Buffer) => {
     const at = below(4) === 0 ? bytes.length - 1 - below(4) : below(Math.min(bytes.length, 330));

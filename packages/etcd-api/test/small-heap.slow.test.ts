@@ -2,6 +2,7 @@ import { connect } from '@raft/client';
 import { KvClient } from '@raft/kv';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { Cluster } from '../../../tooling/processes/cluster.mjs';
+import { seededRandom } from '../../../tooling/vitest/random.ts';
 import { junk, storms, text, times } from './small-heap/storms.ts';
 
 const seed = Number(process.env.HEAP_SEED ?? 1);
@@ -12,11 +13,7 @@ const rounds = Number(process.env.HEAP_ROUNDS ?? 14);
 const expected =
   /^(answered|disconnected|23|gRPC (3|8|11|14)|RAFT_(OVERLOADED|(ELECTION_)?TIMEOUT|NO_LEADER|LEADERSHIP_LOST|LIMIT_EXCEEDED|QUOTA_EXCEEDED|COMPACTED|COMMAND_REJECTED|SESSION_EXPIRED))$/;
 
-let state = seed;
-function random(): number {
-  state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-  return state / 2 ** 32;
-}
+const random = seededRandom(seed);
 
 const shuffled = () =>
   Object.keys(storms)

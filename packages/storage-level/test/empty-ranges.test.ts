@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { drawBelow, seededRandom } from '../../../tooling/vitest/random.ts';
 import { EmptyRanges } from '../src/empty-ranges.js';
 
 const range = (start: number, end: number) => ({ start: Buffer.of(start), end: Buffer.of(end) });
@@ -19,11 +20,8 @@ it('a deletion in steps scans each part once', () => {
 it('never hides a record', () => {
   const empty = new EmptyRanges();
   const keys = new Set<number>();
-  let seed = 1;
-  const draw = (): number => {
-    seed = (seed * 48_271) % 2_147_483_647;
-    return seed % 12;
-  };
+  const random = seededRandom(1);
+  const draw = (): number => drawBelow(random, 12);
   const within = (bounds?: { start: Uint8Array; end: Uint8Array }) =>
     [...keys].filter((key) => bounds !== undefined && key >= bounds.start[0]! && key < bounds.end[0]!);
   for (let step = 0; step < 2_000; step++) {

@@ -1,20 +1,13 @@
 import { type Model, type Operation, UNOBSERVED } from '@raft/testing/linearizability';
+import { seededRandom } from '../../../tooling/vitest/random.ts';
 
-/** A seeded source of numbers (mulberry32): the same seed gives the same histories everywhere. */
+/** A seeded source of numbers: the same seed gives the same histories everywhere. */
 export class Random {
-  #state: number;
+  /** From [0, 1). */
+  readonly next: () => number;
 
   constructor(seed: number) {
-    this.#state = seed >>> 0;
-  }
-
-  /** From [0, 1). */
-  next(): number {
-    this.#state = (this.#state + 0x6d2b79f5) >>> 0;
-    let mixed = this.#state;
-    mixed = Math.imul(mixed ^ (mixed >>> 15), mixed | 1);
-    mixed ^= mixed + Math.imul(mixed ^ (mixed >>> 7), mixed | 61);
-    return ((mixed ^ (mixed >>> 14)) >>> 0) / 2 ** 32;
+    this.next = seededRandom(seed);
   }
 
   below(limit: number): number {

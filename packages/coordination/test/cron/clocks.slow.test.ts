@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { drawBelow, seededRandom } from '../../../../tooling/vitest/random.ts';
 import { after } from '../../../../tooling/vitest/virtual-clock.ts';
 import { alone, keyOf, Machine, short } from '../support/calendar.ts';
 
@@ -139,9 +140,9 @@ describe('a clock', () => {
       const runs = [];
       for (const [i, machine] of machines.entries())
         await machine.start(hourly, { missed: ['skip', 'once', 'all'][(seed + i) % 3] }, (run) => runs.push(run));
-      for (let round = 0, random = seed; round < 12; round++) {
-        random = (random * 48_271) % 2_147_483_647;
-        const date = short(Date.UTC(2027, 0, 1, 16 + (random % 20)));
+      const random = seededRandom(seed);
+      for (let round = 0; round < 12; round++) {
+        const date = short(Date.UTC(2027, 0, 1, 16 + drawBelow(random, 20)));
         await Machine.set(machines.slice(round % 3 === 0 ? 1 : 0), date);
       }
       expect(new Set(runs.map(({ tick }) => +tick)).size).toBe(runs.length);

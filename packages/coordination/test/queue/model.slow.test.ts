@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { LoneMap } from '../../../../tooling/vitest/lone-map.ts';
+import { drawBelow, seededRandom } from '../../../../tooling/vitest/random.ts';
 import { hasAllRounds } from '../../../../tooling/vitest/rounds.ts';
 import { queue } from '../../src/index.ts';
 import { reasonOf, times } from '../support/queues.ts';
@@ -8,11 +9,8 @@ import { QueueModel } from './model.ts';
 const states = ['waiting', 'delayed', 'active', 'dead', 'completed'];
 
 function randomOf(seed) {
-  let state = seed;
-  const pick = (...list) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return list[Math.floor((state / 2 ** 32) * list.length)];
-  };
+  const random = seededRandom(seed);
+  const pick = (...list) => list[drawBelow(random, list.length)];
   return { pick, maybe: (...values) => pick(undefined, undefined, ...values) };
 }
 

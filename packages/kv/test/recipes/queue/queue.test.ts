@@ -2,6 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { LoneMap } from '../../../../../tooling/vitest/lone-map.ts';
+import { drawBelow, seededRandom } from '../../../../../tooling/vitest/random.ts';
 import { hasAllRounds } from '../../../../../tooling/vitest/rounds.ts';
 
 const prefix = '_coordination/queue/q/';
@@ -48,11 +49,8 @@ const settings = [
 
 /** Commands of every kind, with edits by hand and transactions that are rolled back. */
 function commandsOf(seed: number) {
-  let state = seed;
-  const below = (count) => {
-    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
-    return Math.floor((state / 2 ** 32) * count);
-  };
+  const random = seededRandom(seed);
+  const below = (count) => drawBelow(random, count);
   const pick = (list) => list[below(list.length)];
   const maybe = (...values) => pick([undefined, undefined, ...values]);
   const [ids, deliveries] = [['0'.repeat(16)], [{ id: '0'.repeat(16), token: 1 }]];
