@@ -4,9 +4,7 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 import { hasOnlyVariants, testedFolders, testFiles } from './tooling/scripts/lib/test-files.mjs';
 import { root } from './tooling/scripts/lib/workspace.mjs';
-import preset from './tooling/vitest/preset.ts';
-
-const isQuick = process.env.RAFT_TESTS === 'quick';
+import preset, { omitsVariants } from './tooling/vitest/preset.ts';
 
 // Projects with one root share compiled modules. Otherwise each would compile the packages that it imports again.
 const fsModuleCachePath = mkdtempSync(join(tmpdir(), 'raft-test-modules-'));
@@ -32,7 +30,7 @@ function byIsolation() {
     /\bvi\.(?:mock|doMock|resetModules)\(|storage-readme|support\/frameworks|@opentelemetry\/sdk|getActiveResourcesInfo|collectWarnings|runInForm|node:v8/;
   const isIsolated = (file: string) => changesWorker.test(readFileSync(join(root, file), 'utf8'));
   // Vitest would load a file only to find that none of its tests is wanted.
-  const files = testFiles.filter((file) => !(isQuick && hasOnlyVariants(file)));
+  const files = testFiles.filter((file) => !(omitsVariants && hasOnlyVariants(file)));
   return [true, false].map((isolate) => {
     const include = files.filter((file) => isIsolated(file) === isolate);
     const name = isolate ? 'isolated' : 'shared';
@@ -47,6 +45,6 @@ export default defineConfig({
     projects: process.argv.some((arg) => arg.startsWith('--project')) ? byPackage() : byIsolation(),
     experimental,
     maxWorkers: preset.test?.maxWorkers,
-    ...(isQuick && { reporters: preset.test?.reporters }),
+    ...(preset.test?.reporters && { reporters: preset.test.reporters }),
   },
 });

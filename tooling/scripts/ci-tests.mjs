@@ -1,25 +1,35 @@
 /**
- * Runs the quick or the slow tests, and writes their report to `.cache/test-NAME.json`. Slow tests wait for real processes, so a
- * busy machine can fail them: their failed files run once more, one at a time, and what passes then is reported as flaky.
- * The slow files that only hold variants of quick tests run with those: on each version of Node, and only once.
+ * Runs a set of tests, and writes their report to `.cache/test-SET.json`:
+ *
+ *   quick        `npm test` with its variants
+ *   newer-node   those of its files whose results can depend on the version of Node
+ *   slow         the slow files
+ *
+ * Slow tests wait for real processes, so a busy machine can fail them: their failed files run once more, one at a time, and
+ * what passes then is reported as flaky.
  */
 import { rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { runInherited } from '../processes/command.mjs';
 import { vitest } from './lib/targets.mjs';
-import { testFiles, variantFiles } from './lib/test-files.mjs';
+import { dependsOnNodeVersion, isSlow, testFiles } from './lib/test-files.mjs';
 import { readReport, reportFileOf, totalsOf, withRerun } from './lib/test-totals.mjs';
 
-const [set, name] = process.argv.slice(2);
-if (set !== 'quick' && set !== 'slow') throw new Error('usage: node tooling/scripts/ci-tests.mjs quick|slow [NAME]');
-const reportFile = reportFileOf(name ?? set);
+const sets = {
+  quick: () => runQuick([]),
+  'newer-node': () => runQuick(testFiles.filter((file) => !isSlow(file) && dependsOnNodeVersion(file))),
+  slow: () => runSlow(testFiles.filter(isSlow), []),
+};
+const [set = ''] = process.argv.slice(2);
+const runSet = new Map(Object.entries(sets)).get(set);
+if (runSet === undefined) throw new Error(`usage: node tooling/scripts/ci-tests.mjs ${Object.keys(sets).join('|')}`);
+const reportFile = reportFileOf(set);
 /** More failed files than this are not the fault of a busy machine. */
 const maxReruns = 12;
 /** Its tests of proxies are skipped on Node 20, which cannot use one. */
 const needsNewerNode = 'tooling/test/secrets.slow.test.ts';
 
-const slowFiles = testFiles.filter((file) => file.endsWith('.slow.test.ts') && !variantFiles.includes(file));
-let report = await (set === 'quick' ? runQuick() : runSlow(slowFiles, []));
+let report = await runSet();
 // The first report stays in place during the rerun, in case that is killed.
 writeFileSync(reportFile, JSON.stringify(report));
 const failed = new Set(report.tests.filter(({ status }) => status === 'failed').map(({ file }) => file));
@@ -29,10 +39,9 @@ if (set === 'slow' && failed.size > 0 && failed.size <= maxReruns) {
 }
 process.exitCode = totalsOf(report).failed === 0 ? 0 : 1;
 
-async function runQuick() {
-  const quick = await run(npmRun('test', []));
-  // Not through `npm run test:all`, which would install the other SQLite drivers.
-  return joined([quick, await run(vitest('all', variantFiles))]);
+/** @param {string[]} files All of them, if the list is empty. */
+function runQuick(files) {
+  return run({ ...npmRun('test', files), env: { RAFT_VARIANTS: '1' } });
 }
 
 /** Runs each file on its version of Node. @param {string[]} files @param {string[]} flags */
@@ -50,7 +59,11 @@ async function runSlow(files, flags) {
 
 /** @param {import('./lib/test-totals.mjs').Report[]} reports */
 function joined(reports) {
-  return { tests: reports.flatMap(({ tests }) => tests), errors: reports.flatMap(({ errors }) => errors) };
+  return {
+    tests: reports.flatMap(({ tests }) => tests),
+    errors: reports.flatMap(({ errors }) => errors),
+    files: reports.flatMap(({ files = [] }) => files),
+  };
 }
 
 /** @param {string} script @param {string[]} args */
@@ -60,7 +73,7 @@ function npmRun(script, args) {
 
 /** @param {import('../processes/command.mjs').Command} command */
 async function run(command) {
-  const file = reportFileOf('running');
+  const file = reportFileOf(`${set}-running`);
   rmSync(file, { force: true });
   const reporter = fileURLToPath(new URL('./lib/test-reporter.mjs', import.meta.url));
   const args = [...command.args, '--reporter=default', `--reporter=${reporter}`];

@@ -6,6 +6,7 @@ import { runCaptured } from '../processes/command.mjs';
 import {
   type Report,
   readReport,
+  slowestFiles,
   summaryOf,
   type TestResult,
   totalsOf,
@@ -71,4 +72,13 @@ test('the report of a real run has its unhandled rejections, retries, and failur
     'failed: passed only by its own retry: a.test.mjs > retries',
     'failed: unhandled error in a.test.mjs: leaked',
   ]);
+});
+
+test('the slowest files come first, each with the sum of its times on both versions of Node', () => {
+  const timed = (times) => ({
+    ...report([]),
+    files: Object.entries(times).map(([file, seconds]) => ({ file, seconds })),
+  });
+  const rerun = withRerun(timed({ a: 3, b: 5, c: 1 }), report([]));
+  expect(slowestFiles([rerun, timed({ a: 4 }), readReport('no-such-report')], 2)).toEqual(['    7 s  a', '    5 s  b']);
 });

@@ -8,6 +8,8 @@ import { defineConfig } from 'vitest/config';
 const conditions = ['@raft/source', 'node', 'development|production'];
 
 const isQuick = process.env.RAFT_TESTS === 'quick';
+/** `RAFT_VARIANTS=1 npm test` runs them too. */
+export const omitsVariants = isQuick && process.env.RAFT_VARIANTS !== '1';
 
 const inThisFolder = (name: string): string => fileURLToPath(new URL(name, import.meta.url));
 
@@ -31,7 +33,8 @@ export default defineConfig({
     // `npm test` leaves out the slow files and the variants: see docs/internals/testing.md.
     exclude: isQuick ? ['**/*.slow.test.ts'] : [],
     tags: [{ name: 'variant', description: 'A further seed or case of a topic, or one that takes long.' }],
-    ...(isQuick && { tagsFilter: ['!variant'], reporters: [inThisFolder('short-reporter.ts')] }),
+    ...(omitsVariants && { tagsFilter: ['!variant'] }),
+    ...(isQuick && { reporters: [inThisFolder('short-reporter.ts')] }),
     environment: 'node',
     pool: 'forks',
     // Many tests make a node without a logger fail.

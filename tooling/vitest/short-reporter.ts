@@ -1,10 +1,11 @@
 import type { RunnerTask, RunnerTestFile } from 'vitest';
 import { DefaultReporter, type TestModule, type TestSpecification } from 'vitest/node';
+import { omitsVariants } from './preset.ts';
 
 /** Vitest marks what its filter of tags leaves out as skipped. The totals keep that word for tests that cannot run here. */
 function withoutVariants<Task extends RunnerTask>(tasks: readonly Task[]): Task[] {
   return tasks.flatMap((task): Task[] => {
-    if (task.type === 'test') return task.mode === 'skip' && task.tags?.includes('variant') ? [] : [task];
+    if (task.type === 'test') return task.tags?.includes('variant') ? [] : [task];
     const kept = withoutVariants(task.tasks);
     return kept.length === 0 && task.mode === 'skip' ? [] : [{ ...task, tasks: kept }];
   });
@@ -33,7 +34,6 @@ export default class ShortReporter extends DefaultReporter {
   }
 
   override reportTestSummary(files: RunnerTestFile[], errors: unknown[], leakCount: number): void {
-    super.reportTestSummary(withoutVariants(files), errors, leakCount);
-    this.log('`npm run test:all` also runs the variants and the slow files.');
+    super.reportTestSummary(omitsVariants ? withoutVariants(files) : files, errors, leakCount);
   }
 }

@@ -16,7 +16,7 @@ export default class TestReporter {
    */
   onTestRunEnd(modules, unhandled) {
     /** @type {import('./test-totals.mjs').Report} */
-    const report = { tests: [], errors: [] };
+    const report = { tests: [], errors: [], files: modules.map((module) => this.#timeOf(module)) };
     for (const { message, VITEST_TEST_PATH: path } of unhandled) {
       report.errors.push(`unhandled error${path === undefined ? '' : ` in ${this.#nameOf(path)}`}: ${message}`);
     }
@@ -35,6 +35,12 @@ export default class TestReporter {
       }
     }
     writeFileSync(process.env.RAFT_TEST_REPORT ?? '', JSON.stringify(report));
+  }
+
+  /** @param {import('vitest/node').TestModule} module */
+  #timeOf(module) {
+    const { setupDuration, collectDuration, duration } = module.diagnostic();
+    return { file: this.#nameOf(module.moduleId), seconds: (setupDuration + collectDuration + duration) / 1_000 };
   }
 
   /** @param {string} path */

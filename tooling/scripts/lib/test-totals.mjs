@@ -13,6 +13,7 @@ import { root } from './workspace.mjs';
  * @typedef {object} Report
  * @property {TestResult[]} tests
  * @property {string[]} errors  Failures that belong to no test. Each counts as one, and no rerun clears it.
+ * @property {{ file: string, seconds: number }[]} [files]  How long each took, with its imports.
  * @property {TestResult[]} [flaky]  Failed at first, and passed when rerun.
  */
 
@@ -47,7 +48,7 @@ export function withRerun(first, second) {
   const tests = [...first.tests.filter((test) => !isReplaced(test)), ...second.tests.filter(isReplaced)];
   const failing = tests.filter(({ status }) => status === 'failed').map(({ file }) => file);
   const flaky = first.tests.filter(({ status, file }) => status === 'failed' && !failing.includes(file));
-  return { tests, errors: [...first.errors, ...second.errors], flaky };
+  return { ...first, tests, errors: [...first.errors, ...second.errors], flaky };
 }
 
 /**
@@ -66,6 +67,21 @@ export function withOtherNode(report, other, node) {
 export function totalsOf({ tests, errors }) {
   const count = (/** @type {TestResult['status']} */ wanted) => tests.filter(({ status }) => status === wanted).length;
   return { passed: count('passed'), failed: count('failed') + errors.length, skipped: count('skipped') };
+}
+
+/**
+ * One line for each of the files that took longest. A file that ran on two versions of Node has the sum of its times.
+ * @param {Report[]} reports
+ * @param {number} count
+ */
+export function slowestFiles(reports, count) {
+  /** @type {Map<string, number>} */
+  const sums = new Map();
+  for (const { file, seconds } of reports.flatMap(({ files = [] }) => files)) {
+    sums.set(file, (sums.get(file) ?? 0) + seconds);
+  }
+  const slowest = [...sums].sort(([, a], [, b]) => b - a).slice(0, count);
+  return slowest.map(([file, seconds]) => `${seconds.toFixed(0).padStart(5)} s  ${file}`);
 }
 
 /** @param {TestResult} test */
