@@ -29,7 +29,7 @@ jobs:
           node-version: ${{ matrix.node }}
       - run: npm run lint
       - run: npm run typecheck
-      # `npm test`, and the slow files with its further variants.
+      # `npm test`, with its variants.
       - run: node tooling/scripts/ci-tests.mjs quick
         env:
           RAFT_ALL_ROUNDS: 0

@@ -29,9 +29,7 @@ describe.each([
     log.push({ name: `${name} ends` });
   };
 
-  it('has one holder at a time, in arrival order, with growing tokens; a waiter that was cut off comes last', {
-    tags: ['variant'],
-  }, async () => {
+  it('has one holder at a time, in arrival order, with growing tokens; a waiter that was cut off comes last', async () => {
     await using cluster = await KvCluster.start();
     const [cut, other] = cluster.followers;
     const held = await acquire(cluster.kv(other));
@@ -156,7 +154,7 @@ it('a rate limit holds in every window, although clocks differ and the leader di
   expect(Math.min(...times.slice(3).map((time, i) => time - times[i]))).toBeGreaterThanOrEqual(1_000);
 });
 
-describe('cron', { tags: ['variant'] }, () => {
+describe('cron', () => {
   const everySecond = '* * * * * *';
 
   it('runs each tick only once, even if a slow instance tries to claim the tick after another has finished running it', async () => {
@@ -169,7 +167,9 @@ describe('cron', { tags: ['variant'] }, () => {
     expect(ticks).toEqual([...new Set(ticks)]);
   });
 
-  it('starts no run on an instance that is cut off, and aborts its run before the next starts', async () => {
+  it('starts no run on an instance that is cut off, and aborts its run before the next starts', {
+    tags: ['variant'],
+  }, async () => {
     await using cluster = await KvCluster.start();
     const [cut, other] = cluster.followers;
     const log = [];

@@ -122,9 +122,7 @@ describe('the key-value state machine', () => {
     expect((refusal as RaftError).code).toBe('RAFT_INVALID_COMMAND');
   });
 
-  test('does what a plain map does, and each snapshot holds what was there when it was taken', {
-    tags: ['variant'],
-  }, async () => {
+  test('does what a plain map does, and each snapshot holds what was there when it was taken', async () => {
     const steps = fc.array(fc.record({ command: anyCommand, capture: fc.boolean() }), { maxLength: 60 });
     const sizes = fc.array(fc.integer({ min: 1, max: 100 }), { minLength: 1, maxLength: 5 });
     const property = fc.asyncProperty(steps, sizes, async (all, pieces) => {

@@ -29,12 +29,14 @@ export const hasOnlyVariants = (file) => /^\/\/ @module-tag variant$/m.test(read
  */
 export function dependsOnNodeVersion(file) {
   const isInVirtualTime = /^packages\/(core\/test\/(consensus|node|regressions)|(kv|coordination)\/test)\//.test(file);
-  return !isInVirtualTime || /'node:|\bprocess\.|\bcron\b|timeZone/i.test(readFileSync(join(root, file), 'utf8'));
+  return (
+    !isInVirtualTime || /'node:|\bprocess\.(?!env)|\bcron\b|timeZone/i.test(readFileSync(join(root, file), 'utf8'))
+  );
 }
 
 /** By package, the slow files that take only seconds and need no server. */
 const shortSlowFiles = {
-  cli: ['directory', 'dry-run', 'files', 'operations', 'recovery', 'wait'],
+  cli: ['directory', 'files', 'operations', 'recovery', 'wait'],
   client: ['access', 'failover', 'guarantees', 'order'],
   coordination: [
     'queue/bulk-steps',

@@ -77,7 +77,7 @@ describe('a block of entries', () => {
     expect(() => EntryBlock.encode(1, 1, times, [entry])).toThrow(/256 bytes/);
   });
 
-  it('is unchanged after encoding and decoding', { tags: ['variant'] }, () => {
+  it('is unchanged after encoding and decoding', () => {
     const places = fc.record({
       index: fc.integer({ min: 1, max: 2 ** 52 }),
       term: fc.integer({ min: 0, max: 2 ** 52 }),

@@ -1,5 +1,3 @@
-// @module-tag variant
-
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import ts from 'typescript';

@@ -113,7 +113,7 @@ describe('a snapshot', () => {
     },
   );
 
-  test('with any bit changed is rejected', { tags: ['variant'] }, async () => {
+  test('with any bit changed is rejected', async () => {
     const bytes = await bytesOf(machineWith(['a', 'b', 'c']).snapshot());
     for (let bit = 0; bit < 8 * bytes.length; bit++) {
       const corrupt = Buffer.from(bytes);

@@ -1,5 +1,3 @@
-// @module-tag variant
-
 import { expect, it } from 'vitest';
 import { KvCluster } from '../../../../tooling/vitest/kv-cluster.ts';
 import { set } from '../../../../tooling/vitest/lone-map.ts';

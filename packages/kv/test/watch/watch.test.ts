@@ -85,7 +85,7 @@ describe('a watch', () => {
     }
   });
 
-  it('begins with the current entries if asked to', { tags: ['variant'] }, async () => {
+  it('begins with the current entries if asked to', async () => {
     await using cluster = await KvCluster.start(['a']);
     const kv = cluster.kv();
     await kv.setMany(Array.from({ length: 1_001 }, (_, value) => ({ key: `k/${1_000 + value}`, value })));

@@ -1,5 +1,3 @@
-// @module-tag variant
-
 import { expect, it } from 'vitest';
 import { rounds } from '../../../../../tooling/vitest/rounds.ts';
 import { Chaos } from '../harness/chaos.js';

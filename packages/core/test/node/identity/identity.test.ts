@@ -54,7 +54,7 @@ describe('an old copy of the data', () => {
     expect(await rejectionOf(await startFrom(cluster, id, copy))).toMatchObject(conflict);
   });
 
-  it('is rejected once the node has restarted since, and the advised fix works', { tags: ['variant'] }, async () => {
+  it('is rejected once the node has restarted since, and the advised fix works', async () => {
     await using cluster = await TestCluster.start(three);
     await write(cluster, 3);
     const { id, copy } = await copied(cluster);

@@ -99,7 +99,7 @@ describe('a linearizable read', () => {
     expect(answers.map(({ value }) => value)).toEqual([3, 3, 3]);
   });
 
-  it('is not served by a leader that was replaced and does not know it', { tags: ['variant'] }, async () => {
+  it('is not served by a leader that was replaced and does not know it', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c'], { checkQuorum: false });
     const old = await cluster.leader();
     await old.apply({ add: 1 });
@@ -309,7 +309,7 @@ describe('a leadership task', () => {
     expect((await cluster.leader()).term - term).toBeLessThan(20);
   });
 
-  it('is not restarted before it has finished', { tags: ['variant'] }, async () => {
+  it('is not restarted before it has finished', async () => {
     await using cluster = await TestCluster.start(['a', 'b', 'c']);
     const leader = await cluster.leader();
     let [atOnce, most, runs] = [0, 0, 0];

@@ -22,9 +22,7 @@ it('a node with the log of another cluster of the same name is rejected, and dis
   expect((await leader.apply({ add: 1 })).value).toBe(2);
 });
 
-it('a wiped node that bootstraps a single-node cluster again stops once the others make contact', {
-  tags: ['variant'],
-}, async () => {
+it('a wiped node that bootstraps a single-node cluster again stops once the others make contact', async () => {
   await using cluster = new TestCluster(['a']);
   const a = await cluster.start('a');
   for (const id of ['b', 'c']) {

@@ -179,12 +179,25 @@ async function everything() {
   return { files, stored, node };
 }
 
+const codeOfDryRun = (command: string): number => (command === 'recover' ? 2 : 0);
+
+// One comparison for all commands is much quicker. The variants below name the command that has made a change.
+it('no command changes anything with --dry-run', { timeout: 180_000 }, async () => {
+  const before = await everything();
+  for (const [command, good] of table) {
+    const passed = await run(`${command} --dry-run ${good}`);
+    expect(passed, `${command}: ${passed.notes}`).toMatchObject({ code: codeOfDryRun(command) });
+  }
+  expect(await everything()).toEqual(before);
+});
+
 it.each(table)(
   '%s --dry-run changes nothing, and fails as the command would',
+  { tags: ['variant'] },
   async (command, good, bad, error) => {
     const before = await everything();
     const passed = await run(`${command} --dry-run ${good}`);
-    expect(passed, passed.notes).toMatchObject({ code: command === 'recover' ? 2 : 0 });
+    expect(passed, passed.notes).toMatchObject({ code: codeOfDryRun(command) });
     const wrong = (flag: string) =>
       bad === asReader
         ? run(`${command} ${flag} ${good}`, { RAFT_TOKEN: tokens.read })
@@ -194,7 +207,6 @@ it.each(table)(
     expect(await everything()).toEqual(before);
     expect(await wrong('')).toMatchObject(rejected);
   },
-  60_000,
 );
 
 it('the table has every command that changes something', async () => {
