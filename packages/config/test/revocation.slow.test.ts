@@ -1,4 +1,7 @@
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { request } from 'node:https';
+import { connect, createServer } from 'node:tls';
 import { createNode, loadConfig } from '@raft/config';
 import { KvStateMachine } from '@raft/kv';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -30,14 +33,14 @@ vi.mock('../src/node/packages.js', async (importOriginal) => {
 });
 
 /** Starts a node with TLS on all three ports, and resolves with the URLs of the two for clients. */
-async function start({ security = {}, admin = {}, etcd = {}, type = 'tcp' }) {
+async function start({ security = {}, admin = {}, etcd = {}, type = 'tcp', others = [] }) {
   const tls = await certificateFiles('a');
   const lines: Line[] = [];
   const config = {
     node_id: 'a',
     bind_addr: '127.0.0.1',
     bind_port: 0,
-    peers: [{ id: 'a', address: '127.0.0.1', port: 1 }],
+    peers: [{ id: 'a', address: '127.0.0.1', port: 1 }, ...others],
     transport: { type },
     storage: { type: 'memory' },
     security: { enable_mtls: true, ...tls, ...security },
@@ -74,6 +77,60 @@ it('each port has its own list, or else that of security', async () => {
   expect(await accepted({ security: revoking, admin: empty })).toEqual([true, false]);
   expect(await accepted({ security: revoking, etcd: empty })).toEqual([false, true]);
   expect(await accepted({ admin: revoking, etcd: revoking })).toEqual([false, false]);
+});
+
+it.each(['grpc', 'tcp'])('%s: a node sends nothing to a peer that it has dialled, if that is revoked', async (type) => {
+  const { cert_file, key_file } = await certificateFiles('b');
+  const [cert, key] = [cert_file, key_file].map((file) => readFileSync(file, 'utf8'));
+  async function firstEventWith(crl_file: string): Promise<string> {
+    const peer = createServer({ cert, key, ALPNProtocols: ['h2'] });
+    onTestFinished(() => void peer.close());
+    const event = new Promise<string>((resolve) => {
+      peer.on('tlsClientError', () => resolve('closed'));
+      peer.on('secureConnection', (socket) => {
+        socket.on('error', () => {}).on('close', () => resolve('closed'));
+        socket.on('data', () => {
+          resolve('data');
+          socket.destroy();
+        });
+      });
+    });
+    await once(peer.listen(0, '127.0.0.1'), 'listening');
+    await start({
+      type,
+      security: { crl_file },
+      others: [{ id: 'b', address: '127.0.0.1', port: peer.address().port }],
+    });
+    return event;
+  }
+  expect([await firstEventWith(await listFile()), await firstEventWith(await listFile(cert))]).toEqual([
+    'data',
+    'closed',
+  ]);
+});
+
+it('a client can neither resume a session nor renegotiate, which would get past the check of its certificate', async () => {
+  for (const url of await start({})) {
+    const options = {
+      host: '127.0.0.1',
+      port: Number(new URL(url).port),
+      maxVersion: 'TLSv1.2',
+      ...(await operatorCertificate()),
+    };
+    const first = connect(options).resume();
+    await once(first, 'secureConnect');
+    const second = connect({ ...options, session: first.getSession() });
+    await once(second, 'secureConnect');
+    expect(second.isSessionReused()).toBe(false);
+    const renegotiation = new Promise((resolve) => {
+      first.on('error', () => {}).on('close', () => resolve('refused'));
+      first.renegotiate({}, () => resolve('done'));
+      // The handshake starts with the next write.
+      first.write('G');
+    });
+    expect(await renegotiation).toBe('refused');
+    for (const socket of [first, second]) socket.destroy();
+  }
 });
 
 it.each(['security', 'admin', 'etcd'])('an unusable list of %s stops the start', async (port) => {

@@ -13,7 +13,7 @@ beforeAll(() => {
   pki.issue('dave', { subject: '/CN=dave', issuer: 'other' });
   pki.reissue('alice', 'alice', 'root', '-days 2');
   pki.reissue('middle-brief', 'middle', 'root', '-days 2');
-  pki.reissue('middle-expired', 'middle', 'root', '-days -1');
+  pki.reissueExpired('middle-expired', 'middle', 'root');
   pki.reissue('middle-crossed', 'middle', 'other');
 });
 afterAll(() => pki.remove());

@@ -79,6 +79,7 @@ export async function revoke(targets: readonly string[], authority: Authority, i
   invocation.print.one('revocation', { crlFile, revoked, alreadyRevoked }, [
     ...revoked.map((one) => `revoked ${describe(one)}`),
     ...alreadyRevoked.map((one) => `already revoked: ${describe(one)}`),
-    `${crlFile}: copy it to the security.crl_file of every node`,
+    // A list that starts anew, because the old one was lost, would undo revocations.
+    `${crlFile} was ${present === undefined ? 'created' : 'updated'}: copy it to the security.crl_file of every node`,
   ]);
 }

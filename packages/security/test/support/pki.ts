@@ -16,23 +16,43 @@ export class Pki extends OpensslFiles {
 
   /** Certifies the name and key of the certificate `of` again, as `name`. */
   reissue(name: string, of: string, issuer: string, more = '-days 20'): void {
-    const isAuthority = new X509Certificate(this.text(`${of}.crt`)).ca;
-    this.write('extensions', `basicConstraints=CA:${isAuthority}`);
-    this.run(`x509 -x509toreq -in ${of}.crt -signkey ${of}.key -out request`);
+    this.#request(of);
     const signer = `-CA ${issuer}.crt -CAkey ${issuer}.key -CAcreateserial`;
     this.run(`x509 -req -in request ${signer} -extfile extensions ${more} -out ${name}.crt`);
   }
 
+  /** Only `openssl ca` takes dates in every version. */
+  reissueExpired(name: string, of: string, issuer: string): void {
+    this.#request(of);
+    const dates = '-startdate 20200101000000Z -enddate 20200102000000Z';
+    this.run(`${this.#ca(issuer)} -batch -notext -outdir . -in request -extfile extensions ${dates} -out ${name}.crt`);
+  }
+
   /** The authority's list of these certificates, as PEM. */
   list(authority: string, revoked: readonly string[], { flags = '-crldays 1', extensions = '' } = {}): string {
-    this.write('index.txt', '');
-    this.write(
-      'ca.cnf',
-      `[ca]\ndefault_ca=own\n[own]\ndatabase=index.txt\nunique_subject=no\ndefault_md=default\n${extensions}`,
-    );
-    const ca = `ca -config ca.cnf -cert ${authority}.crt -keyfile ${authority}.key`;
+    const ca = this.#ca(authority, extensions);
     for (const name of revoked) this.run(`${ca} -revoke ${name}.crt -crl_reason keyCompromise`);
     return this.run(`${ca} -gencrl ${flags}`).toString();
+  }
+
+  #request(of: string): void {
+    this.write('extensions', `basicConstraints=CA:${new X509Certificate(this.text(`${of}.crt`)).ca}`);
+    this.run(`x509 -x509toreq -in ${of}.crt -signkey ${of}.key -out request`);
+  }
+
+  /** The start of a command of `openssl ca`, with an empty database. */
+  #ca(authority: string, more = ''): string {
+    const own = [
+      'database=index.txt',
+      'unique_subject=no',
+      'default_md=default',
+      'policy=any',
+      'rand_serial=yes',
+      more,
+    ];
+    this.write('index.txt', '');
+    this.write('ca.cnf', ['[ca]', 'default_ca=own', '[any]', 'commonName=supplied', '[own]', ...own].join('\n'));
+    return `ca -config ca.cnf -cert ${authority}.crt -keyfile ${authority}.key`;
   }
 }
 
