@@ -13,7 +13,7 @@ const marker = /-----(BEGIN|END) ([A-Z0-9 ]+)-----/g;
 const binary = /[\0-\x08]/;
 /** A sequence, in base64 without PEM's markers, as cfssl prints it. */
 const bareBase64 = /^[ \t]*M[A-Za-z0-9+/]{59}/m;
-const blanks = Buffer.from(' \t\r\n');
+const blanks = new Set(Buffer.from(' \t\r\n'));
 
 export function checkFileSize(bytes: number): void {
   if (bytes > maxFileBytes) throw new Error(`it is larger than the limit of ${maxFileBytes / 1024 / 1024} MiB`);
@@ -21,7 +21,7 @@ export function checkFileSize(bytes: number): void {
 
 function* elementsIn(data: Buffer): Generator<Der> {
   for (let at = 0; at < data.length; ) {
-    if (blanks.includes(data.readUInt8(at))) {
+    if (blanks.has(data.readUInt8(at))) {
       at++;
       continue;
     }
