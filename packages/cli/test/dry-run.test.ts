@@ -12,6 +12,7 @@ const readOnly = [
   ...['config validate', 'config show', 'config schema', 'certs inspect', 'check network', 'check clock'],
   ...['backup verify', 'storage check', 'kv get', 'kv list', 'kv export', 'kv watch', 'lease ttl', 'lease list'],
   ...['queue events', 'queue schedules', 'queue workers', 'kv sizes', 'wait'],
+  ...['log inspect', 'log verify', 'log dump'],
   ...['queue list', 'queue show', 'cron list', 'cron show', 'role list', 'user list', 'console'],
 ];
 
@@ -187,6 +188,8 @@ it('no command changes anything with --dry-run', { timeout: 180_000 }, async () 
   for (const [command, good] of table) {
     const passed = await run(`${command} --dry-run ${good}`);
     expect(passed, `${command}: ${passed.notes}`).toMatchObject({ code: codeOfDryRun(command) });
+    // The comparison cannot see every change, such as the compaction of a store.
+    if (command !== 'recover') expect.soft(passed.notes, `${command} must say what it would do`).toMatch(/^would /m);
   }
   expect(await everything()).toEqual(before);
 });
@@ -213,7 +216,7 @@ it('the table has every command that changes something', async () => {
   const commands = allCommands();
   expect(commands.length).toBeGreaterThan(table.length);
   const known = [...table.map(([command]) => command), ...readOnly];
-  expect(commands.filter((command) => !known.includes(command) && !command.startsWith('log '))).toEqual([]);
+  expect(commands.filter((command) => !known.includes(command))).toEqual([]);
 });
 
 it('config reload --dry-run reports what is wrong with the file', async () => {
