@@ -142,9 +142,9 @@ it('every command prints JSON with -o json', async () => {
   await printsJson('restore | @/backup -c @/b.json', 'start | -c @/b.json --dry-run');
   // It never ends by itself; map.test.ts covers its JSON.
   walked.add('kv watch');
-  // It never ends by itself; jobs.test.ts covers its JSON.
+  // It never ends by itself; jobs.slow.test.ts covers its JSON.
   walked.add('queue events');
-  // It needs an etcd; etcd.test.ts covers its JSON.
+  // It needs an etcd; etcd.slow.test.ts covers its JSON.
   walked.add('kv import');
   // It needs a member of joinCluster; directory.slow.test.ts covers its JSON.
   walked.add('console');

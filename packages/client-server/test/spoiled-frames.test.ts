@@ -66,20 +66,6 @@ const operations = {
   events: [[['log.committed']]],
 };
 
-it('the tables have every message and operation', () => {
-  const source = readFileSync(new URL('../../wire/src/client/messages.ts', import.meta.url), 'utf8');
-  const types = source
-    .split('type ClientMessage')[1]
-    .split('type NodeMessage')[0]
-    .match(/(?<=type: ')\w+/g);
-  expect(Object.keys(messagesOf()).sort()).toEqual(types.sort());
-  expect(Object.keys(operations)).toEqual(Object.keys(adminOperations));
-  for (const [name, { args = [], options = {} }] of Object.entries(adminOperations)) {
-    const [given = [], fields = {}] = operations[name];
-    expect([name, given.length, Object.keys(fields)]).toEqual([name, args.length, Object.keys(options)]);
-  }
-});
-
 async function start(ids = ['a']) {
   const cluster = await KvCluster.start(ids);
   const node = cluster.nodes.get('a');
@@ -111,6 +97,20 @@ async function start(ids = ['a']) {
   }
   return { node, send, [Symbol.asyncDispose]: () => cluster[Symbol.asyncDispose]() };
 }
+
+it('the tables have every message and operation', () => {
+  const source = readFileSync(new URL('../../wire/src/client/messages.ts', import.meta.url), 'utf8');
+  const types = source
+    .split('type ClientMessage')[1]
+    .split('type NodeMessage')[0]
+    .match(/(?<=type: ')\w+/g);
+  expect(Object.keys(messagesOf()).sort()).toEqual(types.sort());
+  expect(Object.keys(operations)).toEqual(Object.keys(adminOperations));
+  for (const [name, { args = [], options = {} }] of Object.entries(adminOperations)) {
+    const [given = [], fields = {}] = operations[name];
+    expect([name, given.length, Object.keys(fields)]).toEqual([name, args.length, Object.keys(options)]);
+  }
+});
 
 it.each(Object.keys(messagesOf()))(
   'a wrong field in the message %s fails only its call or connection',

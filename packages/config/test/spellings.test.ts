@@ -91,6 +91,41 @@ function nested(entries: readonly (readonly [string, unknown])[]): Tree {
 const cleanOf = async (all: readonly Setting[]): Promise<ResolvedConfig> =>
   (await loadConfig(nested(all.map(([path, value]) => [path, value])) as Config, { env: {} })).config;
 
+const block = (tree: Tree, space: string, indent = ''): string =>
+  Object.entries(tree)
+    .map(([key, value]) =>
+      typeof value === 'string'
+        ? `${indent}${key}:${space}${value}${space}# a comment\n`
+        : `${indent}${key}:\n${block(value as Tree, space, indent + space.repeat(2))}`,
+    )
+    .join('');
+
+const flow = (tree: Tree, key: (name: string) => string, gap: string): string => {
+  const members = Object.entries(tree).map(
+    ([name, value]) => `${key(name)}: ${typeof value === 'string' ? value : flow(value as Tree, key, gap)},${gap}`,
+  );
+  return `{${gap}${members.join('')}}`;
+};
+
+const layouts = one<(tree: Tree) => string>(
+  (tree) => block(tree, ' '),
+  (tree) => `---\n${block(tree, '\u00a0')}...\n`,
+  (tree) => flow(tree, String, ' '),
+  (tree) => flow(tree, JSON.stringify, ' // a comment\n\t'),
+);
+
+const roots = one('', 'consensus.', 'extensions.consensus.');
+
+const encodings = one<(text: string) => Uint8Array>(
+  (content) => Buffer.from(content),
+  (content) => Buffer.from(`\ufeff${content}`),
+  (content) => Buffer.from(`\ufeff${content}`, 'utf16le'),
+  (content) => Buffer.from(`\ufeff${content}`, 'utf16le').swap16(),
+  (content) => Buffer.from(content, 'utf16le'),
+);
+
+const places = fc.infiniteStream(one('bare', 'single', 'double', 'variable', 'override'));
+
 it('a list of peers gives one result, however it is written', async () => {
   const host = one('10.0.1.10', 'node.example', 'fd00::1');
   const property = fc.asyncProperty(
@@ -126,41 +161,6 @@ it('a shown configuration is read back unchanged, except for its secrets', async
   });
   await fc.assert(property, { seed: 1, numRuns: rounds(20) });
 });
-
-const block = (tree: Tree, space: string, indent = ''): string =>
-  Object.entries(tree)
-    .map(([key, value]) =>
-      typeof value === 'string'
-        ? `${indent}${key}:${space}${value}${space}# a comment\n`
-        : `${indent}${key}:\n${block(value as Tree, space, indent + space.repeat(2))}`,
-    )
-    .join('');
-
-const flow = (tree: Tree, key: (name: string) => string, gap: string): string => {
-  const members = Object.entries(tree).map(
-    ([name, value]) => `${key(name)}: ${typeof value === 'string' ? value : flow(value as Tree, key, gap)},${gap}`,
-  );
-  return `{${gap}${members.join('')}}`;
-};
-
-const layouts = one<(tree: Tree) => string>(
-  (tree) => block(tree, ' '),
-  (tree) => `---\n${block(tree, '\u00a0')}...\n`,
-  (tree) => flow(tree, String, ' '),
-  (tree) => flow(tree, JSON.stringify, ' // a comment\n\t'),
-);
-
-const roots = one('', 'consensus.', 'extensions.consensus.');
-
-const encodings = one<(text: string) => Uint8Array>(
-  (content) => Buffer.from(content),
-  (content) => Buffer.from(`\ufeff${content}`),
-  (content) => Buffer.from(`\ufeff${content}`, 'utf16le'),
-  (content) => Buffer.from(`\ufeff${content}`, 'utf16le').swap16(),
-  (content) => Buffer.from(content, 'utf16le'),
-);
-
-const places = fc.infiniteStream(one('bare', 'single', 'double', 'variable', 'override'));
 
 it('one configuration gives one result, however it is spelled, laid out, encoded and split with the environment', {
   tags: ['variant'],

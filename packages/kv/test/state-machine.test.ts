@@ -5,6 +5,52 @@ import { describe, expect, test } from 'vitest';
 import { applyAt, bytesOf, cut, machineWith } from '../../../tooling/vitest/kv-machine.ts';
 import { type JsonValue, jsonEqual, type KvCommand, type KvExpectation, KvStateMachine } from '../src/index.ts';
 
+interface Held {
+  readonly value: JsonValue;
+  readonly version: number;
+}
+
+/** Few keys, so that steps collide. Includes keys that break naive maps. */
+const anyKey = fc.constantFrom('a', 'a/b', 'a/c', 'b', '__proto__', 'constructor', 'ä', '😀', '\u0000', '\uffff');
+
+const anyValue = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<JsonValue>;
+
+const anyExpectation: fc.Arbitrary<KvExpectation> = fc.oneof(
+  fc.record({ version: fc.nat(60) }),
+  fc.record({ value: fc.constantFrom<JsonValue>(1, 'x', null, { a: 1, b: [2] }) }),
+);
+
+const anyCommand: fc.Arbitrary<KvCommand> = fc.oneof(
+  fc.record({
+    type: fc.constant('set' as const),
+    key: anyKey,
+    value: fc.oneof(anyValue, fc.constant({ b: [2], a: 1 })),
+  }),
+  fc.record({ type: fc.constant('cas' as const), key: anyKey, expect: anyExpectation, value: anyValue }),
+  fc.record({ type: fc.constant('delete' as const), key: anyKey }),
+  fc.record({ type: fc.constant('delete' as const), key: anyKey, expect: anyExpectation }),
+);
+
+/** The reference model: a plain map. */
+function model(state: Map<string, Held>, index: number, command: KvCommand): unknown {
+  const held = state.get(command.key);
+  const expect = 'expect' in command ? command.expect : undefined;
+  if (expect !== undefined) {
+    const holds =
+      'version' in expect
+        ? expect.version === (held?.version ?? 0)
+        : held !== undefined && jsonEqual(held.value, expect.value);
+    if (!holds) return { ok: false, current: held === undefined ? null : { key: command.key, ...held } };
+  }
+  if (command.type === 'delete') state.delete(command.key);
+  else state.set(command.key, { value: JSON.parse(JSON.stringify(command.value)) as JsonValue, version: index });
+  return { ok: true, version: command.type === 'delete' ? 0 : index, existed: held !== undefined };
+}
+
+function entriesOf(state: ReadonlyMap<string, Held>): unknown[] {
+  return [...state].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, held]) => ({ key, ...held }));
+}
+
 describe('the key-value state machine', () => {
   test('gives different hashes to states that differ in a value, a version or a key', async () => {
     const states: [string, number, JsonValue][] = [
@@ -193,49 +239,3 @@ test('accepts commands with a payload field', () => {
   expect(machine.apply({ index: 1, term: 1, command, clusterTime: 0 })).toMatchObject({ ok: true });
   expect(machine.query({ type: 'get', key: 'a' })).toMatchObject({ value: 1 });
 });
-
-interface Held {
-  readonly value: JsonValue;
-  readonly version: number;
-}
-
-/** Few keys, so that steps collide. Includes keys that break naive maps. */
-const anyKey = fc.constantFrom('a', 'a/b', 'a/c', 'b', '__proto__', 'constructor', 'ä', '😀', '\u0000', '\uffff');
-
-const anyValue = fc.jsonValue({ maxDepth: 3 }) as fc.Arbitrary<JsonValue>;
-
-const anyExpectation: fc.Arbitrary<KvExpectation> = fc.oneof(
-  fc.record({ version: fc.nat(60) }),
-  fc.record({ value: fc.constantFrom<JsonValue>(1, 'x', null, { a: 1, b: [2] }) }),
-);
-
-const anyCommand: fc.Arbitrary<KvCommand> = fc.oneof(
-  fc.record({
-    type: fc.constant('set' as const),
-    key: anyKey,
-    value: fc.oneof(anyValue, fc.constant({ b: [2], a: 1 })),
-  }),
-  fc.record({ type: fc.constant('cas' as const), key: anyKey, expect: anyExpectation, value: anyValue }),
-  fc.record({ type: fc.constant('delete' as const), key: anyKey }),
-  fc.record({ type: fc.constant('delete' as const), key: anyKey, expect: anyExpectation }),
-);
-
-/** The reference model: a plain map. */
-function model(state: Map<string, Held>, index: number, command: KvCommand): unknown {
-  const held = state.get(command.key);
-  const expect = 'expect' in command ? command.expect : undefined;
-  if (expect !== undefined) {
-    const holds =
-      'version' in expect
-        ? expect.version === (held?.version ?? 0)
-        : held !== undefined && jsonEqual(held.value, expect.value);
-    if (!holds) return { ok: false, current: held === undefined ? null : { key: command.key, ...held } };
-  }
-  if (command.type === 'delete') state.delete(command.key);
-  else state.set(command.key, { value: JSON.parse(JSON.stringify(command.value)) as JsonValue, version: index });
-  return { ok: true, version: command.type === 'delete' ? 0 : index, existed: held !== undefined };
-}
-
-function entriesOf(state: ReadonlyMap<string, Held>): unknown[] {
-  return [...state].sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, held]) => ({ key, ...held }));
-}

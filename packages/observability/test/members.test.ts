@@ -12,6 +12,17 @@ import { instrument } from '../src/index.js';
 
 const distinct = (ids) => [...new Set(ids)].filter(Boolean).sort();
 
+async function churn(fleet: Fleet): Promise<void> {
+  const added = await fleet.add(2);
+  await fleet.write();
+  await fleet.stop(...added);
+  await fleet.settles();
+  await fleet.write();
+}
+
+const valuesOf = async (registry: Registry, name: string) =>
+  (await registry.getSingleMetric(`raft_${name}`).get()).values;
+
 it('OpenTelemetry with delta temporality exports only the peers that are members', async () => {
   await using fleet = await Fleet.of(3, ofGuide);
   const exporter = new InMemoryMetricExporter(AggregationTemporality.DELTA);
@@ -30,17 +41,6 @@ it('OpenTelemetry with delta temporality exports only the peers that are members
   expect(await exportedPeers()).toEqual(['i2', 'i3']);
   await provider.shutdown();
 });
-
-async function churn(fleet: Fleet): Promise<void> {
-  const added = await fleet.add(2);
-  await fleet.write();
-  await fleet.stop(...added);
-  await fleet.settles();
-  await fleet.write();
-}
-
-const valuesOf = async (registry: Registry, name: string) =>
-  (await registry.getSingleMetric(`raft_${name}`).get()).values;
 
 it('Prometheus has series only for the peers that are members', { tags: ['variant'] }, async () => {
   await using fleet = await Fleet.of(3, ofGuide);

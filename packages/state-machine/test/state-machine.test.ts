@@ -69,6 +69,9 @@ stateMachineConformance(
   { describe, it },
 );
 
+/** With the order of maps and sets, which `toEqual` ignores. */
+const ordered = (state) => ({ ...state, map: [...state.map], set: [...state.set] });
+
 it('stored bytes and the digest stay as they are', async () => {
   const state = { m: new Map([[1n, new Set([new Date(0)])]]), b: Buffer.from('hi'), u: Uint8Array.of(1) };
   const { stateMachine } = defineStateMachine({ initial: state, commands: {} }).create();
@@ -154,9 +157,6 @@ describe('on a node', () => {
     expect((await apply('all')).value).toEqual([2, 10]);
   });
 });
-
-/** With the order of maps and sets, which `toEqual` ignores. */
-const ordered = (state) => ({ ...state, map: [...state.map], set: [...state.set] });
 
 it('a command does what it would do to plain objects; one that throws, and any query, leaves no trace', {
   tags: ['variant'],

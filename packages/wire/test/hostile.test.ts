@@ -23,6 +23,8 @@ function envelope(body: Parameters<typeof raft.v1.Envelope.encode>[0]): Uint8Arr
 
 const malformed = expect.objectContaining({ code: 'RAFT_CONNECTION_FAILED', details: { malformed: true } });
 
+const decoders = { decodeMessage, decodeHandshake, decodeHandshakeReply };
+
 describe('hostile bytes', () => {
   it('a truncated message decodes to a shorter message or throws RAFT_CONNECTION_FAILED', () => {
     fc.assert(
@@ -117,5 +119,3 @@ function envelopeWithTerm(varint: Buffer): Uint8Array {
 function proposal(member: raft.v1.Member.$Properties): raft.v1.Formation.$Properties {
   return { phase: 1, state: 1, proposal: { id: 'p', members: [member] } };
 }
-
-const decoders = { decodeMessage, decodeHandshake, decodeHandshakeReply };

@@ -5,6 +5,20 @@ import { after, clock } from '../../../../tooling/vitest/virtual-clock.ts';
 import { elect, lock, readWriteLock, semaphore, tryLock, withLock } from '../../src/index.ts';
 import { outcomeOf, ttlsOf } from '../support/helpers.ts';
 
+const atVersion = (version) =>
+  KvCluster.start(['a'], () => ({ stateMachine: Object.assign(new KvStateMachine(), { version }) }));
+
+const released = (acquiring) => acquiring.then((held) => held.release());
+
+const uses = {
+  withLock: (kv) => withLock(kv, 'name', () => {}),
+  tryLock: (kv) => released(tryLock(kv, 'name')),
+  semaphore: (kv) => released(semaphore(kv, 'name', { permits: 2 })),
+  elect: (kv) => released(elect(kv, 'name')),
+  read: (kv) => released(readWriteLock(kv, 'name').read()),
+  write: (kv) => released(readWriteLock(kv, 'name').write()),
+};
+
 it('a caller that gives up while its command is on the way leaves no key behind', async () => {
   await using cluster = await KvCluster.start(['a']);
   const node = cluster.connection();
@@ -27,20 +41,6 @@ it("a lock's signal is already aborted if it is first read after the release", a
   const held = await withLock(cluster.kv(), 'name', (own) => own);
   expect([held.isHeld(), held.signal.reason?.code]).toEqual([false, 'RAFT_LEASE_EXPIRED']);
 });
-
-const atVersion = (version) =>
-  KvCluster.start(['a'], () => ({ stateMachine: Object.assign(new KvStateMachine(), { version }) }));
-
-const released = (acquiring) => acquiring.then((held) => held.release());
-
-const uses = {
-  withLock: (kv) => withLock(kv, 'name', () => {}),
-  tryLock: (kv) => released(tryLock(kv, 'name')),
-  semaphore: (kv) => released(semaphore(kv, 'name', { permits: 2 })),
-  elect: (kv) => released(elect(kv, 'name')),
-  read: (kv) => released(readWriteLock(kv, 'name').read()),
-  write: (kv) => released(readWriteLock(kv, 'name').write()),
-};
 
 it.each(
   Object.keys(uses).flatMap((name) => [

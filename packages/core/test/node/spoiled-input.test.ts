@@ -23,6 +23,31 @@ async function endOf(call) {
   return Promise.race([ended, late]).finally(() => timer.cancel());
 }
 
+/** Takes any command, because a state machine that throws stops its node by design. */
+class Lenient extends Counter {
+  apply(entry) {
+    return super.apply({ ...entry, command: { add: 1 } });
+  }
+
+  openWatch() {
+    return { take: () => ({ events: [] }), close() {} };
+  }
+}
+
+const failuresOf = ({ nodes }) => [...nodes.values()].flatMap(({ failure }) => failure ?? []);
+
+async function startCluster(ids, running = ids) {
+  const cluster = new TestCluster(ids, tuning);
+  await Promise.all(running.map((id) => cluster.start(id, { stateMachine: new Lenient() })));
+  if (running === ids) await (await cluster.leader()).addNode(...placeOf('x'), { learner: true });
+  return cluster;
+}
+
+const mayWaitLong = (given) => given.some((argument) => argument?.timeoutMs > timeoutMs);
+
+/** Errors that the wrong value itself has thrown. */
+const isOwn = (error) => error === null || /^a (getter|callback) /.test(error?.message);
+
 it('every method with an argument is among the valid calls', () => {
   const methods = [];
   for (let owner = RaftNode.prototype; owner !== Object.prototype; owner = Object.getPrototypeOf(owner)) {
@@ -75,31 +100,6 @@ it('with one wrong option, a node is not made, does not start, or keeps running'
   };
   await spoilEachField(valid(), check, options);
 });
-
-/** Takes any command, because a state machine that throws stops its node by design. */
-class Lenient extends Counter {
-  apply(entry) {
-    return super.apply({ ...entry, command: { add: 1 } });
-  }
-
-  openWatch() {
-    return { take: () => ({ events: [] }), close() {} };
-  }
-}
-
-const failuresOf = ({ nodes }) => [...nodes.values()].flatMap(({ failure }) => failure ?? []);
-
-async function startCluster(ids, running = ids) {
-  const cluster = new TestCluster(ids, tuning);
-  await Promise.all(running.map((id) => cluster.start(id, { stateMachine: new Lenient() })));
-  if (running === ids) await (await cluster.leader()).addNode(...placeOf('x'), { learner: true });
-  return cluster;
-}
-
-const mayWaitLong = (given) => given.some((argument) => argument?.timeoutMs > timeoutMs);
-
-/** Errors that the wrong value itself has thrown. */
-const isOwn = (error) => error === null || /^a (getter|callback) /.test(error?.message);
 
 describe.each([
   ['the leader', () => startCluster(['a', 'b']), (cluster) => cluster.leader()],

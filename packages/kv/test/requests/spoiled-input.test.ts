@@ -14,6 +14,11 @@ const { ids } = new TwinMaps();
 const [commands, storedKeys] = [commandsFor(ids), storedKeysFor(ids)];
 const write = (path, value, more = {}) => step({ type: 'set', key: `t/_coordination/${path}`, value, ...more });
 
+async function survives(command): Promise<void> {
+  const maps = new TwinMaps();
+  if (maps.apply(command).rejected === undefined) await maps.goOn();
+}
+
 it('any mix of commands and hand-written keys leaves the map and its copy alike, at every version', () => {
   const choice = fc.nat(1_000);
   const pick = (list, at) => list[at % list.length];
@@ -71,11 +76,6 @@ describe('the valid inputs include', () => {
     expect(pushes).toEqual(expect.arrayContaining([...jobOptionNames]));
   });
 });
-
-async function survives(command): Promise<void> {
-  const maps = new TwinMaps();
-  if (maps.apply(command).rejected === undefined) await maps.goOn();
-}
 
 describe('with one wrong field, the map does not throw, and a restored copy continues like the original', {
   tags: ['variant'],

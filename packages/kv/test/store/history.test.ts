@@ -9,6 +9,23 @@ function upgraded() {
   return machine;
 }
 
+const key = fc.constantFrom('a', 'a/1', 'a/2', 'a0', 'b', '😀', '\uffff');
+
+const step = fc.oneof(
+  fc.record({ type: fc.constant('set'), key, value: fc.nat(9) }),
+  fc.record({ type: fc.constant('set'), key, value: fc.nat(9), ttlMs: fc.integer({ min: 1, max: 8 }) }),
+  fc.record({ type: fc.constant('delete'), key }),
+  fc.record({ type: fc.constant('deleteRange'), prefix: key }),
+);
+
+const range = fc.record({ prefix: key, start: key, end: key, after: key, reverse: fc.boolean() }, { requiredKeys: [] });
+
+function select(entries, { prefix = '', start = '', end, after, reverse }) {
+  const isPast = (name) => after === undefined || (reverse ? name < after : name > after);
+  const found = entries.filter(({ key }) => key.startsWith(prefix) && key >= start && !(key >= end) && isPast(key));
+  return reverse ? found.reverse() : found;
+}
+
 it('pages backwards through a deep tree', () => {
   const machine = upgraded();
   const keys = Array.from({ length: 5_000 }, (_, i) => String(10_000 + i));
@@ -50,23 +67,6 @@ it('at application version 2, a snapshot excludes writes that are applied after 
   write(3);
   expect(await bytesOf(captured)).toEqual(before);
 });
-
-const key = fc.constantFrom('a', 'a/1', 'a/2', 'a0', 'b', '😀', '\uffff');
-
-const step = fc.oneof(
-  fc.record({ type: fc.constant('set'), key, value: fc.nat(9) }),
-  fc.record({ type: fc.constant('set'), key, value: fc.nat(9), ttlMs: fc.integer({ min: 1, max: 8 }) }),
-  fc.record({ type: fc.constant('delete'), key }),
-  fc.record({ type: fc.constant('deleteRange'), prefix: key }),
-);
-
-const range = fc.record({ prefix: key, start: key, end: key, after: key, reverse: fc.boolean() }, { requiredKeys: [] });
-
-function select(entries, { prefix = '', start = '', end, after, reverse }) {
-  const isPast = (name) => after === undefined || (reverse ? name < after : name > after);
-  const found = entries.filter(({ key }) => key.startsWith(prefix) && key >= start && !(key >= end) && isPast(key));
-  return reverse ? found.reverse() : found;
-}
 
 it('after random transactions and snapshot restores, reads and watch events reproduce the state at every past revision', {
   tags: ['variant'],

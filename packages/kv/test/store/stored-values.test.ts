@@ -21,6 +21,23 @@ async function parses(work) {
   }
 }
 
+const MiB = 1024 * 1024;
+
+const bounds = { minModified: 0, maxModified: 0, minCreated: 0, maxCreated: 0 };
+
+const range = {
+  op: 'range',
+  key: 'k',
+  end: 'l',
+  limit: 0,
+  revision: 0,
+  order: 'none',
+  sortBy: 'key',
+  keysOnly: false,
+  countOnly: false,
+  ...bounds,
+};
+
 describe('a large value', () => {
   directOnly('a carrier parses its frames')(
     'is not parsed by any member when it is written, only by its reader',
@@ -132,23 +149,6 @@ it("a subclass's own query is not bypassed", async () => {
   await cluster.kv().set('k', 1);
   expect((await cluster.nodes.get('a').read('size')).value).toBe(1);
 });
-
-const MiB = 1024 * 1024;
-
-const bounds = { minModified: 0, maxModified: 0, minCreated: 0, maxCreated: 0 };
-
-const range = {
-  op: 'range',
-  key: 'k',
-  end: 'l',
-  limit: 0,
-  revision: 0,
-  order: 'none',
-  sortBy: 'key',
-  keysOnly: false,
-  countOnly: false,
-  ...bounds,
-};
 
 it('binary values have no base64 overhead in commands or snapshots, and an etcd put of 1.5 MiB succeeds', {
   tags: ['variant'],

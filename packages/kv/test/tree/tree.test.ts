@@ -7,6 +7,40 @@ import type { TreeView } from '../../src/tree/view.ts';
 
 const keyOf = (n: number): string => `key-${String(n).padStart(5, '0')}`;
 
+/** Enough keys for three levels. */
+const keyCount = 6_000;
+
+const anyKey = fc.nat(keyCount - 1);
+
+/** Steps that touch many keys at once, so that nodes split, merge and are copied often. */
+const anyStep = fc.oneof(
+  fc.record({
+    do: fc.constant('set' as const),
+    from: anyKey,
+    count: fc.nat(2_000),
+    stride: fc.integer({ min: 1, max: 7 }),
+  }),
+  fc.record({
+    do: fc.constant('delete' as const),
+    from: anyKey,
+    count: fc.nat(3_000),
+    stride: fc.integer({ min: 1, max: 3 }),
+  }),
+  fc.record({ do: fc.constant('view' as const), from: anyKey, count: fc.nat(2_000), stride: fc.constant(1) }),
+);
+
+function sortedPairs(model: ReadonlyMap<string, number>): [string, number][] {
+  return [...model].sort(([a], [b]) => (a < b ? -1 : 1));
+}
+
+function expectSame(view: TreeView<number>, model: ReadonlyMap<string, number>, from: string): void {
+  const expected = sortedPairs(model);
+  expect([...view.entries()]).toEqual(expected);
+  expect(view.size).toBe(expected.length);
+  expect([...view.entries(from)]).toEqual(expected.filter(([key]) => key >= from));
+  expect(view.rank((key) => key < from)).toBe(expected.filter(([key]) => key < from).length);
+}
+
 describe('a tree', () => {
   test('cannot be built from unordered or duplicate keys', () => {
     const builder = new TreeBuilder<number>();
@@ -99,40 +133,6 @@ describe('a tree', () => {
 
 function leafWidths(tree: Tree<number>): number[] {
   return [...tree.peek().leaves()].map((leaf) => leaf.keys.length);
-}
-
-/** Enough keys for three levels. */
-const keyCount = 6_000;
-
-const anyKey = fc.nat(keyCount - 1);
-
-/** Steps that touch many keys at once, so that nodes split, merge and are copied often. */
-const anyStep = fc.oneof(
-  fc.record({
-    do: fc.constant('set' as const),
-    from: anyKey,
-    count: fc.nat(2_000),
-    stride: fc.integer({ min: 1, max: 7 }),
-  }),
-  fc.record({
-    do: fc.constant('delete' as const),
-    from: anyKey,
-    count: fc.nat(3_000),
-    stride: fc.integer({ min: 1, max: 3 }),
-  }),
-  fc.record({ do: fc.constant('view' as const), from: anyKey, count: fc.nat(2_000), stride: fc.constant(1) }),
-);
-
-function sortedPairs(model: ReadonlyMap<string, number>): [string, number][] {
-  return [...model].sort(([a], [b]) => (a < b ? -1 : 1));
-}
-
-function expectSame(view: TreeView<number>, model: ReadonlyMap<string, number>, from: string): void {
-  const expected = sortedPairs(model);
-  expect([...view.entries()]).toEqual(expected);
-  expect(view.size).toBe(expected.length);
-  expect([...view.entries(from)]).toEqual(expected.filter(([key]) => key >= from));
-  expect(view.rank((key) => key < from)).toBe(expected.filter(([key]) => key < from).length);
 }
 
 describe('a view of 1 000 000 keys', { tags: ['variant'] }, () => {

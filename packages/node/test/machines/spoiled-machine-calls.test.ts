@@ -46,6 +46,10 @@ async function survives(call: () => Promise<unknown>): Promise<void> {
   expect(node.failure).toBe(null);
 }
 
+const sparseList = [-7, forgedLength];
+
+const times = (length, make) => Array.from({ length }, (_, i) => make(i));
+
 describe.each(['apply', 'read'])('%s of a state machine beside the map', (method) => {
   it('fails only its call if a field is wrong, in the call or in its data', async () => {
     const valid = callOf(twoBuffers);
@@ -105,7 +109,3 @@ it("a codec that wraps a definition's own decodes its commands itself", async ()
   const { value } = await node.apply(callOf(twoBuffers));
   expect((await node.apply({ type: 'machine', name: 'wrapped', data })).value).toEqual(value);
 });
-
-const sparseList = [-7, forgedLength];
-
-const times = (length, make) => Array.from({ length }, (_, i) => make(i));

@@ -18,6 +18,17 @@ async function startWithNames(cluster, failing, started = ids, options = {}) {
   }
 }
 
+/** Every text that `why()` gives during five seconds. */
+async function explanationsOf(node) {
+  const texts = new Set<string>();
+  for (let i = 0; i < 250; i++) texts.add(await after(20).then(() => node.why()));
+  return [...texts];
+}
+
+async function transportHealth(node) {
+  return (await node.healthCheck()).checks.find(({ name }) => name === 'transport');
+}
+
 it('a node that cannot bootstrap names failed look-ups', async () => {
   await using cluster = new TestCluster(ids);
   await startWithNames(cluster, ['b'], ['a']);
@@ -67,17 +78,6 @@ it('a discovery describes the failure of its watch, until the registry responds 
   await discovery.stop();
   await watching;
 });
-
-/** Every text that `why()` gives during five seconds. */
-async function explanationsOf(node) {
-  const texts = new Set<string>();
-  for (let i = 0; i < 250; i++) texts.add(await after(20).then(() => node.why()));
-  return [...texts];
-}
-
-async function transportHealth(node) {
-  return (await node.healthCheck()).checks.find(({ name }) => name === 'transport');
-}
 
 it.each(['leader', 'follower'])(
   'a %s without a quorum names failed look-ups, and advises no recovery',

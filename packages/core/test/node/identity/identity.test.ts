@@ -35,6 +35,12 @@ async function rejectionOf(node: { readonly state: string; readonly failure: unk
 
 const conflict = { code: 'RAFT_IDENTITY_CONFLICT', message: expect.stringContaining('replaceNode') };
 
+async function restart(cluster: TestCluster, id: string): Promise<void> {
+  await cluster.node(id).stop({ graceful: false });
+  await cluster.start(id);
+  await cluster.node(id).barrier();
+}
+
 describe('an old copy of the data', () => {
   it('is rejected by a leader to which the node has acknowledged entries that the copy lacks', async () => {
     await using cluster = await TestCluster.start(three);
@@ -134,9 +140,3 @@ describe('admission at a start', () => {
     await until(() => learners.every((node) => node.clusterInfo().lastApplied >= index), { withinMs: 2_000 });
   });
 });
-
-async function restart(cluster: TestCluster, id: string): Promise<void> {
-  await cluster.node(id).stop({ graceful: false });
-  await cluster.start(id);
-  await cluster.node(id).barrier();
-}

@@ -14,6 +14,8 @@ import { MiB, withSpace } from '../support/disk-space.js';
 
 const copiesIn = (storage) => storage.getRange(Buffer.of(0x64, 2), Buffer.of(0x64, 3));
 
+const contentOf = (storage) => withStorage(storage, () => storage.getRange(Buffer.of(0), Buffer.of(255)));
+
 describe('a checkpoint', () => {
   it('holds the sessions but no state, and a restart replays only what the database has lost', async () => {
     await using cluster = await DatabaseCluster.of('a');
@@ -291,5 +293,3 @@ describe('a copy of a checkpointed state', () => {
     },
   );
 });
-
-const contentOf = (storage) => withStorage(storage, () => storage.getRange(Buffer.of(0), Buffer.of(255)));
