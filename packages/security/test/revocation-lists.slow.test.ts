@@ -182,6 +182,17 @@ describe('following a file', () => {
     expect([files.problem, ...(await results())]).toEqual([undefined, 'valid', 'valid']);
   });
 
+  it('a list that is put back just after a reload by hand is in force again', async () => {
+    const empty = pki.list('root', []);
+    const { resultOf, files } = await guardedServer(pki, { crlFile: pki.write('crl', empty), checkIntervalMs: 200 });
+    pki.write('crl', own);
+    await expect.poll(() => resultOf('alice'), { timeout: 20_000 }).toBe('CERT_REVOKED');
+    pki.write('crl', empty);
+    await files.reload();
+    pki.write('crl', own);
+    await expect.poll(() => resultOf('alice'), { timeout: 20_000 }).toBe('CERT_REVOKED');
+  });
+
   it('a broken certificate does not hold up a revocation, nor a broken list a renewal', async () => {
     const both = pki.write('both', pki.text('server.crt', 'server.key'));
     const options = { certFile: both, keyFile: both, crlFile: pki.write('crl', foreign), checkIntervalMs: 10 };

@@ -147,6 +147,24 @@ describe('credentials from files', () => {
     await eventually(() => expect(source.problem).toBeUndefined());
   });
 
+  it.each([
+    ['has taken', () => second],
+    ['has rejected', () => ({ ...first, key: second.key })],
+  ])('follow files that are put back just after a reload by hand %s others', async (_, others) => {
+    const files = await place(expired);
+    const source = opened({ ...files, checkIntervalMs: 200 });
+    const put = ({ cert, key }: TlsCredentials): void => {
+      writeFileSync(files.certFile, cert);
+      writeFileSync(files.keyFile, key);
+    };
+    put(first);
+    await eventually(() => expect(source.current).toEqual(first));
+    put(others());
+    await Promise.allSettled([source.reload()]);
+    put(first);
+    await eventually(() => expect([source.current, source.problem]).toEqual([first, undefined]));
+  });
+
   it('are reloaded although a file is written again and again with the same content', async () => {
     const files = await place();
     const source = opened({ ...files, checkIntervalMs: 20 });

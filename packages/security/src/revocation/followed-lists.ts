@@ -44,6 +44,12 @@ export class FollowedLists {
 
   /** Resolves to whether the lists changed. Rejects if the file is unusable; the current lists then stay in force. */
   reload(): Promise<boolean> {
+    // The file may be put back before a poll has seen what is read now.
+    this.#watch?.repeat();
+    return this.#enqueueReload();
+  }
+
+  #enqueueReload(): Promise<boolean> {
     const reload = this.#lastReload.then(() => this.#reload());
     this.#lastReload = Promise.allSettled([reload]);
     return reload;
@@ -72,7 +78,7 @@ export class FollowedLists {
   /** A file that could not be read is tried again. One with wrong content is not, because parsing is costly. */
   async #onFileChanged(): Promise<boolean> {
     try {
-      await this.reload();
+      await this.#enqueueReload();
       return true;
     } catch (error) {
       return !isSystemError(error);

@@ -108,6 +108,8 @@ class WatchedTlsFiles implements TlsFiles {
   }
 
   async reload(): Promise<boolean> {
+    // The files may be put back before a poll has seen what is read now.
+    this.#watch?.repeat();
     const reloads = [this.#reloadCredentials(), this.#withdrawals.reload()];
     // Each takes effect even if the other is rejected.
     await Promise.allSettled(reloads);
