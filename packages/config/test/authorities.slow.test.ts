@@ -74,11 +74,14 @@ describe('a root that an expired one has cross-signed', () => {
 
   it.each([
     ['healthy', 'both roots', old + fresh],
-    ['healthy', 'both roots after the cross-certificate', cross + old + fresh],
+    ['healthy', 'both roots before the cross-certificate', old + fresh + cross],
+    ['unhealthy', 'both roots after the cross-certificate', cross + old + fresh],
     ['unhealthy', 'only the expired root', old],
   ])('is %s if the CA file has %s', async (level, _, ca) => {
     const { cert, key } = ofNode('fresh');
-    const { check, logged } = await securedMember({ cert: cert + cross, key, ca });
+    const { check, logged, ports } = await securedMember({ cert: cert + cross, key, ca });
+    const answer = await asAdmin(ports, { ...ofAdmin({ issuer: 'fresh' }), ca }).catch(() => 'rejected');
+    expect(answer === 200).toBe(level === 'healthy');
     expect(await check()).toMatchObject({ level });
     expect(logged('error').some((line) => line.includes('peers will reject'))).toBe(level === 'unhealthy');
   });

@@ -17,7 +17,7 @@ export function reportCertificateProblems(tls: TlsOptions | undefined, context: 
     if (own === undefined) return;
     const trusted = certificatesIn(ca ?? rootCertificates.join('\n'));
     const now = clock.wallNow();
-    const chain = chainOf(own, [...trusted, ...intermediates], trusted, now);
+    const chain = chainOf(own, [...trusted, ...intermediates], now);
     const problems = [...usageProblems(own, tls), ...nameProblems(own, identity.nodeId, tls), ...expired(chain, now)];
     for (const problem of problems) logger.error({}, `peers will reject this node's certificate: ${problem}`);
     // Node may trust more than its bundled roots, and OpenSSL's trust settings can make any certificate an anchor.
@@ -73,24 +73,17 @@ const isSelfSigned = (one: X509Certificate): boolean => one.subject === one.issu
 
 const oneLine = (name: string | undefined): string => `'${name?.replaceAll('\n', ', ') ?? ''}'`;
 
-/** The certificate and its issuers, as far as they are known. Among several issuers, a valid one is preferred, and then a root. */
-function chainOf(
-  own: X509Certificate,
-  others: readonly X509Certificate[],
-  trusted: readonly X509Certificate[],
-  now: number,
-): X509Certificate[] {
+/** The certificate and its issuers, as far as they are known. Among several issuers, a valid one is preferred. */
+function chainOf(own: X509Certificate, others: readonly X509Certificate[], now: number): X509Certificate[] {
   if (isSelfSigned(own)) return [own];
   const issuers = others.filter((other) => own.checkIssued(other) && own.verify(other.publicKey));
-  const current = issuers.filter((one) => isCurrent(one, now));
-  const issuer = current.find((one) => trusted.includes(one) && isSelfSigned(one)) ?? current[0] ?? issuers[0];
+  const issuer = issuers.find((one) => isCurrent(one, now)) ?? issuers[0];
   if (issuer === undefined) return [own];
   return [
     own,
     ...chainOf(
       issuer,
       others.filter((other) => other !== issuer),
-      trusted,
       now,
     ),
   ];

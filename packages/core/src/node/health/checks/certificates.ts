@@ -76,8 +76,9 @@ function worstInChain(name: string, chain: Pem, authorities: Pem, now: number): 
 }
 
 /**
- * The worst finding on the best path from `issued` to an authority; none if no issuer is known. There are several paths
- * during a rotation, and with a cross-signed root. Like OpenSSL, it looks at the chain only if no issuer is trusted.
+ * The worst finding on the path from `issued` to an authority; none if no issuer is known. There are several issuers
+ * during a rotation, and with a cross-signed root. Like OpenSSL, it looks at the chain only if no issuer is trusted,
+ * takes the first valid one, and tries no other if that path ends badly.
  */
 function worstIssuer(
   issued: X509Certificate,
@@ -88,11 +89,11 @@ function worstIssuer(
   if (issued.checkIssued(issued)) return undefined;
   const isIssuer = (other: X509Certificate): boolean => issued.checkIssued(other);
   const without = (all: readonly X509Certificate[]) => all.filter((other) => !isIssuer(other));
-  const paths = (trusted.some(isIssuer) ? trusted : sent).filter(isIssuer).map((issuer) => {
-    const finding = validity(issuer, `the certificate of ${nameOf(issuer)}`, renewIssuer, now);
-    return worse(finding, worstIssuer(issuer, without(trusted), without(sent), now));
-  });
-  return paths.sort((a, b) => severity(a) - severity(b))[0];
+  const [best] = (trusted.some(isIssuer) ? trusted : sent)
+    .filter(isIssuer)
+    .map((issuer) => ({ issuer, finding: validity(issuer, `the certificate of ${nameOf(issuer)}`, renewIssuer, now) }))
+    .sort((a, b) => severity(a.finding) - severity(b.finding));
+  return best && worse(best.finding, worstIssuer(best.issuer, without(trusted), without(sent), now));
 }
 
 /** Ports often share their files, so each problem is named once. */
