@@ -67,6 +67,13 @@ describe.each(['admin', 'etcd'])('under %s_api.tls', (port) => {
     await expect(starting).rejects.toThrow(`${port}_api.tls.cipher_suites cannot be used`);
   });
 
+  it('a cipher of TLS 1.2 under its name in Go and etcd stops the start, because no client could connect', async () => {
+    const name = 'TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384';
+    await expect(securedMember(pems, { [port]: { cipher_suites: [name] } })).rejects.toThrow(
+      `${port}_api.tls.cipher_suites cannot be used (${name}`,
+    );
+  });
+
   it('a policy without a certificate is warned of', async () => {
     const { warnings } = await loadConfig(
       { node_id: 'a', [`${port}_api`]: { tls: { ...only13, ...onlyStrong } } },

@@ -1,10 +1,10 @@
-import { createSecureContext } from 'node:tls';
+import { createSecureContext, getCiphers } from 'node:tls';
 import { RaftError, type TlsOptions } from '@raft/core';
 import type { ResolvedConfig } from '../schema/config.js';
 
 type Policy = Pick<ResolvedConfig['security'], 'min_tls_version' | 'cipher_suites'>;
 
-/** The options of the server of a client port. Throws if OpenSSL knows none of the ciphers. */
+/** The options of the server of a client port. Throws if the ciphers cannot be used. */
 export function tlsPolicyOf(
   config: ResolvedConfig,
   api: 'admin_api' | 'etcd_api',
@@ -13,6 +13,9 @@ export function tlsPolicyOf(
   if (cipher_suites.length === 0) return { minVersion };
   const ciphers = cipher_suites.join(':');
   try {
+    // Node takes every `TLS_…` for a cipher of TLS 1.3. With Go's names for those of TLS 1.2, no client could connect.
+    const foreign = accepted(config[api].tls).suites13.find((name) => !getCiphers().includes(name.toLowerCase()));
+    if (foreign !== undefined) throw new Error(`${foreign} is not a cipher of TLS 1.3`);
     createSecureContext({ ciphers });
   } catch (cause) {
     const message = `${api}.tls.cipher_suites cannot be used (${(cause as Error).message}): use the names that \`openssl ciphers\` lists`;
