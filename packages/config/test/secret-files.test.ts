@@ -207,6 +207,24 @@ describe('a running node', () => {
     );
   });
 
+  it('follows the other tokens while one is the same as another', async () => {
+    const files = [fileWith(first), fileWith(second)];
+    const { errors, polls } = await running({ tokens: files.map((token_file) => ({ role: 'read', token_file })) });
+    replace(files[0], second);
+    await eventually(() => expect(errors()).not.toEqual([]));
+    await polls(3);
+    expect(errors()).toEqual([expect.stringContaining('differ from each other')]);
+  });
+
+  it('logs a rejected change once if the application has wrapped reload', async () => {
+    const { node, file, errors } = await running({});
+    const reload = node.reload.bind(node);
+    const wrapper = vi.spyOn(node, 'reload').mockImplementation(() => Promise.resolve().then(reload));
+    replace(file, 'node_id: [');
+    await eventually(() => expect(wrapper.mock.calls.length).toBeGreaterThan(5));
+    expect(errors()).toHaveLength(1);
+  });
+
   it.each(['cluster_secret', 'encryption_key', 'previous_encryption_keys'])(
     'warns once that a new %s needs a restart',
     async (name) => {

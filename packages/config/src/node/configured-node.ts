@@ -57,7 +57,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   #starting: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
   #watch: FileWatch | undefined;
-  /** True while the watch calls `reload`. It uses the public method, because applications may have wrapped that. */
+  /** True until the watch's call arrives in `reload`. It uses the public method, because applications may have wrapped that. */
   #isWatchCalling = false;
   #secretWatch: SecretWatch | undefined;
   /** Resolves when no reload is in progress. */
@@ -136,6 +136,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
    */
   reload(): Promise<ReloadResult> {
     const isAutomatic = this.#isWatchCalling;
+    this.#isWatchCalling = false;
     const reload = this.#reloaded.then(() => this.#reload(isAutomatic));
     this.#reloaded = reload.catch((error: unknown) => {
       if (!isAutomatic || String(error) !== this.#rejection) this.#logRejection(error);
@@ -170,8 +171,11 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     this.#watch = new FileWatch(this.configFiles, intervalMs, () => {
       this.#isWatchCalling = true;
       // The cause can lie in a file that is not watched, such as a token's that is still to come.
-      this.reload().catch(() => this.#watch?.repeat());
-      this.#isWatchCalling = false;
+      this.reload()
+        .catch(() => this.#watch?.repeat())
+        .finally(() => {
+          this.#isWatchCalling = false;
+        });
     });
     this.#watchSecrets(intervalMs);
   }

@@ -103,24 +103,34 @@ export class SecretWatch {
     return restart;
   }
 
-  /** The changed secrets are checked together, because two tokens may have been swapped. */
+  /** The changed secrets are checked together first, because two tokens may have been swapped. */
   #withLiveSecrets(secrets: readonly FiledSecret[], settled: ReadonlyMap<string, Reading>) {
-    const config = this.#holder.config();
-    const applied = new Set<string>();
-    let next = config;
-    for (const { key, file, holds, replace } of secrets) {
+    const changes = secrets.flatMap(({ key, file, holds, replace }) => {
       const text = settled.get(file)?.text;
-      if (text === undefined || replace === undefined || holds?.(text)) continue;
-      next = replace(next, text);
-      applied.add(key);
-    }
-    const origin = { originOf: () => ({ source: 'the files of the secrets', line: null }) };
-    const problems = applied.size === 0 ? [] : brokenIn(next, protectionRules, origin);
-    const conflict = problems.length === 0 ? undefined : invalidConfig(problems);
+      if (text === undefined || replace === undefined || holds?.(text)) return [];
+      return [{ key, applyTo: (config: ResolvedConfig) => replace(config, text) }];
+    });
+    let next = this.#holder.config();
+    const withAll = changes.reduce((config, { applyTo }) => applyTo(config), next);
+    const conflict = changes.length === 0 ? undefined : conflictIn(withAll);
     if (conflict !== undefined && conflict.message !== this.#conflict) this.#holder.reject(conflict);
     this.#conflict = conflict?.message;
-    return conflict === undefined ? { next, applied: [...applied] } : { next: config, applied: [] };
+    const applied = new Set<string>();
+    for (const { key, applyTo } of changes) {
+      const changed = applyTo(next);
+      // A conflict holds up only the secrets that cause it.
+      if (conflict !== undefined && conflictIn(changed) !== undefined) continue;
+      next = changed;
+      applied.add(key);
+    }
+    return { next, applied: [...applied] };
   }
+}
+
+function conflictIn(config: ResolvedConfig): Error | undefined {
+  const origin = { originOf: () => ({ source: 'the files of the secrets', line: null }) };
+  const problems = brokenIn(config, protectionRules, origin);
+  return problems.length === 0 ? undefined : invalidConfig(problems);
 }
 
 const isSame = (one: Reading, other: Reading | undefined): boolean =>
