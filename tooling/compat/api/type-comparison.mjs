@@ -210,8 +210,8 @@ export class TypeComparison {
       const tags = this.#tags(member);
       const alike = after.filter((one) => isStructured(one) === isStructured(member) && !(one.flags & absent));
       const tagged = alike.filter((one) => tags.every((tag) => this.#tags(one).includes(tag)));
-      const attempts = tagged.map((one) => this.compare(member, one, direction, path));
-      const [best] = attempts.sort((a, b) => a.length - b.length);
+      const namesake = tagged.find((one) => this.#outlineOf(one) === this.#outlineOf(member));
+      const best = fewestProblems(tagged, namesake, (one) => this.compare(member, one, direction, path));
       const isExplained = best !== undefined && (best.length === 0 || isStructured(member));
       return isExplained ? best : [`${path}: lost the member ${this.#text(member)}`];
     });
@@ -224,6 +224,12 @@ export class TypeComparison {
     const kinds = new Set(before.map(kindOf));
     const gained = after.filter((member) => !kinds.has(kindOf(member)));
     return [...problems, ...gained.map((member) => `${path}: can now be ${this.#text(member)}`)];
+  }
+
+  /** Its name and those of its properties, which a type usually keeps from one release to the next. @param {ts.Type} type */
+  #outlineOf(type) {
+    const properties = isStructured(type) ? type.getProperties() : [];
+    return [type.getSymbol(), ...properties].map((symbol) => symbol?.name).join(' ');
   }
 
   /** The discriminants of a member of a union, such as `type: 'set'`. @param {ts.Type} type */
@@ -279,12 +285,12 @@ export class TypeComparison {
   /** @type {(old: readonly ts.Signature[], now: readonly ts.Signature[], direction: Direction, path: string) => string[]} */
   #overloads(old, now, direction, path) {
     const callable = now.filter(({ declaration }) => !has(declaration, ts.ModifierFlags.Private));
-    return old.flatMap((was) => {
+    return old.flatMap((was, i) => {
       if (this.#isInternal(was) || this.#openGenerics.has(was.declaration)) return [];
       if (was.typeParameters !== undefined) this.#openGenerics.add(was.declaration);
-      const attempts = callable.map((is) => this.#signature(was, is, direction, path));
+      const best = fewestProblems(callable, callable[i], (is) => this.#signature(was, is, direction, path));
       this.#openGenerics.delete(was.declaration);
-      return attempts.sort((a, b) => a.length - b.length)[0] ?? [`${path}: can no longer be called`];
+      return best ?? [`${path}: can no longer be called`];
     });
   }
 
@@ -319,6 +325,25 @@ export class TypeComparison {
       problems.push(`${path}: lost a type parameter`);
     return [...problems, ...this.compare(was.getReturnType(), is.getReturnType(), direction, `${path}()`)];
   }
+}
+
+/**
+ * The problems of the candidate that fits best; undefined without candidates. It stops at one that has none, and begins with
+ * `likeliest`, because comparing unrelated types takes long.
+ * @template T
+ * @param {readonly T[]} candidates
+ * @param {T | undefined} likeliest
+ * @param {(candidate: T) => string[]} problemsOf
+ */
+function fewestProblems(candidates, likeliest, problemsOf) {
+  /** @type {string[] | undefined} */
+  let best;
+  for (const candidate of new Set(likeliest === undefined ? candidates : [likeliest, ...candidates])) {
+    const problems = problemsOf(candidate);
+    if (problems.length === 0) return problems;
+    if (best === undefined || problems.length < best.length) best = problems;
+  }
+  return best;
 }
 
 /** @param {ts.Symbol} symbol */

@@ -9,7 +9,6 @@ import { loaderOf } from '../../compat/checkout.mjs';
 import { releasesFolder, unpackPinned } from '../../compat/releases.mjs';
 import { goldenNode } from '../../compat/stores.mjs';
 import { workloadStorage, workloads } from '../../compat/workloads/index.mjs';
-import { recordCalls } from '../../compat/workloads/recording.mjs';
 import type { ExpectedWorkload } from '../../compat/workloads/write.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
 
@@ -30,15 +29,29 @@ export function goldenWorkloads(release: string) {
   });
   afterAll(() => rmSync(unpacked, { recursive: true, force: true }));
 
-  function copy(name: string) {
-    const folder = mkdtempSync(join(unpacked, 'copy-'));
-    cpSync(join(unpacked, name), folder, { recursive: true });
-    const expected: ExpectedWorkload = JSON.parse(readFileSync(join(folder, 'expected.json'), 'utf8'));
-    return { folder, expected, storage: () => workloadStorage(load, folder) };
+  /** A recording has megabytes, and tests only read it. */
+  const recordings = new Map<string, ExpectedWorkload>();
+  afterAll(() => recordings.clear());
+
+  function expectedOf(name: string): ExpectedWorkload {
+    if (!recordings.has(name))
+      recordings.set(name, JSON.parse(readFileSync(join(unpacked, name, 'expected.json'), 'utf8')));
+    return recordings.get(name)!;
   }
 
-  /** Starts today's code on the store. `skip` lets time pass at once. */
-  async function start(name: string, { storage, expected } = copy(name), time = systemClock) {
+  function copy(name: string) {
+    const folder = mkdtempSync(join(unpacked, 'copy-'));
+    cpSync(join(unpacked, name), folder, { recursive: true, filter: (path) => !path.endsWith('expected.json') });
+    return { folder, expected: expectedOf(name), storage: () => workloadStorage(load, folder) };
+  }
+
+  /** Starts today's code on the store. `skip` lets time pass at once. `prepare` gets the state machine first. */
+  async function start(
+    name: string,
+    { storage, expected } = copy(name),
+    time = systemClock,
+    prepare = (_machine) => {},
+  ) {
     let skipped = 0;
     let waited = 0;
     // The date continues from the last entry, so that the age of the archive does not count as downtime.
@@ -49,7 +62,7 @@ export function goldenWorkloads(release: string) {
       wallNow: () => time.wallNow() - ageMs + skipped,
     };
     const machine = await workloads[name]!.machine(load);
-    const calls = recordCalls(machine.stateMachine);
+    prepare(machine.stateMachine);
     const patient = { diskStallTimeoutMs: 3_600_000, loopStallTimeoutMs: 3_600_000 };
     const node = await goldenNode(load, await storage(), { ...machine, ...patient, clock });
     onTestFinished(() => node.stop());
@@ -65,8 +78,8 @@ export function goldenWorkloads(release: string) {
       skipped += ms;
       await node.barrier();
     };
-    return { node, calls, expected, skip };
+    return { node, expected, skip };
   }
 
-  return { copy, start };
+  return { copy, expectedOf, start };
 }

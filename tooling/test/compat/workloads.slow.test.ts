@@ -20,7 +20,7 @@ async function expectAnswers(node, { answers }) {
 }
 
 describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (release) => {
-  const { copy, start } = goldenWorkloads(release);
+  const { copy, expectedOf, start } = goldenWorkloads(release);
   const names = workloadsOf(release);
 
   async function startRestored(name: string) {
@@ -49,7 +49,10 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
   });
 
   test.each(names)('%s replays from its snapshot with the same results, digests and answers', async (name) => {
-    const { node, calls, expected } = await start(name, copy(name), stoppedTime);
+    let calls = [];
+    const { node, expected } = await start(name, copy(name), stoppedTime, (machine) => {
+      calls = recordCalls(machine);
+    });
     const replayed = calls.filter(({ entry }) => entry.index <= expected.lastIndex);
     expect(replayed).toMatchObject(expected.calls.filter(({ entry }) => entry.index > expected.snapshotIndex));
     await expectAnswers(node, expected);
@@ -81,7 +84,7 @@ describe.each(releasesWith('workloads.tar.gz'))('the workloads of release %s', (
   test.each(names.filter((name) => ['map', 'jobs', 'schedules', 'suspects', 'stops', 'freeStops'].includes(name)))(
     '%s replays from the first entry with the same results and digests',
     (name) => {
-      const { expected } = copy(name);
+      const expected = expectedOf(name);
       const machine = new KvStateMachine();
       const calls = recordCalls(machine);
       for (const { method, entry, outcome } of expected.calls) {
