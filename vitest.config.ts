@@ -16,7 +16,8 @@ function byPackage() {
   return testedFolders.map((folder) => {
     const dir = join(root, folder);
     const { name } = JSON.parse(readFileSync(join(dir, 'package.json'), 'utf8'));
-    return { extends: join(dir, 'vitest.config.ts'), root, test: { name, dir, experimental } };
+    // Vitest does not take the tags from a file that is extended.
+    return { extends: join(dir, 'vitest.config.ts'), root, test: { name, dir, tags: preset.test?.tags, experimental } };
   });
 }
 

@@ -34,6 +34,15 @@ test.each([
   },
 );
 
+test('npm test runs the quick tests of one package', { tags: ['variant'] }, async () => {
+  const command = vitest('quick', ['--project', '@raft/wire', 'hostile']);
+  const { code, output } = await runCaptured({
+    ...command,
+    env: { ...command.env, RAFT_VARIANTS: '0', NO_COLOR: '1' },
+  });
+  expect({ code, output }).toEqual({ code: 0, output: expect.stringMatching(/left out.*Tests +\d+ passed \(/s) });
+});
+
 test('no topic has a second file for its variants', () => {
   expect(testFiles.filter((file) => file.includes('.more.'))).toEqual([]);
 });

@@ -24,6 +24,7 @@ export default class ShortReporter extends DefaultReporter {
     this.#files = specifications.length;
     this.#finished = 0;
     super.onTestRunStart(specifications);
+    if (omitsVariants) this.log('The variants are left out. RAFT_VARIANTS=1 runs them too.');
   }
 
   protected override printTestModule(file: TestModule): void {
