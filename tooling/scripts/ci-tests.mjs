@@ -26,8 +26,14 @@ if (runSet === undefined) throw new Error(`usage: node tooling/scripts/ci-tests.
 const reportFile = reportFileOf(set);
 /** More failed files than this are not the fault of a busy machine. */
 const maxReruns = 12;
-/** Its tests of proxies are skipped on Node 20, which cannot use one. */
-const needsNewerNode = 'tooling/test/secrets.slow.test.ts';
+const namedForNewerNode = [
+  // Its tests of proxies are skipped on Node 20, which cannot use one.
+  'tooling/test/secrets.slow.test.ts',
+  // It only runs the compiler.
+  'tooling/test/compat/api.slow.test.ts',
+];
+/** Where the version makes no difference, the newer one needs about a quarter less time. @param {string} file */
+const runsOnNewerNode = (file) => namedForNewerNode.includes(file) || !dependsOnNodeVersion(file);
 
 let report = await runSet();
 // The first report stays in place during the rerun, in case that is killed.
@@ -47,8 +53,8 @@ function runQuick(files) {
 /** Runs each file on its version of Node. @param {string[]} files @param {string[]} flags */
 async function runSlow(files, flags) {
   const node = process.env.RAFT_NEWER_NODE ?? process.execPath;
-  const newer = files.filter((file) => file === needsNewerNode);
-  const others = files.filter((file) => file !== needsNewerNode);
+  const newer = files.filter(runsOnNewerNode);
+  const others = files.filter((file) => !runsOnNewerNode(file));
   const reports = others.length === 0 ? [] : [await run(npmRun('test:all', [...others, ...flags]))];
   if (newer.length > 0) {
     // Not through `npm run`, which has built the workspace by now, and would install the drivers again for this Node.
