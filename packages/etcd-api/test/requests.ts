@@ -1,4 +1,3 @@
-import { drawBelow, seededRandom } from '../../../tooling/vitest/random.ts';
 import { bytes } from './cluster.ts';
 
 /** At most 12, up to which etcd's sort is stable. UTF-16 orders the ones after `a/` differently. */
@@ -23,14 +22,13 @@ const leases = ['7', '9223372036854775807', '-5'];
 export class Requests {
   revision = 1;
   compacted = 0;
-  readonly #random: () => number;
 
-  constructor(seed: number) {
-    this.#random = seededRandom(seed);
-  }
+  constructor(private state: number) {}
 
+  /** Not `seededRandom`, because the answers of etcd were recorded with these draws. */
   below(count: number): number {
-    return drawBelow(this.#random, count);
+    this.state = (Math.imul(this.state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((this.state / 2 ** 32) * count);
   }
 
   oneIn = (count: number): boolean => this.below(count) === 0;

@@ -1,10 +1,14 @@
 /** Handlers that make random changes to any state. A seed fixes what each does to a given state. */
 
-import { drawBelow, seededRandom } from '../../../../tooling/vitest/random.ts';
-
+/** Not `seededRandom`, because the digests of a release were recorded with these draws. */
 function randomOf(seed) {
-  const random = seededRandom(seed);
-  return (count) => drawBelow(random, count);
+  let state = Math.imul(seed, 0x9e3779b1) | 1;
+  return (count) => {
+    state ^= state << 13;
+    state ^= state >>> 17;
+    state ^= state << 5;
+    return (state >>> 0) % count;
+  };
 }
 
 const isLeaf = (value) => value instanceof Date || value instanceof Uint8Array;
