@@ -4,7 +4,7 @@ import { afterAll, describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { type CertificateRequest, OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { fileWith } from './support/files.js';
-import { pemsIn, securedMember, servedAt } from './support/secured-member.js';
+import { type Pems, pemsIn, type Settings, securedMember, servedAt } from './support/secured-member.js';
 
 vi.setConfig({ testTimeout: 120_000 });
 const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 60_000, interval: 50 });
@@ -26,6 +26,12 @@ function belowServerAuthority() {
 function fromUnknownAuthority() {
   pki.issue('unknown', { subject: '/CN=unknown', isAuthority: true });
   return issued({ issuer: 'unknown', usage: 'serverAuth' });
+}
+
+/** A member that has just started, and does not reach its peer. */
+async function withAbsentPeer(pems: Pems, settings: Settings = {}) {
+  const peers = (await freePorts(2)).map((port, i) => ({ id: 'ab'[i], address: '127.0.0.1', port }));
+  return securedMember(pems, { ...settings, cluster: { id: 'a', peers } });
 }
 
 describe('a renewal', () => {
@@ -59,7 +65,7 @@ describe('a renewal', () => {
     ['clientAuth', 'is from an authority for servers', belowServerAuthority],
     ['clientAuth', 'is for servers, and from an unknown authority', fromUnknownAuthority],
   ])("lacks '%s' if it %s, also in a dry run", async (usage, _, next) => {
-    const { node, replace } = await securedMember(issued());
+    const { node, replace } = await withAbsentPeer(issued());
     replace(next());
     await expect(node.checkReload()).rejects.toThrow(`does not allow '${usage}'.`);
     await expect(node.reload()).rejects.toThrow(`does not allow '${usage}'.`);
@@ -73,16 +79,36 @@ describe('a renewal', () => {
     ['is for servers, like the current one', { usage: 'serverAuth' }, { usage: 'serverAuth' }, {}],
     ['is for servers, and the current one has expired', { days: 0 }, { usage: 'serverAuth' }, {}],
   ])('is adopted on every port if it %s', async (_, current, request, security) => {
-    const { node, replace, ports } = await securedMember(issued(current), { security });
+    const { node, replace, ports } = await withAbsentPeer(issued(current), { security });
     const next = issued(request);
     replace(next);
     await node.reload();
     for (const port of Object.values(ports)) expect(await servedAt(port, next)).toBe(next.cert);
   });
 
+  it.each(['tcp', 'grpc'] as const)('%s: without clientAuth is adopted by a cluster of one', async (type) => {
+    const { node, replace, ports } = await securedMember(issued(), { type });
+    const next = issued({ usage: 'serverAuth' });
+    replace(next);
+    await node.reload();
+    for (const port of Object.values(ports)) expect(await servedAt(port, next)).toBe(next.cert);
+  });
+
+  it('without clientAuth is rejected once a cluster of one has begun to add a member', async () => {
+    const first = await securedMember(issued());
+    const [port] = await freePorts(1);
+    // It never answers, so the call ends when the node stops.
+    first.node.addNode('b', '127.0.0.1', port).catch(() => {});
+    await eventually(() =>
+      expect(first.lines).toContainEqual(expect.objectContaining({ fields: expect.objectContaining({ peer: 'b' }) })),
+    );
+    first.replace(issued({ usage: 'serverAuth' }));
+    await expect(first.node.reload()).rejects.toThrow("does not allow 'clientAuth'.");
+  });
+
   it('that is rejected is logged once for all ports, and does not hold up the removal of a token', async () => {
     const pems = issued();
-    const { node, replace, ports, logged, file, config, check } = await securedMember(pems, {
+    const { node, replace, ports, logged, file, config, check } = await withAbsentPeer(pems, {
       admin_api: { api_key: 'leaked' },
     });
     node.watchConfig({ intervalMs: 20 });

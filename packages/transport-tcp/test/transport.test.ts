@@ -2,11 +2,12 @@ import { EventEmitter, once } from 'node:events';
 import { connect, createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { TLSSocket } from 'node:tls';
-import { silentLogger, systemClock, type TransportContext } from '@raft/core';
+import { memoryStorage, RaftNode, silentLogger, systemClock, type TransportContext } from '@raft/core';
 import { createAuthority, issueCertificate } from '@raft/security';
 import { heartbeat, snapshotChunk } from '@raft/testing/transport';
 import { describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { Sum } from '../../../tooling/vitest/sum.ts';
 import { type TcpTransportOptions, tcpTransport } from '../src/index.js';
 import { startListener, startNode } from './support/bench.js';
 import { RawSocket } from './support/raw-socket.js';
@@ -28,6 +29,22 @@ const coded = (code: string, message = /./) =>
   expect.objectContaining({ code, message: expect.stringMatching(message) });
 
 describe('options', () => {
+  it.each([{}, { credentials: null }, { cert: 'a', key: 'b' }])(
+    "a tls of %j fails a node's start with a code",
+    async (tls) => {
+      const transport = tcpTransport({ host: '127.0.0.1', port: 0, tls } as TcpTransportOptions);
+      const peers = (await freePorts(2)).map((port, i) => ({ id: 'ab'[i], address: '127.0.0.1', port }));
+      const node = new RaftNode({
+        nodeId: 'a',
+        peers,
+        transport,
+        storage: memoryStorage(),
+        stateMachine: new Sum(),
+      });
+      await expect(node.start()).rejects.toEqual(coded('RAFT_TRANSPORT_UNAVAILABLE'));
+    },
+  );
+
   it.each<[TcpTransportOptions, RegExp]>([
     [{ port: 70_000 }, /port = 70000/],
     [{ advertisePort: 0 }, /advertisePort = 0/],

@@ -37,9 +37,10 @@ export async function credentialsOf(
     credentials.close();
     throw error;
   }
-  // A port that serves the member's own certificate must not take one that the member rejects as a server's.
+  // A client port that serves the member's own certificate must not take one that is no server's.
+  // For the members' port, the transport says what is needed.
   const isVerified = (security.enable_tls || security.enable_mtls) && !security.skip_verify;
-  if (isVerified && certFile === security.cert_file) credentials.requireUsage?.('serverAuth');
+  if (isVerified && port !== security && certFile === security.cert_file) credentials.requireUsage?.('serverAuth');
   const open = (keyPassphrase: string | undefined) => tlsFiles({ ...files, keyPassphrase, checkIntervalMs: 0 });
   return { credentials, ...tlsCompanion(credentials, open, security, logger) };
 }

@@ -16,7 +16,7 @@ export interface TlsSource {
   /** Why a replacement is rejected, while `current` stays in use. The health check `certificates` reports it. */
   readonly problem?: Error | undefined;
   /**
-   * A transport calls it for each end of a connection at which peers verify the certificate. The source then keeps a
+   * Once it has a peer, a transport calls it for each end of a connection at which peers verify the certificate. The source then keeps a
    * valid certificate whose key usage allows that, rather than take one whose usage does not.
    */
   requireUsage?(usage: 'serverAuth' | 'clientAuth'): void;

@@ -59,7 +59,6 @@ export class MessageTransport implements AdjustableTransport {
   ) {
     const onChange = (status: CircuitStatus): void => this.onCircuit(status);
     this.circuits = new Circuits({ ...usable(settings.circuitBreaker), onChange });
-    requireUsages(settings.tls);
   }
 
   get maxMessageBytes(): number {
@@ -87,6 +86,7 @@ export class MessageTransport implements AdjustableTransport {
       throw new RaftError('RAFT_STOPPED', 'this transport was stopped while it was starting');
     }
     this.running = { environment, acceptor, rotation: this.rotationFor(context, acceptor) };
+    this.protectCertificate();
     const { host: address } = this.settings;
     context.logger.info({ address, port: this.boundPort }, 'listening for peers');
     reportCertificateProblems(this.settings.tls, context);
@@ -116,6 +116,7 @@ export class MessageTransport implements AdjustableTransport {
   addPeer(peer: PeerAddress): void {
     this.configured.set(peer.id, peer);
     this.peers.get(peer.id)?.redirect(peer);
+    this.protectCertificate();
   }
 
   removePeer(peerId: string): void {
@@ -165,6 +166,12 @@ export class MessageTransport implements AdjustableTransport {
   stats(): TransportStats {
     const { sent, received } = this.traffic;
     return { sent, received, peers: [...this.peers.values()].map(({ stats }) => stats) };
+  }
+
+  /** A node without peers works with any certificate. Before the start, the TLS options have not been checked. */
+  private protectCertificate(): void {
+    const hasPeer = this.configured.size > 0 || this.peers.size > 0;
+    if (hasPeer && this.running !== undefined) requireUsages(this.settings.tls);
   }
 
   private onCircuit({ target: peer, state, reason }: CircuitStatus): void {
@@ -257,6 +264,7 @@ export class MessageTransport implements AdjustableTransport {
     if (address === undefined) return undefined;
     const peer = new Peer(address, environment, () => acceptor.advertisedAddress(id) !== undefined);
     this.peers.set(id, peer);
+    this.protectCertificate();
     return peer;
   }
 
