@@ -1,14 +1,12 @@
-import { stat } from 'node:fs/promises';
 import { RaftError } from '@raft/core';
 import { invalidConfig } from '../load.js';
 import { protectionRules } from '../rules/protection.js';
 import { brokenIn } from '../rules/validate.js';
 import { isLive } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
-import { readSecret } from '../sources/secret-files.js';
-import { TextError } from '../syntax/limits.js';
-import { mask, printablePath } from '../values/secret.js';
+import { printablePath } from '../values/secret.js';
 import { type FiledSecret, filedSecrets } from './filed-secrets.js';
+import { type Reading, SecretReader } from './secret-reader.js';
 
 /** The node whose secrets are followed. */
 export interface SecretHolder {
@@ -20,11 +18,6 @@ export interface SecretHolder {
   reject(error: unknown): void;
 }
 
-/** The text of a file, or what is wrong with it. */
-type Reading =
-  | { readonly text: string; readonly problem?: undefined }
-  | { readonly text?: undefined; readonly problem: string };
-
 /**
  * Polls the files that a node's secrets were read from. Each file is judged alone and by its content, so that neither a
  * broken file nor one that is rewritten all the time holds up another. A change counts once two polls agree, because
@@ -33,6 +26,7 @@ type Reading =
 export class SecretWatch {
   readonly #holder: SecretHolder;
   readonly #intervalMs: number;
+  readonly #reader = new SecretReader();
   #timer: NodeJS.Timeout | undefined;
   #isStopped = false;
   /** The previous poll, by file. */
@@ -69,10 +63,7 @@ export class SecretWatch {
   async #poll(): Promise<void> {
     const secrets = filedSecrets(this.#holder.config());
     const before = this.#seen;
-    const now = new Map<string, Reading>();
-    for (const file of new Set(secrets.map((secret) => secret.file))) {
-      if (await canBeReadAgain(file)) now.set(file, await readingOf(file));
-    }
+    const now = await this.#reader.read(secrets.map(({ file }) => file));
     this.#seen = now;
     if (this.#isStopped) return;
     const settled = new Map([...now].filter(([file, reading]) => isSame(reading, before.get(file))));
@@ -135,19 +126,3 @@ function conflictIn(config: ResolvedConfig): Error | undefined {
 
 const isSame = (one: Reading, other: Reading | undefined): boolean =>
   one.text === other?.text && one.problem === other?.problem;
-
-/** A pipe, as from a shell's `<(…)`, gives its secret only once. */
-async function canBeReadAgain(file: string): Promise<boolean> {
-  const found = await stat(file).catch(() => undefined);
-  return found === undefined || found.isFile() || found.isDirectory();
-}
-
-async function readingOf(file: string): Promise<Reading> {
-  try {
-    const text = await readSecret(file);
-    return text === mask ? { problem: `is masked as ${mask}: write the secret itself into it` } : { text };
-  } catch (error) {
-    if (!(error instanceof TextError)) throw error;
-    return { problem: error.message };
-  }
-}
