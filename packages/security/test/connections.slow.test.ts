@@ -76,6 +76,35 @@ it('removing an authority ends its connections, also those whose handshake began
   expect(all.slice(0, 3).map(({ socket }) => socket.destroyed)).toEqual([true, true, false]);
 });
 
+it('a file of authorities that is cut off ends no connection, and holds up no new authority', async () => {
+  useVirtualTime();
+  const caFile = pki.write('ca', pki.text('root.crt', 'other.crt'));
+  const { open, files } = await guardedServer(pki, { caFile });
+  const { socket } = await open('dave');
+  pki.write('ca', pki.text('root.crt', 'other.crt').slice(0, -100));
+  await expect(files.reload()).rejects.toThrow('has no END line');
+  vi.advanceTimersByTime(5_000);
+  expect(socket.destroyed).toBe(false);
+  pki.write('ca', pki.text('root.crt', 'other.crt', 'middle.crt', 'middle-brief.crt').slice(0, -100));
+  expect(await files.reload()).toBe(true);
+});
+
+it('an intermediate with the name of its root loses its connections with that root', async () => {
+  useVirtualTime();
+  pki.root('successor');
+  pki.write('identifiers', 'basicConstraints=CA:true\nsubjectKeyIdentifier=hash\nauthorityKeyIdentifier=keyid');
+  pki.run('x509 -x509toreq -in successor.crt -signkey successor.key -out request');
+  pki.run('x509 -req -in request -CA other.crt -CAkey other.key -CAcreateserial -extfile identifiers -out link.crt');
+  pki.issue('erin', { subject: '/CN=erin', issuer: 'successor' });
+  const caFile = pki.write('ca', pki.text('link.crt', 'other.crt'));
+  const { open, files } = await guardedServer(pki, { caFile });
+  const { socket, result } = await open('erin');
+  pki.write('ca', pki.text('link.crt'));
+  await files.reload();
+  vi.advanceTimersByTime(3_000);
+  expect([result, socket.destroyed]).toEqual(['valid', true]);
+});
+
 it.each([
   ['an intermediate that the client sends', ['root.crt'], ['carol', 'middle']],
   ['a chain in any order, with strangers', ['root.crt'], ['carol', 'root', 'other', 'middle']],

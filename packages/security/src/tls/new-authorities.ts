@@ -1,8 +1,17 @@
 import { readFile } from 'node:fs/promises';
 import type { TlsCredentials } from '@raft/core';
-import { certificatesIn } from '../certificates/pem.js';
+import { certificateBlocks, certificatesIn, pemTextOf } from '../certificates/pem.js';
 import { certificatesOfFile } from '../certificates/read-files.js';
 import { Trust } from './trust.js';
+
+/** Throws if the new content of `caFile` is cut off and lacks a trusted authority: a half-written file must not end connections. */
+export function checkAuthoritiesAreWhole(current: TlsCredentials, bytes: Buffer, caFile: string): void {
+  const text = pemTextOf(bytes);
+  const whole = certificateBlocks(text);
+  const begun = text.match(/-----BEGIN (X509 |TRUSTED )?CERTIFICATE-----/g) ?? [];
+  if (begun.length === whole.length || certificateBlocks(current.ca ?? '').every((one) => whole.includes(one))) return;
+  throw new Error(`a certificate in ${caFile} has no END line. Copy the file again`);
+}
 
 /**
  * `current` with the authorities in `caFile`, for the time in which its certificate or key is rejected: an authority
@@ -12,7 +21,9 @@ import { Trust } from './trust.js';
 export async function withNewAuthorities(current: TlsCredentials, caFile: string | undefined): Promise<TlsCredentials> {
   if (caFile === undefined) return current;
   try {
-    const ca = certificatesOfFile(await readFile(caFile), caFile).join('');
+    const bytes = await readFile(caFile);
+    checkAuthoritiesAreWhole(current, bytes, caFile);
+    const ca = certificatesOfFile(bytes, caFile).join('');
     if (ca === current.ca) return current;
     return trusts(current.ca, current.cert) && !trusts(ca, current.cert) ? current : { ...current, ca };
   } catch {

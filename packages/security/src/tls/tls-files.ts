@@ -15,7 +15,7 @@ import { notify } from '../notify.js';
 import { FileWatch } from './file-watch.js';
 import { RequiredUsages, type Usage } from './key-usage.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
-import { withNewAuthorities } from './new-authorities.js';
+import { checkAuthoritiesAreWhole, withNewAuthorities } from './new-authorities.js';
 import { Withdrawals } from './withdrawals.js';
 
 export interface TlsFilesOptions extends CredentialFiles {
@@ -156,6 +156,9 @@ class WatchedTlsFiles implements TlsFiles {
     try {
       const contents = await Promise.all(pathsOf(this.#files).map((path) => readFile(path)));
       const next = credentialsFrom(this.#files, contents);
+      const { caFile } = this.#files;
+      const [, , caBytes] = contents;
+      if (caFile !== undefined && caBytes !== undefined) checkAuthoritiesAreWhole(this.#current, caBytes, caFile);
       await checkReplacement(this.#current, next, this.#files, this.#usages);
       this.#problem = undefined;
       return this.#replaceBy(next);

@@ -13,7 +13,11 @@ type Step = (issued: X509Certificate, issuer: X509Certificate) => boolean;
 /** A certificate is valid throughout its last second (RFC 5280 §4.1.2.5). */
 const endOf = ({ validTo }: X509Certificate): number => Date.parse(validTo) + 1_000;
 
-const isSelfIssued = (one: X509Certificate): boolean => one.subject === one.issuer || one.checkIssued(one);
+/**
+ * An authority can have the name of its issuer without being a root, after a change of key. Only `checkIssued` tells them apart, but it
+ * is false for a certificate that may not sign others.
+ */
+const isSelfSigned = (one: X509Certificate): boolean => one.checkIssued(one) || (!one.ca && one.subject === one.issuer);
 
 function hasSigned(issuer: X509Certificate, issued: X509Certificate): boolean {
   try {
@@ -35,7 +39,7 @@ export class Trust {
     this.#usesSystemRoots = ca === undefined;
     this.authorities = certificateBlocks(ca ?? '').map((block) => {
       const authority = new X509Certificate(block);
-      if (block.startsWith('-----BEGIN TRUSTED') || isSelfIssued(authority))
+      if (block.startsWith('-----BEGIN TRUSTED') || isSelfSigned(authority))
         this.#anchors.add(authority.fingerprint256);
       return authority;
     });
