@@ -55,7 +55,13 @@ it('a name includes the certificates that renew has replaced, and each is printe
   ]);
   const { data } = JSON.parse((await certs('revoke', 'a', at('first-a.B.pem'), '-o', 'json')).out);
   expect([data.revoked.length, data.alreadyRevoked.length]).toEqual([1, 2]);
-  expect(readdirSync(at('replaced')).filter((file) => !file.endsWith('.crt'))).toEqual([]);
+  expect(readdirSync(at('.replaced')).filter((file) => !file.endsWith('.crt'))).toEqual([]);
+});
+
+it('a script can still copy everything in the directory after a renewal', () => {
+  const copy = newFolder();
+  execFileSync('sh', ['-c', 'cp * "$0"', copy], { cwd: dir });
+  expect(readdirSync(copy)).toContain('a.key');
 });
 
 it('a dry run names the certificates, and writes nothing', async () => {

@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import { makeDirectoryDurably, replaceDurably } from '@raft/core/storage';
 import { inspectCertificates } from '@raft/security';
 
-const folderIn = (dir: string): string => join(dir, 'replaced');
+/** Hidden, because a visible folder would fail scripts that run `cp certs/* ...` after a renewal. */
+const folderIn = (dir: string): string => join(dir, '.replaced');
 
 export async function keepReplaced(dir: string, name: string, cert: string): Promise<void> {
   await makeDirectoryDurably(folderIn(dir));
