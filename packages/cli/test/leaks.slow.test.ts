@@ -12,13 +12,30 @@ vi.setConfig({ testTimeout: 180_000, hookTimeout: 180_000 });
 
 const guide = readFileSync(new URL('../../../docs/guides/security.md', import.meta.url), 'utf8');
 const secondsPerDay = 86_400;
+/** What must be left of a certificate's life when it is loaded, for the members to renew their connections. */
+const marginMs = 5_000;
 const endOf = (cert: string): number => Date.parse(new X509Certificate(cert).validTo);
 const [listLoaded, reloaded] = ['the revocation list was loaded', 'TLS credentials were reloaded'];
 
+/** A busy machine can take longer to put a certificate to use than it lasts. It is then issued with twice the life. */
+async function withShortLife<T>(seconds: number, use: (days: number) => Promise<T>): Promise<T> {
+  const started = Date.now();
+  try {
+    return await use(seconds / secondsPerDay);
+  } catch (error) {
+    // A certificate's end is rounded down to a second.
+    const wasTooShort = Date.now() - started >= (seconds - 1) * 1_000 - marginMs;
+    if (!wasTooShort || seconds >= 60) throw error;
+    return withShortLife(2 * seconds, use);
+  }
+}
+
+// The encryption key opens no connection, so it has no row. runbook.slow.test.ts rekeys and compacts the stores of
+// a cluster, and rekey.test.ts of @raft/security shows that a store needs only the new key after a change.
 // The rows of a transport share one cluster, in this order. A row that does not depend on the transport runs once.
 describe.each(['grpc', 'tcp'])('%s', (transport) => {
   const cluster = new SecuredCluster();
-  const once = it.runIf(transport === 'grpc');
+  const once = (name: string, row: () => Promise<void>) => transport === 'grpc' && it(name, row);
   /** What the bystander reads for each connection. */
   const source = { current: undefined };
   let bystander: Awaited<ReturnType<typeof startBystander>>;
@@ -33,11 +50,11 @@ describe.each(['grpc', 'tcp'])('%s', (transport) => {
   });
   const publishList = (dir = 'certs') =>
     cluster.update(listLoaded, (id) => cluster.copy(`${dir}/ca.crl`, `${id}/ca.crl`));
-  const giveCertificates = (dir: string, members: Member[]) =>
+  const giveCertificates = (dir: string, members: Member[], timeoutMs?: number) =>
     cluster.update(
       reloaded,
       (id) => ['crt', 'key'].map((end) => cluster.copy(`${dir}/${id}.${end}`, `${id}/${id}.${end}`)),
-      { members },
+      { members, timeoutMs },
     );
 
   /** Runs a command that the guide prints, with a test's own value for a placeholder. */
@@ -86,9 +103,12 @@ describe.each(['grpc', 'tcp'])('%s', (transport) => {
     source.current = tlsOf('certs/admin');
     bystander = await startBystander(cluster.members, source);
     if (transport !== 'grpc') return;
-    const options = { authority: authorityIn('certs'), name: 'brief', role: 'write', days: 20 / secondsPerDay };
-    const tls = await issueClientCertificate(options);
-    brief = { holder: await new Holder(cluster.members[0], { tls }).open(), end: endOf(tls.cert) };
+    await withShortLife(20, async (days) => {
+      await brief?.holder.close();
+      const tls = await issueClientCertificate({ authority: authorityIn('certs'), name: 'brief', role: 'write', days });
+      brief = { holder: new Holder(cluster.members[0], { tls }), end: endOf(tls.cert) };
+      await brief.holder.open();
+    });
   });
 
   afterEach(async () => {
@@ -150,6 +170,36 @@ describe.each(['grpc', 'tcp'])('%s', (transport) => {
     await expectBack(n3);
   });
 
+  once('the secret is changed, while a member keeps the old one', async () => {
+    const [n1, n2, n3] = cluster.members;
+    const security = { cluster_secret: randomBytes(32).toString('base64') };
+    expect(guide).toContain('[Change it](operations.md#change-the-transport-or-the-secret), which stops all members');
+    // No client is served while all members are stopped.
+    await bystander.close();
+    await cluster.restart(cluster.members, security, [n1, n2]);
+    await cluster.acceptsWrites();
+    // Without a leader since its start, n3 serves no reads, so its log is asked instead.
+    const onN3 = (path: string, body?: object) =>
+      new Holder(n3, { tls: source.current }).send(n3.adminPort, `/consensus/${path}`, body);
+    const lastIndex = async () => (await json(await onN3('status'))).stats.lastLogIndex;
+    await expect.poll(lastIndex, patiently).toBeGreaterThan(0);
+    const before = await lastIndex();
+    const key = 'written with the old secret';
+    const write = onN3('apply', { command: { type: 'set', key, value: 1 } }).then(
+      (answer) => answer.resume().statusCode,
+      String,
+    );
+    const first = bystander.written;
+    bystander = await startBystander(cluster.members, source, first);
+    await expect.poll(() => bystander.written - first, patiently).toBeGreaterThan(20);
+    expect(await Promise.race([write, sleep(2_000)])).not.toBe(200);
+    expect(await ask(n1, 'kv/range', { key: btoa(key) })).not.toHaveProperty('kvs');
+    expect(await lastIndex()).toBe(before);
+    await cluster.restart([n3], security);
+    await cluster.run('raft wait');
+    await expectBack(n3);
+  });
+
   once('a list of 50,000 entries causes no election', async () => {
     const entry = () =>
       `R\t400101000000Z\t250101000000Z,keyCompromise\t4${randomBytes(20).toString('hex').slice(1).toUpperCase()}\tunknown\t/CN=a\n`;
@@ -191,15 +241,18 @@ describe.each(['grpc', 'tcp'])('%s', (transport) => {
   });
 
   once("the cluster keeps working when all its members' certificates have expired", async () => {
-    const renewals = cluster.members.map(async ({ id }) => {
-      const options = { authority: authorityIn('new'), cert: cluster.read(`new/${id}.crt`), days: 15 / secondsPerDay };
-      const { cert, key } = await renewCertificate(options);
-      cluster.write(`new/${id}.crt`, cert);
-      cluster.write(`new/${id}.key`, key);
-      return endOf(cert);
+    const end = await withShortLife(15, async (days) => {
+      const renewals = cluster.members.map(async ({ id }) => {
+        const options = { authority: authorityIn('new'), cert: cluster.read(`new/${id}.crt`), days };
+        const { cert, key } = await renewCertificate(options);
+        cluster.write(`new/${id}.crt`, cert);
+        cluster.write(`new/${id}.key`, key);
+        return endOf(cert);
+      });
+      const ends = await Promise.all(renewals);
+      await giveCertificates('new', cluster.members, Math.min(...ends) - marginMs - Date.now());
+      return Math.max(...ends);
     });
-    const end = Math.max(...(await Promise.all(renewals)));
-    await giveCertificates('new', cluster.members);
     await sleep(end + 1_000 - Date.now());
     // A new list has every connection judged again.
     await cluster.run('raft certs revoke --dir new');

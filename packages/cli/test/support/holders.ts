@@ -137,14 +137,18 @@ export class Holder {
   }
 }
 
-/** A client with a valid credential, which writes all the time, watches its writes and holds a lock. */
-export async function startBystander(members: readonly Member[], tls: { readonly current: Credential['tls'] }) {
+/** A client with a valid credential, which writes all the time, watches its writes and holds a lock. It counts on from `first`. */
+export async function startBystander(
+  members: readonly Member[],
+  tls: { readonly current: Credential['tls'] },
+  first = 0,
+) {
   const client = await connect({ endpoints: members.map(({ adminPort }) => `127.0.0.1:${adminPort}`), tls });
   const kv = new KvClient(client);
-  const held = await lock(kv, 'bystander');
-  const { version } = await kv.set(busyKey, 0);
+  const held = await lock(kv, `bystander-${first}`);
+  const { version } = await kv.set(busyKey, first);
   const seen: number[] = [];
-  let written = 0;
+  let written = first;
   let failure: unknown;
   const watch = async () => {
     for await (const { value } of kv.watch({ key: busyKey, from: version + 1 })) seen.push(value);
@@ -159,9 +163,9 @@ export async function startBystander(members: readonly Member[], tls: { readonly
     },
     async expectNoLoss(): Promise<void> {
       const wanted = written + 2;
-      await until('the bystander sees its next writes', () => failure !== undefined || seen.length >= wanted);
+      await until('the bystander sees its next writes', () => failure !== undefined || first + seen.length >= wanted);
       expect(failure).toBeUndefined();
-      expect(seen).toEqual(seen.map((_, i) => i + 1));
+      expect(seen).toEqual(seen.map((_, i) => first + i + 1));
       expect(held.isHeld()).toBe(true);
     },
     close: () => client.close(),

@@ -15,7 +15,7 @@ export interface Member {
   readonly id: string;
   readonly adminPort: number;
   readonly etcdPort: number;
-  readonly program: Program;
+  program: Program;
 }
 
 /** The three members of `raft init` as processes, each with a revocation list and the token of a job. */
@@ -59,26 +59,52 @@ export class SecuredCluster {
       this.copy('certs/ca.crl', `${id}/ca.crl`);
       this.write(`${id}/job-token`, 'the-first-token-of-the-job');
       consensus.transport = { type: transport };
+      consensus.security.cluster_secret = 'the-first-secret-of-the-cluster';
       consensus.security.crl_file = this.path(`${id}/ca.crl`);
       consensus.admin_api.tokens.push({ name: 'job', role: 'write', token_file: this.path(`${id}/job-token`) });
       this.write(`${id}/node.yaml`, stringify({ consensus }));
-      const program = new Program(process.execPath, [cli, 'start', '-c', this.path(`${id}/node.yaml`)], { env: {} });
       this.members.push({
         id,
         adminPort: consensus.admin_api.bind_port,
         etcdPort: consensus.etcd_api.bind_port,
-        program,
+        program: this.#launch(id),
       });
     }
-    await until('a first write', async () => (await raft(['kv', 'put', 'first', '1'], this.env)).code === 0);
+    await this.acceptsWrites();
+  }
+
+  async acceptsWrites(): Promise<void> {
+    await until('a write', async () => (await raft(['kv', 'put', 'first', '1'], this.env)).code === 0);
+  }
+
+  #launch(id: string): Program {
+    return new Program(process.execPath, [cli, 'start', '-c', this.path(`${id}/node.yaml`)], { env: {} });
+  }
+
+  /** Stops all of `members`, sets these keys of `security` on those in `changed`, and starts them again. */
+  async restart(members: readonly Member[], security: object, changed = members): Promise<void> {
+    await Promise.all(members.map(({ program }) => program.kill('SIGTERM')));
+    for (const { id } of changed) {
+      const { consensus } = parse(this.read(`${id}/node.yaml`));
+      Object.assign(consensus.security, security);
+      this.write(`${id}/node.yaml`, stringify({ consensus }));
+    }
+    for (const member of members) member.program = this.#launch(member.id);
+    await Promise.all(members.map(({ program }) => program.prints(/listening for peers/)));
   }
 
   /** Changes the files of each of `members`, and waits until it has logged `text` as often as it has ports that read them. */
-  async update(text: string, change: (id: string) => void, { members = this.members, ports = 3 } = {}): Promise<void> {
+  async update(
+    text: string,
+    change: (id: string) => void,
+    { members = this.members, ports = 3, timeoutMs = 60_000 } = {},
+  ): Promise<void> {
     const logged = members.map(({ id, program }) => {
       const before = program.output.length;
       change(id);
-      return until(`${id} logs '${text}'`, () => program.output.slice(before).split(text).length > ports);
+      return until(`${id} logs '${text}'`, () => program.output.slice(before).split(text).length > ports, {
+        timeoutMs,
+      });
     });
     await Promise.all(logged);
   }
