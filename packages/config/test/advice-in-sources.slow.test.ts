@@ -32,6 +32,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/node/config/application-version.ts': ['joinCluster'],
   'security/src/certificates/authority.ts': ['keyBits'],
   'security/src/certificates/validity.ts': ['notBefore'],
+  'security/src/tls/withdrawals.ts': ['crlFile', 'caFile'],
   'storage-level/src/make-database.ts': ['levelStorage'],
 };
 
