@@ -219,13 +219,13 @@ it('the table has every command that changes something', async () => {
   expect(commands.filter((command) => !known.includes(command))).toEqual([]);
 });
 
-it('config reload --dry-run reports what is wrong with the file', async () => {
+it('config reload --dry-run reports what is wrong with the file', { tags: ['variant'] }, async () => {
   cluster.configure(cluster.nodes[0]!, { storag: {} });
   expect(await run('config reload --dry-run')).toMatchObject({ code: 1, notes: expect.stringContaining('storag') });
   cluster.configure(cluster.nodes[0]!);
 });
 
-it('a dry run needs a node that answers, and contexts need a home', async () => {
+it('a dry run needs a node that answers, and contexts need a home', { tags: ['variant'] }, async () => {
   for (const command of ['apply set', 'check perf', 'config reload']) {
     expect((await run(`${command} --dry-run`, { RAFT_ENDPOINT: `http://127.0.0.1:${await freePort()}` })).code).toBe(4);
   }
