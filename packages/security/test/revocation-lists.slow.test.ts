@@ -233,6 +233,7 @@ describe('revokeCertificates', () => {
     ['CN=alice was issued by another authority', () => ({ certs: [pki.text('one.crt'), pki.text('alice.crt')] })],
     ['the present list cannot be used: it is from another authority', () => ({ crl: own })],
     ['the present list cannot be used: it is empty', () => ({ crl: '' })],
+    ['certs must be a list', () => ({ certs: pki.text('one.crt') })],
   ])('refuses with "%s"', (reason, options) => {
     expect(() => revokeCertificates({ authority: authority(), ...options() })).toThrow(reason);
   });

@@ -104,6 +104,7 @@ function holdersIn(pem: string, signer: X509Certificate): X509Certificate[] {
  * authority, or when the list would exceed 8 MiB.
  */
 export function revokeCertificates({ authority, certs = [], crl }: RevokeOptions): RevokeResult {
+  if (!Array.isArray(certs)) throw refusal('certs must be a list of certificates, as PEM');
   const issuer = issuerFrom(authority);
   const signer = new X509Certificate(authority.cert);
   const lists = presentLists(crl, signer);
