@@ -20,7 +20,7 @@ const allFaults = Object.keys({ ...catalog, ...serviceFaults });
 const USAGE = `usage: npm run chaos -- --seconds N [options]
   --seconds N        how long to inject faults
   --seed S           fixes the order of the faults (default: random)
-  --nodes N          3 (default) or 5
+  --nodes N          3 (default), 5, 7 or 9
   --storage NAME     sqlite (default), level, rocksdb, lmdb or postgres
   --transport NAME   grpc (default) or tcp
   --faults A,B       only these; each runs at least once, even after the time is up.
@@ -53,7 +53,7 @@ function readOptions() {
   const seconds = Number(values.seconds);
   if (!(seconds > 0 && seconds <= 86_400)) reject('--seconds must be a number above 0, at most 86400');
   if (!/^\d{1,15}$/.test(values.seed)) reject('--seed must be a whole number');
-  if (!['3', '5'].includes(values.nodes)) reject('--nodes must be 3 or 5');
+  if (!['3', '5', '7', '9'].includes(values.nodes)) reject('--nodes must be 3, 5, 7 or 9');
   if (!['sqlite', 'level', 'rocksdb', 'lmdb', 'postgres'].includes(values.storage))
     reject(`unknown storage '${values.storage}'`);
   if (!['grpc', 'tcp'].includes(values.transport)) reject('--transport must be grpc or tcp');

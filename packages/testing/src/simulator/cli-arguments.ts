@@ -7,7 +7,7 @@ export const usage = `usage: npm run sim -- [options]
   --seed N [--trace]                                          one seed
   --only a,b  --without a,b   kinds of faults
   --safety MS                 virtual milliseconds with faults
-  --nodes N                   the size of the cluster
+  --nodes N                   the initial voters of every seed
   --application FILE          runs that module's state machine and clients
   --beyond-budget             storage is destroyed on any number of machines: checks safety only`;
 

@@ -94,8 +94,8 @@ async function many(): Promise<boolean> {
     workers: numberOf(values.workers) ?? availableParallelism(),
     // A new process needs dozens of seeds to warm up the JIT.
     seedsPerProcess: 1_000,
-    // An application's workloads add their own work: a busy seed of the map takes minutes on a slow machine.
-    ...(applicationUrl !== undefined && { longestRunMs: 600_000 }),
+    // A busy seed of a large cluster, or of an application such as the map, takes minutes on a slow machine.
+    longestRunMs: 600_000,
     next: () => {
       if (given >= count || Date.now() > until) return undefined;
       return { seed: from + given++, plan, countAssertions: true, application: applicationUrl };

@@ -1,4 +1,5 @@
 import { drawMonitoring } from './draw-monitoring.js';
+import { drawSize } from './draw-size.js';
 import { drawTuningNumbers, type RaftTuningNumbers } from './draw-tuning.js';
 import { Rng } from './engine/random.js';
 import { faultKinds, laterKinds } from './faults/index.js';
@@ -21,15 +22,16 @@ export const faultNames: readonly string[] = [...faultKinds, ...laterKinds, ...d
 /** Draws a seed's plan. Swarm testing: each seed has different fault kinds, rates, sizes and limits. */
 export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const rng = new Rng(seed, 'plan');
-  const nodes = drawNodes(rng.stream('nodes'));
+  const { nodes, learners } = overrides.nodes === undefined ? drawSize(seed) : { nodes: overrides.nodes, learners: 0 };
   const faults = rng.stream('faults');
   const drawn = [...faultKinds, ...disasters].filter(({ chance }) => faults.chance(chance)).map(({ name }) => name);
   const application = rng.stream('application');
   for (const { name, chance } of laterKinds) if (application.chance(chance)) drawn.push(name);
   for (const name of overrides.with ?? []) if (!drawn.includes(name)) drawn.push(name);
+  if (learners > 0 && !drawn.includes('membership')) drawn.push('membership');
   const { beyondBudget = false } = overrides;
   const wanted = overrides.only ?? (beyondBudget ? [...new Set([...drawn, ...harms])] : drawn);
-  const excluded = excludedFrom(wanted, overrides, faults);
+  const excluded = excludedFrom(wanted, overrides, learners, faults);
   const left = wanted.filter((name) => !excluded.includes(name) && overrides.without?.includes(name) !== true);
   // With `autoRejoin`, the cluster would race the simulated operator to replace a harmed member.
   const mayLeave = left.includes('membership') && !left.some((name) => harms.includes(name));
@@ -37,13 +39,16 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const workload = rng.stream('workload');
   const clients = workload.int(2, 6);
   const sessions = rng.stream('sessions');
-  const { tuningOf, tuning, leases } = drawTuning(rng.stream('tuning'), on);
+  // Keeps the usual seeds cheap. With a given size, all tunings occur.
+  const isLarge = overrides.nodes === undefined && nodes + learners > 5;
+  const { tuningOf, tuning, leases } = drawTuning(rng.stream('tuning'), on, isLarge);
   const otherBlocks = drawOtherBlocks(rng.stream('blocks'));
   const care = drawMonitoring(rng.stream('care'), tuning.electionTimeoutMaxMs, on);
   return {
     seed,
-    nodes: overrides.nodes ?? nodes,
+    nodes,
     spares: on.includes('membership') ? rng.stream('spares').int(1, 2) : 0,
+    learners: on.includes('membership') ? learners : 0,
     faults: on,
     latestVersion: on.includes('deploys') ? 3 : 1,
     beyondBudget,
@@ -67,12 +72,18 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
 }
 
 /** Of the seeds that draw both, a third has membership changes, a third destroys storage, and a third does both. */
-function excludedFrom(wanted: readonly string[], { only, beyondBudget }: PlanOverrides, rng: Rng): readonly string[] {
+function excludedFrom(
+  wanted: readonly string[],
+  { only, beyondBudget }: PlanOverrides,
+  learners: number,
+  rng: Rng,
+): readonly string[] {
   if (!wanted.includes('membership') || !wanted.some((name) => harms.includes(name))) return [];
   if (beyondBudget === true) return ['membership'];
   // While the voters change, an old copy may go undetected (docs/internals/identity.md).
   const forBoth = ['old-copies'];
-  return only === undefined ? rng.pick([harms, ['membership'], forBoth]) : forBoth;
+  // Only membership changes add the learners.
+  return only === undefined && learners === 0 ? rng.pick([harms, ['membership'], forBoth]) : forBoth;
 }
 
 /** Gives some members different block sizes, so that a truncation can fall inside a block. */
@@ -82,17 +93,12 @@ function drawOtherBlocks(rng: Rng): Partial<RaftTuningNumbers> {
     : {};
 }
 
-function drawNodes(rng: Rng): number {
-  const draw = rng.next();
-  if (draw < 0.02) return 1;
-  if (draw < 0.07) return 2;
-  if (draw < 0.5) return 3;
-  if (draw < 0.6) return 4;
-  return 5;
-}
-
-function drawTuning(rng: Rng, faults: readonly string[]): Pick<Plan, 'tuning' | 'tuningOf' | 'leases'> {
-  const tuning = drawTuningNumbers(rng);
+function drawTuning(
+  rng: Rng,
+  faults: readonly string[],
+  isLarge: boolean,
+): Pick<Plan, 'tuning' | 'tuningOf' | 'leases'> {
+  const tuning = drawTuningNumbers(rng, isLarge);
   const preVote = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
   const drawnQuorum = rng.pick(['on', 'on', 'on', 'off', 'mixed'] as const);
   const drawnSticky = rng.chance(0.8);

@@ -4,9 +4,9 @@ import type { Rng } from './engine/random.js';
 /** The tuning options that a seed draws for all its nodes. */
 export type RaftTuningNumbers = Readonly<ReturnType<typeof drawTuningNumbers>>;
 
-export function drawTuningNumbers(rng: Rng) {
+export function drawTuningNumbers(rng: Rng, isLarge: boolean) {
   // Most heartbeats carry nothing new, so long intervals halve the steps for the same faults.
-  const heartbeatIntervalMs = rng.pick([100, 200, 350, 500]);
+  const heartbeatIntervalMs = rng.pick(isLarge ? [500] : [100, 200, 350, 500]);
   const electionTimeoutMinMs = heartbeatIntervalMs * rng.int(3, 7);
   const keepsMuch = rng.chance(0.15);
   return {

@@ -1,5 +1,6 @@
 import type { RaftError } from '@raft/core';
 import type { Rng } from './engine/random.js';
+import { staysLearner } from './learners.js';
 import type { Host } from './model.js';
 
 const pauseMs = 1_500;
@@ -56,7 +57,9 @@ export class Operator {
     const abandon = (): void => settle(again);
     other.waiting.add(abandon);
     const call =
-      step === 'remove' ? node.removeNode(id, options) : node.addNode(id, address.address, address.port, options);
+      step === 'remove'
+        ? node.removeNode(id, options)
+        : node.addNode(id, address.address, address.port, { ...options, ...(staysLearner(host) && { learner: true }) });
     call.then(
       () => {
         if (!run!.dead) settle(then);

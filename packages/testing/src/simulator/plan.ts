@@ -7,6 +7,8 @@ export interface Plan {
   readonly nodes: number;
   /** Hosts that are not members at first. */
   readonly spares: number;
+  /** Further hosts, which the fault `membership` adds as learners and never promotes. Default 0. */
+  readonly learners?: number;
   /** Names of the kinds of faults that are on. */
   readonly faults: readonly string[];
   /** The application version that every host has in the end. Default 1. */

@@ -1,4 +1,5 @@
 import { planFor } from './draw-plan.js';
+import { drawFewNodes } from './draw-size.js';
 import type { EngineModule, WireCodec } from './engine/core.js';
 import type { Coverage } from './engine/coverage.js';
 import { runSteps } from './engine/microtasks.js';
@@ -56,7 +57,9 @@ export interface SeedResult {
 
 /** Runs one seed and checks it. */
 export async function runSeed(seed: number, options: SeedOptions): Promise<SeedResult> {
-  const plan = planFor(seed, options.plan);
+  // An application's own work makes a large cluster too slow for its tests, unless it asks for one.
+  const nodes = options.plan?.nodes ?? (options.application && drawFewNodes(seed));
+  const plan = planFor(seed, { ...options.plan, nodes });
   const { engine, wire = null, trace = false, countAssertions = true, slow, application = objects } = options;
   const world = new SimulatedWorld(seed, plan, { engine, wire, countAssertions, verbose: trace, application });
   const clients = application.workload(world);

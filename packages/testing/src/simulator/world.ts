@@ -54,7 +54,8 @@ export class SimulatedWorld implements World {
     this.trace = new Trace(options.verbose, () => this.now);
     this.ledger = new Ledger(this);
     this.network = new SimulatedNetwork(this);
-    this.hosts = Array.from({ length: plan.nodes + plan.spares }, (_, i) => new SimulatedHost(this, i, `n${i + 1}`));
+    const length = plan.nodes + plan.spares + (plan.learners ?? 0);
+    this.hosts = Array.from({ length }, (_, i) => new SimulatedHost(this, i, `n${i + 1}`));
   }
 
   host(id: string): Host | undefined {

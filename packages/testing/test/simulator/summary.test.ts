@@ -20,3 +20,9 @@ it('counts only seeds that broke nothing and did enough', () => {
   expect(summary.steps_per_second).toBe(2_000);
   expect(summary.failing.map(({ seed }) => seed)).toEqual([3, 4]);
 });
+
+it('counts the seeds of each size', () => {
+  const changes = [{}, { nodes: 9 }, { nodes: 9 }, { learners: 10 }, { nodes: 7, rejected: '2 leader changes' }];
+  const { sizes } = summarise(changes.map((change, seed) => report(seed, change)));
+  expect(sizes).toEqual({ 3: 1, 9: 2, '3 + 10 learners': 1 });
+});

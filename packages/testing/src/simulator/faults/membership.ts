@@ -2,6 +2,7 @@ import type { Configuration, MembershipResult, RaftError, RaftNode } from '@raft
 import { inspect } from '../engine/inspect.js';
 import type { Rng } from '../engine/random.js';
 import { hasAllVoters } from '../fault-budget.js';
+import { staysLearner } from '../learners.js';
 import type { Host, World } from '../model.js';
 import type { FaultKind } from './kind.js';
 
@@ -24,6 +25,7 @@ export const membership: FaultKind = {
       });
       begin(world, asked, change.what, call);
     });
+    if (world.hosts.some(staysLearner)) every(1_000, () => addLearner(world, rng));
   },
 };
 
@@ -59,6 +61,19 @@ export const transfers: FaultKind = {
   },
 };
 
+/** Adds one of the plan's learners that is not a member yet, or was removed. */
+function addLearner(world: World, rng: Rng): void {
+  const { leader } = world;
+  if (leader === null || !leader.isUp) return;
+  const { node } = leader.run!;
+  const { members } = inspect(node)!.replica.log.configuration;
+  const missing = world.hosts.filter((host) => staysLearner(host) && members.every(({ id }) => id !== host.id));
+  if (missing.length === 0) return;
+  const { id, address, port } = rng.pick(missing).address;
+  world.touch(leader, leader.run!);
+  begin(world, leader, `add ${id} as a learner`, node.addNode(id, address, port, { learner: true, timeoutMs: 5_000 }));
+}
+
 interface Change {
   readonly what: string;
   /** The postcondition of the change. */
@@ -69,9 +84,10 @@ interface Change {
 function drawChange(world: World, rng: Rng, asked: Host): Change {
   const configuration = inspect(asked.run!.node)?.replica.log.configuration;
   const members = configuration?.members.map(({ id }) => id) ?? [];
-  const inside = world.hosts.filter(({ id }) => members.includes(id));
-  const outside = world.hosts.filter(({ id }) => !members.includes(id));
-  const member = rng.pick(inside.length > 0 ? inside : world.hosts);
+  const hosts = world.hosts.filter((host) => !staysLearner(host));
+  const inside = hosts.filter(({ id }) => members.includes(id));
+  const outside = hosts.filter(({ id }) => !members.includes(id));
+  const member = rng.pick(inside.length > 0 ? inside : hosts);
   const stranger = outside.length > 0 ? rng.pick(outside) : null;
   const draw = rng.next();
   if (stranger !== null && draw < 0.4) {

@@ -5,6 +5,8 @@ import type { SeedResult } from '../run-seed.js';
 export interface SeedReport {
   readonly seed: number;
   readonly nodes: number;
+  /** Default 0. */
+  readonly learners?: number;
   readonly violation: SeedResult['violation'];
   readonly rejected: string | null;
   readonly steps: number;
@@ -15,13 +17,16 @@ export interface SeedReport {
 
 export function reportOf(result: SeedResult, cpuMs: number): SeedReport {
   const { seed, violation, rejected, steps, traceHash, coverage } = result;
-  return { seed, nodes: result.plan.nodes, violation, rejected, steps, cpuMs, traceHash, coverage };
+  const { nodes, learners = 0 } = result.plan;
+  return { seed, nodes, learners, violation, rejected, steps, cpuMs, traceHash, coverage };
 }
 
 /** Statistics over many seeds. */
 export interface Summary {
   /** Seeds that count. */
   readonly seeds: number;
+  /** Those seeds by their initial voters and their learners, as in `{ '7': 2, '3 + 10 learners': 1 }`. */
+  readonly sizes?: Readonly<Record<string, number>>;
   readonly rejected: number;
   readonly steps: number;
   readonly violations: number;
@@ -52,6 +57,7 @@ export function summarise(reports: readonly SeedReport[]): Summary {
   const isLiveness = (report: SeedReport): boolean => report.violation?.invariant === 'liveness';
   return {
     seeds: counted.length,
+    sizes: sizesOf(counted),
     rejected: reports.filter(({ rejected }) => rejected !== null).length,
     steps,
     violations: failing.filter((report) => !isLiveness(report)).length,
@@ -66,6 +72,15 @@ export function summarise(reports: readonly SeedReport[]): Summary {
       message: violation!.message,
     })),
   };
+}
+
+function sizesOf(reports: readonly SeedReport[]): Record<string, number> {
+  const sizes: Record<string, number> = {};
+  for (const { nodes, learners = 0 } of reports) {
+    const size = learners === 0 ? String(nodes) : `${nodes} + ${learners} learners`;
+    sizes[size] = (sizes[size] ?? 0) + 1;
+  }
+  return sizes;
 }
 
 function sum(reports: readonly SeedReport[], value: (report: SeedReport) => number): number {
