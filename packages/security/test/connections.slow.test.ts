@@ -76,6 +76,19 @@ it('removing an authority ends its connections, also those whose handshake began
   expect(all.slice(0, 3).map(({ socket }) => socket.destroyed)).toEqual([true, true, false]);
 });
 
+it('removing an authority ends its connections, however often the file changes afterwards', async () => {
+  useVirtualTime();
+  const caFile = pki.write('ca', pki.text('root.crt', 'other.crt'));
+  const { open, files } = await guardedServer(pki, { caFile });
+  const { socket } = await open('dave');
+  for (const more of [[], ['middle.crt'], []]) {
+    pki.write('ca', pki.text('root.crt', ...more));
+    await files.reload();
+    vi.advanceTimersByTime(1_000);
+  }
+  expect(socket.destroyed).toBe(true);
+});
+
 it('a file of authorities that is cut off ends no connection, and holds up no new authority', async () => {
   useVirtualTime();
   const caFile = pki.write('ca', pki.text('root.crt', 'other.crt'));

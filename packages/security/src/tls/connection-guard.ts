@@ -42,6 +42,7 @@ export class ConnectionGuard {
   readonly #logged = new Set<string>();
   /** Set while there are holders. It does not keep the process alive. */
   #timer: NodeJS.Timeout | undefined;
+  #isPostponed = false;
 
   constructor(options: GuardOptions) {
     this.#options = options;
@@ -65,11 +66,14 @@ export class ConnectionGuard {
     return true;
   }
 
-  /** Call it after the authorities or the lists have changed. It counts for open connections after `delayMs`, and for new ones at once. */
+  /** Call it after the authorities or the lists have changed. It counts for open connections within `delayMs`, and for new ones at once. */
   judgeAgain(delayMs: number): void {
     for (const holder of this.#holders.values()) holder.verdict = undefined;
     this.#logged.clear();
+    // A sweep is postponed only once, or frequent changes would keep a withdrawn certificate connected.
+    if (delayMs > 0 && this.#isPostponed) return;
     this.#sweepIn(delayMs);
+    this.#isPostponed ||= delayMs > 0 && this.#timer !== undefined;
   }
 
   #holderOf(socket: TLSSocket, outlivesExpiry: boolean): Holder | undefined {
@@ -110,6 +114,7 @@ export class ConnectionGuard {
 
   /** After a pause it starts from the top, where the holders are judged already and cost almost nothing. */
   #sweep(): void {
+    this.#isPostponed = false;
     const deadline = performance.now() + sliceMs;
     for (const [key, holder] of this.#holders) {
       const { verdict, sockets } = holder;

@@ -21,6 +21,10 @@ export class HealthMonitor {
   private checks: readonly HealthCheck[] = [];
   private lastCheck: number | null = null;
   private round: Promise<void> | null = null;
+  /** The running round of `checkSoon`, which neither replaces nor postpones a full one. */
+  private partialRound: Promise<void> | null = null;
+  /** The monotonic time from which the interval counts. */
+  private roundEndedAt = 0;
   private timer: Timer | null = null;
   private readonly alsoDue = new Set<string>();
   private soon: Timer | null = null;
@@ -56,6 +60,7 @@ export class HealthMonitor {
   start(builtIn: Readonly<Record<string, HealthProbe>>): void {
     this.builtIn = builtIn;
     this.running = true;
+    this.roundEndedAt = this.options.clock.now();
     this.settledAt = this.options.clock.now() + 3 * this.options.electionTimeoutMaxMs;
     if (this.options.healthCheckIntervalMs > 0) void this.check();
   }
@@ -67,11 +72,13 @@ export class HealthMonitor {
     this.soon?.cancel();
   }
 
-  /** Runs all checks, or waits for the round that is running. */
+  /** Runs all checks, or waits for the full round that is running. */
   check(): Promise<void> {
     if (!this.running) return Promise.resolve();
+    if (this.partialRound !== null) return this.partialRound.then(() => this.check());
     this.round ??= this.run(() => true).then(() => {
       this.round = null;
+      this.roundEndedAt = this.options.clock.now();
       this.reschedule();
     });
     return this.round;
@@ -87,22 +94,22 @@ export class HealthMonitor {
     if (!this.running || healthCheckIntervalMs === 0 || this.soon !== null) return;
     this.soon = clock.setTimer(() => {
       this.soon = null;
-      if (this.round !== null) this.checkSoon();
+      if (this.round !== null || this.partialRound !== null) this.checkSoon();
       else {
-        this.round = this.run((name) => this.alsoDue.delete(name) || clusterChecks.includes(name)).then(() => {
-          this.round = null;
-          this.reschedule();
+        this.partialRound = this.run((name) => this.alsoDue.delete(name) || clusterChecks.includes(name)).then(() => {
+          this.partialRound = null;
         });
       }
     }, 2 * heartbeatIntervalMs);
   }
 
-  /** Schedules the next round with the current interval. */
+  /** Schedules the next full round, for the current interval after the last one. */
   reschedule(): void {
     this.timer?.cancel();
     const { clock, healthCheckIntervalMs } = this.options;
     if (!this.running || healthCheckIntervalMs === 0) return;
-    this.timer = clock.setTimer(() => void this.check(), healthCheckIntervalMs);
+    const delayMs = Math.max(0, healthCheckIntervalMs - (clock.now() - this.roundEndedAt));
+    this.timer = clock.setTimer(() => void this.check(), delayMs);
   }
 
   /** Runs the selected checks, and keeps the last results of the others. */
