@@ -43,10 +43,12 @@ export class NewMembers {
     const probe = peers().probes.of(id);
     const reached = this.isReached(id);
     let message = `node '${id}' is a learner, ${lag} entries behind; ${next}`;
-    if (this.isForeign(probe)) {
-      message = `node '${id}' has the data of another cluster: check its address. To give up those data, first ${backupAdvice('it')}, then stop it, move its data directory aside, and start it. It stays a learner; ${next}`;
+    if (member === undefined) {
+      message = `node '${id}' was removed from the cluster before it had caught up: check that it is running and reachable, and add it again`;
+    } else if (this.isForeign(probe)) {
+      message = `node '${id}' has the data of another cluster: check its address, or undo the addition with removeNode('${id}'). To give up those data, first ${backupAdvice('it')}, then stop it, move its data directory aside, and start it. It stays a learner; ${next}`;
     } else if (!reached) {
-      const what = `node '${id}' cannot be reached at ${member?.address}:${member?.port} (${probe.loss ?? 'no response'})`;
+      const what = `node '${id}' cannot be reached at ${member.address}:${member.port} (${probe.loss ?? 'no response'})`;
       message = `${what}: start it, or correct the address with updateNode('${id}'). It stays a learner; ${next}`;
     }
     return new RaftError('RAFT_CATCH_UP_TIMEOUT', message, { details: { lag, reached, nodeId: id } });
