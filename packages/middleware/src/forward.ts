@@ -1,7 +1,7 @@
 import { RaftError } from '@raft/core';
 import { viaProxy } from '@raft/core/extensions';
 import { failedToConnect, recordConnectErrors } from './connect-errors.js';
-import { isSafeMethod } from './methods.js';
+import { isForbiddenMethod, isSafeMethod } from './methods.js';
 import { sameAt } from './original-url.js';
 import { uploadOf } from './upload.js';
 
@@ -70,7 +70,8 @@ function responseFrom({ body, headers: given, status }: Response, onEnd?: () => 
 }
 
 /**
- * Proxies the request to the node at `origin`. Both bodies are streamed.
+ * Proxies the request to the node at `origin`. Both bodies are streamed. TRACE, TRACK and CONNECT get a 405, because
+ * `fetch` cannot send them.
  *
  * @throws {RaftError} `RAFT_CONNECTION_FAILED`, which is `indeterminate` for a write unless no connection could be opened;
  * `RAFT_INVALID_CONFIG` with the reason `already-read` if a parser has taken the body
@@ -80,6 +81,10 @@ export async function forward(
   origin: string,
   { nodeId, timeoutMs }: ForwardOptions,
 ): Promise<Response> {
+  if (isForbiddenMethod(request.method)) {
+    const allowed = { Allow: 'GET, HEAD, POST, PUT, PATCH, DELETE, OPTIONS' };
+    return new Response('this method cannot be forwarded: send it to the leader\n', { status: 405, headers: allowed });
+  }
   const headers = headersFor(request, nodeId);
   const upload = uploadOf(request);
   recordConnectErrors();

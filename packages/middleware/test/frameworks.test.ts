@@ -46,9 +46,11 @@ it('requests of HTTP/2 are read like others', async () => {
   server.close();
 });
 
-it('a malformed request goes to the error handler', async () => {
+it('the error of a rule goes to the error handler', async () => {
   const errors: unknown[] = [];
-  const handle = toExpress(() => undefined);
+  const handle = toExpress(() => {
+    throw new TypeError('a mistake in the rule');
+  });
   const server = createServer((request, response) => {
     handle(request, response, (error) => {
       errors.push(error);
@@ -57,7 +59,7 @@ it('a malformed request goes to the error handler', async () => {
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const socket = createConnection(portOf(server.address()), '127.0.0.1');
-  socket.end('TRACE / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n');
+  socket.end('GET / HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n');
   await text(socket);
   expect(errors).toEqual([expect.any(TypeError)]);
   server.close();

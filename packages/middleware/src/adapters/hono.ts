@@ -1,3 +1,4 @@
+import { isForbiddenMethod, withForbiddenMethod } from '../methods.js';
 import type { Middleware } from '../middleware.js';
 
 interface HonoContext {
@@ -11,7 +12,7 @@ export function toHono(
 ): (context: HonoContext, next: () => Promise<void>) => Promise<Response | undefined> {
   return async (context, next) => {
     const changes: ((headers: Headers) => void)[] = [];
-    const result = await middleware(context.req.raw, { onResponse: (change) => changes.push(change) });
+    const result = await middleware(readable(context.req.raw), { onResponse: (change) => changes.push(change) });
     if (result === undefined) await next();
     const response = result ?? context.res;
     // The headers of a fetched response are immutable.
@@ -23,6 +24,21 @@ export function toHono(
     context.res = changed;
     return result === undefined ? undefined : changed;
   };
+}
+
+/**
+ * On Node, Hono's request becomes a real one only when its signal or body is read, which throws if the Fetch API rejects
+ * its method or the credentials in its URL. If such a request has no body, the rules get a copy that they can read.
+ */
+function readable(request: Request): Request {
+  const { method } = request;
+  const url = request.url.replace(/^(https?:\/\/)[^/]*@/, '$1');
+  const isUsual = url === request.url && method === method.toUpperCase();
+  // Hono handles TRACE itself.
+  if (isUsual && (method === 'TRACE' || !isForbiddenMethod(method))) return request;
+  const { headers } = request;
+  if (isForbiddenMethod(method)) return withForbiddenMethod(method, url, { headers });
+  return /^(GET|HEAD)$/i.test(method) ? new Request(url, { method, headers }) : request;
 }
 
 /** Adds the headers that earlier middleware has set, unless the response has its own. */

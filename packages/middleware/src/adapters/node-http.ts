@@ -2,6 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { alreadyRead } from '../already-read.js';
+import { isForbiddenMethod, withForbiddenMethod } from '../methods.js';
 import type { MiddlewareContext } from '../middleware.js';
 
 /** Express keeps the full path here when a router has removed a prefix. */
@@ -17,12 +18,15 @@ export function requestOf(message: Incoming, response: ServerResponse): Request 
   for (const [name, value] of Object.entries(given)) {
     // HTTP/2 has the method and the path among its headers.
     if (name.startsWith(':')) continue;
-    for (const one of [value ?? []].flat()) headers.append(name, one);
+    // With `insecureHTTPParser`, a value can contain NUL, which becomes a space (RFC 9110, 5.5).
+    for (const one of [value ?? []].flat()) headers.append(name, String(one).replaceAll('\0', ' '));
   }
   const signal = signalOf(response);
   const host = given.host ?? given[':authority'];
   const url = urlOf(originOf(scheme, String(host ?? '')), message.originalUrl ?? message.url ?? '/');
-  if (method === 'GET' || method === 'HEAD') return new Request(url, { method, headers, signal });
+  // HTTP/2 allows a method in lower case, which `Request` takes for the usual one.
+  if (/^(GET|HEAD)$/i.test(method)) return new Request(url, { method, headers, signal });
+  if (isForbiddenMethod(method)) return withForbiddenMethod(method, url, { headers, signal });
   return new Request(url, { method, headers, signal, body: lazily(message), duplex: 'half' });
 }
 
