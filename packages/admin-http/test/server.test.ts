@@ -175,3 +175,17 @@ describe("a body that the application's parser has taken", () => {
     expect((await jsonOf(api.fetch(taken))).code).toBe(code);
   });
 });
+
+it('responds to TRACE as to any other wrong method, and logs nothing', async () => {
+  const logger = { debug() {}, info() {}, warn: vi.fn(), error: vi.fn() };
+  const { server } = await startServer({ logger });
+  const [response] = await once(request(`${server.url}/livez`, { method: 'TRACE' }).end(), 'response');
+  expect(JSON.parse(await text(response))).toMatchObject({ status: 405, detail: 'use HEAD, GET' });
+  expect([...logger.warn.mock.calls, ...logger.error.mock.calls]).toEqual([]);
+});
+
+it.each([false, null])('takes %j for a callback that is left out', async (value) => {
+  const api = await startApi({ metrics: value, config: value, reload: value, checkReload: value, reword: value });
+  const responses = [api.get('/metrics'), api.get('/config'), api.post('/config/reload'), api.post('/config/check')];
+  expect((await Promise.all(responses)).map(({ status }) => status)).toEqual([404, 404, 404, 404]);
+});

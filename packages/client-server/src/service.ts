@@ -113,7 +113,7 @@ export class Service {
       return nextChunk(call.chunks);
     }
     if (name !== 'metrics') return callMethod(node, name, args, options);
-    const page = await metrics?.();
+    const page = typeof metrics === 'function' ? await metrics() : undefined;
     if (page !== undefined) return page.body;
     const message = `member ${node.nodeId} has no metrics: set observability.metrics.enabled`;
     throw new RaftError('RAFT_INVALID_CONFIG', message, { fatal: false });

@@ -23,7 +23,7 @@ const forProgrammers: Readonly<Record<string, readonly string[]>> = {
   'core/src/node/reads/watch.ts': ['openWatch', 'changes()'],
   'core/src/node/writes/commands.ts': ['encode()', 'validate()'],
   'core/src/node/apply/machine-runner.ts': ['onWake'],
-  'core/src/node/config/options.ts': ['nextWakeTime', 'onWake', 'persistThrough', 'lastApplied'],
+  'core/src/node/config/machine-methods.ts': ['nextWakeTime', 'onWake', 'persistThrough', 'lastApplied'],
   'core/src/node/apply/capturer.ts': ['persistThrough', 'lastApplied'],
   'core/src/sessions/responses.ts': ['resultCodec'],
   'core/src/storage/options.ts': ['memoryStorage()'],

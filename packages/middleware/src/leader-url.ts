@@ -40,6 +40,6 @@ export function leaderUrlOf(node: RoutedNode, urlOf?: UrlOf): string | null {
   const { nodes } = clusterOf(node);
   const leader = nodes.find(({ id }) => id === node.leader);
   if (leader === undefined) return null;
-  if (urlOf !== undefined) return withoutPromise(urlOf(leader));
+  if (typeof urlOf === 'function') return withoutPromise(urlOf(leader));
   return parsed(leader.appUrl)?.origin ?? (hasSeparateAdminServer(node, nodes) ? null : adminOrigin(leader));
 }

@@ -57,9 +57,10 @@ function textOf(bytes: Buffer): string {
  * `RAFT_INVALID_CONFIG` with the reason `already-read` if a parser has taken the body
  */
 export async function readJson(request: Body, options: ReadJsonOptions = {}): Promise<unknown> {
-  const { maxBytes = 2 * 1024 * 1024, schedule = (parse) => parse() } = options;
+  const { maxBytes = 2 * 1024 * 1024, schedule } = options;
   const bytes = await bytesOf(request, maxBytes);
-  return schedule(() => parsed(textOf(bytes)));
+  const parse = (): unknown => parsed(textOf(bytes));
+  return typeof schedule === 'function' ? schedule(parse) : parse();
 }
 
 function parsed(text: string): unknown {

@@ -88,7 +88,7 @@ export class CircuitBreaker {
     options: CircuitBreakerOptions = {},
   ) {
     this.options = settingsFrom(options);
-    this.onChange = options.onChange;
+    this.onChange = typeof options.onChange === 'function' ? options.onChange : undefined;
     this.policy = this.closed();
   }
 

@@ -49,7 +49,9 @@ export async function retrying<T>(work: (attempt: Attempt) => T | Promise<T>, op
   // Cockatiel's delay cannot be aborted by a signal, so it is 0 and each retry starts with an abortable pause.
   const policy = retry(handleWhen(shouldRetry), { maxAttempts: maxRetries, backoff: new ConstantBackoff(0) });
   policy.onRetry((reason) => {
-    if ('error' in reason) unawaited('onRetry', options.onRetry?.(RaftError.from(reason.error), delayMs));
+    if ('error' in reason && typeof options.onRetry === 'function') {
+      unawaited('onRetry', options.onRetry(RaftError.from(reason.error), delayMs));
+    }
   });
   const attempt = async (number: number, inner: AbortSignal): Promise<T> => {
     if (number > 1) await pause(delayMs, inner);

@@ -139,3 +139,9 @@ it('every target has a circuit of its own', async () => {
   circuits.forget('a');
   expect(await circuits.to('a').run(answering)).toBe('answer');
 });
+
+it('takes false for no onChange', async () => {
+  const { breaker } = circuit({ onChange: false });
+  await fail(breaker, 3);
+  expect(breaker.status.state).toBe('open');
+});

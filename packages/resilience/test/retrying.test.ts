@@ -130,3 +130,8 @@ it('the rejection of an async onRetry is a warning', async () => {
   const { value } = await outcome(flaky(1), { onRetry: () => Promise.reject(new Error('down')) });
   expect([value, warn.mock.calls]).toEqual(['answer', [['onRetry has failed: down', 'RaftListenerWarning']]]);
 });
+
+it('takes false for no onRetry', async () => {
+  vi.useRealTimers();
+  expect(await retrying(flaky(1), { onRetry: false, retryDelayMs: 1 })).toBe('answer');
+});

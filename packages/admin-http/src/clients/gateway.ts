@@ -39,7 +39,7 @@ export class ClientGateway {
       maxClientWatches,
       budget,
       reword,
-      metrics: async () => options.metrics?.(''),
+      metrics: async () => (typeof options.metrics === 'function' ? options.metrics('') : undefined),
     });
   }
 

@@ -17,7 +17,7 @@ function missing(what: string, next: string): RaftError {
 
 /** Calls one of the options that only a node with a configuration file has. */
 function withConfig(options: AdminApiOptions, name: 'config' | 'reload' | 'checkReload', verb: string): unknown {
-  if (options[name] !== undefined) return options[name]();
+  if (typeof options[name] === 'function') return options[name]();
   throw missing(`configuration to ${verb}`, 'it was not created from a configuration file');
 }
 
@@ -66,7 +66,8 @@ export const inspectionRoutes: readonly Route[] = [
     query: z.strictObject({ format: z.enum(['json', 'prometheus']).optional() }),
     handle: async ({ node, query, options, request }) => {
       if (query.format === 'json') return node.stats();
-      const page = await options.metrics?.(request.headers.get('accept') ?? '');
+      const accept = request.headers.get('accept') ?? '';
+      const page = typeof options.metrics === 'function' ? await options.metrics(accept) : undefined;
       if (page === undefined) {
         throw missing('metrics for Prometheus', 'instrument it with @raft/observability, or ask for ?format=json');
       }

@@ -1,4 +1,5 @@
 import type { Storage } from '../contracts/storage.js';
+import { isMethod } from '../util/optional-methods.js';
 import { checkReadable } from './readable.js';
 import { isCorruption } from './record.js';
 
@@ -24,7 +25,7 @@ async function open(storage: Storage): Promise<boolean> {
     await storage.open();
     return false;
   } catch (error) {
-    if (!isCorruption(error) || error.details.lostWrites !== true || storage.openDamaged === undefined) throw error;
+    if (!isCorruption(error) || error.details.lostWrites !== true || !isMethod(storage.openDamaged)) throw error;
     await storage.openDamaged();
     return true;
   }

@@ -13,6 +13,7 @@ import type { StateAccess } from '../contracts/state-access.js';
 import type { TransportStats } from '../contracts/transport.js';
 import { externalStateOf } from '../disk/checkpoint.js';
 import { invalidArgument } from '../util/invalid-argument.js';
+import { having } from '../util/optional-methods.js';
 import type { TlsListener } from './health/checks/certificates.js';
 import { healthStatus } from './health/status.js';
 import type { EventListener } from './loop/emitter.js';
@@ -147,7 +148,7 @@ export abstract class ReportingNode {
 
   /** The transport's metrics since its start; null if it collects none. */
   transportStats(): TransportStats | null {
-    return this.parts.options.transport.stats?.() ?? null;
+    return having(this.parts.options.transport, 'stats')?.stats() ?? null;
   }
 
   /** The results of the last round of health checks, which run every `healthCheckIntervalMs`. */

@@ -26,6 +26,7 @@ import { hasState } from '../offline/open.js';
 import { type RecoverOptions, type RecoveryReport, recoverCluster } from '../offline/recover.js';
 import { type BackupInfo, type RestoreOptions, type RestoreResult, restore, verifyBackup } from '../offline/restore.js';
 import { invalidArgument } from '../util/invalid-argument.js';
+import { having } from '../util/optional-methods.js';
 import type { NodeCode } from './config/machine-code.js';
 import type { RaftNodeOptions, ResolvedOptions } from './config/options.js';
 import { sharesMemory } from './encoding/codecs.js';
@@ -436,7 +437,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   private async compactStorage(): Promise<void> {
     try {
-      await this.options.storage.compact?.();
+      await having(this.options.storage, 'compact')?.compact();
     } catch (cause) {
       const what = RaftError.from(cause).message;
       throw new RaftError('RAFT_COMPACTION_FAILED', `the storage could not be compacted: ${what}`, { cause });

@@ -3,6 +3,7 @@ import type { MemberReport, MemberReportOptions } from '../api/report.js';
 import type { Replica } from '../consensus/replica.js';
 import { RaftError } from '../contracts/errors.js';
 import { shown } from '../contracts/shown.js';
+import { having } from '../util/optional-methods.js';
 import { builtInChecks } from './health/built-in.js';
 import { Call, timeoutOf } from './loop/pending-calls.js';
 import type { NodeParts } from './node-parts.js';
@@ -87,7 +88,7 @@ export class Reports {
     const { replica, nodeMonitor } = runtime;
     const { clock, transport, observers } = this.parts.options;
     const now = clock.now();
-    const connections = transport.stats?.().peers;
+    const connections = having(transport, 'stats')?.stats().peers;
     const links = replica.others().map((id) => {
       const loss = nodeMonitor.peers.lossOf(id);
       const {

@@ -9,6 +9,7 @@ import type { StoredState } from '../disk/load.js';
 import { memberOf } from '../log/configuration.js';
 import { checkMember } from '../log/member-checks.js';
 import { sourceId } from '../log/origin.js';
+import { having } from '../util/optional-methods.js';
 import { systemClock, systemRandom } from '../util/system-clock.js';
 import { forceNewCluster, succeed } from './force-new-cluster.js';
 import { readState, withStorage } from './open.js';
@@ -78,7 +79,7 @@ export function recoverCluster(options: RecoverOptions): Promise<RecoveryReport>
     const last = { index: log.lastIndex, term: log.lastTerm };
     const removed = report.formerMembers.filter((id) => id !== nodeId);
     await forceNewCluster(storage, { clusterId, member, last, ...next, removed, random }, []);
-    if (opened.lostWrites) await storage.acceptLoss?.();
+    if (opened.lostWrites) await having(storage, 'acceptLoss')?.acceptLoss();
     return report;
   });
 }

@@ -25,7 +25,7 @@ function withoutUrl(node: RoutedNode, error: RaftError, { mode, urlOf }: Require
   const leader = clusterOf(node).nodes.find(({ id }) => id === node.leader);
   const unset = 'it has no application URL. Set the option appUrl on every node (for joinCluster, config.app_url)';
   const byDefault = leader?.version == null ? 'its appUrl is not known yet. Try again' : unset;
-  const cause = urlOf === undefined ? byDefault : 'urlOf returned null for it';
+  const cause = typeof urlOf === 'function' ? 'urlOf returned null for it' : byDefault;
   const message = `${node.nodeId} cannot ${mode} the request to the leader, ${node.leader}: ${cause}`;
   return new RaftError(error.code, message, { details: error.details });
 }
@@ -54,7 +54,7 @@ export function requireLeader(node: RoutedNode, options: RequireLeaderOptions = 
   };
 }
 
-/** Like `requireLeader`, but any node serves GET, HEAD and OPTIONS. */
+/** Like `requireLeader`, but any node serves GET, HEAD, OPTIONS and TRACE. */
 export function readOnlyRouting(node: RoutedNode, options?: RequireLeaderOptions): Middleware {
   const onLeader = requireLeader(node, options);
   return (request, context) => (isSafeMethod(request.method) ? undefined : onLeader(request, context));

@@ -115,7 +115,8 @@ class Access implements AccessControl {
       failureWindowMs: windowMs = 60_000,
       maxFailingAddresses: maxAddresses = 10_000,
     } = options;
-    const { onAudit: listener, logger = silentLogger, clock = systemClock } = options;
+    const { onAudit, logger = silentLogger, clock = systemClock } = options;
+    const listener = onAudit || undefined;
     this.#options = options;
     this.#limiter = new FailureLimiter({ maxFailures, windowMs, maxAddresses }, clock);
     this.#audit = new Audit({ listener, logger, clock });
@@ -154,8 +155,9 @@ class Access implements AccessControl {
   }
 
   userOf({ token, certificate }: Pick<AccessRequest, 'token' | 'certificate'>): string | undefined {
-    if (token !== undefined) return this.#options.authenticator?.userOf?.(token);
-    return certificate && userOfCertificate(certificate);
+    if (token === undefined) return certificate && userOfCertificate(certificate);
+    const { authenticator } = this.#options;
+    return authenticator?.userOf ? authenticator.userOf(token) : undefined;
   }
 
   audit(entry: Entry, error?: unknown): void {
@@ -189,7 +191,7 @@ class Access implements AccessControl {
     if (principal !== undefined) return principal;
     const user = this.userOf({ token }) ?? users?.nameOfToken(token);
     if (user !== undefined) return { name: user, role: 'user' };
-    const monitor = authenticator?.monitorOf?.(token);
+    const monitor = authenticator?.monitorOf ? authenticator.monitorOf(token) : undefined;
     return monitor === undefined ? undefined : { name: monitor, role: 'monitor' };
   }
 

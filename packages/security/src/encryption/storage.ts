@@ -60,13 +60,13 @@ class EncryptedStore extends SessionStorage<OpenEncryptedStore> implements Encry
     const place = 'path' in storage && typeof storage.path === 'string' ? storage.path : 'of this node';
     super(new StoreErrors({ store: 'encrypted storage', place }));
     this.#storage = storage;
-    if (storage.diskSpace !== undefined) this.diskSpace = () => storage.diskSpace!();
-    if (storage.allocatedBytes !== undefined) this.allocatedBytes = () => storage.allocatedBytes!();
-    if (storage.compact !== undefined) this.compact = () => storage.compact!();
-    if (storage.openDamaged !== undefined) {
+    if (typeof storage.diskSpace === 'function') this.diskSpace = () => storage.diskSpace!();
+    if (typeof storage.allocatedBytes === 'function') this.allocatedBytes = () => storage.allocatedBytes!();
+    if (typeof storage.compact === 'function') this.compact = () => storage.compact!();
+    if (typeof storage.openDamaged === 'function') {
       this.openDamaged = () => this.openSessionWith(() => storage.openDamaged!().then(() => this.#unlock()));
     }
-    if (storage.acceptLoss !== undefined) this.acceptLoss = () => this.whileOpen(() => storage.acceptLoss!());
+    if (typeof storage.acceptLoss === 'function') this.acceptLoss = () => this.whileOpen(() => storage.acceptLoss!());
     this.#keyring = new Keyring(key, previousKeys);
     this.#rekeyOnOpen = rekeyOnOpen;
     this.#logger = toLogger(logger ?? silentLogger);

@@ -8,6 +8,7 @@ import type { StoredSnapshot } from '../../disk/snapshot-store.js';
 import type { RaftLog } from '../../log/raft-log.js';
 import type { Rejection } from '../../sessions/rejection.js';
 import type { Sessions } from '../../sessions/sessions.js';
+import { having } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -426,7 +427,7 @@ export class Applier<C, R, Q, A> {
     runner.outcomes.startAfter(entry.index);
     if (entry.type === EntryType.control) runner.replayControl(entry);
     if (entry.type !== EntryType.session) return undefined as R;
-    return sessions.replay(entry, stateMachine.resultAt?.bind(stateMachine)) as Promise<R>;
+    return sessions.replay(entry, having(stateMachine, 'resultAt')?.resultAt.bind(stateMachine)) as Promise<R>;
   }
 
   private async restoreNow(snapshot: StoredSnapshot): Promise<void> {

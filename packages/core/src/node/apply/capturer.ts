@@ -3,6 +3,7 @@ import type { StateMachine } from '../../contracts/state-machine.js';
 import { markCheckpoint } from '../../disk/checkpoint.js';
 import { joinState, startStream } from '../../disk/snapshot-format.js';
 import type { Sessions } from '../../sessions/sessions.js';
+import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { NodeContext } from '../context/context.js';
 
@@ -46,7 +47,7 @@ export class Capturer {
   async snapshot(position: Position): Promise<Capture> {
     const { stateMachine, runner } = this.parts;
     const { version } = runner;
-    const isPersistent = stateMachine.lastApplied !== undefined;
+    const isPersistent = isMethod(stateMachine.lastApplied);
     const context = isPersistent ? { version, index: position.index } : { version };
     const chunks = startStream(await this.unlessAbandoned(stateMachine.snapshot(context)))[Symbol.asyncIterator]();
     const close = async (): Promise<unknown> => chunks.return?.().finally(() => this.open.delete(close));

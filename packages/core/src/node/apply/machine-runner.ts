@@ -5,6 +5,7 @@ import type { EntryContext } from '../../contracts/state-machine.js';
 import { decodeControl } from '../../log/control-entry.js';
 import type { LogPosition } from '../../log/terms.js';
 import { commandRejected, Rejection } from '../../sessions/rejection.js';
+import { having, isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { checkApplicationVersion, checkPartVersions } from '../config/application-version.js';
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
@@ -77,7 +78,7 @@ export class MachineRunner<C, R> {
   digests(): Readonly<Record<string, string>> {
     const { stateMachine, hooks } = this.options;
     if (hooks.parts?.digests !== undefined) return hooks.parts.digests();
-    const digest = String(stateMachine.digest?.() ?? '');
+    const digest = String(having(stateMachine, 'digest')?.digest() ?? '');
     return digest === '' ? {} : { [wholeMachine]: digest };
   }
 
@@ -101,7 +102,8 @@ export class MachineRunner<C, R> {
 
   /** Refreshes `wakeTime` from the state machine. Call it between applies, whenever the state may have changed. */
   readWakeTime(): void {
-    const time = this.options.stateMachine.nextWakeTime?.() ?? undefined;
+    const { stateMachine } = this.options;
+    const time = isMethod(stateMachine.nextWakeTime) ? (stateMachine.nextWakeTime() ?? undefined) : undefined;
     // Convert to a number: a database driver may return a bigint, on which the leader's timer arithmetic would throw.
     this.wakeTime = time === undefined ? undefined : Number(time);
   }
@@ -118,7 +120,7 @@ export class MachineRunner<C, R> {
       const command = decoded ?? codec.decode(data);
       // Check the version again: a member with older code does not know which version the command needs, and may have
       // proposed it.
-      const needed = stateMachine.versionOf?.(command) ?? 1;
+      const needed = isMethod(stateMachine.versionOf) ? (stateMachine.versionOf(command) ?? 1) : 1;
       if (needed > version) return this.tooNew(index, needed);
       if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'command', type: commandTypeOf(command) };
       if (stateMachine.commandTypes !== undefined) this.checkKnown(command);
@@ -138,7 +140,8 @@ export class MachineRunner<C, R> {
     const { stateMachine, hooks } = this.options;
     const control = decodeControl(entry.data);
     if (control.kind === 'wake') {
-      if (stateMachine.onWake === undefined) {
+      // With null, released programs may have wake-ups in their logs, which do nothing.
+      if (!isMethod(stateMachine.onWake) && stateMachine.onWake !== null) {
         throw failure(entry, 'it has no onWake', 'deploy the code that the leader had, and start it again');
       }
       // The wake-up may no longer be due: two leaders may each have appended a wake-up for the same time, or a command
@@ -170,7 +173,7 @@ export class MachineRunner<C, R> {
     }
     if (this.tracksCalls) this.lastCall = { part: wholeMachine, kind: 'migration' };
     return this.call(entry, (context) => {
-      const changed = stateMachine.onVersionChange?.({ ...context, previousVersion });
+      const changed = having(stateMachine, 'onVersionChange')?.onVersionChange({ ...context, previousVersion });
       const record = (): void => clock && hooks.onClock?.({ ...context, ...clock });
       return isPromiseLike(changed) ? changed.then(record) : record();
     });

@@ -2,6 +2,7 @@ import type { Time } from '../../consensus/state/options.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Trials } from '../../contracts/machine-hooks.js';
 import type { EntryContext } from '../../contracts/state-machine.js';
+import { having } from '../../util/optional-methods.js';
 import { wholeMachine } from '../config/machine-code.js';
 import type { TrialResult } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -96,7 +97,7 @@ export class MigrationTrial {
     const { stateMachine, hooks } = this.#parts.options;
     if (part !== wholeMachine) return hooks.parts?.trialsOf?.(part) ?? {};
     return {
-      tryVersionChange: stateMachine.tryVersionChange?.bind(stateMachine),
+      tryVersionChange: having(stateMachine, 'tryVersionChange')?.tryVersionChange.bind(stateMachine),
       tryMigration: hooks.tryMigration?.bind(hooks),
     };
   }

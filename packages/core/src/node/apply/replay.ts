@@ -7,6 +7,7 @@ import { restoreContext, splitState } from '../../disk/snapshot-format.js';
 import type { SnapshotStore } from '../../disk/snapshot-store.js';
 import { OutcomeJournal } from '../../sessions/outcome-journal.js';
 import { Sessions } from '../../sessions/sessions.js';
+import { having, isMethod } from '../../util/optional-methods.js';
 import type { NodeOptions } from '../context/context.js';
 import type { MachineRunner } from './machine-runner.js';
 
@@ -42,7 +43,7 @@ export interface RecoveredState<R> {
 export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<RecoveredState<R>> {
   const { options, store, state, machineApplied, onExpired, onFailure } = parts;
   const { stateMachine, storage, syncWrites, resultCodec } = options;
-  const journal = stateMachine.lastApplied === undefined ? null : new OutcomeJournal(storage, syncWrites, onFailure);
+  const journal = isMethod(stateMachine.lastApplied) ? new OutcomeJournal(storage, syncWrites, onFailure) : null;
   const sessions = new Sessions(resultCodec, journal, onExpired);
   const { snapshot, log } = state;
   const snapshotIndex = snapshot?.metadata.index ?? 0;
@@ -72,7 +73,7 @@ async function replaySessions<R>(
   from: number,
   to: number,
 ): Promise<void> {
-  const resultAt = options.stateMachine.resultAt?.bind(options.stateMachine);
+  const resultAt = having(options.stateMachine, 'resultAt')?.resultAt.bind(options.stateMachine);
   for (let next = from; next <= to; ) {
     const blocks = await durable.read(next, maxEntries, maxBytes, state.log.sizes);
     if (blocks.length === 0) throw new RaftError('RAFT_LOG_INCONSISTENT', `entry ${next} is not in the log`);

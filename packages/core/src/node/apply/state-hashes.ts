@@ -1,6 +1,7 @@
 import { crc32 } from 'node:zlib';
 import { type EntryBlock, EntryType, type LogEntry } from '../../contracts/entry-block.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
+import { having, isMethod } from '../../util/optional-methods.js';
 import type { StateHash } from '../loop/peer-payloads.js';
 
 /** All members hash their state every this many entries. */
@@ -46,7 +47,7 @@ export class StateHashes {
    * index.
    */
   current(index: number): StateHash | undefined {
-    if (index % spacing !== 0 && !this.partial.has(index) && this.stateMachine.digest !== undefined) {
+    if (index % spacing !== 0 && !this.partial.has(index) && isMethod(this.stateMachine.digest)) {
       this.partial.set(index, { index, log: '', ...this.digests(), result: 0 });
       if (this.partial.size > remembered) this.partial.delete(this.partial.keys().next().value!);
     }
@@ -66,7 +67,7 @@ export class StateHashes {
   }
 
   private digests(): Pick<StateHash, 'state' | 'parts'> {
-    const state = String(this.stateMachine.digest?.() ?? '');
+    const state = String(having(this.stateMachine, 'digest')?.digest() ?? '');
     const parts = state === '' ? this.partDigests() : undefined;
     return parts === undefined ? { state } : { state, parts };
   }

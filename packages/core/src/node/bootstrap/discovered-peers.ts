@@ -5,6 +5,7 @@ import { RaftError } from '../../contracts/errors.js';
 import type { PeerAddress } from '../../contracts/transport.js';
 import { byId } from '../../log/configuration.js';
 import { isLoopback } from '../../util/loopback.js';
+import { having } from '../../util/optional-methods.js';
 import type { NodeContext } from '../context/context.js';
 import type { Place } from '../loop/peer-payloads.js';
 import { GuessedIds } from './guessed-ids.js';
@@ -77,13 +78,14 @@ export class DiscoveredPeers {
 
   /** Why the discovery can list only some of the registered nodes; undefined if it reports no such problem. */
   get incomplete(): string | undefined {
-    return this.parts.discovery.describe?.().incomplete;
+    return having(this.parts.discovery, 'describe')?.describe().incomplete;
   }
 
   /** Why the registry does not respond now; null if it does. */
   get outage(): string | null {
     const { failure, hasResponded, parts } = this;
-    return failure ?? (hasResponded ? (parts.discovery.describe?.().failure ?? null) : 'the first request is pending');
+    if (!hasResponded) return failure ?? 'the first request is pending';
+    return failure ?? having(parts.discovery, 'describe')?.describe().failure ?? null;
   }
 
   /**

@@ -1,5 +1,6 @@
 import type { Discovery, DiscoveryDescription } from '../../contracts/discovery.js';
 import { isLoopback, isRemote } from '../../util/loopback.js';
+import { having } from '../../util/optional-methods.js';
 import type { NodeContext } from '../context/context.js';
 import type { Place } from '../loop/peer-payloads.js';
 import type { BootstrapGuard } from './bootstrap-guard.js';
@@ -20,7 +21,7 @@ const undescribed: DiscoveryDescription = {
 
 /** Advice for the operator on removing the registrations of nodes that no longer exist. */
 export function removalAdvice(discovery: Discovery | undefined, what: 'it' | 'them'): string {
-  const described = discovery?.describe?.();
+  const described = discovery && having(discovery, 'describe')?.describe();
   const details = described?.removal ?? described?.where;
   return `remove ${what} from the registry${details === undefined ? '' : ` (${details})`}`;
 }
@@ -46,7 +47,7 @@ export class Search {
       const next = discoveredPeers.failure ?? 'check the discovery settings';
       return `is waiting for the registry to respond before it forms or joins a cluster: ${next}`;
     }
-    const { where, advice, incomplete } = discovery?.describe?.() ?? undescribed;
+    const { where, advice, incomplete } = (discovery && having(discovery, 'describe')?.describe()) ?? undescribed;
     const existing = this.parts.existing();
     if (existing !== null) {
       if (!autoJoin || !this.lacksAddressFor(existing)) return null;

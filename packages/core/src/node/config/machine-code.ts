@@ -1,6 +1,7 @@
 import { hooksOf } from '../../contracts/hook-methods.js';
 import type { CommandTypes, MachineCode, MachineHooks, PartVersions } from '../../contracts/machine-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
+import { isMethod } from '../../util/optional-methods.js';
 import { applicationVersionOf } from './application-version.js';
 
 type AnyMachine = StateMachine<never, unknown, never, unknown>;
@@ -69,7 +70,7 @@ export class NodeCode {
     this.own = machineCodeOf(machine);
     this.stated = this.own;
     this.#isPlainMap = hooks.digestCoversResults?.(machine) === true;
-    this.#isApplications = machine.digest !== undefined;
+    this.#isApplications = isMethod(machine.digest);
   }
 
   /** Whether the state machine has code that a deploy of the application can change. */
@@ -79,7 +80,7 @@ export class NodeCode {
 
   /** Whether a restart runs the application's code on old commands again. False for a persistent state machine. */
   get isReplayed(): boolean {
-    return this.isApplications && this.#machine.lastApplied === undefined;
+    return this.isApplications && !isMethod(this.#machine.lastApplied);
   }
 
   /** Call before the start. Names the state machine, and treats it as the application's even without a digest. */

@@ -18,6 +18,7 @@ import { jsonCodec, resultCodecOf } from '../encoding/codecs.js';
 import { Observers } from '../loop/observers.js';
 import { applicationVersionOf } from './application-version.js';
 import { NodeCode } from './machine-code.js';
+import { methodPairProblems, methodTypeProblems } from './machine-methods.js';
 
 /** The options of a `RaftNode`. */
 export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unknown> extends Partial<RaftTuning> {
@@ -195,12 +196,8 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
   if (!Array.isArray(skipEntries) || !skipEntries.every((entry) => /^[1-9]\d*:[1-9]\d*$/.test(entry))) {
     problems.push("skipEntries must be a list of INDEX:TERM, such as ['17:3']");
   }
-  if ((options.stateMachine?.nextWakeTime === undefined) !== (options.stateMachine?.onWake === undefined)) {
-    problems.push('the state machine must have both nextWakeTime and onWake, or neither');
-  }
-  if (options.stateMachine?.persistThrough !== undefined && options.stateMachine.lastApplied === undefined) {
-    problems.push('a state machine with persistThrough must have lastApplied');
-  }
+  const machine = options.stateMachine ?? {};
+  problems.push(...methodTypeProblems(machine), ...methodPairProblems(machine));
   for (const part of ['stateMachine', 'storage', 'transport'] as const) {
     if (typeof options[part] !== 'object' || options[part] === null) problems.push(`${part} is missing`);
   }

@@ -1,4 +1,5 @@
 import type { AddressProblem, Transport } from '../../contracts/transport.js';
+import { having } from '../../util/optional-methods.js';
 
 export interface AddressProblemParts {
   readonly transport: Transport;
@@ -12,7 +13,7 @@ export interface AddressProblemParts {
  */
 export function addressProblemOf(parts: AddressProblemParts, ids: readonly string[]): AddressProblem | null {
   if (ids.length === 0) return null;
-  const peers = parts.transport.stats?.().peers ?? [];
+  const peers = having(parts.transport, 'stats')?.stats().peers ?? [];
   const problems = [
     ...registryProblem(parts.bootstrapper.registryFailure),
     ...peers.flatMap(({ id, addressProblem }) => (ids.includes(id) ? (addressProblem ?? []) : [])),

@@ -6,6 +6,7 @@ import type { MemberCapabilities, StatedCapabilities, StoredCapabilities } from 
 import { FeatureLevel, supportedLevel } from '../../log/feature-level.js';
 import type { MessageLimit } from '../../log/message-limit.js';
 import { messageOverheadBytes } from '../../log/message-limit.js';
+import { having } from '../../util/optional-methods.js';
 import type { NodeContext } from '../context/context.js';
 
 export interface CapabilitiesParts extends NodeContext {
@@ -102,7 +103,7 @@ export class Capabilities {
     const others = replica.others();
     if (!others.includes(id)) return;
     const { featureLevel = FeatureLevel.initial, levelInUse = FeatureLevel.initial, code } = stated ?? {};
-    const maxMessageBytes = stated?.maxMessageBytes ?? transport.peerLimits?.(id)?.maxMessageBytes;
+    const maxMessageBytes = stated?.maxMessageBytes ?? having(transport, 'peerLimits')?.peerLimits(id)?.maxMessageBytes;
     const learned = { featureLevel, ...(maxMessageBytes !== undefined && { maxMessageBytes }), ...(code && { code }) };
     const isSame = JSON.stringify(this.members.get(id)) === JSON.stringify(learned);
     if (isSame && levelInUse <= this.levelInUse) return;

@@ -1,5 +1,6 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { DiskSpace } from '../../contracts/storage.js';
+import { having, isMethod } from '../../util/optional-methods.js';
 import type { NodeContext } from '../context/context.js';
 import { quorumLack, statusOf } from '../loop/failure-detector.js';
 
@@ -143,7 +144,7 @@ export class DiskReserve {
 
   private measure(): void {
     const { storage } = this.parts;
-    if (this.polling !== null || this.stopped || storage.diskSpace === undefined) return;
+    if (this.polling !== null || this.stopped || !isMethod(storage.diskSpace)) return;
     const { written } = this;
     this.polling = Promise.resolve()
       .then(() => storage.diskSpace!())
@@ -195,7 +196,7 @@ export class DiskReserve {
       return;
     }
     this.reclaiming = compactLog()
-      .then(() => (this.stopped ? undefined : storage.compact?.()))
+      .then(() => (this.stopped ? undefined : having(storage, 'compact')?.compact()))
       .catch((error: unknown) => {
         // Retry soon: a node that has just started has no state to take a snapshot of yet.
         if (error instanceof RaftError && error.code === 'RAFT_NO_LEADER') this.reclaimAt = now + pollEveryMs;

@@ -1,3 +1,4 @@
+import { having } from '../../util/optional-methods.js';
 import type { NodeContext } from '../context/context.js';
 import type { Calls } from '../loop/pending-calls.js';
 
@@ -39,6 +40,10 @@ export class Memory {
   poll(): void {
     const { transport } = this.parts;
     this.toSend =
-      transport.queuedBytes ?? transport.stats?.().peers.reduce((sum, peer) => sum + peer.queuedBytes, 0) ?? 0;
+      transport.queuedBytes ??
+      having(transport, 'stats')
+        ?.stats()
+        .peers.reduce((sum, peer) => sum + peer.queuedBytes, 0) ??
+      0;
   }
 }

@@ -8,6 +8,7 @@ import type { ConsensusMessage } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
 import type { DurableLog, Salvage } from '../../disk/durable-log.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
+import { isMethod } from '../../util/optional-methods.js';
 
 /** What the driver delegates: everything except sending, writing and time. */
 export interface DriverHooks {
@@ -207,7 +208,7 @@ export class Driver {
     const begin = (): void => {
       if (!this.stopped) this.persist(write, installing);
     };
-    if (hasSent && this.transport.flush !== undefined) this.transport.flush(begin);
+    if (hasSent && isMethod(this.transport.flush)) this.transport.flush(begin);
     else begin();
     return false;
   }
@@ -217,7 +218,7 @@ export class Driver {
    * that its state machine does not delay the acknowledgement. Returns true if it does.
    */
   private sendBeforeApplying(applyTo: number): boolean {
-    if (this.transport.flush === undefined) return false;
+    if (!isMethod(this.transport.flush)) return false;
     let isSent = false;
     let isWaiting = false;
     this.transport.flush(() => {

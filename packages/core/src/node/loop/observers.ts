@@ -2,6 +2,7 @@ import type { ObservedSpan, Observer, SpanEnd } from '../../api/observer.js';
 import { guardCallback } from '../../contracts/guard-callback.js';
 import type { Logger } from '../../contracts/logger.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
+import { having, isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 
 /** The observer methods that return nothing: all except `spanBegan`. */
@@ -51,7 +52,7 @@ export class Observers {
     }
     const combined: Observer = {};
     for (const name of notifications) {
-      const wanting = all.filter((observer) => observer[name] !== undefined);
+      const wanting = all.filter((observer) => isMethod(observer[name]));
       // The casts are safe: the method name determines the argument's type.
       const notify = (what: never): void => {
         for (const observer of wanting) {
@@ -60,14 +61,16 @@ export class Observers {
       };
       if (wanting.length > 0) Object.assign(combined, { [name]: notify });
     }
-    if (all.some(({ spanBegan }) => spanBegan !== undefined)) combined.spanBegan = (span) => this.begin(span);
+    if (all.some(({ spanBegan }) => isMethod(spanBegan))) combined.spanBegan = (span) => this.begin(span);
     this.current = combined;
   }
 
   private begin(span: ObservedSpan): (end: SpanEnd) => void {
-    const ends = this.all.map((observer) => this.guard('spanBegan', () => observer.spanBegan?.(span)));
+    const ends = this.all.map((observer) =>
+      this.guard('spanBegan', () => having(observer, 'spanBegan')?.spanBegan(span)),
+    );
     return (end) => {
-      for (const one of ends) this.guard('spanBegan', () => one?.(end));
+      for (const one of ends) this.guard('spanBegan', () => isMethod(one) && one(end));
     };
   }
 

@@ -1,6 +1,7 @@
 import type { HealthFinding } from '../../api/health.js';
 import type { MachineHooks } from '../../contracts/machine-hooks.js';
 import type { StateMachine } from '../../contracts/state-machine.js';
+import { having } from '../../util/optional-methods.js';
 import type { NodeContext } from '../context/context.js';
 
 type Usage = ReturnType<NonNullable<StateMachine['quotaUsage']>>;
@@ -23,7 +24,7 @@ export class QuotaMonitor {
    */
   get usage(): Usage | undefined {
     try {
-      const usage = this.context.options.stateMachine.quotaUsage?.();
+      const usage = having(this.context.options.stateMachine, 'quotaUsage')?.quotaUsage();
       // A database driver may count in bigints.
       return usage ? { bytes: Number(usage.bytes), quotaBytes: Number(usage.quotaBytes) } : undefined;
     } catch {

@@ -2,6 +2,7 @@ import type { CallOptions, ReadResult } from '../../api/types.js';
 import type { Timer } from '../../contracts/clock.js';
 import { RaftError, TimeoutError } from '../../contracts/errors.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
+import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { NodeContext } from '../context/context.js';
 import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
@@ -142,7 +143,7 @@ export class Consistencies {
         return;
       }
       call.stage = 'answer';
-      const slices = call.machine.queryInSlices?.(call.query);
+      const slices = isMethod(call.machine.queryInSlices) ? call.machine.queryInSlices(call.query) : undefined;
       if (slices !== undefined) return this.slice(call, slices, index);
       const value = call.machine.query(call.query);
       if (!isPromiseLike(value)) this.answered(call, value, index);

@@ -3,6 +3,7 @@ import type { Gate } from '../../contracts/gate.js';
 import { shown, shownNumber } from '../../contracts/shown.js';
 import type { StateMachine, Watcher } from '../../contracts/state-machine.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
+import { isMethod } from '../../util/optional-methods.js';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ContextWith } from '../shared/shared-parts.js';
@@ -182,7 +183,7 @@ function precedesRestore(revision: number, restoredIndex: number): RaftError {
 }
 
 function checkWatch(machine: Pick<StateMachine, 'openWatch'>, from: number, progressIntervalMs = 1): void {
-  if (machine.openWatch === undefined) {
+  if (!isMethod(machine.openWatch)) {
     const message = 'the state machine cannot be watched: give it an openWatch method, or follow changes() instead';
     throw new RaftError('RAFT_INVALID_COMMAND', message);
   }

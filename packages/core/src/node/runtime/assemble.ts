@@ -3,6 +3,7 @@ import { Replica } from '../../consensus/replica.js';
 import type { ReplicaOptions } from '../../consensus/state/options.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Identity } from '../../disk/identity.js';
+import { isMethod } from '../../util/optional-methods.js';
 import { ScopedClock } from '../../util/scoped-clock.js';
 import { Applier } from '../apply/applier.js';
 import { CatchUpCheck } from '../apply/catch-up-check.js';
@@ -320,7 +321,7 @@ function consensusOptions(
     electionPriority: priorityElection ? priority : null,
     // An empty follower gets a snapshot, so that it does not apply old entries with newer code. An in-memory state
     // machine needs no flag for that, because its log is compacted at the start: see `dropCoveredEntries`.
-    sendsSnapshotToEmpty: options.stateMachine.lastApplied !== undefined && options.compactionIntervalMs > 0,
+    sendsSnapshotToEmpty: isMethod(options.stateMachine.lastApplied) && options.compactionIntervalMs > 0,
     promisedStickinessMs,
   };
 }

@@ -4,6 +4,7 @@ import { formationKey, hardStateKey, logTailKey, promiseKey } from '../../disk/k
 import { type StoredState, type StoredStateParts, StoredStateReader } from '../../disk/load.js';
 import { corruptRecord, setRecord } from '../../disk/record.js';
 import { memberOf } from '../../log/configuration.js';
+import { having } from '../../util/optional-methods.js';
 import { nothingPromised } from '../bootstrap/formation-ballots.js';
 import type { NodeOptions } from '../context/context.js';
 
@@ -39,7 +40,7 @@ export async function openData(
   await writeIdentity(storage, identity, opsFor(state));
   // The node's new incarnation (storage identity) is now durable, and tells peers that it has lost writes. So the
   // storage can clear its own record of the loss.
-  if (parts.lostWrites) await storage.acceptLoss?.();
+  if (parts.lostWrites) await having(storage, 'acceptLoss')?.acceptLoss();
   return { identity, state };
 }
 

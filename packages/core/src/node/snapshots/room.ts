@@ -1,4 +1,5 @@
 import type { DiskSpace } from '../../contracts/storage.js';
+import { having } from '../../util/optional-methods.js';
 import { reserveOf } from '../limits/disk-reserve.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
@@ -27,7 +28,9 @@ export class SnapshotRoom {
     const { storage, replica } = this.parts;
     const space = await this.measure();
     if (space === undefined) return Number.POSITIVE_INFINITY;
-    const allocated = await storage.allocatedBytes?.().catch(() => undefined);
+    const allocated = await having(storage, 'allocatedBytes')
+      ?.allocatedBytes()
+      .catch(() => undefined);
     const { sizes, snapshot } = replica.log;
     const reusable = allocated === undefined ? otherwise : allocated - sizes.bytes - (snapshot?.size ?? 0);
     return Math.max(this.noiseOf(space), space.freeBytes - this.floorOf(space)) + Math.max(0, reusable);
@@ -82,7 +85,7 @@ export class SnapshotRoom {
 
   private async measure(): Promise<DiskSpace | undefined> {
     try {
-      return await this.parts.storage.diskSpace?.();
+      return await having(this.parts.storage, 'diskSpace')?.diskSpace();
     } catch {
       // The health check reports it.
       return undefined;

@@ -3,6 +3,7 @@ import type { SnapshotMetadata } from '../../contracts/messages.js';
 import { isCheckpoint } from '../../disk/checkpoint.js';
 import { isCorruption } from '../../disk/record.js';
 import type { StoredSnapshot } from '../../disk/snapshot-store.js';
+import { isMethod } from '../../util/optional-methods.js';
 import type { Applier } from '../apply/applier.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { Copies } from './copies.js';
@@ -52,9 +53,8 @@ export class Snapshots {
     const { options, logger, replica, driver, clock, emitter } = parts;
     const latest = (): StoredSnapshot | null => this.latest;
     this.latest = parts.latest;
-    this.takesCheckpoints = options.stateMachine.persistThrough !== undefined;
-    this.room =
-      options.stateMachine.lastApplied === undefined ? undefined : new SnapshotRoom(parts, this.takesCheckpoints);
+    this.takesCheckpoints = isMethod(options.stateMachine.persistThrough);
+    this.room = isMethod(options.stateMachine.lastApplied) ? new SnapshotRoom(parts, this.takesCheckpoints) : undefined;
     // The snapshot's age comes from the wall clock, so that a node that restarts often still takes its periodic
     // snapshot.
     this.lastAt =
@@ -291,7 +291,7 @@ export class Snapshots {
   consider(applied: number): void {
     const { options, replica, applier } = this.parts;
     // A persistent state machine replays nothing.
-    const replayMs = options.stateMachine.lastApplied === undefined ? applier.replayMs : 0;
+    const replayMs = isMethod(options.stateMachine.lastApplied) ? 0 : applier.replayMs;
     if (!this.isDue && this.renewing === null && !wantsSnapshot(replica, applied, options, replayMs)) return;
     this.takeUnlessBusy();
   }

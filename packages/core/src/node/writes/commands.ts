@@ -3,6 +3,7 @@ import { CommandRejected, RaftError } from '../../contracts/errors.js';
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { commandBytesOf } from '../../log/session-entry.js';
 import { nameAndCodeOf } from '../../sessions/rejection.js';
+import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { commandTypeOf, lacksCommand, type NodeCode, wholeMachine } from '../config/machine-code.js';
 import type { NodeContext } from '../context/context.js';
@@ -52,23 +53,23 @@ export function checkCommand<C>(
   { codec, stateMachine, hooks, code }: CommandOptions<C>,
 ): number | CommandNeeds {
   const listsTypes = code.own.commandTypes?.[wholeMachine] !== undefined;
-  if (stateMachine.validate === undefined && stateMachine.versionOf === undefined && !listsTypes) return 1;
+  if (!isMethod(stateMachine.validate) && !isMethod(stateMachine.versionOf) && !listsTypes) return 1;
   try {
     const ofPart = hooks.check?.(original) as CommandNeeds | undefined;
     if (ofPart !== undefined) return known(ofPart, code);
     // In the common case, skip the round trip through the codec. `apply` checks the version again.
-    if (stateMachine.validate === undefined && !listsTypes && !sharesMemory(codec) && isPlain(original)) {
+    if (!isMethod(stateMachine.validate) && !listsTypes && !sharesMemory(codec) && isPlain(original)) {
       return Number(stateMachine.versionOf!(original) ?? 1);
     }
     // A copy, because `decode` may keep or modify its input.
     const command = codec.decode(Buffer.from(data));
-    const result = stateMachine.validate?.(command);
+    const result = isMethod(stateMachine.validate) ? stateMachine.validate(command) : undefined;
     if (result === false) throw new Error('validate() returned false');
     if (isPromiseLike(result)) {
       result.then(undefined, () => {});
       throw new Error('validate() must be synchronous');
     }
-    const version = Number(stateMachine.versionOf?.(command) ?? 1);
+    const version = isMethod(stateMachine.versionOf) ? Number(stateMachine.versionOf(command) ?? 1) : 1;
     return listsTypes ? known({ part: wholeMachine, version, type: commandTypeOf(command) }, code) : version;
   } catch (cause) {
     const why = RaftError.from(cause).message;

@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
 import type { TlsCredentials, TlsSource } from '../../../contracts/tls.js';
+import { having } from '../../../util/optional-methods.js';
 import type { NodeContext } from '../../context/context.js';
 import { worstOf } from '../tracker.js';
 
@@ -42,7 +43,12 @@ export function certificatesCheck(
       const found = worstInChain(`the certificate of ${name}`, cert, ca, now);
       return found.map((one) => (one.level === 'unhealthy' ? { ...one, level: 'degraded' } : one));
     });
-    const own = worstInChain("this node's certificate", transport.certificate?.(), transport.authorities?.(), now);
+    const own = worstInChain(
+      "this node's certificate",
+      having(transport, 'certificate')?.certificate(),
+      having(transport, 'authorities')?.authorities(),
+      now,
+    );
     // Remove duplicates: certificates often share an authority, which should be reported only once.
     const findings = [...own, ...served].filter((one, i, all) => all.findIndex(({ key }) => key === one.key) === i);
     const problems = findings.filter(({ level }) => level !== 'healthy');
@@ -54,7 +60,12 @@ export function certificatesCheck(
     const ofListeners = [...listeners].map(({ credentials }) =>
       'current' in credentials ? credentials.problem : null,
     );
-    problems.push(...rejections([transport.certificateProblem?.(), ...ofListeners.map((one) => one?.message)]));
+    problems.push(
+      ...rejections([
+        having(transport, 'certificateProblem')?.certificateProblem(),
+        ...ofListeners.map((one) => one?.message),
+      ]),
+    );
     return findings.length === 0 ? null : combined(problems.length > 0 ? problems : findings);
   };
 }

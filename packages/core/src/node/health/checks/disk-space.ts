@@ -1,4 +1,5 @@
 import type { HealthProbe } from '../../../api/health.js';
+import { isMethod } from '../../../util/optional-methods.js';
 import type { NodeContext } from '../../context/context.js';
 import { reserveOf } from '../../limits/disk-reserve.js';
 import type { Snapshots } from '../../snapshots/snapshots.js';
@@ -18,7 +19,7 @@ const nextStep = 'free disk space, or lower snapshotMinBytes and trailingBytes';
  */
 export function diskSpaceCheck({ storage, options, snapshots }: DiskSpaceCheckParts): HealthProbe {
   return async () => {
-    if (storage.diskSpace === undefined) return null;
+    if (!isMethod(storage.diskSpace)) return null;
     const { freeBytes, totalBytes } = await storage.diskSpace();
     const share = totalBytes === 0 ? 0 : freeBytes / totalBytes;
     const free = freeBytes < GiB ? `${(freeBytes / MiB).toFixed(1)} MiB` : `${(freeBytes / GiB).toFixed(1)} GiB`;

@@ -1,0 +1,32 @@
+import type { StateMachine } from '../../contracts/state-machine.js';
+import { isMethod } from '../../util/optional-methods.js';
+
+type Machine = Partial<StateMachine<never, unknown, never>>;
+
+/** To ignore a mistake in one of these would give a wrong state. */
+const decisiveMethods = ['lastApplied', 'validate', 'versionOf', 'nextWakeTime'] as const;
+
+/**
+ * The problems of optional methods that are neither functions nor turned off, and must not count as absent.
+ * @internal
+ */
+export function methodTypeProblems(machine: Machine): string[] {
+  const names = (machine.version ?? 1) > 1 ? [...decisiveMethods, 'onVersionChange' as const] : decisiveMethods;
+  const isValid = (value: unknown): boolean => isMethod(value) || (value ?? false) === false;
+  return names
+    .filter((name) => !isValid(machine[name]))
+    .map((name) => `${name} of the state machine must be a function, or be left out`);
+}
+
+/** The problems of optional methods that need each other. */
+export function methodPairProblems({ nextWakeTime, onWake, persistThrough, lastApplied }: Machine): string[] {
+  const problems: string[] = [];
+  // Released programs may have null for one of the two.
+  if (isMethod(nextWakeTime) !== isMethod(onWake) && nextWakeTime !== null && onWake !== null) {
+    problems.push('the state machine must have both nextWakeTime and onWake, or neither');
+  }
+  if (isMethod(persistThrough) && !isMethod(lastApplied)) {
+    problems.push('a state machine with persistThrough must have lastApplied');
+  }
+  return problems;
+}
