@@ -287,6 +287,31 @@ describe('dialling again', () => {
     await next.hears(2);
     dialler.destroy();
   });
+
+  it('skips the backoff once for each start of the peer', async () => {
+    const { node, listener } = await bench();
+    const dialAs = async (session: string) => {
+      node.transport.send('raw', heartbeat(1));
+      const dialler = await RawSocket.greet(node.transport.address(), { session });
+      await dialler.answer();
+      dialler.destroy();
+    };
+    const breakDial = async (index: number) => {
+      const raw = await listener.connection(index);
+      raw.socket.end();
+      await raw.isClosed();
+      await roundTrip(node);
+    };
+    node.transport.send('raw', heartbeat(1));
+    await breakDial(0);
+    await dialAs('first');
+    await breakDial(1);
+    await dialAs('first');
+    await roundTrip(node);
+    expect(listener.connections).toHaveLength(2);
+    await dialAs('second');
+    await listener.connection(2);
+  });
 });
 
 describe('losses', () => {

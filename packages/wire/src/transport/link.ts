@@ -175,6 +175,15 @@ export class Link {
     if (this.state.name === 'backoff') this.state.wanted = true;
   }
 
+  /** Ends the delay after a failed dial, and dials if a connection was wanted meanwhile. */
+  endBackoff(): void {
+    const { state } = this;
+    if (state.name !== 'backoff') return;
+    state.timer.cancel();
+    this.state = { name: 'idle' };
+    if (state.wanted) this.dial();
+  }
+
   /** Changes the peer's address. */
   redirect(peer: PeerAddress): void {
     this.peer = peer;
@@ -352,11 +361,7 @@ export class Link {
   }
 
   private backOff(): void {
-    const timer = this.environment.context.clock.setTimer(() => {
-      const wanted = this.state.name === 'backoff' && this.state.wanted;
-      this.state = { name: 'idle' };
-      if (wanted) this.dial();
-    }, this.backoff.next());
+    const timer = this.environment.context.clock.setTimer(() => this.endBackoff(), this.backoff.next());
     this.state = { name: 'backoff', timer, wanted: false };
   }
 

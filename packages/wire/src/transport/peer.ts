@@ -24,6 +24,8 @@ export class Peer {
   /** A control link whose connection has closed, until the peer is connected again or reported as down. */
   private closedLink: Link | undefined;
   private wasEverUp = false;
+  /** The session with which the peer last dialled this node. Each start has a new one. */
+  private session: string | undefined;
   /** From the latest dial of the control lane. The other lanes may not be dialled again for long. */
   private handshakeProblem: AddressProblem | undefined;
 
@@ -97,6 +99,10 @@ export class Peer {
   expect(session: string): void {
     this.circuit.reset();
     for (const { link } of this.links.values()) link.expect(session);
+    // Only once for each start: otherwise two nodes whose connections keep breaking would dial each other without a pause.
+    if (session === this.session) return;
+    this.session = session;
+    for (const { link } of this.links.values()) link.endBackoff();
   }
 
   /** The peer has replaced a connection to this node: those in the other direction may be dead as well. */
