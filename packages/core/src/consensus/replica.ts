@@ -13,7 +13,7 @@ import { isFromOtherCluster } from './rules/cluster-epoch.js';
 import { advanceCommit } from './rules/commit.js';
 import { compact, compactFurther } from './rules/compaction.js';
 import { campaignTimedOut, countOwnVote } from './rules/election.js';
-import { tickLeader } from './rules/heartbeats.js';
+import { heartbeatStarted, tickLeader } from './rules/heartbeats.js';
 import { hasOtherIncarnation } from './rules/incarnation-check.js';
 import { commitInherited, jump, pendingJump } from './rules/index-jump.js';
 import { snapshotChunkStored, snapshotInstalled } from './rules/install-snapshot.js';
@@ -202,6 +202,12 @@ export class Replica extends RaftState {
     // The probe may be lost too, but an unreachable peer is probed at most once per heartbeat interval.
     const isNew = progress.state === 'replicate';
     if (isNew || time.now - progress.sentAt >= this.options.heartbeatIntervalMs) progress.ask();
+  }
+
+  /** `peer` has started, and may be waiting to hear from a leader. */
+  peerStarted(peer: PeerIdentity, time: Time): void {
+    this.advance(time);
+    if (this.leadership !== null) heartbeatStarted(this, this.leadership, peer);
   }
 
   /** The process of `peer` has probably ended. */

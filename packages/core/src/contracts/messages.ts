@@ -216,7 +216,7 @@ export interface FormationMessage {
   readonly state: 'fresh' | 'accepted' | 'formed';
   /** The proposal, or the highest one that the sender knows of and is part of; null if there is none. */
   readonly proposal: FormationProposal | null;
-  /** The sender's initial members, or its current members, sorted. */
+  /** The sender's initial members, or its current members, sorted. Learners other than the receiver may be missing. */
   readonly peers: readonly string[];
 }
 

@@ -62,8 +62,8 @@ it("a member does not pass on a peer's rejection of a node's previous boot epoch
   const replica = { id: 'b', admitted: true, configuration, log, term: 2, leadership: null, others: () => ['a', 'c'] };
   let rule: (request: AdmissionRequest) => Promise<AdmissionResponse> = () => Promise.reject(new Error('no rules'));
   const peerRpc = {
-    on: (_: string, answer: (from: null, request: AdmissionRequest) => Promise<AdmissionResponse>) =>
-      (rule = (request) => answer(null, request)),
+    on: (_: string, answer: (from: { id: string }, request: AdmissionRequest) => Promise<AdmissionResponse>) =>
+      (rule = (request) => answer({ id: request.id }, request)),
     ask: (
       _: string,
       __: string,

@@ -40,7 +40,9 @@ export function advanceReads(replica: RaftState, leadership: Leadership): void {
   if (!leadership.reads.pending) return;
   confirmReads(replica, leadership);
   if (replica.commit < leadership.firstIndex || !leadership.reads.wantsRound(replica.time.now)) return;
-  if (leadership.reads.hasRoundInFlight) heartbeatVoters(replica, leadership);
+  // Without learners, a round for reads can replace the next periodic one.
+  const hasLearners = replica.configuration.learners.length > 0;
+  if (hasLearners || leadership.reads.hasRoundInFlight) heartbeatVoters(replica, leadership);
   else broadcastHeartbeat(replica, leadership);
   confirmReads(replica, leadership);
 }

@@ -212,12 +212,20 @@ export class Formation {
   }
 
   private sendTo(to: string, phase: Phase): void {
-    const { isFormed, membersNow, transport } = this.parts;
+    const { isFormed, transport } = this.parts;
     const formed = isFormed();
     const state = formed ? 'formed' : hasAccepted(this.promised) ? 'accepted' : 'fresh';
-    const peers = formed ? membersNow() : (this.proposed?.members.map(({ id }) => id).sort() ?? this.initialMemberIds);
+    const peers = formed
+      ? this.membersFor(to)
+      : (this.proposed?.members.map(({ id }) => id).sort() ?? this.initialMemberIds);
     const proposal = phase === 'propose' ? this.proposed : this.stated(formed);
     transport.send(to, { type: 'formation', phase, state, proposal, peers });
+  }
+
+  /** A peer only looks for itself among the members. Other learners are left out, to keep the message small. */
+  private membersFor(peer: string): readonly string[] {
+    const { membersNow, replica } = this.parts;
+    return membersNow().filter((id) => id === peer || !replica.configuration.learners.includes(id));
   }
 
   /**

@@ -7,6 +7,7 @@ import type { RaftLog } from '../../log/raft-log.js';
 import { isAfter, type LogPosition } from '../../log/terms.js';
 import type { AdmissionRequest, AdmissionResponse, AdmissionResult, Electorate } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { AdmissionRelay } from './admission-relay.js';
 import type { KnownBoots } from './known-boots.js';
 
 export function electorateOf({ configuration, log, committedConfigurationIndex }: Replica): Electorate {
@@ -14,49 +15,37 @@ export function electorateOf({ configuration, log, committedConfigurationIndex }
   return { voters, oldVoters, index: log.configurationIndex, committedIndex: committedConfigurationIndex };
 }
 
-export interface AdmissionServerParts extends ContextWith<'peerRpc' | 'capabilities'> {
+export interface AdmissionServerParts extends ContextWith<'peerRpc' | 'capabilities' | 'driver'> {
   readonly knownBoots: KnownBoots;
   onHardStateLost(id: string, incarnation: string): void;
   /** A node with another incarnation has started under the id of the member with this incarnation. */
   onMismatch(id: string, expected: string): void;
 }
 
-/** The responses to a relayed request, and when its sender last repeated it. */
-interface Relayed {
-  readonly responses: Record<string, AdmissionResult>;
-  readonly askedAt: number;
-}
-
-/**
- * Relayed responses are dropped after this many heartbeat intervals without a request. A starting node repeats its
- * request at every interval, so by then it has been admitted or has stopped.
- */
-const keptHeartbeats = 100;
-
 /** Responds to admission requests. */
 export class AdmissionServer {
-  /**
-   * The responses to relayed requests, by boot id and boot epoch, oldest first. Entries expire by age: with a size
-   * limit, many nodes that start together would keep evicting each other's entries.
-   */
-  private readonly relayed = new Map<string, Relayed>();
-
+  private readonly relay: AdmissionRelay;
   private lastTooOld = '';
 
   constructor(private readonly parts: AdmissionServerParts) {
-    parts.peerRpc.on('admit', (_, request: AdmissionRequest) => this.handle(request));
+    this.relay = new AdmissionRelay(parts);
+    parts.peerRpc.on('admit', (from, request: AdmissionRequest) => this.handle(from, request));
   }
 
-  private async handle(request: AdmissionRequest): Promise<AdmissionResponse> {
+  private async handle(from: PeerIdentity, request: AdmissionRequest): Promise<AdmissionResponse> {
     const { id, life } = request;
-    const { term, leadership } = this.parts.replica;
+    const { replica, driver } = this.parts;
+    const { term, leadership } = replica;
     const leads = leadership !== null;
     const requester = parseBootId(id, life);
     const counted = this.countedFor(requester);
-    if (request.relay) this.relay(request);
+    if (request.relay) this.relay.forward(request);
     const ruling = await this.decide(requester, request);
-    const others = this.relayed.get(stateOf(request))?.responses ?? {};
-    const configuration = electorateOf(this.parts.replica);
+    // A peer that only relays the request does not pass `others` on.
+    const isDirect = from.id === id;
+    const others = isDirect ? this.relay.takeResponses(request) : {};
+    if (leads && isDirect && ruling === 'accepted') driver.input(() => replica.peerStarted(requester, driver.time()));
+    const configuration = electorateOf(replica);
     const incarnation = this.parts.knownBoots.incarnationOf(id);
     return {
       life,
@@ -143,32 +132,6 @@ export class AdmissionServer {
     if (progress === undefined || progress.life === life) return 0;
     return parseBootId(id, progress.life).incarnation === incarnation ? progress.match : 0;
   }
-
-  private relay(request: AdmissionRequest): void {
-    const { id } = request;
-    const state = stateOf(request);
-    const { replica, peerRpc, clock, options } = this.parts;
-    const now = clock.now();
-    const responses = this.relayed.get(state)?.responses ?? {};
-    this.relayed.delete(state);
-    this.relayed.set(state, { responses, askedAt: now });
-    for (const [old, { askedAt }] of this.relayed) {
-      if (now - askedAt <= keptHeartbeats * options.heartbeatIntervalMs) break;
-      this.relayed.delete(old);
-    }
-    // Also ask the peers that have already accepted the request: they may have learned of a change since.
-    for (const peer of replica.others()) {
-      if (peer === id) continue;
-      peerRpc.ask(peer, 'admit', { ...request, relay: false }, ({ ruling }: AdmissionResponse) => {
-        responses[peer] = ruling;
-      });
-    }
-  }
-}
-
-/** The key of the relayed responses. It includes the boot epoch, because a response is valid for one epoch only. */
-function stateOf({ life, boot }: AdmissionRequest): string {
-  return `${life} ${boot}`;
 }
 
 /** The cluster UUID of the log; empty if it has none, or has only entries from before a recovery. */

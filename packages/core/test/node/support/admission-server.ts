@@ -29,8 +29,8 @@ export async function follower({ term = 2, origin }: { readonly term?: number; r
   const knownBoots = new KnownBoots(contextWith({ storage, replica }));
   let rule: (request: AdmissionRequest) => Promise<AdmissionResponse> = () => Promise.reject(new Error('no rules'));
   const peerRpc = {
-    on: (_: string, answer: (from: null, request: AdmissionRequest) => Promise<AdmissionResponse>) =>
-      (rule = (request) => answer(null, request)),
+    on: (_: string, answer: (from: { id: string }, request: AdmissionRequest) => Promise<AdmissionResponse>) =>
+      (rule = (request) => answer({ id: request.id }, request)),
   };
   new AdmissionServer(
     contextWith({
