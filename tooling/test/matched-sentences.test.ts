@@ -33,7 +33,11 @@ const notDeployed = [
   'node/src/machines/not-deployed.ts',
   /a (?:command's type must be set|query's type must be get|watch has no field 'type')/,
 ] as const;
-const secretCases = ['testing/src/transport/cases/secret.ts', /clusterSecret/] as const;
+const identityCases = [
+  'testing/src/transport/cases/identity.ts',
+  /: b is at this address|listens at that address: b/,
+] as const;
+const secretCases = ['../tooling/vitest/transport-kit.ts', /clusterSecret/] as const;
 
 const rows: readonly Row[] = [
   // What the admin API tells the console and the command line about a cluster.
@@ -105,9 +109,10 @@ const rows: readonly Row[] = [
   ["<a watch> has no field '<type>'", 'kv/src/checks/fields.ts', ...notDeployed],
   ['raft recover -c FILE', operatorWords, 'node/src/member/advice.ts', ' -c FILE'],
 
-  // The conformance tests of stores and transports.
-  ['in use by another store', 'core/src/storage/errors.ts', 'testing/src/storage/cases/processes.ts', /in use/],
-  ['in use by another store', 'core/src/storage/errors.ts', 'testing/src/storage/cases/threads.ts', /in use/],
+  // The conformance tests of stores and transports. Released kits also match what is now in `tooling/`.
+  ['in use by another store', 'core/src/storage/errors.ts', '../tooling/vitest/store-kit.ts', /in use/],
+  ['<refused: b> is at this address, not', handshake, ...identityCases],
+  ['listens at that address: <b>', 'core/src/memory/transport.ts', ...identityCases],
   [
     'renewed its connection',
     'wire/src/transport/link.ts',

@@ -3,12 +3,12 @@ import * as security from '@raft/security';
 import { type TransportMatrix, transportMatrix } from '@raft/testing/transport';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { bytesInUse } from '../../packages/testing/src/transport/memory.ts';
-import { snapshotChunk } from '../../packages/testing/src/transport/messages.ts';
-import { TestCluster } from '../../packages/testing/src/transport/test-cluster.ts';
+import { heartbeat, snapshotChunk } from '../../packages/testing/src/transport/messages.ts';
+import { TestCluster, unhurried } from '../../packages/testing/src/transport/test-cluster.ts';
 import { steadyClock } from './steady-clock.ts';
 
-/** The groups of the kit that flood a connection, or that set a limit in real time. */
-const slowGroups = ['pressure', 'hostile bytes', 'dead connections'];
+/** The groups of the kit that flood a connection, or that wait in real time. */
+const slowGroups = ['pressure', 'hostile bytes', 'dead connections', 'at most once'];
 
 function ignoringStalls(transport) {
   const start = transport.start.bind(transport);
@@ -41,5 +41,19 @@ export function transportKit(name: string, create: TransportMatrix['create'], pa
     expect(bytesInUse() - before).toBeGreaterThan(20e6);
     proxy.cut();
     await expect.poll(() => bytesInUse() - before).toBeLessThan(10e6);
+  });
+
+  it.each([{ clusterSecret: 'another secret' }, {}])(`${name} names the option if a peer has %j`, async (settings) => {
+    const cluster = new TestCluster({ create }, {});
+    onTestFinished(() => cluster.close());
+    const nodes = [
+      await cluster.start('a', {}, { clusterSecret: 'the secret' }, unhurried),
+      await cluster.start('b', {}, settings, unhurried),
+    ];
+    for (const [from, to] of [nodes, nodes.toReversed()]) {
+      from.knows(to);
+      from.transport.send(to.id, heartbeat(1));
+      expect((await from.losesContact(to.id)).reason).toMatch(/clusterSecret/);
+    }
   });
 }

@@ -6,6 +6,7 @@ import { discoveryConformance } from '@raft/testing/discovery';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { runProgram, type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
 import { type ConsulDiscoveryOptions, consulDiscovery } from '../src/index.js';
 
@@ -38,7 +39,8 @@ describe.skipIf(missing !== undefined)('with a real Consul', () => {
     const serviceName = `raft-${randomUUID()}`;
     return { create: () => consulDiscovery({ url: consul.url, serviceName, ttlMs, ...options }) };
   };
-  discoveryConformance({ name: 'Consul', setup }, { describe, it });
+  const outage = () => consul.kill().then(() => () => consul.start());
+  discoveryConformance({ name: 'Consul', setup, outage, ttlMs }, kitRunner);
 
   selfRegistrationTests({ name: 'Consul', service: () => consul, ttlMs, setup });
 

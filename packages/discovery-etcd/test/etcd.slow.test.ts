@@ -4,6 +4,7 @@ import { Etcd3 } from 'etcd3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
+import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
 import { etcdDiscovery } from '../src/index.js';
 
@@ -21,7 +22,8 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
     const prefix = `/raft/${randomUUID()}/`;
     return { create: () => etcdDiscovery({ endpoints: [etcd.url], prefix, ttlMs, ...options }) };
   };
-  discoveryConformance({ name: 'etcd', setup }, { describe, it });
+  const outage = () => etcd.kill().then(() => () => etcd.start());
+  discoveryConformance({ name: 'etcd', setup, outage, ttlMs }, kitRunner);
 
   selfRegistrationTests({ name: 'etcd', service: () => etcd, ttlMs, setup });
 

@@ -1,7 +1,7 @@
 import { levelStorage } from '@raft/storage-level';
 import { storageConformance, storageKillTest } from '@raft/testing/storage';
 import { MemoryLevel } from 'memory-level';
-import { describe, it } from 'vitest';
+import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 import { rounds } from '../../../tooling/vitest/rounds.ts';
 import { childScript, storeKit } from '../../../tooling/vitest/store-kit.ts';
 import { levelSubject } from './support/subject.js';
@@ -12,7 +12,7 @@ storeKit(levelSubject('leveldb', script), 'all');
 storeKit(levelSubject('rocksdb', script), 'all');
 
 const sweeping = levelSubject('leveldb', childScript(new URL('./sweeping-child.ts', import.meta.url)));
-storageKillTest({ ...sweeping, name: 'levelStorage that frees space' }, { kills: rounds(24) }, { describe, it });
+storageKillTest({ ...sweeping, name: 'levelStorage that frees space' }, { kills: rounds(24) }, kitRunner);
 
 storageConformance<MemoryLevel>(
   {
@@ -21,5 +21,5 @@ storageConformance<MemoryLevel>(
     storage: (database) => levelStorage({ database }),
     teardown: () => {},
   },
-  { describe, it },
+  kitRunner,
 );

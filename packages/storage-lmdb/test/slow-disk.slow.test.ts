@@ -1,6 +1,7 @@
 import { Pace } from '@raft/core/storage';
 import { storageConformance } from '@raft/testing/storage';
-import { beforeEach, describe, it, vi } from 'vitest';
+import { beforeEach, vi } from 'vitest';
+import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 import { lmdbSubject } from './support/subject.js';
 
 beforeEach(() => void vi.spyOn(Pace.prototype, 'isQuick', 'get').mockReturnValue(false));
@@ -10,5 +11,5 @@ const { name, capabilities, ...subject } = lmdbSubject();
 const inDirectory = capabilities!.inDirectory!;
 storageConformance(
   { ...subject, name: `${name}, syncing in the thread pool,`, capabilities: { inDirectory } },
-  { describe, it },
+  kitRunner,
 );

@@ -1,6 +1,6 @@
 import { type DiscoveredNode, MemoryRegistry, memoryDiscovery } from '@raft/core';
 import { registryDiscovery } from '@raft/core/discovery';
-import { describe, it } from 'vitest';
+import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 import { discoveryConformance } from '../src/discovery/index.js';
 
 discoveryConformance(
@@ -11,7 +11,7 @@ discoveryConformance(
       return { create: () => memoryDiscovery({ registry }) };
     },
   },
-  { describe, it },
+  kitRunner,
 );
 
 /** An externally maintained registry. */
@@ -33,5 +33,5 @@ discoveryConformance(
       };
     },
   },
-  { describe, it },
+  kitRunner,
 );

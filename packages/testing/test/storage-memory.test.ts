@@ -2,7 +2,7 @@
 
 import { memoryStorage, type Storage } from '@raft/core';
 import { storageConformance } from '@raft/testing/storage';
-import { describe, it } from 'vitest';
+import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 
 storageConformance<Storage>(
   {
@@ -11,5 +11,5 @@ storageConformance<Storage>(
     storage: (place) => place,
     teardown: () => {},
   },
-  { describe, it },
+  kitRunner,
 );

@@ -1,5 +1,5 @@
 import { MemoryNetwork, memoryTransport } from '@raft/core';
-import { describe, it } from 'vitest';
+import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 import { transportConformance } from '../src/transport/index.js';
 
 transportConformance(
@@ -18,5 +18,5 @@ transportConformance(
       clusterSecret: false,
     },
   },
-  { describe, it },
+  kitRunner,
 );

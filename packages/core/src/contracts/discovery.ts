@@ -1,6 +1,8 @@
 /** A node's address, as listed in a registry. */
 export interface DiscoveredNode {
+  /** 1 to 128 characters of `A-Z a-z 0-9 . _ -`. */
   readonly id: string;
+  /** A host name, or an IPv4 or IPv6 address. */
   readonly address: string;
   readonly port: number;
   readonly metadata?: Readonly<Record<string, string>>;
@@ -42,6 +44,7 @@ export interface BootstrapRecord {
    * there is one.
    */
   read(): Promise<string | null>;
+  /** The record outlives this instance and its registration. The same UUID may be written again. */
   write(clusterUuid: string): Promise<void>;
 }
 
@@ -52,7 +55,8 @@ export type DiscoveryChange =
 
 /**
  * Finds the addresses of nodes. It never decides membership: only the replicated configuration does. An unavailable
- * registry is reported with `RAFT_DISCOVERY_UNAVAILABLE` and retried with backoff; the cluster is not affected.
+ * registry is reported with `RAFT_DISCOVERY_UNAVAILABLE` and retried with backoff; the cluster is not affected. The node
+ * repeats the failed call, also `start`, on the same instance.
  *
  * `discoveryConformance` of `@raft/testing/discovery` checks the rules below. If the registry is maintained externally,
  * like a DNS zone, `register` only tells the instance which entry is its own, and nothing is written or removed.
@@ -76,6 +80,9 @@ export interface Discovery {
    * The registered nodes, healthy or not, except this instance's own registration; `[]` for an empty registry. Another
    * process registered under the same id is included.
    *
+   * The list is complete, however many pages the registry needs for it. If it cannot be read, the call rejects: with an
+   * empty or partial list, new nodes can form a second cluster.
+   *
    * Each id appears once, in any order, even if two share an address. A healthy node is a plain object with exactly the
    * fields that were registered: none is added, not even as `undefined` or as empty `metadata`. A registry that cannot
    * store `metadata` omits it.
@@ -87,6 +94,9 @@ export interface Discovery {
    *
    * A watch ends without an error on `stop` or when `signal` aborts, even while it waits for a change. Several can run
    * at once, and a signal ends only its own. As with an async generator, a second iterator continues the same watch.
+   *
+   * An outage of the registry is no `removed`. The watch either continues after it, or ends or throws, and the node then
+   * begins another.
    */
   watch(options?: { readonly signal?: AbortSignal }): AsyncIterable<DiscoveryChange>;
   /** Describes the search, based on the latest response of the registry. */

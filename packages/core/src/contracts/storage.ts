@@ -38,13 +38,18 @@ export interface DiskSpace {
  * - Keys have 1 to 1,024 bytes; range bounds may be empty. Invalid arguments, and calls on a store that is not open, are
  *   rejected with `RAFT_STORAGE_UNAVAILABLE` and `retryable: false`, without any change.
  * - Operations take effect in the order they were issued, even if the caller does not await each.
- * - A batch is atomic, also across a crash.
+ * - A batch is atomic at any size, also across a crash. It can have 10,000 operations, and a value can have 16 MiB.
+ * - A write that a power cut has torn is not corruption: the store opens without it, and keeps the writes that follow.
+ * - A read gives exactly what was written, or rejects. A failure never passes for a missing record or a shorter range.
  * - The caller may reuse the arrays it passed in once the promise settles. Returned arrays belong to the caller, and
- *   later writes never change them.
+ *   later calls never change them.
  * - A write that fails with `RAFT_STORAGE_UNAVAILABLE` wrote nothing. Any other failure leaves the on-disk state unknown:
  *   the store then rejects every write with `RAFT_STORAGE_FAILED` until it is reopened.
  * - Opening a store that is already open, in any process, fails with `RAFT_STORAGE_UNAVAILABLE`. The lock must be one
- *   that the kernel releases when its holder dies.
+ *   that the kernel releases when its holder dies. A store that was rejected leaves the lock alone, also in `close`.
+ * - A closed store can be opened again, and then sees what others have written meanwhile.
+ *
+ * `@raft/testing/storage` checks these rules.
  */
 export interface Storage {
   /** Kind and location, such as `SQLite storage /data/node-1.db`. Used as the prefix of errors about its records. */
@@ -66,7 +71,7 @@ export interface Storage {
    * caller has dealt with the missing writes. The change is durable when the promise resolves.
    */
   acceptLoss?(): Promise<void>;
-  /** Waits for pending operations, then closes. Idempotent. */
+  /** Rejects new operations, waits for pending ones, then closes. Unsynced writes are kept. Idempotent. */
   close(): Promise<void>;
   /** The value at `key`, `undefined` when there is none. An empty value is a value. */
   get(key: Uint8Array): Promise<Uint8Array | undefined>;
@@ -75,7 +80,10 @@ export interface Storage {
   delete(key: Uint8Array, options?: WriteOptions): Promise<void>;
   /** Applies the operations in order, atomically. An empty batch with `sync` makes earlier writes durable. */
   batch(ops: readonly BatchOp[], options?: WriteOptions): Promise<void>;
-  /** The pairs with `start <= key < end`, ascending unless `reverse`; an empty or inverted range gives none. */
+  /**
+   * The pairs with `start <= key < end`, ascending unless `reverse`; an empty or inverted range gives none. The result is
+   * complete up to `limit`, however many pages a server needs for it: a node takes a short one for the end of its log.
+   */
   getRange(start: Uint8Array, end: Uint8Array, options?: RangeOptions): Promise<KeyValue[]>;
   /** Space on the store's disk, for the node's health. `diskSpaceAt(path)` implements it for a directory. */
   diskSpace?(): Promise<DiskSpace>;

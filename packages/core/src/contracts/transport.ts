@@ -15,6 +15,7 @@ export interface Sender {
   readonly id: string;
   /**
    * The opaque id of the sender's storage and current run, as stated in its handshake. See `LocalIdentity.incarnation`.
+   * It is that of the run that sent the message, so it must not be remembered by node id.
    */
   readonly incarnation: string;
 }
@@ -43,6 +44,7 @@ export interface TransportContext {
   /**
    * Messages to the peer were or may have been dropped; called at least once for every loss that is noticed. If another
    * node answers at the peer's address, `reason` contains `: ID is at this address`, from which discovery learns ids.
+   * The calls continue while messages are dropped, because they make the node try the peer's other addresses.
    */
   onUnreachable(peerId: string, reason: string): void;
   /**
@@ -99,11 +101,19 @@ export interface TransportStats {
 /**
  * Carries messages between nodes: at most once, and in order within a lane. Messages may be lost; consensus retries.
  *
- * - `send` never throws and never blocks. A message that cannot be sent is dropped and reported by `onUnreachable`. The
- *   queue of each peer and lane is bounded in bytes.
+ * - A message that may have arrived is never delivered again, not after a lost connection and not after a restart: a
+ *   forwarded write would be applied twice. Equal messages from two calls of `send` are two messages.
+ * - A message reaches only its addressee, with every field as it was sent. That includes optional fields, `null`, empty
+ *   values and all safe integers. Bytes arrive as a `Uint8Array` and blocks as an `EntryBlock`, and never change later.
+ * - `send` never throws, blocks or calls back. A message that cannot be sent is dropped and reported by `onUnreachable`.
+ *   The queue of each peer and lane is bounded in bytes, and a peer that does not read delays no other.
+ * - A peer is dialled for as long as there are messages for it. A connection that has silently died is replaced.
  * - A message is delivered only when both sides agree on protocol version, cluster id and each other's node id.
- * - Responses to a peer without a known address go to the address in its handshake.
- * - Hostile or corrupt input closes only the connection it came from, and the reason is logged.
+ * - Responses to a peer without a known address go to the address in its latest handshake.
+ * - Hostile or corrupt input closes only the connection it came from, and the reason is logged. A connection that
+ *   does not complete its handshake in time is closed too.
+ *
+ * `@raft/testing/transport` checks these rules.
  */
 export interface Transport {
   /** Maximum message size in bytes. A node whose commands would not fit rejects its options. Absent: no limit. */
@@ -117,10 +127,13 @@ export interface Transport {
    * Sends queued messages now, then calls `done`, synchronously or later. The node calls it before work that may block
    * the thread, such as a synchronous disk write, so that peers can work meanwhile. Absent: the transport decides when
    * to send.
+   *
+   * The node's writes wait for `done`. It is called exactly once, also if nothing is queued, and never waits for a peer.
    */
   flush?(done: () => void): void;
-  /** Makes a peer known, or changes its address. */
+  /** Makes a peer known, or changes its address. Also called before `start`, and again with the same address. */
   addPeer(peer: PeerAddress): void;
+  /** Forgets the address that `addPeer` gave. The peer may be added again. */
   removePeer(peerId: string): void;
   /** The address that peers dial. Available after `start`, also if port 0 was requested. */
   address(): { readonly address: string; readonly port: number };

@@ -5,7 +5,7 @@ import type { Storage } from '@raft/core';
 import { encryptedStorage } from '@raft/security';
 import { sqliteStorage } from '@raft/storage-sqlite';
 import { type StorageSubject, storageConformance, storageKillTest } from '@raft/testing/storage';
-import { describe, it } from 'vitest';
+import { kitRunner } from '../../../../tooling/vitest/kit-runner.ts';
 import { childScript } from '../../../../tooling/vitest/store-kit.ts';
 
 const key = 'ab'.repeat(32);
@@ -47,5 +47,5 @@ const changing = ((): StorageSubject<string> => {
     capabilities: { child: (path) => ({ script: script(), args: [path, ...next()] }) },
   };
 })();
-storageConformance(overFile, { describe, it });
-storageKillTest(changing, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? 8) }, { describe, it });
+storageConformance(overFile, kitRunner);
+storageKillTest(changing, { kills: Number(process.env.RAFT_STORAGE_KILLS ?? 8) }, kitRunner);

@@ -3,7 +3,8 @@
 import { memoryStorage, type Storage } from '@raft/core';
 import { encryptedStorage } from '@raft/security';
 import { type StorageSubject, storageConformance } from '@raft/testing/storage';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { kitRunner } from '../../../../tooling/vitest/kit-runner.ts';
 
 const key = 'ab'.repeat(32);
 
@@ -18,7 +19,7 @@ const overMemory: StorageSubject<Storage> = {
   timeoutMs,
 };
 
-storageConformance(overMemory, { describe, it });
+storageConformance(overMemory, kitRunner);
 
 it('reports the allocated space of its store, if that does, so that a node knows whether a copy fits', async () => {
   const store = Object.assign(memoryStorage(), { allocatedBytes: async () => 4_096 });

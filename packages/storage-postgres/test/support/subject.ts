@@ -21,6 +21,10 @@ export function postgresSubject(server: () => Service, script: () => string): St
     capabilities: {
       threads: true,
       child: (schema) => ({ script: script(), args: [dsn(), schema] }),
+      async outage() {
+        await server().halt();
+        return () => server().start();
+      },
       server: () => server().process?.pid ?? 0,
     },
     timeoutMs: 120_000,

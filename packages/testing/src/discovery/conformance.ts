@@ -1,37 +1,19 @@
-import type { DiscoveredNode, Discovery } from '@raft/core';
+import { type LeftOut, reportLeftOut } from '../kit/left-out.js';
+import { checkRule } from '../kit/rule.js';
+import { defaultPatienceMs } from '../kit/waiting.js';
 import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
-import { type Case, cases } from './cases.js';
+import type { Case, Need } from './cases/case.js';
+import { outageCases } from './cases/outage.js';
+import { pageCases } from './cases/pages.js';
+import { registrationCases } from './cases/registration.js';
+import { watchCases } from './cases/watching.js';
+import type { DiscoveryConformance, DiscoveryPlace } from './options.js';
+import { TestRegistry } from './test-registry.js';
 
-const timeoutMs = 60_000;
-
-/** An empty registry, and the means to use it. */
-export interface DiscoveryPlace {
-  /** Creates an unstarted discovery on this registry, as another process would. */
-  create(): Discovery;
-  /** Without the capability `register`: adds a node to the registry, or removes it. */
-  put?(node: DiscoveredNode): void | Promise<void>;
-  remove?(id: string): void | Promise<void>;
-}
-
-/** What a registry supports. Tests of unsupported features are left out. */
-export interface DiscoveryCapabilities {
-  /** Nodes register themselves. False: the registry is maintained externally, like a DNS zone. Default true. */
-  readonly register?: boolean;
-  /** It keeps `DiscoveredNode.metadata`. Default true. */
-  readonly metadata?: boolean;
-}
-
-export interface DiscoveryConformance {
-  /** Appears in the names of the tests. */
-  readonly name: string;
-  readonly capabilities?: DiscoveryCapabilities;
-  setup(): DiscoveryPlace | Promise<DiscoveryPlace>;
-  /** Called after each test, when everything that was created is stopped. */
-  teardown?(place: DiscoveryPlace): void | Promise<void>;
-}
+const cases: readonly Case[] = [...registrationCases, ...watchCases, ...pageCases, ...outageCases];
 
 /**
- * Defines the tests that every `Discovery` passes.
+ * Defines the tests that every `Discovery` passes. It lists the checks that it leaves out as skipped tests.
  *
  *     import { describe, it } from 'vitest';
  *
@@ -41,56 +23,33 @@ export interface DiscoveryConformance {
  *     };
  *     discoveryConformance({ name: 'memory', setup }, { describe, it });
  */
-export function discoveryConformance(options: DiscoveryConformance, runner: TestRunner = nodeTestRunner): void {
+export function discoveryConformance<Place extends DiscoveryPlace = DiscoveryPlace>(
+  options: DiscoveryConformance<Place>,
+  runner: TestRunner = nodeTestRunner,
+): void {
   const { describe, it } = runner;
+  const { patienceMs = defaultPatienceMs, ttlMs = 0 } = options;
+  const timeoutMs = 60_000 + 4 * patienceMs + 2 * ttlMs;
   describe(`${options.name} conforms to the discovery contract`, () => {
-    const { capabilities = {} } = options;
-    const suits = ({ needs }: Case): boolean => needs === undefined || capabilities[needs] !== false;
-    for (const test of cases.filter(suits)) it(test.name, () => runCase(test, options), timeoutMs);
+    const leftOut: LeftOut[] = [];
+    for (const test of cases) {
+      const remedy = test.needs && remedyFor(test.needs, options);
+      if (remedy === undefined) it(test.name, () => runCase(test, options), timeoutMs);
+      else leftOut.push({ check: test.name, remedy });
+    }
+    reportLeftOut(runner, () => leftOut);
   });
 }
 
-async function runCase(test: Case, { setup, teardown }: DiscoveryConformance): Promise<void> {
-  const place = await setup();
-  const made: Discovery[] = [];
-  const start = async (): Promise<Discovery> => {
-    const discovery = place.create();
-    made.push(discovery);
-    await discovery.start();
-    return announcedBy(place, discovery);
-  };
-  try {
-    await test.run(start);
-  } finally {
-    await close(made).finally(() => teardown?.(place));
-  }
+/** How to meet the need; undefined if it is met. */
+function remedyFor(need: Need, options: DiscoveryConformance): string | undefined {
+  if (need === 'outage' || need === 'ttlMs') return options[need] === undefined ? `set the option ${need}` : undefined;
+  return options.capabilities?.[need] === false ? `turn on capabilities.${need}` : undefined;
 }
 
-/** Wraps a discovery that cannot register, so that the test registers the node for it. */
-function announcedBy(place: DiscoveryPlace, discovery: Discovery): Discovery {
-  const { put, remove } = place;
-  if (put === undefined || remove === undefined) return discovery;
-  let self: string | undefined;
-  return {
-    start: () => discovery.start(),
-    stop: () => discovery.stop(),
-    getNodes: () => discovery.getNodes(),
-    watch: (options) => discovery.watch(options),
-    async register(node) {
-      await discovery.register(node);
-      self = node.id;
-      await put.call(place, node);
-    },
-    async unregister() {
-      if (self !== undefined) await remove.call(place, self);
-      self = undefined;
-      await discovery.unregister();
-    },
-  };
-}
-
-/** Stops all of them, even if one fails. */
-async function close(made: readonly Discovery[]): Promise<void> {
-  const stopped = await Promise.allSettled(made.map((discovery) => discovery.stop()));
-  for (const one of stopped) if (one.status === 'rejected') throw one.reason;
+async function runCase(test: Case, options: DiscoveryConformance): Promise<void> {
+  const place = await options.setup();
+  const registry = new TestRegistry(place, options);
+  const run = () => test.run(() => registry.start(), registry);
+  await checkRule(test.name, run, () => registry.close().finally(() => options.teardown?.(place)));
 }

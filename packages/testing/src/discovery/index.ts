@@ -1,6 +1,2 @@
-export {
-  type DiscoveryCapabilities,
-  type DiscoveryConformance,
-  type DiscoveryPlace,
-  discoveryConformance,
-} from './conformance.js';
+export { discoveryConformance } from './conformance.js';
+export type { DiscoveryCapabilities, DiscoveryConformance, DiscoveryPlace } from './options.js';

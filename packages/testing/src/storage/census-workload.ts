@@ -49,7 +49,7 @@ export async function batchesIn(store: Storage): Promise<number> {
   const expected = stateAfter(count);
   const isSame =
     pairs.length === expected.size && pairs.every(({ key, value }) => expected.get(hex(key)) === hex(value));
-  assert.ok(isSame, `the records are not those of ${count} batches`);
+  assert.ok(isSame, `the records are not those of ${count} complete batches`);
   return count;
 }
 

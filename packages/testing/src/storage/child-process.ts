@@ -3,7 +3,7 @@ import { createInterface } from 'node:readline';
 import type { ChildScript } from './subject.js';
 
 /** The child's task; see child.ts. */
-export type ChildTask = 'census' | 'hold' | 'kill' | 'leave' | 'trace';
+export type ChildTask = 'census' | 'hold' | 'kill' | 'large' | 'leave' | 'trace';
 
 /** The environment variable that passes the task. */
 export const taskVariable = 'RAFT_STORAGE_TASK';

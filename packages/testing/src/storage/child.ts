@@ -4,11 +4,10 @@ import { parentPort } from 'node:worker_threads';
 import { RaftError, type Storage } from '@raft/core';
 import { writeCensusBatches } from './census-workload.js';
 import { type ChildTask, taskVariable } from './child-process.js';
-import { bytes, numbered } from './fixture.js';
+import { bytes } from './fixture.js';
 import { assertCompleteBatches, batchOf, isSynced } from './kill-workload.js';
-
-/** Synced batches that the child writes under the trace. */
-export const tracedBatches = 25;
+import { largeBatch } from './large-batch.js';
+import { tracedWrites } from './sync-workload.js';
 
 const standardOutput = 1;
 
@@ -54,17 +53,26 @@ async function writeUntilKilled(storage: Storage): Promise<void> {
   }
 }
 
-/**
- * Writes synced batches in sequence. Every second one changes nothing, and must still sync the unsynced write before
- * it.
- */
+/** Writes batches of 5 MB until it is killed, and prints how many milliseconds each took. */
+async function writeLargeBatches(storage: Storage): Promise<void> {
+  const even = largeBatch(0, 2_000);
+  const odd = largeBatch(1, 2_000);
+  await storage.open();
+  await storage.batch(even, { sync: true });
+  for (let n = 1; ; n++) {
+    const start = performance.now();
+    // Unsynced, because a kill during the sync would find the batch complete.
+    await storage.batch(n % 2 === 0 ? even : odd);
+    print(`took ${performance.now() - start}`);
+    await nextTurn();
+  }
+}
+
 async function writeUnderTrace(storage: Storage): Promise<void> {
   await storage.open();
   print('open');
-  for (let n = 0; n < tracedBatches; n++) {
-    const changesNothing = n % 2 === 1;
-    await storage.set(numbered('n', n), bytes('value'), { sync: !changesNothing });
-    if (changesNothing) await storage.delete(bytes('not there'), { sync: true });
+  for (const [n, { write }] of tracedWrites.entries()) {
+    await write(storage, n);
     print(`ack ${n}`);
   }
   await storage.close();
@@ -81,6 +89,7 @@ const tasks: Readonly<Record<ChildTask, (storage: Storage) => Promise<void>>> = 
   census: writeForCensus,
   hold,
   kill: writeUntilKilled,
+  large: writeLargeBatches,
   leave,
   trace: writeUnderTrace,
 };

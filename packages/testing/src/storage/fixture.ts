@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { type BatchOp, type KeyValue, RaftError, type RaftErrorCode, type Storage } from '@raft/core';
-import type { StorageSubject } from './subject.js';
+import { defaultTimeoutMs, type StorageSubject } from './subject.js';
 
 /** The context of a case: an open store in its own location. */
 export interface CaseContext<Place = unknown> {
@@ -8,12 +8,16 @@ export interface CaseContext<Place = unknown> {
   readonly place: Place;
   /** Another store over the same place, not open. */
   readonly another: () => Storage;
+  /** How long to wait for a call that may hang: half of the test's timeout. */
+  readonly patienceMs: number;
 }
 
 export type CaseBody<Place = unknown> = (context: CaseContext<Place>) => Promise<void>;
 
 /** Defines one case. */
 export type DefineCase = (name: string, run: CaseBody) => void;
+
+const longestTimerMs = 2 ** 31 - 1;
 
 /** Runs `body` with an open store in a new place, and cleans up. */
 export async function withStore<Place>(subject: StorageSubject<Place>, body: CaseBody<Place>): Promise<void> {
@@ -22,12 +26,23 @@ export async function withStore<Place>(subject: StorageSubject<Place>, body: Cas
     const store = subject.storage(place);
     await store.open();
     try {
-      await body({ store, place, another: () => subject.storage(place) });
+      const patienceMs = Math.min(subject.timeoutMs || defaultTimeoutMs, longestTimerMs) / 2;
+      await body({ store, place, patienceMs, another: () => subject.storage(place) });
     } finally {
       await store.close();
     }
   } finally {
     await subject.teardown(place);
+  }
+}
+
+/** Opens the store, uses it, and closes it. */
+export async function whileOpen<T>(store: Storage, use: (store: Storage) => Promise<T>): Promise<T> {
+  await store.open();
+  try {
+    return await use(store);
+  } finally {
+    await store.close();
   }
 }
 

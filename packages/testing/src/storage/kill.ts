@@ -1,13 +1,16 @@
 import assert from 'node:assert/strict';
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises';
+import { messageOf } from '../kit/rule.js';
 import { StorageProcess } from './child-process.js';
+import { killedSubjects } from './coverage.js';
 import { randomNumbers } from './fixture.js';
 import { assertCompleteBatches, isSynced } from './kill-workload.js';
+import { killDuringLargeBatch } from './large-kills.js';
 import { nodeTestRunner, type TestRunner } from './runner.js';
 import { type ChildScript, defaultTimeoutMs, type StorageSubject } from './subject.js';
 
 export interface KillOptions {
-  /** How often the process is killed. Default 8. */
+  /** How often the process is killed. As many kills again, but at most 16, are aimed at large batches. Default 8. */
   readonly kills?: number;
   /** Determines when the kills happen; printed on failure. Default: random. */
   readonly seed?: number;
@@ -78,16 +81,11 @@ class ExpectedBatches {
   }
 }
 
-/**
- * Repeatedly kills a writing process. Each new process verifies that the store holds only complete batches, in order,
- * including every one that was synced and acknowledged. Needs `capabilities.child`. Rejects on a violation.
- */
-export async function runStorageKills<Place>(
+async function killRepeatedly<Place>(
   subject: StorageSubject<Place>,
-  { kills = 8, seed = Date.now() % 1_000_000 }: KillOptions = {},
+  child: (place: Place) => ChildScript,
+  { kills, seed }: Required<KillOptions>,
 ): Promise<KillReport> {
-  const child = subject.capabilities?.child;
-  assert.ok(child !== undefined, 'the kill test needs capabilities.child');
   const random = randomNumbers(seed);
   const promises = new ExpectedBatches();
   const place = await subject.setup();
@@ -107,10 +105,32 @@ export async function runStorageKills<Place>(
       await storage.close();
     }
   } catch (error) {
-    throw new Error(`at kill ${kill} of ${kills} (seed ${seed})`, { cause: error });
+    throw new Error(`at kill ${kill} of ${kills} (seed ${seed}): ${messageOf(error)}`, { cause: error });
   } finally {
     await subject.teardown(place);
   }
+}
+
+const maxLargeKills = 16;
+
+/**
+ * Repeatedly kills a writing process. Each new process verifies that the store holds only complete batches, in order,
+ * including every one that was synced and acknowledged. Needs `capabilities.child`. Rejects on a violation.
+ */
+export async function runStorageKills<Place>(
+  subject: StorageSubject<Place>,
+  { kills = 8, seed = Date.now() % 1_000_000 }: KillOptions = {},
+): Promise<KillReport> {
+  const child = subject.capabilities?.child;
+  assert.ok(child !== undefined, 'the kill test needs capabilities.child');
+  const report = await killRepeatedly(subject, child, { kills, seed });
+  const largeKills = Math.min(kills, maxLargeKills);
+  for (let kill = 0; kill < largeKills; kill++) {
+    await killDuringLargeBatch(subject, child, (kill + 0.5) / largeKills).catch((cause: unknown) => {
+      throw new Error(`at a kill during a large batch: ${messageOf(cause)}`, { cause });
+    });
+  }
+  return report;
 }
 
 /** Defines `runStorageKills` as a test. */
@@ -120,13 +140,14 @@ export function storageKillTest<Place>(
   runner: TestRunner = nodeTestRunner,
 ): void {
   const { kills = 8 } = options;
+  killedSubjects.add(subject);
   runner.describe(`${subject.name}: killed while it writes`, () => {
     runner.it(
       `${kills} kills leave only complete batches, including every acknowledged one`,
       async () => {
         await runStorageKills(subject, options);
       },
-      (subject.timeoutMs ?? defaultTimeoutMs) + kills * 2000,
+      (subject.timeoutMs ?? defaultTimeoutMs) + kills * 2000 + Math.min(kills, maxLargeKills) * 30_000,
     );
   });
 }

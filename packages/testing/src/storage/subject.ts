@@ -18,7 +18,7 @@ export interface StorageLayout {
   readonly commitBytes?: number;
 }
 
-/** Optional capabilities. Omitted ones are not tested. */
+/** Optional capabilities. `storageConformance` lists the checks of omitted ones as skipped tests. */
 export interface StorageCapabilities<Place> {
   /** Other processes can open the place: tests the lock, and what survives a killed process. */
   child?(place: Place): ChildScript;
@@ -32,6 +32,13 @@ export interface StorageCapabilities<Place> {
   files?(place: Place): readonly string[];
   /** The store notices lost writes: tests flipped bits and truncations in every file, and torn writes. */
   layout?(place: Place): StorageLayout;
+  /** Tests only torn writes, for a store in files that does not notice lost writes. Default: `layout`. */
+  tornWrites?(place: Place): StorageLayout;
+  /**
+   * Makes the store's server unavailable, and returns a function that brings it back with its data: tests that no
+   * failure passes for a missing record or a successful write.
+   */
+  outage?(place: Place): (() => unknown) | Promise<() => unknown>;
 }
 
 /** Describes a storage implementation to the kit. A `Place` is a store's location. */

@@ -6,7 +6,7 @@ export interface TransportSettings {
   readonly port: number;
   /** The largest message to send and to accept, where the transport has such a limit. */
   readonly maxMessageBytes: number;
-  /** The node that will start the transport, for choosing its certificate. */
+  /** The node that will start the transport, for choosing its certificate. One test has other ids than `a`, `b` and `c`: `create` may throw for them. */
   readonly nodeId: string;
   /** Only in tests that need `certificates`. Undefined: none, also where others have them. */
   readonly tls?: TlsOptions | undefined;
@@ -24,7 +24,7 @@ export interface TransportFixture {
   close?(): Promise<void>;
 }
 
-/** Optional capabilities of a transport. All default to true. */
+/** Optional capabilities of a transport. All default to true. The tests of those that are off are listed as skipped. */
 export interface TransportCapabilities {
   /** Nodes are dialled over TCP at `address()`, so a proxy or any other client can connect. */
   readonly tcp: boolean;
@@ -55,4 +55,6 @@ export interface TransportConformance {
   certificates?(): Promise<TestCertificates>;
   /** Scales the number of hostile connections and corrupt streams: 1 for a quick run, 10 for a long one. Default 1. */
   readonly effort?: number;
+  /** How long to wait for something that must happen, such as a delivery. Default 30,000. */
+  readonly patienceMs?: number;
 }

@@ -1,4 +1,5 @@
 import type { Transport } from '@raft/core';
+import { withoutLeftOut } from '../kit/left-out.js';
 import { nodeTestRunner, type TestRunner } from '../storage/runner.js';
 import { type CertificateTools, makeCertificates } from './certificates.js';
 import { transportConformance } from './conformance.js';
@@ -45,10 +46,13 @@ export function transportMatrix(options: TransportMatrix, runner: TestRunner = n
       return { create: (settings: TransportSettings) => create({ compression, ...protect(settings), ...settings }) };
     };
     const title = `${name} ${protection}${enabled ? ', with compression' : ''}`;
-    // The TLS and secret cases set their own options, so they run only once.
+    // The TLS and secret cases set their own options, so they run only once, and the matrix leaves nothing out.
     const isFirst = protection === 'plain' && !enabled;
     const capabilities = { clusterSecret: isFirst };
-    transportConformance({ name: title, setup, capabilities, effort, ...(isFirst && { certificates }) }, runner);
+    transportConformance(
+      { name: title, setup, capabilities, effort, ...(isFirst && { certificates }) },
+      withoutLeftOut(runner),
+    );
   }
 }
 

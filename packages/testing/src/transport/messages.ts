@@ -1,4 +1,4 @@
-import { type Configuration, EntryBlock, type Message, type MessageType } from '@raft/core';
+import { type Configuration, EntryBlock, type Lane, type Message, type MessageType } from '@raft/core';
 
 const times = { clusterTime: 1_234.5, wallTime: 1_700_000_000_000 };
 
@@ -15,14 +15,31 @@ function block(firstIndex: number, count: number): EntryBlock {
   return EntryBlock.encode(firstIndex, 7, times, proposals);
 }
 
-const configuration: Configuration = {
+/** `T` with every optional field, at any depth. In a list, the first item has them. */
+type Complete<T> = T extends Uint8Array | EntryBlock | string | number | boolean
+  ? T
+  : T extends readonly (infer Item)[]
+    ? readonly [Complete<Item>, ...Item[]]
+    : { readonly [Key in keyof T]-?: Complete<NonNullable<T[Key]>> };
+
+const configuration: Complete<Configuration> = {
   members: [
-    { id: 'a', address: '10.0.0.1', port: 7000, incarnation: 'i1', metadata: { zone: 'east', Ünïcode: '✓' } },
+    {
+      id: 'a',
+      address: '10.0.0.1',
+      port: 7000,
+      incarnation: 'i1',
+      metadata: { zone: 'east', Ünïcode: '✓' },
+      promote: true,
+    },
     { id: 'b', address: '::1', port: 7001, incarnation: '' },
+    { id: 'c', address: 'c.example', port: 7002, incarnation: 'i3' },
   ],
-  voters: ['a', 'b'],
-  oldVoters: ['a'],
-  learners: [],
+  voters: ['b', 'c'],
+  oldVoters: ['b'],
+  learners: ['a'],
+  removed: ['d'],
+  origin: '6f1c0b52-7d0e-4a43-9a55-3c1f8e2b9d70',
 };
 
 const big = Number.MAX_SAFE_INTEGER;
@@ -39,6 +56,7 @@ export const sampleMessages: { readonly [T in MessageType]: Extract<Message, { t
     commit: 2 ** 33,
     round: 12,
     blocks: [block(2 ** 40 + 1, 3), block(2 ** 40 + 4, 1)],
+    isCommitOnly: true,
   },
   appendResponse: {
     type: 'appendResponse',
@@ -49,7 +67,7 @@ export const sampleMessages: { readonly [T in MessageType]: Extract<Message, { t
     hintIndex: 3,
     hintTerm: 2,
   },
-  heartbeatRequest: { type: 'heartbeatRequest', term: 9, commit: 8, round: 7 },
+  heartbeatRequest: { type: 'heartbeatRequest', term: 9, commit: 8, round: 7, waivesLease: true },
   heartbeatResponse: { type: 'heartbeatResponse', term: 9, round: 7, stickinessMs: 1_000 },
   snapshotRequest: {
     type: 'snapshotRequest',
@@ -97,7 +115,7 @@ export const sampleMessages: { readonly [T in MessageType]: Extract<Message, { t
     proposal: { id: 'p-1', members: configuration.members },
     peers: ['a', 'b'],
   },
-};
+} satisfies { readonly [T in MessageType]: Complete<Extract<Message, { type: T }>> };
 
 /** A snapshot chunk with `size` bytes of payload, identified by its round. */
 export function snapshotChunk(round: number, size: number): Message {
@@ -107,8 +125,17 @@ export function snapshotChunk(round: number, size: number): Message {
 }
 
 export function heartbeat(round: number): Message {
-  return { ...sampleMessages.heartbeatRequest, round };
+  return { type: 'heartbeatRequest', term: 9, commit: 8, round };
 }
+
+export const lanes: readonly Lane[] = ['control', 'log', 'snapshot'];
+
+/** A small message of each lane, identified by its round. */
+export const messageIn: Readonly<Record<Lane, (round: number) => Message>> = {
+  control: heartbeat,
+  log: (round) => ({ ...sampleMessages.appendResponse, round }),
+  snapshot: (round) => snapshotChunk(round, 10),
+};
 
 /** A message, or a part of one, with its bytes spelled out, so that a view compares equal to a copy. */
 export function plain(value: unknown): unknown {

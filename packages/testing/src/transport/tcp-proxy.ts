@@ -62,6 +62,11 @@ export class TcpProxy {
     for (const socket of this.sockets) this.vanished.add(socket);
   }
 
+  /** Silently drops what the target sends on the current connections. What clients send still arrives. */
+  dropReplies(): void {
+    for (const upstream of this.clients.values()) this.vanished.add(upstream);
+  }
+
   /** As `vanish`, for the one connection on which most bytes arrive during `work`. */
   async vanishBusiest(work: () => Promise<void>): Promise<void> {
     const before = new Map([...this.clients.keys()].map((client) => [client, client.bytesRead]));

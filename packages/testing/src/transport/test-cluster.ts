@@ -1,4 +1,6 @@
+import assert from 'node:assert/strict';
 import type { LocalIdentity } from '@raft/core';
+import { defaultPatienceMs, eventually, within } from '../kit/waiting.js';
 import type { TestCertificates } from './certificates.js';
 import type { TransportConformance, TransportFixture, TransportSettings } from './fixture.js';
 import { RecordingLogger } from './recording-logger.js';
@@ -13,20 +15,25 @@ export const maxCommandBytes = 100_000;
 
 type Timing = Pick<TestNodeOptions, 'maxReconnectDelayMs'>;
 
+/** For a test that blocks both nodes. With the kit's short timeouts, a busy machine would make a connection look dead. */
+export const unhurried: Timing = { maxReconnectDelayMs: 10_000 };
+
 /** The nodes of one test. */
 export class TestCluster {
   /** What the nodes have logged. */
   readonly logger = new RecordingLogger();
   /** See `TransportConformance.effort`. */
   readonly effort: number;
+  private readonly patienceMs: number;
   private readonly nodes: TestNode[] = [];
   private readonly others: { close(): Promise<void> }[] = [];
 
   constructor(
     private readonly fixture: TransportFixture,
-    private readonly options: Pick<TransportConformance, 'certificates' | 'effort'>,
+    private readonly options: Pick<TransportConformance, 'certificates' | 'effort' | 'patienceMs'>,
   ) {
     this.effort = options.effort ?? 1;
+    this.patienceMs = options.patienceMs ?? defaultPatienceMs;
   }
 
   /** Only for cases that need `certificates`. */
@@ -44,7 +51,12 @@ export class TestCluster {
   ): TestNode {
     const transport = this.fixture.create({ port: 0, maxMessageBytes, nodeId, ...settings });
     const whole = { clusterId: 'kit', nodeId, incarnation: `data of ${nodeId}`, ...identity };
-    const node = new TestNode(whole, transport, { logger: this.logger, maxCommandBytes, ...timing });
+    const node = new TestNode(whole, transport, {
+      logger: this.logger,
+      patienceMs: this.patienceMs,
+      maxCommandBytes,
+      ...timing,
+    });
     this.nodes.push(node);
     return node;
   }
@@ -58,6 +70,26 @@ export class TestCluster {
     const node = this.make(nodeId, identity, settings, timing);
     await node.start();
     return node;
+  }
+
+  /** Stops the node, and starts another run of it at the same address. */
+  async restart(node: TestNode, identity: Partial<LocalIdentity> = {}): Promise<TestNode> {
+    const { port } = node.transport.address();
+    await this.stop(node);
+    return this.start(node.id, { incarnation: `${node.identity.incarnation}, restarted`, ...identity }, { port });
+  }
+
+  /** Waits for `condition`, or fails with `rule`. */
+  eventually(condition: () => boolean, rule: string): Promise<void> {
+    return eventually(this.patienceMs, condition, rule);
+  }
+
+  /** Asserts that what `sender` has sent to `receiver` is reported as lost, and not delivered. */
+  async assertRejected(sender: TestNode, receiver: TestNode): Promise<void> {
+    const isDelivered = () => receiver.received.some(({ from }) => from.id === sender.id);
+    const isReported = () => sender.reachability.some(({ reachable }) => !reachable);
+    await this.eventually(() => isDelivered() || isReported(), 'onUnreachable must report a rejected message');
+    assert.ok(!isDelivered(), 'a message was delivered that the handshake must reject');
   }
 
   /** Two nodes that know each other. */
@@ -84,9 +116,13 @@ export class TestCluster {
   }
 
   async close(): Promise<void> {
-    const stopped = await Promise.allSettled(this.nodes.map((node) => node.stop()));
+    const stopped = await Promise.allSettled(this.nodes.map((node) => this.stop(node)));
     const closed = await Promise.allSettled(this.others.map((other) => other.close()));
     await this.fixture.close?.();
     for (const one of [...stopped, ...closed]) if (one.status === 'rejected') throw one.reason;
+  }
+
+  private stop(node: TestNode): Promise<void> {
+    return within(this.patienceMs, node.stop(), 'stop must close every connection, and not wait for a peer');
   }
 }

@@ -33,6 +33,8 @@ export interface TestNodeOptions {
   readonly maxReconnectDelayMs?: number;
   /** Default: no limit is advertised. */
   readonly maxCommandBytes?: number;
+  /** How long `until` waits. Default 30,000. */
+  readonly patienceMs?: number;
 }
 
 /** How often a test repeats a message that may be lost, as consensus repeats its heartbeats. */
@@ -84,17 +86,17 @@ export class TestNode {
   }
 
   until(condition: () => boolean, what: string): Promise<void> {
-    return this.changed.until(condition, `${this.id}: ${what}`);
+    return this.changed.until(condition, `${this.id}: ${what}`, this.options.patienceMs);
   }
 
   async receives(count: number): Promise<readonly Received[]> {
-    await this.until(() => this.received.length >= count, `${count} messages, ${this.received.length} are here`);
+    await this.until(() => this.received.length >= count, `the delivery of ${count} messages`);
     return this.received;
   }
 
   async losesContact(peerId: string): Promise<Reachability> {
     const find = () => this.reachability.find((event) => event.peerId === peerId && !event.reachable);
-    await this.until(() => find() !== undefined, `${peerId} reported unreachable`);
+    await this.until(() => find() !== undefined, `onUnreachable for ${peerId}, which must report every loss`);
     return find()!;
   }
 

@@ -15,6 +15,11 @@ export interface EntranceOptions {
    * ten times a second. Default: unlimited.
    */
   readonly maxStrangerBytes?: number;
+  /**
+   * Closes a connection that is still unidentified after this time; pass `settings.connectionTimeoutMs`. A carrier needs
+   * it if it reads from a socket before it calls `accept`, as for an HTTP upgrade. Default: no limit.
+   */
+  readonly admitTimeoutMs?: number;
 }
 
 /** How often unidentified connections are checked. */
@@ -115,7 +120,13 @@ export class Entrance {
     const remote = remoteOf(socket);
     this.unidentified.set(remote, socket);
     if (this.options.maxStrangerBytes !== undefined) this.checkUnidentified(this.options.maxStrangerBytes);
+    const { admitTimeoutMs } = this.options;
+    const expire = (): void => {
+      if (this.unidentified.get(remote) === socket) socket.destroy();
+    };
+    const deadline = admitTimeoutMs === undefined ? undefined : this.context.clock.setTimer(expire, admitTimeoutMs);
     socket.once('close', () => {
+      deadline?.cancel();
       if (this.unidentified.get(remote) === socket) this.unidentified.delete(remote);
     });
   }

@@ -101,4 +101,23 @@ export function batchCases(test: DefineCase): void {
     assert.equal(pairs.length, 2500);
     assert.equal(shown(pairs.slice(0, 1))[0]?.split('=')[1], '7500');
   });
+
+  test('a long batch whose last step is invalid is rejected entirely', async ({ store }) => {
+    const ops = Array.from({ length: 10_000 }, (_, n) => set(numbered('n', n)));
+    await refusal(store.batch([...ops, set(new Uint8Array(0))]));
+    const { length } = await contents(store);
+    assert.ok(length === 0, `a batch must be atomic at any size, but ${length} of its steps took effect`);
+  });
+
+  test('get sees each kind of step, also for a key that was read before', async ({ store }) => {
+    const read = async (): Promise<number | undefined> => (await store.get(bytes('b')))?.[0];
+    for (const removal of [remove('b'), removeRange('a', 'c')]) {
+      for (const n of [1, 2]) {
+        await store.batch([set(bytes('b'), bytes(n))]);
+        assert.equal(await read(), n);
+      }
+      await store.batch([removal]);
+      assert.equal(await read(), undefined, `get finds a key after its ${removal.type}`);
+    }
+  });
 }

@@ -11,7 +11,9 @@ export function censusCases<Place>({ it }: TestRunner, subject: StorageSubject<P
   const corrupt = async (): Promise<void> => {
     assert.deepEqual((await runStorageCensus(subject, { after, copies: 10 })).failures, []);
   };
-  it('a flipped bit, a truncation or a missing file is harmless or reported', corrupt, timeoutMs);
+  if (capabilities?.layout !== undefined) {
+    it('a flipped bit, a truncation or a missing file is harmless or reported', corrupt, timeoutMs);
+  }
   const tear = async (): Promise<void> => assert.deepEqual((await runTornWrites(subject, { cuts: 6 })).failures, []);
   it('a write that a power cut has torn is not corruption', tear, timeoutMs);
 }

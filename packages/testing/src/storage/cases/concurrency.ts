@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { bytes, contents, type DefineCase, everything, set, shown } from '../fixture.js';
+import { assertSameBytes, bytes, contents, type DefineCase, everything, set, shown, whileOpen } from '../fixture.js';
 
 /** Operations that are issued one after another take effect in that order, awaited or not. */
 export function concurrencyCases(test: DefineCase): void {
@@ -75,5 +75,12 @@ export function concurrencyCases(test: DefineCase): void {
     } finally {
       await reopened.close();
     }
+  });
+
+  test('a small write does not overtake a large one, also in what is reopened', async ({ store, another }) => {
+    await Promise.all([store.set(bytes('a'), new Uint8Array(1_000_000)), store.set(bytes('a'), bytes('1'))]);
+    assertSameBytes(await store.get(bytes('a')), bytes('1'), 'the later value');
+    await store.close();
+    assertSameBytes(await whileOpen(another(), (reopened) => reopened.get(bytes('a'))), bytes('1'), 'after reopening');
   });
 }

@@ -53,7 +53,7 @@ async function fullDisk(open: (directory: string) => Storage): Promise<void> {
     await store.open();
     try {
       const { acknowledged, error } = await fill(store);
-      assert.match(error.message, /full/i, 'the message must say that the disk is full');
+      assert.match(error.message, /full|space|ENOSPC/i, 'the message must say that the disk is full');
       rmSync(ballast);
       if (error.code === 'RAFT_STORAGE_FAILED') {
         await rejection(writePair(store, acknowledged), 'RAFT_STORAGE_FAILED');

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import type { Storage } from '@raft/core';
-import { bytes, contents, type DefineCase, everything, refusal, rejection, set } from '../fixture.js';
+import { within } from '../../kit/waiting.js';
+import { bytes, contents, type DefineCase, everything, refusal, rejection, set, whileOpen } from '../fixture.js';
 
 /** Asserts that a store that is not open rejects every operation. */
 async function assertRefusesAll(store: Storage): Promise<void> {
@@ -80,10 +81,12 @@ export function lifecycleCases(test: DefineCase): void {
   test('a second store on the same location is rejected, and opens once the first is closed', async ({
     store,
     another,
+    patienceMs,
   }) => {
     await store.set(bytes('a'), bytes('1'), { sync: true });
     const second = another();
-    await rejection(second.open(), 'RAFT_STORAGE_UNAVAILABLE');
+    const refused = rejection(second.open(), 'RAFT_STORAGE_UNAVAILABLE');
+    await within(patienceMs, refused, 'open must reject a store that is in use, and not wait for its lock');
     await store.set(bytes('b'), bytes('2'), { sync: true });
     await store.close();
     await second.open();
@@ -94,9 +97,41 @@ export function lifecycleCases(test: DefineCase): void {
     }
   });
 
-  test('of two stores opened at the same time, one is rejected', async ({ store, another }) => {
+  test('of two stores opened at the same time, one is rejected', async ({ store, another, patienceMs }) => {
     await store.close();
-    const results = await Promise.allSettled([store.open(), another().open()]);
+    const second = another();
+    const opening = Promise.allSettled([store.open(), second.open()]);
+    const results = await within(patienceMs, opening, 'open must not wait for the lock');
+    await second.close();
     assert.deepEqual(results.map(({ status }) => status).sort(), ['fulfilled', 'rejected']);
+  });
+
+  test('a store that was rejected and closed leaves the lock with its holder', async ({
+    store,
+    another,
+    patienceMs,
+  }) => {
+    const second = another();
+    const assertRejected = async (): Promise<void> => {
+      await within(patienceMs, rejection(second.open(), 'RAFT_STORAGE_UNAVAILABLE'), 'open must not wait for the lock');
+    };
+    await assertRejected();
+    await second.close();
+    // Where both wrap one object in memory, that has closed the holder.
+    const [read] = await Promise.allSettled([store.get(bytes('a'))]);
+    if (read.status === 'fulfilled') await assertRejected().finally(() => second.close());
+  });
+
+  test('a reopened store sees what another has written meanwhile', async ({ store, another }) => {
+    await store.batch(['a', 'b', 'c'].map((key) => set(bytes(key), bytes('1'))));
+    await store.close();
+    await whileOpen(another(), (other) =>
+      other.batch([{ type: 'deleteRange', start: bytes('a'), end: bytes('c') }, set(bytes('b'))]),
+    );
+    await store.open();
+    assert.equal(await store.get(bytes('a')), undefined);
+    assert.deepEqual(await contents(store), ['b=', 'c=1']);
+    await store.close();
+    assert.deepEqual(await whileOpen(another(), contents), ['b=', 'c=1']);
   });
 }

@@ -1,5 +1,15 @@
 import assert from 'node:assert/strict';
-import { bytes, type DefineCase, everything, hex, keysOf, randomNumbers, set } from '../fixture.js';
+import {
+  assertSameBytes,
+  bytes,
+  type DefineCase,
+  everything,
+  hex,
+  keysOf,
+  randomNumbers,
+  set,
+  whileOpen,
+} from '../fixture.js';
 
 /** Keys are ordered as unsigned bytes, a prefix before its extensions. */
 export function orderCases(test: DefineCase): void {
@@ -34,5 +44,22 @@ export function orderCases(test: DefineCase): void {
     await store.batch([set(long(2), bytes('two')), set(long(1), bytes('one'))]);
     assert.equal(hex((await store.get(long(1)))!), hex(bytes('one')));
     assert.deepEqual(keysOf(await store.getRange(...everything)), [hex(long(1)), hex(long(2))]);
+  });
+
+  test('keys are not text: case, padding and invalid UTF-8 tell them apart, also after reopening', async ({
+    store,
+    another,
+  }) => {
+    const keys = [
+      ...['a', 'A', 'a ', 'a\0', 'a%', 'a*', 'a/', '..', 'ä'].map((key) => bytes(key)),
+      bytes(0x80),
+      bytes(0x81),
+    ];
+    await store.batch(keys.map((key) => set(key, key)));
+    await store.close();
+    await whileOpen(another(), async (reopened) => {
+      for (const key of keys) assertSameBytes(await reopened.get(key), key, `the key ${hex(key)}`);
+      assert.deepEqual(keysOf(await reopened.getRange(...everything)), keys.map(hex).sort());
+    });
   });
 }

@@ -80,4 +80,13 @@ export function rangeCases(test: DefineCase): void {
     assert.equal(pairs.length, count);
     assert.ok(pairs.every(({ value }, n) => String(Buffer.from(value)) === String(n)));
   });
+
+  test('a limit counts only the pairs that are returned, not deleted keys or the end', async ({ store }) => {
+    await fill(store);
+    await store.delete(bytes('a'));
+    await store.batch([{ type: 'deleteRange', start: bytes('d'), end: bytes('e') }]);
+    assert.deepEqual(shown(await store.getRange(bytes('a'), bytes('e'), { limit: 1 })), ['b=2']);
+    assert.deepEqual(shown(await store.getRange(bytes('a'), bytes('e'), { limit: 1, reverse: true })), ['c=3']);
+    assert.deepEqual(await store.getRange(bytes('d'), bytes('e'), { limit: 1, reverse: true }), []);
+  });
 }

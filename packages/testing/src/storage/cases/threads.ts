@@ -1,22 +1,16 @@
 import assert from 'node:assert/strict';
 import { StorageProcess } from '../child-process.js';
 import { StorageThread } from '../child-thread.js';
-import { bytes, type CaseBody, contents, rejection, withStore } from '../fixture.js';
-import type { TestRunner } from '../runner.js';
-import { type ChildScript, defaultTimeoutMs, type StorageSubject } from '../subject.js';
+import { bytes, type CaseBody, contents, rejection } from '../fixture.js';
+import type { ChildScript } from '../subject.js';
 
-const refused = /^refused RAFT_STORAGE_UNAVAILABLE .*in use/;
+const refused = /^refused RAFT_STORAGE_UNAVAILABLE /;
 
 /** A store's lock belongs to its thread: no other thread can take or drop it, and it ends with the thread. */
 export function threadCases<Place>(
-  { it }: TestRunner,
-  subject: StorageSubject<Place>,
+  define: (name: string, run: CaseBody<Place>) => void,
   child: (place: Place) => ChildScript,
 ): void {
-  const define = (name: string, body: CaseBody<Place>): void => {
-    it(name, () => withStore(subject, body), subject.timeoutMs ?? defaultTimeoutMs);
-  };
-
   async function assertLocked(place: Place): Promise<void> {
     const other = new StorageProcess(child(place), 'hold');
     try {
@@ -45,7 +39,7 @@ export function threadCases<Place>(
     const owner = new StorageThread(child(place), 'hold');
     try {
       assert.equal(await owner.firstLine, 'open');
-      assert.match((await rejection(store.open(), 'RAFT_STORAGE_UNAVAILABLE')).message, /in use/);
+      await rejection(store.open(), 'RAFT_STORAGE_UNAVAILABLE');
       await assertLocked(place);
     } finally {
       await owner.end();

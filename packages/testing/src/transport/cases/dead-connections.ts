@@ -1,21 +1,14 @@
 import assert from 'node:assert/strict';
-import type { Lane, Message } from '@raft/core';
-import { heartbeat, sampleMessages, snapshotChunk } from '../messages.js';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Lane } from '@raft/core';
+import { heartbeat, lanes, messageIn } from '../messages.js';
 import { TcpProxy } from '../tcp-proxy.js';
 import type { TestCluster } from '../test-cluster.js';
 import type { TestNode } from '../test-node.js';
 import type { Case } from './case.js';
 
-const lanes: readonly Lane[] = ['control', 'log', 'snapshot'];
-
 /** Twice the default `electionTimeoutMaxMs`: a cluster must accept writes again within this time. */
 const recoveryMs = 4_000;
-
-const messageIn: Readonly<Record<Lane, (round: number) => Message>> = {
-  control: heartbeat,
-  log: (round) => ({ ...sampleMessages.appendResponse, round }),
-  snapshot: (round) => snapshotChunk(round, 10),
-};
 
 /** One direction between two nodes, through a proxy, with every lane connected. */
 class Route {
@@ -90,6 +83,20 @@ export const deadConnectionCases: readonly Case[] = [
       await there.kill('log');
       await back.kill('snapshot');
       await recovers([there.delivers('log'), back.delivers('snapshot')]);
+    },
+  },
+  {
+    name: 'keeps dialling a peer that has been down for many reconnect delays',
+    needs: ['tcp'],
+    async run(cluster) {
+      const [a, b] = await cluster.pair();
+      const { port } = b.transport.address();
+      await b.stop();
+      for (let round = 0; round < 100; round++) {
+        a.transport.send('b', heartbeat(round));
+        await sleep(10);
+      }
+      await recovers([a.sendUntilReceived(await cluster.start('b', {}, { port }), heartbeat(100))]);
     },
   },
 ];

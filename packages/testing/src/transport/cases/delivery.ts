@@ -1,18 +1,56 @@
 import assert from 'node:assert/strict';
+import { laneOf } from '@raft/core';
+import { assertCarries } from '../arrival.js';
+import { messageVariants } from '../message-variants.js';
 import { heartbeat, plain, sampleMessages, snapshotChunk } from '../messages.js';
-import { maxMessageBytes } from '../test-cluster.js';
+import { maxMessageBytes, unhurried } from '../test-cluster.js';
 import type { Case } from './case.js';
 
 export const deliveryCases: readonly Case[] = [
   {
     name: 'delivers every type of message unchanged',
     async run(cluster) {
+      const [a, b] = await cluster.pair({}, unhurried);
+      for (const message of Object.values(sampleMessages)) await assertCarries(a, b, message);
+    },
+  },
+  {
+    name: 'delivers zero, false, null, empty and large values unchanged',
+    async run(cluster) {
+      const [a, b] = await cluster.pair({}, unhurried);
+      for (const message of messageVariants()) await assertCarries(a, b, message);
+    },
+  },
+  {
+    name: 'keeps the order of large and small messages of different types in each lane',
+    async run(cluster) {
+      const [a, b] = await cluster.pair({}, unhurried);
+      const commands = [{ data: Buffer.alloc(200_000), trace: '', session: false }];
+      const call = { ...sampleMessages.callRequest, body: JSON.stringify('x'.repeat(50_000)) };
+      for (const large of [call, { ...sampleMessages.proposeRequest, commands }, snapshotChunk(1, 200_000)]) {
+        const small = Object.values(sampleMessages).filter((message) => laneOf(message) === laneOf(large));
+        await assertCarries(a, b, large, ...small, ...small.toReversed());
+      }
+    },
+  },
+  {
+    name: 'delivers a message again that the node sends again',
+    async run(cluster) {
       const [a, b] = await cluster.pair();
-      const sent = Object.values(sampleMessages);
-      for (const message of sent) a.transport.send('b', message);
-      const received = await b.receives(sent.length);
-      const byType = new Map(received.map(({ message }) => [message.type, message]));
-      for (const message of sent) assert.deepEqual(plain(byType.get(message.type)!), plain(message));
+      await assertCarries(a, b, sampleMessages.voteRequest, sampleMessages.voteRequest);
+    },
+  },
+  {
+    name: 'delivers a message only to its addressee',
+    async run(cluster) {
+      const [a, b] = await cluster.pair();
+      const c = await cluster.start('c');
+      a.knows(c);
+      await assertCarries(a, c, heartbeat(1));
+      await assertCarries(a, b, sampleMessages.voteResponse);
+      await assertCarries(a, c, heartbeat(2));
+      const isAstray = [...a.received, ...c.received].some(({ message }) => message.type === 'voteResponse');
+      assert.ok(!isAstray, 'a vote for b reached another node');
     },
   },
   {
@@ -27,8 +65,7 @@ export const deliveryCases: readonly Case[] = [
   {
     name: 'keeps the order of 10,000 messages in a lane',
     async run(cluster) {
-      // The loop below blocks both nodes. With the kit's short timeouts, a busy machine would make the connection look dead.
-      const [a, b] = await cluster.pair({}, { maxReconnectDelayMs: 10_000 });
+      const [a, b] = await cluster.pair({}, unhurried);
       const count = 10_000;
       for (let round = 0; round < count; round++) a.transport.send('b', heartbeat(round));
       const received = await b.receives(count);

@@ -107,7 +107,12 @@ export const hostileCases: readonly Case[] = [
       const sockets = await Promise.all(Array.from({ length: 3 }, () => dial(node)));
       sockets[1]?.write(bytes.subarray(0, 10));
       sockets[2]?.write(randomBytes(2));
-      await Promise.all(sockets.map((socket) => socket.closed || once(socket, 'close')));
+      const rule = 'a connection without a handshake must be closed after connectionTimeoutMs';
+      try {
+        await cluster.eventually(() => sockets.every((socket) => socket.closed), rule);
+      } finally {
+        for (const socket of sockets) socket.destroy();
+      }
     },
   },
   {

@@ -1,7 +1,11 @@
 import assert from 'node:assert/strict';
-import { heartbeat } from '../messages.js';
-import { maxCommandBytes, maxMessageBytes } from '../test-cluster.js';
+import { assertCarries } from '../arrival.js';
+import { heartbeat, sampleMessages, snapshotChunk } from '../messages.js';
+import { maxCommandBytes, maxMessageBytes, unhurried } from '../test-cluster.js';
 import type { Case } from './case.js';
+
+/** For the fields beside the payload. */
+const overheadBytes = 2_048;
 
 export const limitCases: readonly Case[] = [
   {
@@ -29,6 +33,18 @@ export const limitCases: readonly Case[] = [
       again.knows(a);
       await again.sendUntilReceived(a, heartbeat(3));
       assert.deepEqual(a.transport.peerLimits('b'), { maxMessageBytes: maxMessageBytes * 2, maxCommandBytes });
+    },
+  },
+  {
+    name: 'carries as much as its property maxMessageBytes states, and 4 MiB if it states no limit',
+    async run(cluster) {
+      const [a, b] = await cluster.pair({}, unhurried);
+      const size =
+        Math.min(a.transport.maxMessageBytes ?? Number.POSITIVE_INFINITY, 4 * maxMessageBytes) - overheadBytes;
+      const commands = [{ data: Buffer.alloc(size, 0xff), trace: '', session: false }];
+      for (const message of [{ ...sampleMessages.proposeRequest, commands }, snapshotChunk(1, size)]) {
+        await assertCarries(a, b, message);
+      }
     },
   },
 ];

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { bytesInUse } from '../memory.js';
 import { heartbeat, snapshotChunk } from '../messages.js';
-import { maxMessageBytes } from '../test-cluster.js';
+import { TcpProxy } from '../tcp-proxy.js';
+import { maxMessageBytes, unhurried } from '../test-cluster.js';
 import type { Case } from './case.js';
 
 const mebibyte = 1024 * 1024;
@@ -37,6 +38,27 @@ export const pressureCases: readonly Case[] = [
       await a.losesContact('b');
       proxy.resume();
       await a.sendUntilReceived(b, heartbeat(1));
+    },
+  },
+  {
+    name: 'serves its other peers, and ends a flush, while one peer does not read',
+    needs: ['tcp'],
+    async run(cluster) {
+      const [a, b] = await cluster.pair({}, unhurried);
+      const proxy = cluster.use(await TcpProxy.start(b.transport.address()));
+      const c = await cluster.start('c', {}, {}, unhurried);
+      a.knows(b, proxy.address);
+      a.knows(c);
+      await a.sendUntilReceived(b, snapshotChunk(0, 10));
+      proxy.stall();
+      for (let round = 1; round <= 20; round++) a.transport.send('b', snapshotChunk(round, maxMessageBytes - 2_048));
+      let isFlushed = a.transport.flush === undefined;
+      a.transport.flush?.(() => {
+        isFlushed = true;
+      });
+      await a.sendUntilReceived(c, snapshotChunk(0, 10));
+      await cluster.eventually(() => isFlushed, "flush must not wait for a peer: a node's writes wait for it");
+      proxy.resume();
     },
   },
 ];

@@ -66,7 +66,10 @@ export const reachabilityCases: readonly Case[] = [
       await a.sendUntilReceived(b, heartbeat(1));
       proxy.vanish();
       await a.sendUntilReceived(b, heartbeat(2));
-      assert.ok(a.reachability.some(({ reachable }) => !reachable));
+      assert.ok(
+        a.reachability.some(({ reachable }) => !reachable),
+        'onUnreachable must report the lost messages',
+      );
     },
   },
   {
@@ -107,7 +110,7 @@ export const reachabilityCases: readonly Case[] = [
     },
   },
   {
-    name: 'sends nothing to a peer that was removed',
+    name: 'sends nothing to a peer that was removed, until it is added again',
     async run(cluster) {
       const a = await cluster.start('a');
       const b = await cluster.start('b');
@@ -117,7 +120,39 @@ export const reachabilityCases: readonly Case[] = [
       a.transport.send('b', heartbeat(2));
       await a.losesContact('b');
       const rounds = b.received.map(({ message }) => message.type === 'heartbeatRequest' && message.round);
-      assert.ok(!rounds.includes(2));
+      assert.ok(!rounds.includes(2), 'a message reached the removed peer');
+      a.knows(b);
+      await a.sendUntilReceived(b, heartbeat(3));
+    },
+  },
+  {
+    name: 'keeps reporting losses while a peer is down, but not from within send',
+    async run(cluster) {
+      const [a, b] = await cluster.pair();
+      await b.stop();
+      const isReportedAgain = (): boolean => {
+        const before = a.reachability.length;
+        a.transport.send('b', heartbeat(1));
+        assert.ok(a.reachability.length === before, 'a callback was made from within send');
+        return a.reachability.filter(({ reachable }) => !reachable).length >= 2;
+      };
+      await cluster.eventually(
+        isReportedAgain,
+        "onUnreachable must report later losses too: they make a node try a peer's other addresses",
+      );
+    },
+  },
+  {
+    name: 'responds to a peer without a configured address at its latest address',
+    async run(cluster) {
+      const a = await cluster.start('a');
+      const runs = [await cluster.start('b'), await cluster.start('b', { incarnation: 'next run' })];
+      for (const [round, b] of runs.entries()) {
+        b.knows(a);
+        await b.sendUntilReceived(a, heartbeat(round));
+        await a.sendUntilReceived(b, heartbeat(round));
+        await b.stop();
+      }
     },
   },
 ];

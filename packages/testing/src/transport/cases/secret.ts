@@ -30,8 +30,8 @@ export const secretCases: readonly Case[] = [
         stranger.knows(b);
         stranger.transport.send('b', heartbeat(1));
         a.transport.send('c', heartbeat(2));
-        assert.match((await stranger.losesContact('b')).reason, /clusterSecret/);
-        assert.match((await a.losesContact('c')).reason, /clusterSecret/);
+        await cluster.assertRejected(stranger, b);
+        await cluster.assertRejected(a, stranger);
         await a.sendUntilReceived(b, heartbeat(3));
         assert.deepEqual(stranger.received, []);
         assert.ok(b.received.every(({ from }) => from.id === 'a'));

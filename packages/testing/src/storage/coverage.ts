@@ -1,0 +1,23 @@
+import type { LeftOut } from '../kit/left-out.js';
+import type { StorageSubject } from './subject.js';
+
+/** The subjects that were passed to `storageKillTest`, and to `storageSyncTest`. */
+export const killedSubjects: WeakSet<object> = new WeakSet();
+export const tracedSubjects: WeakSet<object> = new WeakSet();
+
+export function leftOutFor<Place>(subject: StorageSubject<Place>): LeftOut[] {
+  const { child, threads, inDirectory, files, layout, tornWrites, outage } = subject.capabilities ?? {};
+  const checks: readonly (readonly [coveredBy: unknown, check: string, remedy: string])[] = [
+    [killedSubjects.has(subject), 'kills during a write', 'they run in storageKillTest, with capabilities.child'],
+    [tracedSubjects.has(subject), 'syncs to disk', 'they are traced in storageSyncTest, with capabilities.child'],
+    [tornWrites ?? layout, 'torn writes after a power cut', 'set capabilities.tornWrites'],
+    [child, 'the lock between processes', 'set capabilities.child'],
+    [child && threads, 'the lock between threads', 'set capabilities.child and capabilities.threads'],
+    [inDirectory, 'a full or read-only disk', 'set capabilities.inDirectory'],
+    [files, 'corrupt records', 'set capabilities.files'],
+    [layout, 'the detection of lost writes', 'set capabilities.layout'],
+    // A store in local files has no server.
+    [outage ?? inDirectory ?? files ?? tornWrites ?? layout, 'an outage of the server', 'set capabilities.outage'],
+  ];
+  return checks.filter(([coveredBy]) => !coveredBy).map(([, check, remedy]) => ({ check, remedy }));
+}

@@ -1,0 +1,34 @@
+import { discoveryConformance } from '@raft/testing/discovery';
+import { storageConformance, storageKillTest } from '@raft/testing/storage';
+import { transportConformance } from '@raft/testing/transport';
+import { describe, expect, it } from 'vitest';
+import { collect } from './audit/collect.js';
+
+const unused = (): never => expect.unreachable();
+const part = { name: 'a part', setup: unused, storage: unused, teardown: unused };
+const leftOut = (kit, options): string => collect((runner) => kit(options, runner)).skipped.join('\n');
+
+describe('a kit lists what it leaves out, and how to turn it on', () => {
+  it('for a store', () => {
+    expect(leftOut(storageConformance, part)).toMatch(
+      /kills.*storageKillTest.*\nsyncs.*storageSyncTest.*\ntorn.*tornWrites/,
+    );
+    const subject = { ...part, capabilities: { child: unused, tornWrites: unused } };
+    collect((runner) => storageKillTest(subject, {}, runner));
+    expect(leftOut(storageConformance, subject)).not.toMatch(/kills|torn|between processes/);
+    expect(leftOut(storageConformance, subject)).toMatch(/syncs.*lost writes/s);
+  });
+
+  it('for a transport', () => {
+    expect(leftOut(transportConformance, part)).toMatch(/^TLS: .*set the option certificates/);
+    expect(leftOut(transportConformance, { ...part, capabilities: { tcp: false } })).toMatch(
+      /at most once: .*capabilities.tcp/,
+    );
+    expect(leftOut(transportConformance, { ...part, certificates: unused })).not.toMatch(/set the option|turn on/);
+  });
+
+  it('for a discovery', () => {
+    expect(leftOut(discoveryConformance, part)).toMatch(/set the option ttlMs.*set the option outage/s);
+    expect(leftOut(discoveryConformance, { ...part, outage: unused, ttlMs: 0 })).toBe('');
+  });
+});
