@@ -14,6 +14,7 @@ import type { ContextWith } from '../shared/shared-parts.js';
 import { AddressBook } from './address-book.js';
 import { BootstrapGuard } from './bootstrap-guard.js';
 import { DiscoveredPeers, isSamePlace } from './discovered-peers.js';
+import { ForeignMembers } from './foreign-members.js';
 import { Formation } from './formation.js';
 import { initialMembersOf } from './initial-members.js';
 import { Joining } from './join.js';
@@ -53,6 +54,7 @@ export class Bootstrapper {
   private readonly joining: Joining;
   private readonly ownAddress: OwnAddress;
   private readonly discoveredPeers: DiscoveredPeers | null;
+  readonly foreignMembers: ForeignMembers;
   /** Members whose id was used by a node with another incarnation, each with the expected incarnation. */
   private readonly mismatches = new Map<string, string>();
 
@@ -84,6 +86,7 @@ export class Bootstrapper {
       onResponse: (id, report) => this.answered(id, report),
     });
     this.probes = probes;
+    this.foreignMembers = new ForeignMembers(parts.replica);
     this.restoredStart = new RestoredStart(parts.held, {
       ...parts,
       probes,
@@ -176,6 +179,7 @@ export class Bootstrapper {
     const { replica, clock } = this.parts;
     const member = memberOf(replica.configuration, id);
     if (member !== undefined && report !== null) {
+      if ([replica.configuration.origin, ''].includes(report.origin)) this.foreignMembers.delete(id);
       if ([report.incarnation, ''].includes(member.incarnation)) this.mismatches.delete(id);
       // Only the leader records an incarnation mismatch, because a follower's configuration may be out of date.
       else if (replica.leadership !== null) this.mismatch(id, member.incarnation);

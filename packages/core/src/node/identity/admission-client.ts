@@ -158,7 +158,9 @@ export class Admission {
     if (this.stopped) return;
     if (this.granted && response.leads && this.isAlone && ruling in rejections) {
       // This node bootstrapped a cluster of its own by mistake, and has no other member that could vouch for it.
-      this.reject(rejections[ruling as keyof typeof rejections](this.parts.replica.id, [id]));
+      const { id: self, configuration } = this.parts.replica;
+      const isOwnCluster = ruling === 'otherCluster' && configuration.voters.length === 1;
+      this.reject(isOwnCluster ? addedElsewhere(self, id) : rejections[ruling as keyof typeof rejections](self, [id]));
       return;
     }
     const { capabilities } = this.parts;
@@ -308,7 +310,17 @@ const rejections = { otherData, otherCluster };
 
 function otherCluster(id: string, witnesses: readonly string[]): RaftError {
   const what = `the data of node '${id}' belong to another cluster, or date from before this one was recovered or restored`;
-  const next = `To join the cluster of ${witnesses.join(', ')}, first copy them to another machine, then move this node's data directory aside, run addNode('${id}') there (replaceNode('${id}') if it is a member), and start it`;
+  return clusterMismatch(what, id, witnesses);
+}
+
+function addedElsewhere(id: string, leader: string): RaftError {
+  const what = `node '${id}' is the only voter of its own cluster, but another cluster, led by ${leader}, lists it as a member`;
+  const undo = `Its data are intact. To keep its own cluster, run removeNode('${id}') on ${leader}, and start this node again`;
+  return clusterMismatch(`${what}. ${undo}`, id, [leader]);
+}
+
+function clusterMismatch(what: string, id: string, witnesses: readonly string[]): RaftError {
+  const next = `To join the cluster of ${witnesses.join(', ')}, first copy its data to another machine, then move this node's data directory aside, run addNode('${id}') there (replaceNode('${id}') if it is a member), and start it`;
   return new RaftError('RAFT_CLUSTER_MISMATCH', `${what}. ${next}`, { details: { nodeId: id, witnesses } });
 }
 

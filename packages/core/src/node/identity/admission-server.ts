@@ -18,6 +18,8 @@ export function electorateOf({ configuration, log, committedConfigurationIndex }
 export interface AdmissionServerParts extends ContextWith<'peerRpc' | 'capabilities' | 'driver'> {
   readonly knownBoots: KnownBoots;
   onHardStateLost(id: string, incarnation: string): void;
+  /** A node was told that its data belong to another cluster, which may stop it. */
+  onOtherCluster(id: string): void;
   /** A node with another incarnation has started under the id of the member with this incarnation. */
   onMismatch(id: string, expected: string): void;
 }
@@ -66,6 +68,7 @@ export class AdmissionServer {
     // A node without a cluster knows no members: two wiped nodes must not vouch for each other.
     if (precedesOwnData(replica) || replica.configuration.voters.length === 0) return 'unsure';
     const objection = this.onCluster(request) ?? this.onData(requester, request) ?? this.onOrigin(request);
+    if (objection === 'otherCluster') this.parts.onOtherCluster(requester.id);
     if (objection !== null) return objection;
     if (knownBoots.knowsLater(requester, boot, previous)) return 'outdated';
     if (!capabilities.suffices(request.capabilities)) return this.tooOld(requester);

@@ -6,7 +6,11 @@ import { originOf } from '../identity/admission-server.js';
 import type { Probe, Probes } from '../identity/probes.js';
 
 export interface NewMembersParts extends NodeContext {
-  peers(): { readonly probes: Pick<Probes, 'of' | 'ask'>; hasIncarnationMismatch(id: string): boolean };
+  peers(): {
+    readonly probes: Pick<Probes, 'of' | 'ask'>;
+    readonly foreignMembers: { has(id: string): boolean };
+    hasIncarnationMismatch(id: string): boolean;
+  };
 }
 
 /** Diagnoses, on the leader, why a node that is being added does not catch up. */
@@ -45,8 +49,9 @@ export class NewMembers {
     let message = `node '${id}' is a learner, ${lag} entries behind; ${next}`;
     if (member === undefined) {
       message = `node '${id}' was removed from the cluster before it had caught up: check that it is running and reachable, and add it again`;
-    } else if (this.isForeign(probe)) {
-      message = `node '${id}' has the data of another cluster: check its address, or undo the addition with removeNode('${id}'). To give up those data, first ${backupAdvice('it')}, then stop it, move its data directory aside, and start it. It stays a learner; ${next}`;
+    } else if (peers().foreignMembers.has(id) || this.isForeign(probe)) {
+      const undo = `check its address. To leave it in that cluster, run removeNode('${id}') here. If it is the only voter there, it may have stopped: then start it again`;
+      message = `node '${id}' has the data of another cluster: ${undo}. To give up those data, first ${backupAdvice('it')}, then stop it, move its data directory aside, and start it. It stays a learner; ${next}`;
     } else if (!reached) {
       const what = `node '${id}' cannot be reached at ${member.address}:${member.port} (${probe.loss ?? 'no response'})`;
       message = `${what}: start it, or correct the address with updateNode('${id}'). It stays a learner; ${next}`;

@@ -213,6 +213,7 @@ function withState<C, R, Q, A>(
   const peerGate = new PeerGate({
     ...below,
     identity,
+    onOtherCluster: (id) => later().bootstrapper.foreignMembers.add(id),
     onMismatch: (id, expected) => later().bootstrapper.mismatch(id, expected),
     onHardStateLost: (id, data) => later().leaderService.readmit(id, data),
   });

@@ -16,3 +16,22 @@ it.each([
     message: expect.stringContaining("node 'b' was removed from the cluster"),
   });
 });
+
+it('after addNode of a running cluster of one, both sides name the cause and removeNode, which frees it', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  const leader = await cluster.leader();
+  const alone = { peers: [addressOf('d')] };
+  const single = await cluster.start('d', alone);
+  await single.apply({ add: 7 });
+  const advice = /another cluster.*removeNode\('d'\).*aside/;
+  await Promise.all([
+    expect(single.closed).rejects.toThrow(advice),
+    expect(leader.addNode(...placeOf('d'))).rejects.toThrow(advice),
+  ]);
+  await leader.removeNode('d');
+  const restarted = await cluster.start('d', alone);
+  await after(3_000);
+  expect((await restarted.apply({ add: 1 })).value).toBe(8);
+  await restarted.stop();
+  await expect(leader.addNode('d', 'memory', 9)).rejects.toThrow('cannot be reached at memory:9');
+});

@@ -40,6 +40,7 @@ export async function follower({ term = 2, origin }: { readonly term?: number; r
       peerRpc: peerRpc as unknown as PeerRpc,
       onHardStateLost: () => {},
       onMismatch: () => {},
+      onOtherCluster: () => {},
     }),
   );
   return { knownBoots, rule: (request: AdmissionRequest) => rule(request) };
