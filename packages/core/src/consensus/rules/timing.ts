@@ -20,9 +20,13 @@ export type Timing = Pick<ReplicaOptions, (typeof names)[number]>;
  */
 export function retime(replica: RaftState, timing: Timing): void {
   const { options, leadership, time } = replica;
+  // Otherwise frequent updates of other options would postpone an election for ever.
+  const keepsDeadline =
+    timing.electionTimeoutMinMs === options.electionTimeoutMinMs &&
+    timing.electionTimeoutMaxMs === options.electionTimeoutMaxMs;
   for (const name of names) Object.assign(options, { [name]: timing[name] });
   if (leadership === null) {
-    replica.resetElectionDeadline();
+    if (!keepsDeadline) replica.resetElectionDeadline();
     return;
   }
   leadership.heartbeatDeadline = Math.min(leadership.heartbeatDeadline, time.now + options.heartbeatIntervalMs);
