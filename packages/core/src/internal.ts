@@ -13,6 +13,7 @@ export * from './frozen.js';
 export { messageOverheadBytes } from './log/message-limit.js';
 export { UnknownCommand } from './node/apply/own-calls.js';
 export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/machine-code.js';
+export { methodTypeProblems } from './node/config/machine-methods.js';
 export { within } from './node/loop/with-deadline.js';
 export { queryFailure } from './sessions/rejection.js';
 export { boundedLogger } from './util/bounded-logger.js';
@@ -21,6 +22,7 @@ export { heapBytesWithin } from './util/heap-limit.js';
 export { heapSizeWithoutGaps } from './util/heap-size.js';
 export { parentMemoryLimitBytes } from './util/memory-limit.js';
 export { onAbort } from './util/on-abort.js';
+export { having, isMethod } from './util/optional-methods.js';
 export { reduceError, withoutCredentials } from './util/reduce-error.js';
 
 /** @deprecated Checks nothing. `@raft/node` and `@raft/coordination` of release 0.5.0 do not load without this name. */

@@ -16,7 +16,10 @@ import {
   type CommandNeeds,
   commandTypeOf,
   commandTypesOf,
+  having,
+  isMethod,
   isPromiseLike,
+  methodTypeProblems,
   type OwnCall,
   type Trials,
   UnknownCommand,
@@ -60,10 +63,12 @@ export class HostedMachine {
     { stateMachine, codec }: StateMachineParts,
     called: (call: OwnCall) => void,
   ) {
-    if (stateMachine.lastApplied !== undefined) {
+    if (isMethod(stateMachine.lastApplied)) {
       const message = `the state machine '${name}' has lastApplied, but one beside the map is replayed with the map. Give it as stateMachine, in a cluster of its own`;
       throw new RaftError('RAFT_INVALID_CONFIG', message);
     }
+    const problems = methodTypeProblems(stateMachine);
+    if (problems.length > 0) throw new RaftError('RAFT_INVALID_CONFIG', `machines.${name}: ${problems.join('; ')}`);
     this.machine = stateMachine;
     this.supported = applicationVersionOf(stateMachine);
     this.commandTypes = commandTypesOf(stateMachine);
@@ -80,20 +85,20 @@ export class HostedMachine {
    */
   get isLazy(): boolean {
     const { machine } = this;
-    return machine.nextWakeTime === undefined || (this.supported === 1 && machine.nextWakeTime() === undefined);
+    return !isMethod(machine.nextWakeTime) || (this.supported === 1 && machine.nextWakeTime() === undefined);
   }
 
   digest(): string | number | undefined {
-    this.#digest ??= this.machine.digest?.();
+    this.#digest ??= having(this.machine, 'digest')?.digest();
     return this.#digest;
   }
 
   check(data: Packed): CommandNeeds {
     const { machine } = this;
     const command = unpackRequest(data, this.#codecs.commands);
-    if (machine.validate?.(command) === false) throw new Error('validate() returned false');
+    if (isMethod(machine.validate) && machine.validate(command) === false) throw new Error('validate() returned false');
     const type = this.commandTypes && commandTypeOf(command);
-    return { part: this.name, version: machine.versionOf?.(command) ?? 1, type };
+    return { part: this.name, version: versionOf(machine, command), type };
   }
 
   apply(data: Packed, entry: AppliedEntry<unknown>): MachineResult | Promise<MachineResult> {
@@ -104,7 +109,7 @@ export class HostedMachine {
     } catch {
       throw new CommandRejected(`the command for the state machine '${name}' cannot be decoded`);
     }
-    const needed = machine.versionOf?.(command) ?? 1;
+    const needed = versionOf(machine, command);
     if (needed > version) {
       const message = `the command needs version ${needed} of the state machine '${name}', and the cluster is at ${version}`;
       throw new CommandRejected(message, { code: notDeployed });
@@ -125,11 +130,11 @@ export class HostedMachine {
 
   async wake(entry: EntryContext): Promise<void> {
     this.#called({ part: this.name, kind: 'wake-up' });
-    await this.machine.onWake?.({ ...entry, version: this.version });
+    await having(this.machine, 'onWake')?.onWake({ ...entry, version: this.version });
   }
 
   query(data: Packed): Packed | Promise<Packed> {
-    const needsMigration = this.version === 0 && this.startVersion > 1 && this.machine.onVersionChange !== undefined;
+    const needsMigration = this.version === 0 && this.startVersion > 1 && isMethod(this.machine.onVersionChange);
     if (!needsMigration) return this.#answer(data);
     this.#initial ??= this.#preview();
     return this.#initial.then(() => this.#answer(data));
@@ -144,7 +149,11 @@ export class HostedMachine {
   async #preview(): Promise<Buffer> {
     const initial = await copyOf(await this.machine.snapshot({ version: 1 }));
     const entry = { index: 0, term: 0, clusterTime: 0, wallTime: Date.now() };
-    await this.machine.onVersionChange?.({ ...entry, version: this.startVersion, previousVersion: 1 });
+    await having(this.machine, 'onVersionChange')?.onVersionChange({
+      ...entry,
+      version: this.startVersion,
+      previousVersion: 1,
+    });
     return initial;
   }
 
@@ -156,7 +165,7 @@ export class HostedMachine {
 
   openWatch(data: Packed, context: WatchContext): Watcher {
     const { values } = this.#codecs;
-    const watcher = this.machine.openWatch?.(unpackRequest(data, values), context);
+    const watcher = having(this.machine, 'openWatch')?.openWatch(unpackRequest(data, values), context);
     if (watcher === undefined) {
       throw new RaftError('RAFT_INVALID_COMMAND', `the state machine '${this.name}' has no openWatch`);
     }
@@ -172,7 +181,7 @@ export class HostedMachine {
   get trials(): Trials {
     const { raftHooks, tryVersionChange } = this.machine;
     return {
-      tryVersionChange: tryVersionChange ? (entry) => this.#tryVersionChange(entry) : undefined,
+      tryVersionChange: isMethod(tryVersionChange) ? (entry) => this.#tryVersionChange(entry) : undefined,
       tryMigration: raftHooks?.tryMigration?.bind(raftHooks),
     };
   }
@@ -195,7 +204,7 @@ export class HostedMachine {
     this.version = version;
     if (version === previousVersion) return;
     this.#called({ part: this.name, kind: 'migration' });
-    await this.machine.onVersionChange?.({ ...entry, version, previousVersion });
+    await having(this.machine, 'onVersionChange')?.onVersionChange({ ...entry, version, previousVersion });
   }
 
   async restore(snapshot: AsyncIterable<Uint8Array>, context: SnapshotContext): Promise<void> {
@@ -222,4 +231,8 @@ async function copyOf(stream: AsyncIterable<Uint8Array>): Promise<Buffer> {
   const isBytes = ArrayBuffer.isView(stream) && stream.byteLength > 0;
   for await (const chunk of isBytes ? startStream(stream) : stream) chunks.push(Buffer.from(chunk));
   return Buffer.concat(chunks);
+}
+
+function versionOf(machine: StateMachine, command: unknown): number {
+  return isMethod(machine.versionOf) ? (machine.versionOf(command) ?? 1) : 1;
 }

@@ -8,7 +8,7 @@ import type {
   WatchContext,
   Watcher,
 } from '@raft/core';
-import { checkPartVersions, type OwnCall, type PartVersions, startStream } from '@raft/core/internal';
+import { checkPartVersions, isMethod, type OwnCall, type PartVersions, startStream } from '@raft/core/internal';
 import { type KvCommand, type KvQuery, KvStateMachine } from '@raft/kv';
 import { HostedMachine } from './hosted-machine.js';
 import { isMachineCall, type MachineCall } from './messages.js';
@@ -137,7 +137,7 @@ export class MapWithMachines implements StateMachine {
    * computed.
    */
   digest(): string {
-    if (this.#active.some(({ machine }) => machine.digest === undefined)) return '';
+    if (this.#active.some(({ machine }) => !isMethod(machine.digest))) return '';
     const digests = this.#active.map((one) => one.digest());
     return digests.includes(undefined) ? '' : [this.map.digest(), ...digests].join(' ');
   }
@@ -204,7 +204,7 @@ export class MapWithMachines implements StateMachine {
 }
 
 const wakeTimeOf = (machine: Pick<StateMachine, 'nextWakeTime'>): number =>
-  machine.nextWakeTime?.() ?? Number.POSITIVE_INFINITY;
+  (isMethod(machine.nextWakeTime) ? machine.nextWakeTime() : undefined) ?? Number.POSITIVE_INFINITY;
 
 /** Maps each state machine's name to the result of `read`, and omits those for which it is undefined. */
 function tableOf<T>(

@@ -1,5 +1,5 @@
 import { heapBytes } from '@raft/core';
-import { heapBytesWithin, parentMemoryLimitBytes } from '@raft/core/internal';
+import { having, heapBytesWithin, parentMemoryLimitBytes } from '@raft/core/internal';
 import type { KvStateMachine } from '@raft/kv';
 
 const MiB = 1024 * 1024;
@@ -12,7 +12,7 @@ const inMiB = (bytes: number): number => Math.floor(bytes / MiB);
 export function checkParentLimit(machine: object, warn: (message: string) => void): void {
   const limit = parentMemoryLimitBytes();
   if (limit === undefined) return;
-  const quota = (machine as Partial<KvStateMachine>).quotaUsage?.().quotaBytes ?? 0;
+  const quota = having(machine as Partial<KvStateMachine>, 'quotaUsage')?.quotaUsage().quotaBytes ?? 0;
   const usual = heapBytesWithin(limit) / 4;
   const allowsLargerQuota = limit >= 1_024 * MiB && heapBytes() <= limit / 2;
   if (quota <= (allowsLargerQuota ? (limit * 3) / 16 : usual)) return;

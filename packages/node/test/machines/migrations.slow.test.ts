@@ -78,16 +78,18 @@ describe.each(['machines', 'stateMachine'])('with %s', (form) => {
       await allHave({ mail: 'ann', totals: { runs: 1 } });
     }));
 
-  it('a class whose tryVersionChange is null migrates without a trial', () =>
+  it.each([null, false])('a class with %j for its optional methods migrates without a trial', (off) =>
     inVirtualTime(async () => {
       await using cluster = new DeployedCluster(1, form);
       await cluster.joinAll(mailClass(1));
       await cluster.at(0).apply('set', 'Ann');
       await cluster.stop(0);
-      await cluster.join(0, mailClass(2, { tryVersionChange: null }));
+      const names = ['tryVersionChange', 'lastApplied', 'validate', 'versionOf', 'digest', 'nextWakeTime', 'onWake'];
+      await cluster.join(0, mailClass(2, Object.fromEntries(names.map((name) => [name, off]))));
       await sleep(2_000);
       expect((await cluster.at(0).read('all')).value).toBe('ann');
-    }));
+    }),
+  );
 
   it('a class with tryVersionChange keeps the old version too, until the state is corrected', () =>
     inVirtualTime(async () => {
