@@ -47,7 +47,8 @@ async function configure(
 
 export async function storageIn(dir: string, env: Io['env']): Promise<ConfiguredStorage> {
   if (storeTypesIn(dir).length === 0) {
-    throw invalidArgument(`${dir} has no store that this user can read: ${otherOwnerAdvice(dir) ?? 'check the path'}`);
+    const next = 'check the path. For a store that is given in code, see docs/guides/own-parts.md#operations';
+    throw invalidArgument(`${dir} has no store that this user can read: ${otherOwnerAdvice(dir) ?? next}`);
   }
   const { id: nodeId = null, clusterId = null } = (await recordIn(dir)) ?? {};
   const { storage } = await configure(dir, { nodeId, clusterId }, env, true);

@@ -62,7 +62,9 @@ describe('--dir with a running member', () => {
 
 describe('--dir with a stopped member', () => {
   it('says that it is not running', async () => {
-    expect(await raft(['--dir', newFolder(), 'status'])).toMatchObject({
+    const dir = newFolder();
+    await (await joinCluster({ dir })).stop();
+    expect(await raft(['--dir', dir, 'status'])).toMatchObject({
       code: 4,
       notes: expect.stringContaining('not running'),
     });

@@ -54,9 +54,9 @@ export interface JoinAsMember extends CommonOptions {
    * `thread: false`, also an object.
    */
   readonly discovery?: Config['discovery'] | Discovery | undefined;
-  /** With `thread: false`: a store in place of the configured one. Other processes cannot share such a member. */
+  /** With `thread: false`: a store in place of the configured one. Other processes and `raft --dir` cannot reach such a member. */
   readonly storage?: Storage | undefined;
-  /** With `thread: false`: a transport in place of the configured one. */
+  /** With `thread: false`: a transport in place of the configured one. `secret` and the TLS of `config` do not apply to it. */
   readonly transport?: Transport | undefined;
   /** With `discovery`: the number of initial members. */
   readonly bootstrapExpect?: number | undefined;

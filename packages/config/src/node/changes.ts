@@ -1,11 +1,19 @@
 import { isTree, type Tree, valueAt } from '../path.js';
 import { keyPaths as paths } from '../schema/catalog.js';
-import type { ResolvedConfig } from '../schema/config.js';
+import { configSchema, type ResolvedConfig } from '../schema/config.js';
 import { Secret } from '../values/secret.js';
 
 /** The keys whose values differ between two configurations. */
 export function changedKeys(before: ResolvedConfig, after: ResolvedConfig): string[] {
   return paths.filter((path) => comparable(valueIn(before, path)) !== comparable(valueIn(after, path)));
+}
+
+let defaults: ResolvedConfig | undefined;
+
+/** Whether the key differs from its default. */
+export function isSet(config: ResolvedConfig, key: string): boolean {
+  defaults ??= configSchema.parse({ node_id: 'unknown' }, { jitless: true });
+  return comparable(valueIn(config, key)) !== comparable(valueIn(defaults, key));
 }
 
 /** `config`, but with the values that `keys` have in `other`. */

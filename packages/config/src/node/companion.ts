@@ -55,4 +55,6 @@ export interface Companion {
   check?(next: ResolvedConfig): Promise<void>;
   /** Applies the live keys of a new configuration. Must not throw. */
   adopt?(config: ResolvedConfig): void;
+  /** @internal After a reload, gets all that was read, including the keys that are not live. Must not throw. */
+  review?(wanted: ResolvedConfig): void;
 }

@@ -212,11 +212,11 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     const rules = rulesFor(this.#hasRegistry);
     const problems = brokenIn(next, rules, { originOf: () => ({ source: 'until a restart', line: null }) });
     if (problems.length > 0) throw invalidConfig(problems);
-    return { next, applied, restart, missing, warnings };
+    return { wanted, next, applied, restart, missing, warnings };
   }
 
   async #reload(isAutomatic: boolean): Promise<ReloadResult> {
-    const { next, applied, restart, missing, warnings } = await this.#readChanges();
+    const { wanted, next, applied, restart, missing, warnings } = await this.#readChanges();
     // A rejected certificate must not keep a removed token valid.
     const companions = this.#companions.filter(({ followsFiles }) => !(isAutomatic && followsFiles));
     for (const companion of companions) await companion.refresh?.(next);
@@ -231,6 +231,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     for (const { path, message } of warnings) if (!this.#warned.has(message)) this.#logger.warn({ key: path }, message);
     this.#warned = new Set(warnings.map(({ message }) => message));
     this.#logReload({ applied, restart });
+    for (const companion of this.#companions) companion.review?.(wanted);
     return { applied, restart };
   }
 

@@ -4,6 +4,8 @@ import { openPeerPort } from '../rules/advice.js';
 import { brokenIn } from '../rules/validate.js';
 import type { Companion } from './companion.js';
 import { ConfiguredNode } from './configured-node.js';
+import { otherStoreCheck } from './given/other-store.js';
+import { UnusedSettings } from './given/unused-settings.js';
 import { LogThreshold, levelLogger } from './level-logger.js';
 import { type LineSink, lineLogger } from './line-logger.js';
 import { type FromCode, nodeOptions } from './node-options.js';
@@ -18,18 +20,20 @@ export interface CreateNodeOptions<C = unknown, R = unknown, Q = unknown, A = un
     FromCode<C, R, Q, A> {
   /** Where to write the log if there is no `logger`, such as `process.stderr`. Default: nowhere. */
   readonly logTo?: LineSink;
+  /** @internal The values, by key, that `joinCluster` has set by itself. Like defaults, they cause no warning. */
+  readonly presets?: Readonly<Record<string, unknown>>;
 }
 
 /**
  * Creates a node from files, the environment or an object; start it with `start()`. Only the packages that the
  * configuration selects are imported. A `storage`, `transport` or `discovery` in the options replaces the configured
- * one.
+ * one, and a key that then has no effect causes a warning.
  *
  * @throws {RaftError} `RAFT_INVALID_CONFIG`, which lists every problem, or the packages to install.
  */
 export async function createNode<C = unknown, R = unknown, Q = unknown, A = unknown>(
   source: ConfigSource | readonly ConfigSource[],
-  { env, requireConfig, sections, checkFiles, logTo, ...fromCode }: CreateNodeOptions<C, R, Q, A>,
+  { env, requireConfig, sections, checkFiles, logTo, presets = {}, ...fromCode }: CreateNodeOptions<C, R, Q, A>,
 ): Promise<ConfiguredNode<C, R, Q, A>> {
   const reading = {
     hasOwnDiscovery: fromCode.discovery !== undefined,
@@ -49,10 +53,15 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   for (const { path, message } of [...warnings, ...exposed]) logger.warn({ key: path }, message);
   const lax = laxPortsWarning(config);
   if (lax !== undefined) logger.warn({ key: 'security' }, lax);
+  const hasLog = (fromCode.logger ?? logTo) !== undefined;
+  const audience = { logger, hasLog, logsWarnings: () => threshold.passes('warn') };
+  const unused = new UnusedSettings(fromCode, presets, audience);
+  unused.review(config);
   await checkPackages(config, fromCode);
   const observation = new Observation();
   const check: NonNullable<Companion['check']> = (next) => checkPackages(next, fromCode);
-  const companions: Companion[] = [{ check, refresh: check }, threshold, observation];
+  const companions: Companion[] = [{ check, refresh: check }, threshold, unused, observation];
+  if (fromCode.storage) companions.push(otherStoreCheck(fromCode.storage, config, audience));
   if (lines !== undefined) companions.push(lines.companion);
   companions.push(...scheduledBackups(config, logger));
   try {

@@ -16,6 +16,8 @@ const circuit = {
   circuit_breaker_timeout: 'circuitBreakerTimeoutMs',
 } as const;
 
+export const circuitKeys = ['enable_circuit_breaker', ...Object.keys(circuit)].map((name) => `resilience.${name}`);
+
 /** The options of `retrying`. */
 export const retryOptions = ({ resilience }: ResolvedConfig) => ({
   ...renamed(resilience, retries),

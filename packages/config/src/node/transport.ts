@@ -1,10 +1,11 @@
 import { MemoryNetwork, memoryTransport, type Transport } from '@raft/core';
 import { listeningPort, ownEntry } from '../derived.js';
 import type { ResolvedConfig } from '../schema/config.js';
+import { isSet } from './changes.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
-import { circuitLimits } from './resilience.js';
+import { circuitKeys, circuitLimits } from './resilience.js';
 import { checkEnforces, crlFileOf } from './revocation.js';
 import type { NodeTls } from './tls.js';
 
@@ -13,7 +14,7 @@ interface AdjustableTransport extends Transport {
   changeCircuitBreaker(limits: ReturnType<typeof circuitLimits>): void;
 }
 
-const transport = {
+export const transportNames = {
   max_message_size: 'maxMessageBytes',
   timeout: 'timeoutMs',
   connection_timeout: 'connectionTimeoutMs',
@@ -25,7 +26,7 @@ const transport = {
   enable_multiplexing: 'multiplexing',
 } as const;
 
-const compression = {
+export const compressionNames = {
   enable_compression: 'enabled',
   compression_level: 'level',
   compression_threshold: 'thresholdBytes',
@@ -38,10 +39,10 @@ export function transportOptions(config: ResolvedConfig) {
     host: config.bind_addr,
     port: listeningPort(config),
     ...advertised(config),
-    ...renamed(config.transport, transport),
+    ...renamed(config.transport, transportNames),
     // The queue must hold everything that may be in flight to a follower.
     maxQueueBytes: Math.max(5 * config.transport.max_message_size, 2 * config.raft.max_inflight_bytes),
-    compression: renamed(config.transport, compression),
+    compression: renamed(config.transport, compressionNames),
     circuitBreaker: circuitLimits(config),
     ...(cluster_secret !== undefined && { clusterSecret: cluster_secret.reveal() }),
   };
@@ -91,8 +92,17 @@ export async function transportOf(
   }
 }
 
-/** Applies reloaded circuit-breaker limits, if the transport supports that. */
-export function adjusting(transport: AdjustableTransport | Transport): Companion[] {
+/**
+ * Applies the circuit-breaker limits now and at each reload, if the transport supports that. While none of their keys has been set,
+ * the limits that the transport was created with stay in effect.
+ */
+export function adjusting(transport: AdjustableTransport | Transport, config: ResolvedConfig): Companion[] {
   if (!('changeCircuitBreaker' in transport)) return [];
-  return [{ adopt: (next) => transport.changeCircuitBreaker(circuitLimits(next)) }];
+  let wasSet = false;
+  const adopt = (next: ResolvedConfig): void => {
+    wasSet ||= circuitKeys.some((key) => isSet(next, key));
+    if (wasSet) transport.changeCircuitBreaker(circuitLimits(next));
+  };
+  adopt(config);
+  return [{ adopt }];
 }

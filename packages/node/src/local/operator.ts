@@ -2,6 +2,7 @@
 import type { Socket } from 'node:net';
 import { type Client, localClient } from '@raft/client/carrier';
 import { RaftError } from '@raft/core';
+import { readRecord } from '../directory/record.js';
 import { connectTo } from './address.js';
 import { localDial } from './dial.js';
 import { FramedSocket } from './socket.js';
@@ -17,7 +18,7 @@ export function adminSocket(dir: string, timeoutMs: number): Promise<Socket> {
     const timer = setTimeout(fail, timeoutMs, 'does not respond. If its process is suspended, resume it');
     socket.on('close', () => {
       clearTimeout(timer);
-      reject(new RaftError('RAFT_CONNECTION_FAILED', `the member in ${dir} ${problemOf(socket.errored)}`));
+      reject(new RaftError('RAFT_CONNECTION_FAILED', `the member in ${dir} ${problemOf(dir, socket.errored)}`));
     });
     framed.onFrame = (frame) => {
       const [[, { code, message }]] = JSON.parse(frame);
@@ -38,10 +39,14 @@ export function adminSocket(dir: string, timeoutMs: number): Promise<Socket> {
   });
 }
 
-function problemOf(error: NodeJS.ErrnoException | null): string {
+function problemOf(dir: string, error: NodeJS.ErrnoException | null): string {
   if (error?.code === 'EACCES') return 'belongs to another user: run the command as that user';
   if (error !== null && error.code === undefined) return error.message;
-  return 'is not running: start the application, or check the path. For `raft start`, use --endpoint';
+  // A member whose store is in memory or given in code has no socket, and neither writes nor removes the record.
+  const state = readRecord(dir) === undefined ? 'cannot be reached' : 'is not running on the store in that directory';
+  const others =
+    'For `raft start`, use --endpoint; for a store that is given in code or is in memory, also set adminPort';
+  return `${state}: start the application, or check the path. ${others}`;
 }
 
 /** A client for the map of a directory's member. Its calls wait up to `timeoutMs` for the connection. */

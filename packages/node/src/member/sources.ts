@@ -37,12 +37,13 @@ export const loneId = 'a';
  * Embedded stores report their lock at once, but PostgreSQL's waits for it. A process that loses the race for the member must
  * soon look for the winner, or its leases expire meanwhile.
  */
-const briefLockWait: Partial<Config> = { storage: { postgres: { lock_timeout: 500 } } };
+const briefLockWaitMs = 500;
+const briefLockWait: Partial<Config> = { storage: { postgres: { lock_timeout: briefLockWaitMs } } };
 
 /** Translates the settings into configuration sources. A later source overrides an earlier one. */
 export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[]> {
-  const { id, peers, config } = settings;
-  const sources = config === undefined ? [baseOf(settings)] : [baseOf(settings), config as ConfigSource];
+  const { id, peers } = settings;
+  const sources = givenSources(settings);
   const { config: read } = await loadConfig(sources, { requireConfig: true, ...loadOptionsOf(settings) });
   const { node_id } = read;
   if (settings.isContending && read.storage.type === 'postgres') sources.unshift(briefLockWait as ConfigSource);
@@ -63,6 +64,21 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
   return own !== undefined && /^(127\.[\d.]+|::1|localhost)$/.test(own.address)
     ? [{ node_id, bind_addr: own.address }, ...sources]
     : sources;
+}
+
+function givenSources(settings: MemberSettings): ConfigSource[] {
+  return settings.config === undefined ? [baseOf(settings)] : [baseOf(settings), settings.config as ConfigSource];
+}
+
+/** The values, by key, that `sourcesOf` sets for the configured store and transport without being asked. */
+export async function presetsOf(settings: MemberSettings): Promise<Record<string, unknown>> {
+  const { config: given } = await loadConfig(givenSources(settings), loadOptionsOf(settings));
+  const { bind_addr } = await configOf(settings);
+  return {
+    'storage.path': settings.dir,
+    'storage.postgres.lock_timeout': briefLockWaitMs,
+    ...(bind_addr !== given.bind_addr && { bind_addr }),
+  };
 }
 
 /** The configuration that the member would run with. */

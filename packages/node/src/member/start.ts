@@ -5,7 +5,7 @@ import { createMachine } from '../machines/code.js';
 import { MapWithMachines } from '../machines/map-with-machines.js';
 import type { LoadedMachine, Machines } from '../machines/source.js';
 import { createMember } from './create.js';
-import { type MemberSettings, sourcesOf } from './sources.js';
+import { type MemberSettings, presetsOf, sourcesOf } from './sources.js';
 import { untilCurrent } from './until-current.js';
 
 /** The objects that a member needs besides its settings. They cannot be sent to another thread. */
@@ -40,7 +40,9 @@ export async function startMember(
   const combined = machine.stateMachine instanceof MapWithMachines ? machine.stateMachine : undefined;
   const { bootstrapExpect } = settings;
   const founding = parts.discovery && bootstrapExpect !== undefined && { bootstrapExpect };
-  const { node, guard, warn, start } = await createMember(sources, { ...others, ...machine, ...founding }, settings);
+  const presets = parts.storage || parts.transport ? await presetsOf(settings) : {};
+  const options = { presets, ...others, ...machine, ...founding };
+  const { node, guard, warn, start } = await createMember(sources, options, settings);
   beforeStart(node);
   await start();
   const record = (): void => guard.record(Object.keys(combined?.versions ?? {}));

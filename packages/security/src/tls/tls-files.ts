@@ -68,6 +68,8 @@ class WatchedTlsFiles implements TlsFiles {
   #problem: RaftError | undefined;
   /** Serializes reloads, so that the last one wins. Never rejects. */
   #lastReload: Promise<unknown> = Promise.resolve();
+  /** Tells `@raft/config` that a transport with these credentials enforces a list of its own. */
+  readonly hasRevocationList: boolean;
 
   constructor({ checkIntervalMs = 1000, logger = silentLogger, crlFile, ...files }: TlsFilesOptions) {
     this.#files = files;
@@ -82,6 +84,7 @@ class WatchedTlsFiles implements TlsFiles {
         'the TLS certificate has expired, and will be rejected. Renew it; a restart is not needed',
       );
     }
+    this.hasRevocationList = crlFile !== undefined;
     this.#withdrawals = new Withdrawals(this.#current, { crlFile, intervalMs: checkIntervalMs, logger: this.#logger });
     if (checkIntervalMs === 0) return;
     this.#watch = new FileWatch({ paths, intervalMs: checkIntervalMs, onChange: () => this.#onFilesChanged() });

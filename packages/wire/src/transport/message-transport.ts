@@ -54,6 +54,7 @@ export class MessageTransport implements AdjustableTransport {
   private boundPort: number | undefined;
 
   constructor(
+    // `@raft/config` reads this member by its name, to see which keys a transport that is given in code agrees with.
     private readonly settings: TransportSettings,
     private readonly makeCarrier: (context: TransportContext) => Carrier,
   ) {

@@ -1,0 +1,45 @@
+import { createReadStream } from 'node:fs';
+import { join } from 'node:path';
+import { memoryStorage, RaftNode } from '@raft/core';
+import { joinCluster } from '@raft/node';
+import { tcpTransport } from '@raft/transport-tcp';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { newFolder } from '../../../tooling/vitest/member-setting.ts';
+import { raft } from './support/shell.ts';
+
+it('a member with its own store is operated through its port, and never starts empty after a restore', async () => {
+  const [dir, file] = [newFolder(), join(newFolder(), 'backup')];
+  const [adminPort] = await freePorts(1);
+  {
+    await using member = await joinCluster({ dir, adminPort, thread: false, storage: memoryStorage() });
+    await member.kv.set('greeting', 'hello');
+    for (const line of ['status', 'why', 'kv get greeting', 'queue list', 'recover', `backup ${file}`]) {
+      const { notes } = await raft(['--dir', dir, ...line.split(' ')]);
+      expect(notes, line).toContain('given in code');
+      expect(notes, line).not.toContain('not running');
+    }
+    expect((await raft(['--endpoint', `127.0.0.1:${adminPort}`, 'backup', file])).code).toBe(0);
+  }
+  const { code, notes } = await raft(['--dir', dir, 'restore', file, '--yes']);
+  expect(code, notes).toBe(0);
+  const storage = memoryStorage();
+  await expect(joinCluster({ dir, thread: false, storage })).rejects.toThrow('would start empty');
+  await RaftNode.restore(createReadStream(file), storage);
+  await using restored = await joinCluster({ dir, thread: false, storage });
+  expect((await restored.kv.get('greeting')).value).toBe('hello');
+}, 120_000);
+
+it.each([
+  [{}, []],
+  [{ secret: 'a secret that is long enough' }, ['security.cluster_secret does not protect']],
+  [{ config: { bind_addr: '127.0.0.1' } }, ['bind_addr has no effect']],
+])('joinCluster with parts of its own and %j prints %j', async (options, expected) => {
+  const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
+  onTestFinished(() => write.mockRestore());
+  const [port] = await freePorts(1);
+  const parts = { thread: false, storage: memoryStorage(), transport: tcpTransport({ host: 'localhost', port }) };
+  await using _ = await joinCluster({ id: 'a', peers: `a=127.0.0.1:${port}`, dir: newFolder(), ...parts, ...options });
+  const printed = write.mock.calls.map(([line]) => String(line)).filter((line) => line.includes('given in code'));
+  expect(printed).toEqual(expected.map((text) => expect.stringContaining(text)));
+});

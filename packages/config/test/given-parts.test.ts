@@ -1,0 +1,178 @@
+import { createNode, createStorage } from '@raft/config';
+import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
+import { tlsFiles } from '@raft/security';
+import { grpcTransport } from '@raft/transport-grpc';
+import { tcpTransport } from '@raft/transport-tcp';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { newFolder } from '../../../tooling/vitest/folders.ts';
+import { collectWarnings } from '../../../tooling/vitest/option-warnings.ts';
+import { recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
+import { Sum } from '../../../tooling/vitest/sum.ts';
+import { transportValues } from '../src/node/given/transport-keys.js';
+import { keyPaths } from '../src/schema/catalog.js';
+import { certificateFiles, listFile } from './support/certificates.js';
+
+const secret = 'a secret that is long enough';
+const base = {
+  node_id: 'a',
+  peers: [{ id: 'a', address: 'memory', port: 1 }],
+  admin_api: { enabled: false },
+  observability: { metrics: { enabled: false } },
+};
+
+async function nodeWith(settings, parts = {}) {
+  const lines = [];
+  const node = await createNode([base, settings], {
+    env: {},
+    stateMachine: new Sum(),
+    storage: memoryStorage(),
+    transport: memoryTransport({ network: new MemoryNetwork(), port: 1 }),
+    logger: recordingLogger(lines),
+    ...parts,
+  });
+  onTestFinished(() => node.stop({ graceful: false }));
+  const warnings = () => lines.filter(({ level, message }) => level === 'warn' && message.includes('given in code'));
+  return { node, lines, warned: () => warnings().map(({ fields }) => fields.key) };
+}
+
+const warnedOf = async (settings, parts = {}) => (await nodeWith(settings, parts)).warned();
+const nested = (key, value) => key.split('.').reduceRight((inner, name) => ({ [name]: inner }), value);
+const discovery = Object.fromEntries(
+  ['start', 'stop', 'register', 'unregister', 'getNodes', 'watch'].map((name) => [name, async () => []]),
+);
+
+describe('a key beside a part that is given in code', () => {
+  it.each([
+    ['security.cluster_secret', secret],
+    ['bind_addr', '127.0.0.1'],
+    ['bind_port', 1],
+    ['advertise_addr', 'memory'],
+    ['transport.type', 'tcp'],
+    ['transport.enable_compression', true],
+    ['resilience.circuit_breaker_threshold', 9],
+    ['storage.type', 'level'],
+    ['storage.path', '/var/lib/unused'],
+    ['storage.sqlite.page_cache', '1MiB'],
+    ['storage.compact_on_start', true],
+    ['storage.disk_reserve', '1GiB'],
+    ['discovery.service_name', 'other'],
+    ['resilience.max_retries', 9],
+    ['observability.logging.enable_structured', false],
+  ])('%s causes a warning', async (key, value) => {
+    expect(await warnedOf(nested(key, value), { discovery })).toEqual([key]);
+  });
+
+  it('is known for the whole group of the transport', async () => {
+    const known = Object.keys(transportValues(tcpTransport(), (await nodeWith({})).node.config));
+    expect(keyPaths.filter((key) => key.startsWith('transport.') && !known.includes(key))).toEqual([]);
+  });
+
+  it('causes no warning at its default, or if the node applies it', async () => {
+    const settings = { storage: { type: 'sqlite', max_batch_size: 7 }, discovery: { auto_join: false } };
+    expect(await warnedOf(settings, { discovery })).toEqual([]);
+    expect(await warnedOf({}, { transport: tcpTransport({ timeoutMs: 5 }) })).toEqual([]);
+  });
+
+  it.each([tcpTransport, grpcTransport])('causes no warning if the transport has it: %o', async (create) => {
+    const settings = { security: { cluster_secret: secret }, transport: { timeout: '3s' } };
+    expect(await warnedOf(settings, { transport: create({ clusterSecret: secret, timeoutMs: 3_000 }) })).toEqual([]);
+    expect(await warnedOf(settings, { transport: create() })).toEqual(['security.cluster_secret', 'transport.timeout']);
+  });
+
+  it('names each part of TLS that the transport lacks', { tags: ['variant'] }, async () => {
+    const files = await certificateFiles('a');
+    const security = { ...files, enable_mtls: true, crl_file: await listFile(), min_tls_version: 'TLSv1.3' };
+    const warnedWith = (tls, crlFile) => {
+      const { cert_file: certFile, key_file: keyFile, ca_file: caFile } = files;
+      const credentials = tlsFiles({ certFile, keyFile, caFile, crlFile, checkIntervalMs: 0 });
+      return warnedOf({ security }, { transport: tcpTransport({ tls: { credentials, ...tls } }) });
+    };
+    const all = ['security.enable_mtls', 'security.min_tls_version', 'security.crl_file'];
+    expect(await warnedOf({ security })).toEqual(all);
+    expect(await warnedWith({ mutual: false })).toEqual(all);
+    expect(await warnedWith({ skipVerify: true })).toEqual(all);
+    expect(await warnedWith({ minVersion: 'TLSv1.3' }, security.crl_file)).toEqual([]);
+  });
+
+  it('is a warning of the process if no log would show that a protection is missing', async () => {
+    const warnings = collectWarnings();
+    const security = { cluster_secret: secret };
+    await nodeWith({ security }, { logger: undefined });
+    await nodeWith({ security, bind_port: 1, observability: { logging: { level: 'error' } } });
+    expect(warnings).toEqual(Array(2).fill(expect.stringContaining('cluster_secret does not protect')));
+  });
+
+  it('causes one warning when a reload finds it', async () => {
+    const settings = {};
+    const { node, warned, lines } = await nodeWith(settings);
+    settings.security = { cluster_secret: secret };
+    await node.reload();
+    await node.reload();
+    expect(warned()).toEqual(['security.cluster_secret']);
+    expect(JSON.stringify(lines)).not.toContain(secret);
+  });
+
+  it("changes the transport's circuit breaker from the start, and only if it is set", async () => {
+    const transport = tcpTransport();
+    const change = vi.spyOn(transport, 'changeCircuitBreaker');
+    await (await nodeWith({}, { transport })).node.reload();
+    expect(change).not.toHaveBeenCalled();
+    expect(await warnedOf({ resilience: { circuit_breaker_threshold: 9 } }, { transport })).toEqual([]);
+    expect(change).toHaveBeenCalledWith(expect.objectContaining({ circuitBreakerThreshold: 9 }));
+  });
+
+  it('encrypts the store', async () => {
+    const storage = memoryStorage();
+    const security = { enable_encryption: true, encryption_key: 'ab'.repeat(32) };
+    const { node, warned } = await nodeWith({ security }, { storage });
+    await node.start();
+    await node.stop();
+    await expect(RaftNode.inspect(storage)).rejects.toThrow(/encrypted/);
+    expect(warned()).toEqual([]);
+  });
+});
+
+describe.each([
+  ['plain', {}],
+  ['encrypted', { enable_encryption: true, encryption_key: 'ab'.repeat(32) }],
+])('a given store beside another in storage.path: %s', { tags: ['variant'] }, (_, security) => {
+  const member = { nodeId: 'a', clusterId: 'default', address: 'memory', port: 1 };
+
+  async function directory({ isRecovered }) {
+    const settings = { security, storage: { type: 'level', path: newFolder() } };
+    const { storage } = await createStorage([base, settings], { env: {} });
+    await RaftNode.bootstrap({ storage, ...member });
+    if (isRecovered) await RaftNode.recoverCluster({ storage, ...member });
+    return settings;
+  }
+
+  async function logOfStart(settings, storage) {
+    const { node, lines } = await nodeWith(settings, { storage });
+    await node.start();
+    await expect.poll(() => node.isLeader).toBe(true);
+    await node.stop();
+    return lines.map(({ message }) => message).join('\n');
+  }
+
+  it('does not start empty while that one waits for its first start', async () => {
+    const storage = memoryStorage();
+    await expect(logOfStart(await directory({ isRecovered: true }), storage)).rejects.toThrow('would start empty');
+    expect(await RaftNode.hasState(storage)).toBe(false);
+  });
+
+  it('starts with a warning if it has data itself', async () => {
+    const storage = memoryStorage();
+    await logOfStart({ security }, storage);
+    expect(await logOfStart(await directory({ isRecovered: true }), storage)).toContain('and is not used');
+  });
+
+  it('starts empty beside older data, with a warning', async () => {
+    expect(await logOfStart(await directory({ isRecovered: false }), memoryStorage())).toContain('is empty, but');
+  });
+
+  it('starts without a word if both are the same', async () => {
+    const settings = await directory({ isRecovered: true });
+    const { storage } = await createStorage([base, { storage: settings.storage }], { env: {} });
+    expect(await logOfStart(settings, storage)).not.toMatch(/#operations|storage\.path/);
+  });
+});
