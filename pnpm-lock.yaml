@@ -316,6 +316,37 @@ importers:
         specifier: ^5.0.6
         version: 5.0.6
 
+  examples/own-parts:
+    dependencies:
+      '@raft/admin-http':
+        specifier: workspace:*
+        version: link:../../packages/admin-http
+      '@raft/core':
+        specifier: workspace:*
+        version: link:../../packages/core
+      '@raft/node':
+        specifier: workspace:*
+        version: link:../../packages/node
+      '@raft/security':
+        specifier: workspace:*
+        version: link:../../packages/security
+      '@raft/testing':
+        specifier: workspace:*
+        version: link:../../packages/testing
+      '@raft/wire':
+        specifier: workspace:*
+        version: link:../../packages/wire
+      fs-native-extensions:
+        specifier: 1.5.1
+        version: 1.5.1(bare-url@2.7.0)
+      ws:
+        specifier: ^8.23.2
+        version: 8.23.2
+    devDependencies:
+      '@types/ws':
+        specifier: ^8.18.1
+        version: 8.18.2
+
   examples/service:
     dependencies:
       '@raft/adapters':

@@ -6,6 +6,7 @@ import { pause, type RegistryBackend, registration, registryDiscovery } from '@r
 /** A registry that needs no server: a shared folder with one file per node. */
 export function folderDiscovery(folder: string, refreshIntervalMs = 200): Discovery {
   let ownFile: string | undefined;
+  let isCreated = false;
   const backend: RegistryBackend = {
     async put(self) {
       ownFile = join(folder, `${self.id}.json`);
@@ -18,8 +19,10 @@ export function folderDiscovery(folder: string, refreshIntervalMs = 200): Discov
       ownFile = undefined;
     },
     async view(signal, after) {
-      if (after === undefined) await mkdir(folder, { recursive: true });
-      else await pause(refreshIntervalMs, signal);
+      // Only once: a folder that vanishes later must not pass for an empty registry.
+      if (!isCreated) await mkdir(folder, { recursive: true });
+      isCreated = true;
+      if (after !== undefined) await pause(refreshIntervalMs, signal);
       const names = (await readdir(folder)).filter((name) => name.endsWith('.json'));
       const nodes = await Promise.all(names.map((name) => nodeIn(join(folder, name))));
       return { nodes: nodes.filter((node) => node !== null), position: 'latest' };

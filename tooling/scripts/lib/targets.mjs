@@ -29,6 +29,7 @@ export const targets = {
   example: { ...script('examples/service/start.mjs'), drivers: ifOldNode },
   'example:kv': script('examples/kv/start.mjs'),
   'example:sqlite': { ...script('examples/sqlite/start.mjs'), drivers: ifOldNode },
+  'example:own-parts': script('examples/own-parts/start.mjs'),
   observe: script('examples/observability/start.mjs'),
   sim: script('packages/testing/dist/simulator/cli.js'),
   'sim:mutants': { ...script('tooling/mutants/run.mjs'), drivers: oneDriver },

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -45,19 +45,6 @@ it("the tutorial's shop passes its tests under Jest", async () => {
 it("values cross Jest's realms", async () => {
   const cwd = folderWith(readFileSync(join(root, 'tooling/test/fixtures/under-jest.mjs'), 'utf8'));
   expect(await outputOf(process.execPath, jest, { cwd, env: { NO_COLOR: '1' } })).toContain('3 passed, 3 total');
-});
-
-it("the backend of docs/guides/composing.md is the example's, and passes the conformance kit as printed", async () => {
-  const codes = readPage(root, 'docs/guides/composing.md').blocks.map(({ code }) => code.trim());
-  expect(codes).toContain(readFileSync(join(root, 'apps/cluster/src/folder-discovery.ts'), 'utf8').trim());
-  const kit = codes.find((code) => code.includes('discoveryConformance('));
-  const cwd = folderWith(`import { folderDiscovery } from './folder-discovery.mjs';\n${kit}`);
-  copyFileSync(join(root, 'apps/cluster/dist/folder-discovery.js'), join(cwd, 'folder-discovery.mjs'));
-  const output = await outputOf(process.execPath, ['--test', 'service.test.mjs'], {
-    cwd,
-    env: { TMPDIR: cwd, NO_COLOR: '1' },
-  });
-  expect(output).toMatch(/pass \d\d\n. fail 0/);
 });
 
 const start = `

@@ -3,17 +3,20 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { printedLines } from './manual.mjs';
 import { Project } from './project.mjs';
 
-const readme = join(root, 'examples/kv/README.md');
+/** What the lines of each example print once a write was read back. */
+const proofs = { kv: /was read through/, 'own-parts': /^hello$/m };
 
 /**
- * Copies examples/kv into a project, compiles it and runs three members of it, with the lines of its README.
+ * Copies an example into a project, compiles it and runs three members of it, with the lines of its README.
  * @param {import('./routes.mjs').Route} route
+ * @param {keyof typeof proofs} name
  */
-export async function copiedExample({ site, node }) {
-  const project = new Project(site, 'example', node);
+export async function copiedExample({ site, node }, name) {
+  const readme = join(root, 'examples', name, 'README.md');
+  const project = new Project(site, `example-${name}`, node);
   const copy = printedLines('example', readme).replace('/path/to/project', `"${project.folder}"`);
   // The checkout's drivers are built for this Node.
   await project.run(`PATH="${dirname(process.execPath)}:$PATH"\n${copy}`, root);
   const output = await project.run(printedLines('example build', readme));
-  if (!output.includes('was read through')) throw new Error(`the example read nothing:\n${output}`);
+  if (!proofs[name].test(output)) throw new Error(`the example read nothing:\n${output}`);
 }

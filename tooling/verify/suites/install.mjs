@@ -47,7 +47,8 @@ const all = [
       checkOf('tarballs', allTarballs, manager, major),
       checkOf('git', gitUrl, manager, major),
     ]),
-    checkOf('example', copiedExample, 'npm', major),
+    checkOf('example kv', (route) => copiedExample(route, 'kv'), 'npm', major),
+    checkOf('example own-parts', (route) => copiedExample(route, 'own-parts'), 'npm', major),
     checkOf('loaders', loaders, 'npm', major),
     ...[...packages.values()].map((source) =>
       checkOf(`alone ${source.folder}`, (route) => alone(route, source), major === lts ? 'npm' : 'pnpm', major),
