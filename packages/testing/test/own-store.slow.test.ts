@@ -1,11 +1,10 @@
 import { readFileSync } from 'node:fs';
-import type { Storage } from '@raft/core';
 import { storageConformance } from '@raft/testing/storage';
 import { describe, expect, it } from 'vitest';
-import { mapStorage } from './own-store.js';
+import { MapStorage } from './own-store.js';
 
-storageConformance<Storage>(
-  { name: 'the store of the guide', setup: mapStorage, storage: (place) => place, teardown: () => {} },
+storageConformance(
+  { name: 'the store of the guide', setup: () => new Map(), storage: (place) => new MapStorage(place), teardown() {} },
   { describe, it },
 );
 

@@ -1,4 +1,4 @@
-import { type BatchOp, type RangeOptions, type Storage, silentLogger } from '@raft/core';
+import { type BatchOp, type RangeOptions, silentLogger } from '@raft/core';
 import {
   BaseStorage,
   checksum,
@@ -9,6 +9,9 @@ import {
 } from '@raft/core/storage';
 
 const hex = (key: Uint8Array): string => Buffer.from(key).toString('hex');
+
+/** The lock. A store that other processes can open needs one of the kernel or of its server. */
+const inUse = new WeakSet<object>();
 
 /** What is particular to a library: here a `Map`, whose keys sort as hexadecimal text. */
 class MapEngine implements StorageEngine {
@@ -38,18 +41,20 @@ class MapEngine implements StorageEngine {
     }
   }
 
-  close(): void {}
+  close(): void {
+    inUse.delete(this.records);
+  }
 }
 
-/** Everything else is done already: order, arguments, checksums, opening once, stopping after a failure. */
+/** `BaseStorage` adds the order of calls, the checks of arguments and checksums, and the stop after a failure. */
 export class MapStorage extends BaseStorage<MapEngine> {
   constructor(private readonly records: Map<string, StoredRecord>) {
     super({ errors: new StoreErrors({ store: 'map storage', place: 'here' }), sync: true, logger: silentLogger });
   }
 
   protected async openEngine(): Promise<MapEngine> {
+    if (inUse.has(this.records)) throw this.errors.inUse();
+    inUse.add(this.records);
     return new MapEngine(this.records);
   }
 }
-
-export const mapStorage = (): Storage => new MapStorage(new Map());
