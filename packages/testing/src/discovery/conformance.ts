@@ -23,10 +23,17 @@ const cases: readonly Case[] = [...registrationCases, ...watchCases, ...pageCase
  *     };
  *     discoveryConformance({ name: 'memory', setup }, { describe, it });
  */
-export function discoveryConformance<Place extends DiscoveryPlace = DiscoveryPlace>(
-  options: DiscoveryConformance<Place>,
-  runner: TestRunner = nodeTestRunner,
-): void {
+export function discoveryConformance<Place extends DiscoveryPlace>(
+  options: Omit<DiscoveryConformance, 'setup' | 'teardown' | 'outage'> & {
+    setup(): Place | Promise<Place>;
+    teardown?(place: Place): void | Promise<void>;
+    outage?(place: Place): (() => unknown) | Promise<() => unknown>;
+  },
+  runner?: TestRunner,
+): void;
+/** The same, for a place without fields of its own. */
+export function discoveryConformance(options: DiscoveryConformance, runner?: TestRunner): void;
+export function discoveryConformance(options: DiscoveryConformance, runner: TestRunner = nodeTestRunner): void {
   const { describe, it } = runner;
   const { patienceMs = defaultPatienceMs, ttlMs = 0 } = options;
   const timeoutMs = 60_000 + 4 * patienceMs + 2 * ttlMs;

@@ -17,18 +17,18 @@ export interface DiscoveryCapabilities {
   readonly metadata?: boolean;
 }
 
-export interface DiscoveryConformance<Place extends DiscoveryPlace = DiscoveryPlace> {
+export interface DiscoveryConformance {
   /** Appears in the names of the tests. */
   readonly name: string;
   readonly capabilities?: DiscoveryCapabilities;
-  setup(): Place | Promise<Place>;
+  setup(): DiscoveryPlace | Promise<DiscoveryPlace>;
   /** Called after each test, when everything that was created is stopped. */
-  teardown?(place: Place): void | Promise<void>;
+  teardown?(place: DiscoveryPlace): void | Promise<void>;
   /**
    * Makes the registry unavailable, and returns a function that brings it back with its entries. Tests that an outage
    * never passes for an empty registry, and that the discovery recovers.
    */
-  outage?(place: Place): (() => unknown) | Promise<() => unknown>;
+  outage?(place: DiscoveryPlace): (() => unknown) | Promise<() => unknown>;
   /** The time to live of a registration, or 0 if none expires. Tests its renewal, which takes twice this time. */
   readonly ttlMs?: number;
   /**
