@@ -9,7 +9,6 @@ import { memberOf } from '../../log/configuration.js';
 import { replaceAdvice } from '../../util/advice.js';
 import type { AdmissionRequest, AdmissionResponse, AdmissionResult, Electorate } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { relaysOfRound } from './admission-relay.js';
 import { electorateOf, originOf, placeOfConfiguration } from './admission-server.js';
 import type { OwnBoot } from './own-boot.js';
 
@@ -38,8 +37,6 @@ export class Admission {
   private readonly askedAt = new Map<string, number>();
   private readonly retryAfterMs: number;
   private rounds = 0;
-  /** The peers that relay the requests of this round. */
-  private relays: readonly string[] = [];
   /** The last peer that accepted this boot as the leader. */
   private leader: string | null = null;
   private accepted = false;
@@ -128,11 +125,6 @@ export class Admission {
     if (this.accepted) return;
     const { allNodes } = this;
     if (allNodes.size > 0) this.rounds++;
-    this.relays = relaysOfRound(this.rounds, {
-      peers: [...allNodes],
-      learners: this.parts.replica.configuration.learners,
-      hasResponded: (id) => this.configurations.has(id),
-    });
     for (const id of allNodes) this.ask(id);
     this.timer = this.parts.clock.setTimer(() => this.tick(), this.retryAfterMs);
   }
@@ -140,7 +132,7 @@ export class Admission {
   private ask(id: string): void {
     const { replica, peerRpc, life, formerly } = this.parts;
     const { name, boot, previous } = life;
-    const relay = !this.granted && this.relays.includes(id);
+    const relay = this.rounds > 1 && !this.granted;
     const term = replica.hasCluster ? replica.term : null;
     const { id: self, configuration, log } = replica;
     const isMember = memberOf(configuration, self)?.incarnation === parseBootId(self, name).incarnation;

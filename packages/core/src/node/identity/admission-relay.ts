@@ -1,13 +1,5 @@
-/**
- * Relaying of admission requests, for a starting node that does not reach all members. Peers take turns on both hops: if
- * each relayed to all, the traffic of members that wait for a quorum would grow with the cube of their number.
- */
 import type { AdmissionRequest, AdmissionResponse, AdmissionResult } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-
-/** The first round of requests is not relayed, because it usually reaches all members. */
-const firstRelayedRound = 2;
-const relayingVoters = 2;
 
 /**
  * Relayed responses are dropped after this many heartbeat intervals without a request. A starting node repeats its
@@ -16,42 +8,24 @@ const relayingVoters = 2;
 const keptHeartbeats = 100;
 /** A node counts as waiting for this many heartbeat intervals after its request. */
 const waitingHeartbeats = 2;
+/** These first requests cover the time in which members can object to a node that a majority has accepted. */
+const graceRequests = 3;
 
-export interface RelayCandidates {
-  /** Those that are not among the `learners` count as voters. */
-  readonly peers: readonly string[];
-  readonly learners: readonly string[];
-  hasResponded(id: string): boolean;
+/** What a relay keeps for one starting node. */
+interface Relayed {
+  readonly responses: Map<string, AdmissionResult>;
+  readonly isLearner: boolean;
+  readonly askedAt: number;
+  readonly requests: number;
+  requestsUntilTurn: number;
+  /** Whether the latest request went to all members. */
+  wentToAll: boolean;
 }
 
 /**
- * The peers that a starting node asks to relay its request in this round: two voters and one learner, in turn. At first
- * all voters relay, so that an objection arrives before the grace period ends.
+ * Passes the admission requests of starting nodes on to the members, which they may not reach, and collects the responses.
+ * Nodes that wait at the same time take turns: otherwise their traffic would grow with the cube of their number.
  */
-export function relaysOfRound(round: number, { peers, learners, hasResponded }: RelayCandidates): readonly string[] {
-  const turn = round - firstRelayedRound;
-  if (turn < 0) return [];
-  const voters = peers.filter((id) => !learners.includes(id));
-  return [
-    ...(turn === 0 ? voters : cycle(voters.filter(hasResponded), turn * relayingVoters, relayingVoters)),
-    ...cycle(learners.filter(hasResponded), turn, 1),
-  ];
-}
-
-/** Up to `count` different ids from position `start` on, wrapping around. */
-function cycle(ids: readonly string[], start: number, count: number): readonly string[] {
-  return Array.from({ length: Math.min(count, ids.length) }, (_, i) => ids[(start + i) % ids.length]!);
-}
-
-interface Relayed {
-  /** The responses that the requester has yet to get. */
-  readonly responses: Map<string, AdmissionResult>;
-  askedAt: number;
-  /** The position of the learner that gets this request next. */
-  nextLearner: number;
-}
-
-/** Passes other nodes' admission requests on to the members, and collects the responses. */
 export class AdmissionRelay {
   /**
    * By boot id and boot epoch, oldest first. Entries expire by age: with a size limit, many nodes that start together
@@ -64,20 +38,16 @@ export class AdmissionRelay {
     this.#parts = parts;
   }
 
-  /**
-   * Sends the request to all voters, and to an equal share of the learners for each waiting node. Learners matter because
-   * one may know a later boot, or may have been promoted without this node's knowledge.
-   */
+  /** Sends the request to all members if it is the requester's turn, and otherwise only from voter to voter. */
   forward(request: AdmissionRequest): void {
     const { replica, peerRpc } = this.#parts;
-    const relayed = this.#renew(keyOf(request));
-    const peers = replica.others().filter((id) => id !== request.id);
-    const learners = peers.filter((id) => replica.configuration.learners.includes(id));
-    const voters = peers.filter((id) => !learners.includes(id));
-    const share = cycle(learners, relayed.nextLearner, Math.ceil(learners.length / this.#waitingAt(relayed.askedAt)));
-    relayed.nextLearner += share.length;
+    const relayed = this.#record(request);
+    // An old copy of a voter can lose acknowledged writes, and any one member may be the only witness.
+    const isUrgent = !relayed.isLearner && relayed.requests <= graceRequests;
+    relayed.wentToAll = this.#takeTurn(relayed) || isUrgent;
     // Also ask the peers that have already accepted the request: they may have learned of a change since.
-    for (const peer of [...voters, ...share]) {
+    for (const peer of replica.others()) {
+      if (peer === request.id || !this.#goesTo(peer, relayed)) continue;
       peerRpc.ask(peer, 'admit', { ...request, relay: false }, ({ ruling }: AdmissionResponse) => {
         relayed.responses.set(peer, ruling);
       });
@@ -85,34 +55,57 @@ export class AdmissionRelay {
   }
 
   /**
-   * The responses that have arrived since the requester last asked. Older ones could overwrite what it has learned since.
-   * Only `outdated` is repeated, because it is final and must not be lost.
+   * The responses for the requester. That of a peer which is not asked again is reported once, because it could overwrite
+   * what the requester has learned since. `outdated` is final, and is always repeated.
    */
   takeResponses(request: AdmissionRequest): AdmissionResponse['others'] {
-    const responses = this.#relayed.get(keyOf(request))?.responses;
-    if (responses === undefined) return {};
-    const taken = Object.fromEntries(responses);
-    for (const [peer, ruling] of responses) if (ruling !== 'outdated') responses.delete(peer);
+    const relayed = this.#relayed.get(keyOf(request));
+    if (relayed === undefined) return {};
+    const taken = Object.fromEntries(relayed.responses);
+    for (const [peer, ruling] of relayed.responses) {
+      if (ruling !== 'outdated' && !this.#goesTo(peer, relayed)) relayed.responses.delete(peer);
+    }
     return taken;
   }
 
-  #renew(key: string): Relayed {
+  #goesTo(peer: string, { wentToAll }: Relayed): boolean {
+    return wentToAll || !(this.#isLearner(this.#parts.replica.id) || this.#isLearner(peer));
+  }
+
+  /** Of n waiting voters, each has its turn at every nth request, in the order of their arrival. So do learners. */
+  #takeTurn(relayed: Relayed): boolean {
+    const since = relayed.askedAt - waitingHeartbeats * this.#parts.options.heartbeatIntervalMs;
+    const others = [...this.#relayed.values()].filter(
+      (other) => other !== relayed && other.isLearner === relayed.isLearner && other.askedAt >= since,
+    );
+    const left = Math.min(relayed.requestsUntilTurn, others.length);
+    relayed.requestsUntilTurn = left === 0 ? others.length : left - 1;
+    return left === 0;
+  }
+
+  #record(request: AdmissionRequest): Relayed {
     const { clock, options } = this.#parts;
-    const now = clock.now();
-    const relayed: Relayed = this.#relayed.get(key) ?? { responses: new Map(), askedAt: now, nextLearner: 0 };
-    relayed.askedAt = now;
+    const key = keyOf(request);
+    const earlier = this.#relayed.get(key);
+    const relayed: Relayed = {
+      responses: earlier?.responses ?? new Map(),
+      isLearner: this.#isLearner(request.id),
+      askedAt: clock.now(),
+      requests: (earlier?.requests ?? 0) + 1,
+      requestsUntilTurn: earlier?.requestsUntilTurn ?? Number.POSITIVE_INFINITY,
+      wentToAll: false,
+    };
     this.#relayed.delete(key);
     this.#relayed.set(key, relayed);
     for (const [old, { askedAt }] of this.#relayed) {
-      if (now - askedAt <= keptHeartbeats * options.heartbeatIntervalMs) break;
+      if (relayed.askedAt - askedAt <= keptHeartbeats * options.heartbeatIntervalMs) break;
       this.#relayed.delete(old);
     }
     return relayed;
   }
 
-  #waitingAt(now: number): number {
-    const since = now - waitingHeartbeats * this.#parts.options.heartbeatIntervalMs;
-    return [...this.#relayed.values()].filter(({ askedAt }) => askedAt >= since).length;
+  #isLearner(id: string): boolean {
+    return this.#parts.replica.configuration.learners.includes(id);
   }
 }
 

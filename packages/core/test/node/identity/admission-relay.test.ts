@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { recordingLogger } from '../../../../../tooling/vitest/recording-logger.ts';
-import { AdmissionRelay, relaysOfRound } from '../../../src/node/identity/admission-relay.js';
+import { AdmissionRelay } from '../../../src/node/identity/admission-relay.js';
 import { fromB } from '../support/admission-server.js';
 import { after } from '../support/clock.js';
 import { placeOf, TestCluster } from '../support/cluster.js';
 import { contextWith } from '../support/context.js';
+import { copyOf } from '../support/copy.js';
 
 type Shape = (i: number, j: number, size: number) => boolean;
 
@@ -15,17 +16,22 @@ const shapes: Record<string, Shape> = {
   star: (_, j, size) => j === size - 1,
 };
 
-/** Restarts all members on a network of this shape, and returns those that are admitted. */
-async function admittedAfterRestart(voters: string, learners: string, isLinked: Shape) {
-  await using cluster = await TestCluster.start([...voters]);
+async function clusterOf(voters: string, learners: string) {
+  const cluster = await TestCluster.start([...voters]);
   const leader = await cluster.leader();
   for (const id of learners) {
     await cluster.start(id, { peers: [] });
     await leader.addNode(...placeOf(id), { learner: true });
   }
-  const ids = [...voters, ...learners];
   const { index } = await leader.apply({ add: 1 });
-  await Promise.all(ids.map((id) => cluster.node(id).waitFor(index)));
+  await Promise.all([...cluster.nodes.values()].map((node) => node.waitFor(index)));
+  return cluster;
+}
+
+/** Restarts all members on a network of this shape, and returns those that are admitted. */
+async function admittedAfterRestart(voters: string, learners: string, isLinked: Shape) {
+  await using cluster = await clusterOf(voters, learners);
+  const ids = [...voters, ...learners];
   await Promise.all(ids.map((id) => cluster.node(id).stop({ graceful: false })));
   for (const [j, id] of ids.entries()) {
     for (let i = 0; i < j; i++) if (!isLinked(i, j, ids.length)) cluster.network.cut(ids[i], id);
@@ -50,35 +56,55 @@ describe('members that reach only a minority directly', () => {
   });
 });
 
-it('all voters relay at first, and then those that have responded take turns, like the learners', () => {
-  const candidates = { peers: [...'bcdexyz'], learners: [...'xyz'], hasResponded: (id) => !'cy'.includes(id) };
-  const relays = [1, 2, 3, 4, 5].map((round) => relaysOfRound(round, candidates).join(''));
-  expect(relays).toEqual(['', 'bcdex', 'ebz', 'dex', 'bdz']);
-});
-
 describe('a relay', () => {
-  function relayWith(rulings = {}) {
-    const replica = { others: () => [...'bcdwxyz'], configuration: { learners: [...'wxyz'] } };
-    const peerRpc = { ask: (peer, _, __, answered) => answered({ ruling: rulings[peer] ?? 'accepted' }) };
-    return new AdmissionRelay(contextWith({ replica, peerRpc }));
+  /** a to d are voters, and w to z learners. */
+  function relayOn(self: string, rulings = {}) {
+    const others = () => [...'abcdwxyz'.replace(self, '')];
+    const replica = { id: self, others, configuration: { learners: [...'wxyz'] } };
+    let asked = '';
+    const ask = (peer, _, __, answered) => {
+      asked += peer;
+      answered({ ruling: rulings[peer] ?? 'accepted' });
+    };
+    const relay = new AdmissionRelay(contextWith({ replica, peerRpc: { ask } }));
+    return (id: string) => {
+      const request = { ...fromB, id, life: id };
+      asked = '';
+      relay.forward(request);
+      return { asked, responses: relay.takeResponses(request) };
+    };
   }
 
-  it('asks all voters, and shares the learners among the nodes that are waiting', async () => {
-    const relay = relayWith();
-    const askedFor = (id) => {
-      const request = { ...fromB, id, life: id };
-      relay.forward(request);
-      return Object.keys(relay.takeResponses(request)).join('');
-    };
-    expect([...'bccb'].map(askedFor)).toEqual(['cdwxyz', 'bdwx', 'bdyz', 'cdwx']);
+  it('serves waiting voters in turn after their first requests, and learners in turns of their own', async () => {
+    const request = relayOn('z');
+    const served = (ids: string) => [...ids].filter((id) => request(id).asked.length === 6).join('');
+    expect(Array(6).fill('abwxy').map(served)).toEqual(['abw', 'abwx', 'aby', 'ab', 'wx', 'aby']);
     await after(1_000);
-    expect(askedFor('c')).toBe('bdwxyz');
+    expect(Array(3).fill('ay').map(served)).toEqual(['ay', 'ay', 'ay']);
   });
 
-  it('reports a response once, but repeats that the data are an old copy', () => {
-    const relay = relayWith({ c: 'unsure', z: 'outdated' });
-    relay.forward(fromB);
-    expect(relay.takeResponses(fromB)).toMatchObject({ c: 'unsure', d: 'accepted', z: 'outdated' });
-    expect(relay.takeResponses(fromB)).toEqual({ z: 'outdated' });
+  it('that is a voter always asks the voters', () => {
+    const request = relayOn('a');
+    expect([...'wx'].map((id) => request(id).asked)).toEqual(['bcdxyz', 'bcd']);
   });
+
+  it('stops reporting a response that it does not renew, unless the data are an old copy', () => {
+    const request = relayOn('z', { c: 'unsure', d: 'outdated' });
+    for (const id of 'wxyw') request(id);
+    expect(request('w').responses).toMatchObject({ c: 'unsure', d: 'outdated' });
+    expect(request('w').responses).toEqual({ d: 'outdated' });
+  });
+});
+
+it('an old copy of a voter is rejected although only one learner reaches the member that knows better', async () => {
+  await using cluster = await clusterOf('abc', 'wxyz');
+  const stop = (ids: string) => Promise.all([...ids].map((id) => cluster.node(id).stop({ graceful: false })));
+  const copy = await copyOf(cluster.storages.get('a'));
+  await stop('acwxyz');
+  await (await cluster.start('a')).apply({ add: 1 });
+  await stop('a');
+  cluster.storages.set('a', copy);
+  for (const id of 'acwxy') cluster.network.cut('b', id);
+  await Promise.all([...'cwxyza'].map((id) => cluster.start(id, { peers: [] })));
+  await expect(Promise.race([cluster.node('a').closed, after(60)])).rejects.toThrow('are an old copy');
 });
