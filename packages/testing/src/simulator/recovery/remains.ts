@@ -26,7 +26,7 @@ export interface Remains {
 export function remainsOf(world: World): Remains | null {
   const { plan, backup, hosts } = world;
   const rng = world.rng.stream('remains');
-  const intact = hosts.filter(({ harm, disk }) => harm === null && disk.durableLog.lastIndex > 0);
+  const intact = hosts.filter(isIntact);
   const mayRestore = plan.faults.includes('restores') && backup !== null;
   const mayRecover = plan.faults.includes('recoveries') && intact.length > 0;
   if (!mayRestore && !mayRecover) return null;
@@ -40,6 +40,12 @@ export function remainsOf(world: World): Remains | null {
     formerMember: voters.length > 0 && rng.chance(0.6) ? stored(rng.pick(voters)) : null,
     hasLostAnswers: hosts.some(({ disk }) => disk.hasLostAnswers),
   };
+}
+
+/** With a persistent state machine, a start reads only a part of the snapshot. So a host can heal and still have a corrupt one. */
+function isIntact({ harm, disk: { durableLog } }: Host): boolean {
+  const hasLostSnapshot = durableLog.snapshot === null && durableLog.start.index > 0;
+  return harm === null && durableLog.lastIndex > 0 && !hasLostSnapshot;
 }
 
 function stored({ id, disk }: Host): StoredHost {
