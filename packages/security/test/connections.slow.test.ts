@@ -81,7 +81,9 @@ it('removing an authority ends its connections, however often the file changes a
   const caFile = pki.write('ca', pki.text('root.crt', 'other.crt'));
   const { open, files } = await guardedServer(pki, { caFile });
   const { socket } = await open('dave');
-  for (const more of [[], ['middle.crt'], []]) {
+  for (const more of [[], ['middle.crt'], [], ['middle.crt'], []]) {
+    // The first changes each leave time to renew connections.
+    expect(socket.destroyed).toBe(false);
     pki.write('ca', pki.text('root.crt', ...more));
     await files.reload();
     vi.advanceTimersByTime(1_000);

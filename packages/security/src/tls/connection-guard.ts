@@ -25,6 +25,8 @@ export interface GuardOptions {
 const sweepIntervalMs = 1_000;
 /** Judging thousands of holders at once would delay heartbeats. */
 const sliceMs = 10;
+/** Changes in a row that each get their full delay. Without a limit, they could keep a withdrawn certificate connected. */
+const maxPostponements = 4;
 const maxLogged = 1_000;
 
 const explanations: Readonly<Record<Fault, string>> = {
@@ -42,7 +44,7 @@ export class ConnectionGuard {
   readonly #logged = new Set<string>();
   /** Set while there are holders. It does not keep the process alive. */
   #timer: NodeJS.Timeout | undefined;
-  #isPostponed = false;
+  #postponements = 0;
 
   constructor(options: GuardOptions) {
     this.#options = options;
@@ -70,10 +72,8 @@ export class ConnectionGuard {
   judgeAgain(delayMs: number): void {
     for (const holder of this.#holders.values()) holder.verdict = undefined;
     this.#logged.clear();
-    // A sweep is postponed only once, or frequent changes would keep a withdrawn certificate connected.
-    if (delayMs > 0 && this.#isPostponed) return;
-    this.#sweepIn(delayMs);
-    this.#isPostponed ||= delayMs > 0 && this.#timer !== undefined;
+    if (this.#timer === undefined) return;
+    if (delayMs === 0 || this.#postponements++ < maxPostponements) this.#sweepIn(delayMs);
   }
 
   #holderOf(socket: TLSSocket, outlivesExpiry: boolean): Holder | undefined {
@@ -114,7 +114,7 @@ export class ConnectionGuard {
 
   /** After a pause it starts from the top, where the holders are judged already and cost almost nothing. */
   #sweep(): void {
-    this.#isPostponed = false;
+    this.#postponements = 0;
     const deadline = performance.now() + sliceMs;
     for (const [key, holder] of this.#holders) {
       const { verdict, sockets } = holder;
