@@ -13,9 +13,13 @@ export class ForeignMembers {
   }
 
   add(id: string): void {
-    for (const other of this.#places.keys()) if (!this.has(other)) this.delete(other);
     const member = memberOf(this.#replica.configuration, id);
     if (member !== undefined) this.#places.set(id, member);
+  }
+
+  /** Call it when the configuration has changed. A member that is added again may have other data. */
+  forgetRemoved(): void {
+    for (const id of this.#places.keys()) if (!this.has(id)) this.delete(id);
   }
 
   delete(id: string): void {

@@ -21,8 +21,8 @@ export function methodTypeProblems(machine: Machine): string[] {
 /** The problems of optional methods that need each other. */
 export function methodPairProblems({ nextWakeTime, onWake, persistThrough, lastApplied }: Machine): string[] {
   const problems: string[] = [];
-  // Released programs may have null for one of the two.
-  if (isMethod(nextWakeTime) !== isMethod(onWake) && nextWakeTime !== null && onWake !== null) {
+  // Released programs may turn off only one of the two.
+  if ((isMethod(nextWakeTime) && onWake === undefined) || (isMethod(onWake) && nextWakeTime === undefined)) {
     problems.push('the state machine must have both nextWakeTime and onWake, or neither');
   }
   if (isMethod(persistThrough) && !isMethod(lastApplied)) {

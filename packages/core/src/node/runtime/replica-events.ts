@@ -35,7 +35,7 @@ export class ReplicaEvents {
 
   constructor(private readonly parts: ReplicaEventsParts) {
     const { replica, emitter, logger, elections, admission, stalls } = parts;
-    const { formation, members } = parts.bootstrapper;
+    const { formation, members, foreignMembers } = parts.bootstrapper;
     this.handlers = {
       role: (event) => this.roleChanged(event),
       leader: (event) => this.leaderChanged(event),
@@ -68,6 +68,7 @@ export class ReplicaEvents {
       },
       configuration: () => {
         members.syncPeers();
+        foreignMembers.forgetRemoved();
         parts.capabilities.refresh();
       },
       configurationCommitted: ({ index }) => members.committedAt(index),

@@ -128,4 +128,10 @@ describe('a state machine that asks to be woken', () => {
       'or neither',
     );
   });
+
+  it.each([null, false])('may have %j for onWake while it sets no alarm', async (onWake) => {
+    await using cluster = await TestCluster.start(['a'], { stateMachine: { ...alarms(), onWake } });
+    await (await cluster.leader()).barrier();
+    expect(cluster.node('a').state).toBe('running');
+  });
 });

@@ -33,5 +33,5 @@ it('after addNode of a running cluster of one, both sides name the cause and rem
   await after(3_000);
   expect((await restarted.apply({ add: 1 })).value).toBe(8);
   await restarted.stop();
-  await expect(leader.addNode('d', 'memory', 9)).rejects.toThrow('cannot be reached at memory:9');
+  await expect(leader.addNode(...placeOf('d'))).rejects.toThrow('cannot be reached at');
 });
