@@ -193,7 +193,7 @@ export class Admission {
     if (this.accepted) return;
     if (!this.electorates.some((electorate) => this.isAcceptedBy(electorate))) return;
     const silent = replica.others().some((id) => !this.responses.has(id));
-    if (silent && this.rounds <= graceRounds) return;
+    if (silent && this.rounds <= graceRounds + this.roundsUntilRelayed) return;
     this.accepted = true;
     this.timer?.cancel();
     life.admitted(() => {
@@ -202,6 +202,17 @@ export class Admission {
       // The leader's messages were dropped until now. A request makes it send a heartbeat at once.
       if (this.leader !== null && !this.stopped) this.ask(this.leader);
     });
+  }
+
+  /**
+   * A peer that has missed this node's promotion takes it for a learner, and relays its request only in turn. So if the
+   * members disagree on whether it votes, they get that much longer to object.
+   */
+  private get roundsUntilRelayed(): number {
+    const { replica } = this.parts;
+    const views = [replica.configuration, ...this.configurations.values()].filter(({ voters }) => voters.length > 0);
+    const isDisputed = new Set(views.map(({ voters }) => voters.includes(replica.id))).size > 1;
+    return isDisputed ? replica.others().length : 0;
   }
 
   /** This node is the only voter that it knows. */

@@ -8,15 +8,12 @@ import type { ContextWith } from '../shared/shared-parts.js';
 const keptHeartbeats = 100;
 /** A node counts as waiting for this many heartbeat intervals after its request. */
 const waitingHeartbeats = 2;
-/** These first requests cover the time in which members can object to a node that a majority has accepted. */
-const graceRequests = 3;
 
 /** What a relay keeps for one starting node. */
 interface Relayed {
   readonly responses: Map<string, AdmissionResult>;
   readonly isLearner: boolean;
   readonly askedAt: number;
-  readonly requests: number;
   requestsUntilTurn: number;
   /** Whether the latest request went to all members. */
   wentToAll: boolean;
@@ -24,7 +21,7 @@ interface Relayed {
 
 /**
  * Passes the admission requests of starting nodes on to the members, which they may not reach, and collects the responses.
- * Nodes that wait at the same time take turns: otherwise their traffic would grow with the cube of their number.
+ * Learners that wait at the same time take turns: otherwise their traffic would grow with the cube of their number.
  */
 export class AdmissionRelay {
   /**
@@ -38,13 +35,12 @@ export class AdmissionRelay {
     this.#parts = parts;
   }
 
-  /** Sends the request to all members if it is the requester's turn, and otherwise only from voter to voter. */
+  /** Sends the request to all members. Between a learner's turns, its request goes only from voter to voter. */
   forward(request: AdmissionRequest): void {
     const { replica, peerRpc } = this.#parts;
     const relayed = this.#record(request);
-    // An old copy of a voter can lose acknowledged writes, and any one member may be the only witness.
-    const isUrgent = !relayed.isLearner && relayed.requests <= graceRequests;
-    relayed.wentToAll = this.#takeTurn(relayed) || isUrgent;
+    // A voter waits for no turn: an old copy of it can lose acknowledged writes, and any one member may be the only witness.
+    relayed.wentToAll = !relayed.isLearner || this.#takeTurn(relayed);
     // Also ask the peers that have already accepted the request: they may have learned of a change since.
     for (const peer of replica.others()) {
       if (peer === request.id || !this.#goesTo(peer, relayed)) continue;
@@ -72,11 +68,11 @@ export class AdmissionRelay {
     return wentToAll || !(this.#isLearner(this.#parts.replica.id) || this.#isLearner(peer));
   }
 
-  /** Of n waiting voters, each has its turn at every nth request, in the order of their arrival. So do learners. */
+  /** Of n waiting learners, each has its turn at every nth request, in the order of their arrival. */
   #takeTurn(relayed: Relayed): boolean {
     const since = relayed.askedAt - waitingHeartbeats * this.#parts.options.heartbeatIntervalMs;
     const others = [...this.#relayed.values()].filter(
-      (other) => other !== relayed && other.isLearner === relayed.isLearner && other.askedAt >= since,
+      (other) => other !== relayed && other.isLearner && other.askedAt >= since,
     );
     const left = Math.min(relayed.requestsUntilTurn, others.length);
     relayed.requestsUntilTurn = left === 0 ? others.length : left - 1;
@@ -91,7 +87,6 @@ export class AdmissionRelay {
       responses: earlier?.responses ?? new Map(),
       isLearner: this.#isLearner(request.id),
       askedAt: clock.now(),
-      requests: (earlier?.requests ?? 0) + 1,
       requestsUntilTurn: earlier?.requestsUntilTurn ?? Number.POSITIVE_INFINITY,
       wentToAll: false,
     };

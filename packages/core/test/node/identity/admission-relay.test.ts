@@ -75,10 +75,10 @@ describe('a relay', () => {
     };
   }
 
-  it('serves waiting voters in turn after their first requests, and learners in turns of their own', async () => {
+  it('serves voters at every request, and waiting learners in turn', async () => {
     const request = relayOn('z');
     const served = (ids: string) => [...ids].filter((id) => request(id).asked.length === 6).join('');
-    expect(Array(6).fill('abwxy').map(served)).toEqual(['abw', 'abwx', 'aby', 'ab', 'wx', 'aby']);
+    expect(Array(6).fill('abwxy').map(served)).toEqual(['abw', 'abwx', 'aby', 'ab', 'abwx', 'aby']);
     await after(1_000);
     expect(Array(3).fill('ay').map(served)).toEqual(['ay', 'ay', 'ay']);
   });

@@ -24,7 +24,7 @@ export async function startingNode(
   responses: Readonly<Record<string, AdmissionResult>>,
   said: Partial<AdmissionResponse> = {},
   saidBy: Readonly<Record<string, Partial<AdmissionResponse>>> = {},
-  { term = 2, isEmpty = false, isRemoved = false, later = null } = {},
+  { term = 2, isEmpty = false, isRemoved = false, later = null, rounds = 10 } = {},
 ) {
   const configuration = isRemoved ? { ...votersNamed(ids.slice(1)), removed: ['a'] } : votersNamed(isEmpty ? [] : ids);
   const end = isEmpty ? { lastIndex: 0, configurationIndex: 0 } : { lastIndex: 5, configurationIndex: 3 };
@@ -60,7 +60,7 @@ export async function startingNode(
   );
   admission.start();
   const wasAdmittedAtOnce = admission.granted;
-  await after(10 * retryAfterMs);
+  await after(rounds * retryAfterMs);
   if (later !== null) {
     current = later;
     admission.askAgain();
