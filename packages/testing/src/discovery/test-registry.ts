@@ -60,9 +60,10 @@ export class TestRegistry {
 
   /** Stops every discovery, even if one fails. */
   async close(): Promise<void> {
-    const stopping = Promise.allSettled(this.made.map((discovery) => discovery.stop()));
-    const stopped = await within(this.patienceMs, stopping, 'stop must resolve, also while a watch is open');
-    for (const one of stopped) if (one.status === 'rejected') throw one.reason;
+    const stops = this.made.map((discovery) => Promise.allSettled([discovery.stop()]));
+    // Each gets its own time, because a registry may serve one after another.
+    for (const stop of stops) await within(this.patienceMs, stop, 'stop must resolve, also while a watch is open');
+    for (const [one] of await Promise.all(stops)) if (one.status === 'rejected') throw one.reason;
   }
 }
 

@@ -18,7 +18,7 @@ import { sizeCases } from './cases/sizes.js';
 import { threadCases } from './cases/threads.js';
 import { valueCases } from './cases/values.js';
 import { leftOutFor } from './coverage.js';
-import { type CaseBody, type DefineCase, withStore } from './fixture.js';
+import { type CaseBody, caseTimeoutMs, type DefineCase, withStore } from './fixture.js';
 import { nodeTestRunner, type TestRunner } from './runner.js';
 import { defaultTimeoutMs, type StorageSubject } from './subject.js';
 
@@ -43,7 +43,11 @@ const groups: Readonly<Record<string, (test: DefineCase) => void>> = {
 export function storageConformance<Place>(subject: StorageSubject<Place>, runner: TestRunner = nodeTestRunner): void {
   const { capabilities = {}, timeoutMs = defaultTimeoutMs } = subject;
   const test = (name: string, run: CaseBody<Place>): void => {
-    runner.it(name, () => withStore(subject, (context) => checkRule(name, () => run(context))), timeoutMs);
+    runner.it(
+      name,
+      () => withStore(subject, (context) => checkRule(name, () => run(context))),
+      caseTimeoutMs(timeoutMs),
+    );
   };
   runner.describe(`${subject.name} conforms to the storage contract`, () => {
     for (const [group, define] of Object.entries(groups)) runner.describe(group, () => define(test));

@@ -8,7 +8,7 @@ export interface CaseContext<Place = unknown> {
   readonly place: Place;
   /** Another store over the same place, not open. */
   readonly another: () => Storage;
-  /** How long to wait for a call that may hang: half of the test's timeout. */
+  /** How long to wait for a call that may hang: the subject's `timeoutMs`. */
   readonly patienceMs: number;
 }
 
@@ -19,6 +19,14 @@ export type DefineCase = (name: string, run: CaseBody) => void;
 
 const longestTimerMs = 2 ** 31 - 1;
 
+/** The longest cases take this many slow steps, such as a pass over 10,000 records or a wait for a lock. */
+const stepsPerCase = 8;
+
+/** The runner's timeout for a case, each of whose steps may take `timeoutMs`. */
+export function caseTimeoutMs(timeoutMs: number): number {
+  return Math.min(stepsPerCase * timeoutMs, longestTimerMs);
+}
+
 /** Runs `body` with an open store in a new place, and cleans up. */
 export async function withStore<Place>(subject: StorageSubject<Place>, body: CaseBody<Place>): Promise<void> {
   const place = await subject.setup();
@@ -26,7 +34,7 @@ export async function withStore<Place>(subject: StorageSubject<Place>, body: Cas
     const store = subject.storage(place);
     await store.open();
     try {
-      const patienceMs = Math.min(subject.timeoutMs || defaultTimeoutMs, longestTimerMs) / 2;
+      const patienceMs = Math.min(subject.timeoutMs || defaultTimeoutMs, longestTimerMs);
       await body({ store, place, patienceMs, another: () => subject.storage(place) });
     } finally {
       await store.close();

@@ -52,7 +52,7 @@ export interface StorageSubject<Place> {
   /** Removes the place, whose stores are closed. */
   teardown(place: Place): void | Promise<void>;
   readonly capabilities?: StorageCapabilities<Place>;
-  /** Timeout per test, in milliseconds. Default 120,000, to allow for a busy machine. */
+  /** Milliseconds for a slow step, such as a long batch; most tests may take eight times this. Default 120,000. */
   readonly timeoutMs?: number;
 }
 

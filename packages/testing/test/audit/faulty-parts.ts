@@ -369,6 +369,32 @@ export const faultyParts: readonly FaultyPart[] = [
     isSilent: true,
   },
   {
+    part: 'a transport that adds a route for each addPeer (a broker)',
+    kit: transport((sound, _, routes = []) => ({
+      addPeer(peer) {
+        routes.push(peer.id);
+        sound.addPeer(peer);
+      },
+      send(to, message) {
+        for (const id of routes) if (id === to) sound.send(to, message);
+      },
+    })),
+    test: 'with the same address',
+    says: /delivers once to a peer/,
+  },
+  {
+    part: 'a transport that closes its shared client with one peer (HTTP)',
+    kit: transport((sound, closed) => ({
+      removePeer: () => void closed.set(sound, true),
+      send(to, message) {
+        if (closed.has(sound)) throw new Error('the client is closed');
+        sound.send(to, message);
+      },
+    })),
+    test: 'forgets only',
+    says: /reaches the others/,
+  },
+  {
     part: 'a transport that wrongly states copiesMessages',
     kit: transport(() => ({ copiesMessages: true })),
     test: 'has copied',
@@ -444,6 +470,12 @@ export const faultyParts: readonly FaultyPart[] = [
     })),
     test: 'bootstrap record',
     says: /after the writer has stopped/,
+  },
+  {
+    part: 'a discovery that deletes the whole hash when it stops (Redis)',
+    kit: backend((_, { nodes }) => ({ close: async () => nodes.clear() })),
+    test: 'only its own registration',
+    says: /no longer listed/,
   },
   {
     part: 'a discovery that renews no registration (Redis)',

@@ -43,7 +43,7 @@ export function store(change: StoreChange): Kit {
       store: changedStore(isFaulty ? change : undefined, server),
     });
     const subject = { name: 'a store', setup, storage: (place) => place.store, teardown() {} };
-    storageConformance({ ...subject, capabilities: { outage }, timeoutMs: 2 * patienceMs }, runner);
+    storageConformance({ ...subject, capabilities: { outage }, timeoutMs: patienceMs }, runner);
   };
 }
 

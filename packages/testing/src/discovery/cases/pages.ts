@@ -13,12 +13,13 @@ async function fill(registry: TestRegistry): Promise<string[]> {
   const added: (() => unknown)[] = [];
   try {
     while (added.length < (nodes ?? defaultNodes) && performance.now() < end) {
-      added.push(await registry.list(node(`n${added.length}`, 7_001 + added.length)));
+      const listing = registry.list(node(`n${added.length}`, 7_001 + added.length));
+      added.push(await within(registry.patienceMs, listing, 'the registry must take another node'));
     }
   } catch (error) {
     if (nodes !== undefined || added.length < 4) throw error;
-    // Leaves connections for the reader.
-    for (const remove of added.splice(-2)) await remove();
+    // Leaves connections for the reader, and for a node that still waits for one.
+    for (const remove of added.splice(-3)) await remove();
   }
   if (nodes === undefined && added.length < defaultNodes) {
     process.emitWarning(

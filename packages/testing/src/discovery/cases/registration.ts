@@ -77,6 +77,15 @@ export const registrationCases: readonly Case[] = [
     },
   },
   {
+    name: 'removes only its own registration when it stops',
+    async run(start, registry) {
+      await registry.add(node('a'));
+      await (await registry.add(node('b', 7_001))).stop();
+      const found = ids(await (await start()).getNodes());
+      assert.ok(found.includes('a'), 'a running node is no longer listed');
+    },
+  },
+  {
     name: 'tells nodes apart that share an address, or the beginning of their ids',
     async run(start, registry) {
       const first = await registry.add(node('n1'));

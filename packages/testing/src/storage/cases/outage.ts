@@ -22,7 +22,7 @@ export function outageCases<Place>(
   test('a failed read rejects, and never passes for a missing record', async ({ store, place, patienceMs }) => {
     await store.set(bytes('a'), bytes('1'), { sync: true });
     const read = () => Promise.allSettled([store.get(bytes('a')), contents(store)]);
-    const [one, all] = await callDuring(() => outageAt(place), patienceMs / 4, read);
+    const [one, all] = await callDuring(() => outageAt(place), patienceMs / 8, read);
     if (one.status === 'fulfilled') assertSameBytes(one.value, bytes('1'), 'get');
     if (all.status === 'fulfilled') assert.deepEqual(all.value, ['a=1']);
   });
@@ -30,7 +30,7 @@ export function outageCases<Place>(
   test('a failed write rejects, and either wrote nothing or stops all writes', async (context) => {
     const { store, place, another, patienceMs } = context;
     const write = () => Promise.allSettled([store.set(bytes('a'), bytes('1'), { sync: true })]);
-    const [result] = await callDuring(() => outageAt(place), patienceMs / 4, write);
+    const [result] = await callDuring(() => outageAt(place), patienceMs / 8, write);
     if (result.status === 'rejected' && RaftError.from(result.reason).code !== 'RAFT_STORAGE_UNAVAILABLE') {
       await rejection(store.set(bytes('b'), bytes('2')), 'RAFT_STORAGE_FAILED');
       return;

@@ -20,6 +20,16 @@ async function connect(from: TestNode, to: TestNode, round: number): Promise<voi
   await Promise.all(lanes.map((lane) => from.sendUntilReceived(to, messageIn[lane](round))));
 }
 
+/** Waits for the repeats that `connect` has queued, and for their replies: a fault must hit the next messages, and not those. */
+async function drain(from: TestNode, to: TestNode): Promise<void> {
+  const round = 99;
+  for (const lane of lanes) from.transport.send(to.id, messageIn[lane](round));
+  const last = () => to.received.filter(({ message }) => 'round' in message && message.round === round);
+  await holdsWithin(5_000, () => last().length >= lanes.length);
+  // On a busy machine, one long timer could end before any socket is read.
+  for (let turn = 0; turn < 10; turn++) await sleep(5);
+}
+
 /** They need not arrive: the transport may be waiting for a reply that was dropped. */
 async function sendOnce(from: TestNode, to: TestNode): Promise<void> {
   for (const message of sentOnce) from.transport.send(to.id, message);
@@ -47,8 +57,7 @@ export const atMostOnceCases: readonly Case[] = [
       async run(cluster) {
         const { a, b, proxy } = await cluster.pairWithProxy();
         await connect(a, b, 1);
-        // Lets the replies to those messages arrive.
-        await sleep(50);
+        await drain(a, b);
         proxy.dropReplies();
         await sendOnce(a, b);
         proxy[fault]();

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { assertCarries } from '../arrival.js';
 import { heartbeat } from '../messages.js';
 import type { Case } from './case.js';
 
@@ -123,6 +124,25 @@ export const reachabilityCases: readonly Case[] = [
       assert.ok(!rounds.includes(2), 'a message reached the removed peer');
       a.knows(b);
       await a.sendUntilReceived(b, heartbeat(3));
+    },
+  },
+  {
+    name: 'delivers once to a peer that is added again with the same address',
+    async run(cluster) {
+      const [a, b] = await cluster.pair();
+      a.knows(b);
+      await assertCarries(a, b, heartbeat(1), heartbeat(2));
+    },
+  },
+  {
+    name: 'forgets only the address of a removed peer: it still hears that peer, and reaches the others',
+    async run(cluster) {
+      const [a, b] = await cluster.pair();
+      const c = await cluster.start('c');
+      a.knows(c);
+      a.transport.removePeer('b');
+      await a.sendUntilReceived(c, heartbeat(1));
+      await b.sendUntilReceived(a, heartbeat(2));
     },
   },
   {
