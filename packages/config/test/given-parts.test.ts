@@ -121,6 +121,13 @@ describe('a key beside a part that is given in code', () => {
     expect(change).toHaveBeenCalledWith(expect.objectContaining({ circuitBreakerThreshold: 9 }));
   });
 
+  it("keeps a limit of the transport's circuit breaker whose key is not set", async () => {
+    const transport = tcpTransport({ circuitBreaker: { circuitBreakerThreshold: 0, circuitBreakerTimeoutMs: 1_000 } });
+    const change = vi.spyOn(transport, 'changeCircuitBreaker');
+    await nodeWith({ resilience: { circuit_breaker_timeout: '7s' } }, { transport });
+    expect(change).toHaveBeenCalledWith({ circuitBreakerThreshold: 0, circuitBreakerTimeoutMs: 7_000 });
+  });
+
   it('encrypts the store', async () => {
     const storage = memoryStorage();
     const security = { enable_encryption: true, encryption_key: 'ab'.repeat(32) };
@@ -166,8 +173,11 @@ describe.each([
     expect(await logOfStart(await directory({ isRecovered: true }), storage)).toContain('and is not used');
   });
 
-  it('starts empty beside older data, with a warning', async () => {
-    expect(await logOfStart(await directory({ isRecovered: false }), memoryStorage())).toContain('is empty, but');
+  it('starts empty beside older data, with a warning, and is opened only once', async () => {
+    const storage = memoryStorage();
+    const open = vi.spyOn(storage, 'open');
+    expect(await logOfStart(await directory({ isRecovered: false }), storage)).toContain('is empty, but');
+    expect(open).toHaveBeenCalledOnce();
   });
 
   it('starts without a word if both are the same', async () => {

@@ -4,7 +4,7 @@ import { openPeerPort } from '../rules/advice.js';
 import { brokenIn } from '../rules/validate.js';
 import type { Companion } from './companion.js';
 import { ConfiguredNode } from './configured-node.js';
-import { otherStoreCheck } from './given/other-store.js';
+import { withOtherStoreCheck } from './given/other-store.js';
 import { UnusedSettings } from './given/unused-settings.js';
 import { LogThreshold, levelLogger } from './level-logger.js';
 import { type LineSink, lineLogger } from './line-logger.js';
@@ -61,11 +61,11 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   const observation = new Observation();
   const check: NonNullable<Companion['check']> = (next) => checkPackages(next, fromCode);
   const companions: Companion[] = [{ check, refresh: check }, threshold, unused, observation];
-  if (fromCode.storage) companions.push(otherStoreCheck(fromCode.storage, config, audience));
+  const checked = fromCode.storage && { storage: withOtherStoreCheck(fromCode.storage, config, audience) };
   if (lines !== undefined) companions.push(lines.companion);
   companions.push(...scheduledBackups(config, logger));
   try {
-    const options = await nodeOptions(config, { ...fromCode, logger }, companions);
+    const options = await nodeOptions(config, { ...fromCode, ...checked, logger }, companions);
     return new ConfiguredNode({ options, companions, observation, loaded, load });
   } catch (error) {
     for (const companion of companions) await companion.stop?.();

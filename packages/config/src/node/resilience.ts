@@ -16,7 +16,10 @@ const circuit = {
   circuit_breaker_timeout: 'circuitBreakerTimeoutMs',
 } as const;
 
-export const circuitKeys = ['enable_circuit_breaker', ...Object.keys(circuit)].map((name) => `resilience.${name}`);
+/** The limit that each key of the circuit breaker sets. */
+export const circuitNames = { enable_circuit_breaker: 'circuitBreakerThreshold', ...circuit } as const;
+
+export const circuitKeys = Object.keys(circuitNames).map((name) => `resilience.${name}`);
 
 /** The options of `retrying`. */
 export const retryOptions = ({ resilience }: ResolvedConfig) => ({

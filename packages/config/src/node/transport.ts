@@ -5,7 +5,7 @@ import { isSet } from './changes.js';
 import type { Companion } from './companion.js';
 import { load } from './packages.js';
 import { renamed } from './renamed.js';
-import { circuitKeys, circuitLimits } from './resilience.js';
+import { circuitLimits, circuitNames } from './resilience.js';
 import { checkEnforces, crlFileOf } from './revocation.js';
 import type { NodeTls } from './tls.js';
 
@@ -93,15 +93,17 @@ export async function transportOf(
 }
 
 /**
- * Applies the circuit-breaker limits now and at each reload, if the transport supports that. While none of their keys has been set,
- * the limits that the transport was created with stay in effect.
+ * Applies the circuit-breaker limits now and at each reload, if the transport supports that. A limit that the transport was created
+ * with stays in effect until a key for it has been set.
  */
 export function adjusting(transport: AdjustableTransport | Transport, config: ResolvedConfig): Companion[] {
   if (!('changeCircuitBreaker' in transport)) return [];
-  let wasSet = false;
+  const own = Object.entries(Object(Reflect.get(transport, 'settings')?.circuitBreaker));
+  const replaced = new Set<string>();
   const adopt = (next: ResolvedConfig): void => {
-    wasSet ||= circuitKeys.some((key) => isSet(next, key));
-    if (wasSet) transport.changeCircuitBreaker(circuitLimits(next));
+    for (const [key, limit] of Object.entries(circuitNames)) if (isSet(next, `resilience.${key}`)) replaced.add(limit);
+    const kept = Object.fromEntries(own.filter(([limit]) => !replaced.has(limit)));
+    if (replaced.size > 0) transport.changeCircuitBreaker({ ...circuitLimits(next), ...kept });
   };
   adopt(config);
   return [{ adopt }];

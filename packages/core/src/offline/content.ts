@@ -4,14 +4,9 @@ import { logEnd, logStart, snapshotKey, unstartedKey } from '../disk/keys.js';
 /** `unstarted`: the result of a restore or recovery, on which no node has run yet. */
 export type Content = 'nothing' | 'unstarted' | 'member';
 
-/** What a storage, closed before and after, holds. It decodes no value, so an encrypted store needs no key. */
+/** What an open storage holds. It decodes no value, so an encrypted store needs no key. */
 export async function contentOf(storage: Storage): Promise<Content> {
-  await storage.open();
-  try {
-    if ((await storage.get(unstartedKey)) !== undefined) return 'unstarted';
-    const entries = await storage.getRange(logStart, logEnd, { limit: 1 });
-    return entries.length > 0 || (await storage.get(snapshotKey)) !== undefined ? 'member' : 'nothing';
-  } finally {
-    await storage.close();
-  }
+  if ((await storage.get(unstartedKey)) !== undefined) return 'unstarted';
+  const entries = await storage.getRange(logStart, logEnd, { limit: 1 });
+  return entries.length > 0 || (await storage.get(snapshotKey)) !== undefined ? 'member' : 'nothing';
 }
