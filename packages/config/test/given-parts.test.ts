@@ -112,19 +112,21 @@ describe('a key beside a part that is given in code', () => {
     expect(JSON.stringify(lines)).not.toContain(secret);
   });
 
-  it("changes the transport's circuit breaker from the start, and only if it is set", async () => {
-    const transport = tcpTransport();
+  it("changes the transport's circuit breaker once it has started, and only if it is set", async () => {
+    const transport = tcpTransport({ host: '127.0.0.1', port: 0 });
     const change = vi.spyOn(transport, 'changeCircuitBreaker');
     await (await nodeWith({}, { transport })).node.reload();
+    const { node, warned } = await nodeWith({ resilience: { circuit_breaker_threshold: 9 } }, { transport });
     expect(change).not.toHaveBeenCalled();
-    expect(await warnedOf({ resilience: { circuit_breaker_threshold: 9 } }, { transport })).toEqual([]);
+    await node.start();
+    expect(warned()).toEqual([]);
     expect(change).toHaveBeenCalledWith(expect.objectContaining({ circuitBreakerThreshold: 9 }));
   });
 
   it("keeps a limit of the transport's circuit breaker whose key is not set", async () => {
     const transport = tcpTransport({ circuitBreaker: { circuitBreakerThreshold: 0, circuitBreakerTimeoutMs: 1_000 } });
     const change = vi.spyOn(transport, 'changeCircuitBreaker');
-    await nodeWith({ resilience: { circuit_breaker_timeout: '7s' } }, { transport });
+    await (await nodeWith({ resilience: { circuit_breaker_timeout: '7s' } }, { transport })).node.reload();
     expect(change).toHaveBeenCalledWith({ circuitBreakerThreshold: 0, circuitBreakerTimeoutMs: 7_000 });
   });
 

@@ -47,6 +47,8 @@ export interface Companion {
   readonly followsFiles?: boolean;
   /** Before the node starts. */
   start?(node: AnyConfiguredNode): Promise<void>;
+  /** @internal After the node has started, with the configuration in effect. */
+  started?(config: ResolvedConfig): void;
   /** After the node has stopped, or has failed to start. Idempotent. */
   stop?(): Promise<void>;
   /** Rereads its files and prepares for `next`. A rejection cancels the whole reload. */

@@ -260,6 +260,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
       await this.#stopCompanions();
       throw error;
     }
+    for (const companion of this.#companions) companion.started?.(this.#config);
   }
 
   async #stopAll(options: StopOptions | undefined): Promise<void> {

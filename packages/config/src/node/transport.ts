@@ -93,10 +93,10 @@ export async function transportOf(
 }
 
 /**
- * Applies the circuit-breaker limits now and at each reload, if the transport supports that. A limit that the transport was created
+ * Applies the circuit-breaker limits after the start and at each reload, if the transport supports that. A limit that the transport was created
  * with stays in effect until a key for it has been set.
  */
-export function adjusting(transport: AdjustableTransport | Transport, config: ResolvedConfig): Companion[] {
+export function adjusting(transport: AdjustableTransport | Transport): Companion[] {
   if (!('changeCircuitBreaker' in transport)) return [];
   const own = Object.entries(Object(Reflect.get(transport, 'settings')?.circuitBreaker));
   const replaced = new Set<string>();
@@ -105,6 +105,5 @@ export function adjusting(transport: AdjustableTransport | Transport, config: Re
     const kept = Object.fromEntries(own.filter(([limit]) => !replaced.has(limit)));
     if (replaced.size > 0) transport.changeCircuitBreaker({ ...circuitLimits(next), ...kept });
   };
-  adopt(config);
-  return [{ adopt }];
+  return [{ adopt, started: adopt }];
 }
