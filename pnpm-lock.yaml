@@ -750,6 +750,9 @@ importers:
       cron-parser:
         specifier: ^5.10.7
         version: 5.10.7
+      fast-check:
+        specifier: ^4.10.2
+        version: 4.10.2
       node-cron:
         specifier: ^4.6.0
         version: 4.6.0

@@ -1,11 +1,12 @@
 import type { CronFields } from '@raft/kv/internal';
 import type { CronFieldCollection } from 'cron-parser';
 import { loadCronParser } from './load-parser.cjs';
+import { weekdayNames, withShortNames } from './words.js';
 
 const fieldNames = ['second', 'minute', 'hour', 'dayOfMonth', 'month', 'dayOfWeek'] as const;
+const hourField = 2;
 const monthField = 4;
 const weekdayField = 5;
-const weekdayNames = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
 const maxLength = 1_024;
 const maxCached = 2_000;
 /** Parsing takes far longer than finding a tick, and a list of schedules needs every expression each time. */
@@ -19,9 +20,26 @@ export function parseExpression(expression: string, seed: string): CronFields {
   if (expression.length > maxLength) throw new Error(`it has more than ${maxLength} characters`);
   const key = JSON.stringify([expression, expression.includes('H') && seed]);
   const fields = cache.get(key) ?? fieldsOf(parseLeniently(expression.trim(), seed));
+  if (!cache.has(key)) warnOfAwsForm(expression);
   if (cache.size >= maxCached) cache.clear();
   cache.set(key, fields);
   return fields;
+}
+
+/** The six fields, from second to weekday. */
+function split(expression: string): string[] {
+  return ['0', ...expression.trim().split(/\s+/)].slice(-fieldNames.length);
+}
+
+/** AWS has six fields from minute to year, so the `?` of one of its days is our hour or month. */
+function warnOfAwsForm(expression: string): void {
+  const field = [hourField, monthField].find((one) => split(expression)[one] === '?');
+  if (field === undefined) return;
+  process.emitWarning(
+    `the cron expression '${expression}' has ? as its ${fieldNames[field]}, which is read as *. Six fields begin with the second. ` +
+      'If it comes from AWS, leave out the year and write weekdays as names; otherwise write *',
+    'RaftCronWarning',
+  );
 }
 
 function fieldsOf({ second, minute, hour, dayOfMonth, month, dayOfWeek }: CronFieldCollection): CronFields {
@@ -41,15 +59,15 @@ function parse(expression: string, hashSeed: string): CronFieldCollection {
 }
 
 /**
- * The parser rejects some of what a crontab may have: `@midnight`, ranges that pass Sunday, and lists whose items
- * overlap.
+ * The parser rejects some of what a crontab may have: `@midnight`, full names, ranges that pass Sunday, and lists whose
+ * items overlap.
  */
 function parseLeniently(expression: string, seed: string): CronFieldCollection {
   if (expression.startsWith('@')) return parse(expression.toLowerCase().replace(/^@midnight$/, '@daily'), seed);
+  const fields = split(expression).map(withShortNames);
   try {
-    return parse(expression, seed);
+    return parse(fields.join(' '), seed);
   } catch {
-    const fields = ['0', ...expression.split(/\s+/)].slice(-fieldNames.length);
     fields[weekdayField] = fields[weekdayField]!.split(',').map(unwrapped).join(',');
     // Remove duplicates from each field's list. Start with the months, because the pseudo-random day that `H` selects
     // depends on them.
@@ -60,7 +78,9 @@ function parseLeniently(expression: string, seed: string): CronFieldCollection {
 
 /** Turns a range of weekdays that ends before it starts, such as `MON-SUN` or `FRI-MON`, into a list. */
 function unwrapped(item: string): string {
-  const numbered = item.replace(/[a-z]{3}/gi, (name) => String(weekdayNames.indexOf(name.toLowerCase())));
+  const numbered = item.replace(/[a-z]{3}/gi, (name) =>
+    String(weekdayNames.findIndex((day) => day.startsWith(name.toLowerCase()))),
+  );
   const [, first, last, step = '1'] = /^([0-7])-([0-7])(?:\/([1-9]))?$/.exec(numbered) ?? [];
   if (!(Number(first) > Number(last))) return item;
   const days: number[] = [];

@@ -183,7 +183,8 @@ export class Planner {
     const counted = { ...state, missedTicks: state.missedTicks + skipped };
     const isRunning = stored.entries.running !== undefined;
     if (tick <= now && !isRunning) return this.#claim({ ...place, state: counted }, tick, gap);
-    if (isOwn && tick > state.due && (skipped > 0 || state.due <= floor)) {
+    // `due` may be no tick at all: releases up to 0.10.0 read `Friday` as four days.
+    if (isOwn && tick > state.due && (skipped > 0 || state.due <= floor || !schedule.has(state.due))) {
       return { kind: 'write', steps: [stored.set('state', { ...counted, ...this.#dueAt(tick) })] };
     }
     const next = tick > now ? tick : Infinity;
