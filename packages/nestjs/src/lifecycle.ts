@@ -8,6 +8,10 @@ import { handlersOf } from './handlers.js';
 import { connections, owners } from './lock.js';
 import { lastOf } from './observables.js';
 
+type Wrapper = ReturnType<DiscoveryService['getProviders']>[number];
+
+const isSingleton = (wrapper: Wrapper): boolean => wrapper.isDependencyTreeStatic() && !wrapper.isTransient;
+
 /** Starts the decorated methods with the application, and stops them and the member with it. */
 export class Lifecycle {
   readonly #logger = new Logger('Raft');
@@ -27,6 +31,7 @@ export class Lifecycle {
   }
 
   startHandlers(): void {
+    const started = new Set<string>();
     for (const instance of this.#singletons()) {
       for (const { method, kind, description, start } of handlersOf(Object.getPrototypeOf(instance))) {
         if (!this.#connection.handlers[kind]) continue;
@@ -41,8 +46,10 @@ export class Lifecycle {
         };
         const log = (error: unknown): void => this.#logger.error(`${description}: ${error}`, Object(error).stack);
         this.#running.push(start(this.#connection.kv, call, log));
+        started.add(description);
       }
     }
+    this.#reportFactories(started);
   }
 
   /** The HTTP server closes later, and its requests can still use the map. */
@@ -69,16 +76,32 @@ export class Lifecycle {
     connections.delete(this.#connection);
   }
 
-  #wrappers(): ReturnType<DiscoveryService['getProviders']> {
+  #wrappers(): Wrapper[] {
     return [...this.#discovery.getProviders(), ...this.#discovery.getControllers()];
+  }
+
+  /**
+   * Logs the handlers of factory providers that are not singletons. Nest does not know what such a factory will return,
+   * so only a token that is a class reveals them.
+   */
+  #reportFactories(started: ReadonlySet<string>): void {
+    for (const wrapper of this.#wrappers()) {
+      const { token } = wrapper;
+      if (!wrapper.isFactory || isSingleton(wrapper) || typeof token !== 'function') continue;
+      for (const { kind, description } of handlersOf(token.prototype)) {
+        if (!this.#connection.handlers[kind] || started.has(description)) continue;
+        const message = `${token.name} never handles the ${description}, because its provider is not a singleton`;
+        this.#logger.error(`${message}. Give it and its dependencies the default scope`);
+      }
+    }
   }
 
   /** Throws for a handler on a class that has an instance per request, because nothing would ever call it. */
   #singletons(): Set<object> {
     const instances = new Set<object>();
     for (const wrapper of this.#wrappers()) {
-      const { instance, metatype, isTransient } = wrapper;
-      if (wrapper.isDependencyTreeStatic() && !isTransient) {
+      const { instance, metatype } = wrapper;
+      if (isSingleton(wrapper)) {
         if (typeof instance === 'object' && instance !== null) instances.add(instance);
         continue;
       }

@@ -185,6 +185,29 @@ it('refuses to start with what it would otherwise ignore', async () => {
   expect(() => RaftModule.forRootAsync({ useClass: Object })).toThrow('takes useFactory');
 });
 
+it('starts, and logs each handler that never runs because its factory provider is not a singleton', async () => {
+  const { kv } = await testCluster();
+  class Reports {
+    run() {}
+  }
+  decorate(Reports, 'run', RaftWorker('q'), RaftCron('daily', '@daily'));
+  const useFactory = () => new Reports();
+  const errorsWith = async (provider, others = [], options = {}) => {
+    const errors = [];
+    const providers = [{ provide: Reports, useFactory, ...provider }, ...others];
+    await start({ kv, ...options }, { providers }, { log() {}, warn() {}, error: (text) => errors.push(text) });
+    return errors.map((text) => text.split(',')[0]);
+  };
+  const both = ["Reports never handles the cron job 'daily'", "Reports never handles the queue 'q'"];
+  const scope = Scope.REQUEST;
+  expect(await errorsWith({ scope })).toEqual(both);
+  expect(await errorsWith({ scope: Scope.TRANSIENT })).toEqual(both);
+  expect(await errorsWith({ inject: ['user'] }, [{ provide: 'user', useFactory: () => 'ann', scope }])).toEqual(both);
+  expect(await errorsWith({ scope }, [], { cron: false })).toEqual([both[1]]);
+  expect(await errorsWith({ scope }, [{ provide: 'singleton', useFactory }])).toEqual([]);
+  expect(await errorsWith({})).toEqual([]);
+});
+
 it('runs handlers only between the last bootstrap hook and the first destroy hook', async () => {
   const cluster = await testCluster();
   const jobs = queue(cluster.kv, 'q');
