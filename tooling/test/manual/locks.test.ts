@@ -5,14 +5,16 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { KvCluster } from '../../vitest/kv-cluster.ts';
 import { clock, until } from '../../vitest/virtual-clock.ts';
 
-const { code } = readPage(root, 'docs/guides/locks.md').blocks.find(({ code }) => code.includes('[holder]'));
-const releaseAsPrinted = new Function('kv', 'console', `return (async () => {\n${code}\n})();`);
+function asPrinted(text) {
+  const { code } = readPage(root, 'docs/guides/locks.md').blocks.find(({ code }) => code.includes(text));
+  return new Function('kv', 'console', `return (async () => {\n${code}\n})();`);
+}
 
 it("the manual's lines see whether a lock is held, and release only its holder", async () => {
   await using cluster = await KvCluster.start();
   const [a, b, c] = cluster.ids.map((id) => cluster.kv(id));
   const printed = [];
-  const release = () => releaseAsPrinted(c, { log: (line) => printed.push(line) });
+  const release = () => asPrinted('[holder]')(c, { log: (line) => printed.push(line) });
   await release();
   const first = await lock(a, 'migration');
   const waiting = lock(b, 'migration');
@@ -22,6 +24,17 @@ it("the manual's lines see whether a lock is held, and release only its holder",
   await until(() => first.signal.aborted);
   expect(second.isHeld()).toBe(true);
   expect(printed).toEqual(['the lock is free']);
+});
+
+it("the manual's lines show how long a lock has left", async () => {
+  await using cluster = await KvCluster.start(['a']);
+  const printed = [];
+  const show = () => asPrinted('remainingMs')(cluster.kv(), { log: (ms) => printed.push(ms) });
+  await show();
+  await lock(cluster.kv(), 'migration');
+  await new Promise((resolve) => clock.setTimer(resolve, 2_000));
+  await show();
+  expect(printed).toEqual([undefined, expect.closeTo(8_000, -3)]);
 });
 
 it("a lock's keys have its name with / and % escaped", async () => {
