@@ -1,4 +1,5 @@
 import { RaftError } from '@raft/core';
+import { failureWarning } from './failure-warning.js';
 import { expiryOf, Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
 
 interface Hits {
@@ -19,16 +20,26 @@ export class RaftRateLimitStore {
   /** express-rate-limit tells the stores of one request apart by it. */
   prefix: string;
   readonly #all: Folder;
+  readonly #warn: (error: unknown) => void;
+  /** Whether the limiter calls `decrement` by itself, after a response. */
+  #limiterRefunds = false;
   #window: { readonly folder: Folder; readonly ms: number } | undefined;
 
   constructor(kv: Kv, options?: StoreOptions) {
     const { prefix, timeoutMs } = rules.check(options) ?? {};
     this.prefix = prefix ?? 'rate-limit/';
     this.#all = new Folder(kv, this.prefix, timeoutMs);
+    this.#warn = failureWarning(kv, 'a rate limit count was not lowered, so it may stay until its window ends');
   }
 
   /** Each length of the window has its own counts, so that a shorter one does not inherit the expiry of a longer. */
-  init({ windowMs }: { readonly windowMs: number }): void {
+  init(options: {
+    readonly windowMs: number;
+    readonly skipFailedRequests?: boolean | undefined;
+    readonly skipSuccessfulRequests?: boolean | undefined;
+  }): void {
+    const { windowMs, skipFailedRequests, skipSuccessfulRequests } = options;
+    if (skipFailedRequests || skipSuccessfulRequests) this.#limiterRefunds = true;
     this.#window = { folder: this.#all.inner(`${windowMs}ms`), ms: windowMs };
     this.prefix = this.#window.folder.prefix;
   }
@@ -50,18 +61,31 @@ export class RaftRateLimitStore {
     return entry === null ? undefined : hitsOf(kv, Number(entry.value), lease?.remainingMs ?? ms);
   }
 
-  async decrement(name: string): Promise<void> {
-    const { kv, call, key } = this.#placeOf(name);
-    await kv.txn({ if: [{ key, op: '>', value: 0 }], then: [{ type: 'increment', key, by: -1 }] }, call);
+  /** Never rejects if the limiter skips requests: up to 8.7.3 it does not catch the error, which would end the process. */
+  decrement(name: string): Promise<void> {
+    const lowered = this.#lower(async () => {
+      const { kv, call, key } = this.#placeOf(name);
+      await kv.txn({ if: [{ key, op: '>', value: 0 }], then: [{ type: 'increment', key, by: -1 }] }, call);
+    });
+    return this.#limiterRefunds ? lowered.catch(() => {}) : lowered;
   }
 
-  async resetKey(name: string): Promise<void> {
-    const { kv, call, key } = this.#placeOf(name);
-    await kv.delete(key, call);
+  resetKey(name: string): Promise<void> {
+    return this.#lower(async () => {
+      const { kv, call, key } = this.#placeOf(name);
+      await kv.delete(key, call);
+    });
   }
 
-  async resetAll(): Promise<void> {
-    await (this.#window?.folder ?? this.#all).clear();
+  resetAll(): Promise<void> {
+    return this.#lower(() => (this.#window?.folder ?? this.#all).clear());
+  }
+
+  /** Few callers await these writes, so a failure is handled here. A caller that does await still gets the error. */
+  #lower(write: () => Promise<void>): Promise<void> {
+    const written = write();
+    written.catch(this.#warn);
+    return written;
   }
 
   #placeOf(name: string): Pick<Folder, 'kv' | 'call'> & { readonly key: string; readonly ms: number } {

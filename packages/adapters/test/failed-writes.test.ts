@@ -1,0 +1,83 @@
+import { createTestCluster } from '@raft/node/testing';
+import { createCache } from 'cache-manager';
+import { rateLimit } from 'express-rate-limit';
+import Keyv from 'keyv';
+import { Keyv as Keyv6 } from 'keyv-6';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { RaftRateLimitStore } from '../src/express-rate-limit.ts';
+import { KeyvRaft } from '../src/keyv.ts';
+
+// Vitest fails the run at an unhandled rejection, which would end an application's process.
+
+async function setUp() {
+  const cluster = await createTestCluster();
+  onTestFinished(() => cluster.stop());
+  const spy = vi.spyOn(process, 'emitWarning').mockReturnValue();
+  onTestFinished(() => spy.mockRestore());
+  const instance = cluster.addProcess();
+  const warnings = () => spy.mock.calls.filter(([, type]) => type === 'RaftStoreWarning').map(([text]) => text);
+  const inOutage = async (calls) => {
+    instance.partition();
+    const result = calls();
+    await cluster.advance(10_000);
+    await instance.heal();
+    return result;
+  };
+  return { cluster, kv: instance.kv, warnings, inOutage };
+}
+
+describe('a rate limiter in an outage', () => {
+  it.each(['resetKey', 'resetAll', 'decrement'])('%s warns, and fails only a caller that awaits it', async (method) => {
+    const { kv, warnings, inOutage } = await setUp();
+    const store = new RaftRateLimitStore(kv);
+    rateLimit({ store });
+    const error = await inOutage(() => {
+      void store[method]('ann');
+      return store[method]('bob').catch((thrown) => thrown);
+    });
+    expect(error).toMatchObject({ code: 'RAFT_CONNECTION_FAILED' });
+    expect(warnings()).toEqual([expect.stringContaining('until its window ends')]);
+  });
+
+  it.each(['skipSuccessfulRequests', 'skipFailedRequests'])('the refund of %s only warns', async (option) => {
+    const { kv, warnings, inOutage } = await setUp();
+    const store = new RaftRateLimitStore(kv);
+    rateLimit({ store, [option]: true });
+    await inOutage(() => store.decrement('ann'));
+    expect(warnings()).toHaveLength(1);
+  });
+});
+
+describe('a cache', () => {
+  it.each([
+    ['set', ['k', 1]],
+    ['mset', [[{ key: 'k', value: 1 }]]],
+    ['del', ['k']],
+    ['mdel', [['k', 'l']]],
+    ['clear', []],
+  ])('warns of a failed %s that cache-manager does not await', async (method, args) => {
+    const { kv, warnings, inOutage } = await setUp();
+    const cache = createCache({ stores: [new Keyv({ store: new KeyvRaft(kv) })], nonBlocking: true });
+    await inOutage(() => cache[method](...args));
+    expect(warnings()).toEqual([expect.stringContaining('the old value')]);
+  });
+
+  it.each([
+    ['Keyv 5', Keyv],
+    ['Keyv 6', Keyv6],
+  ])('of %s keeps the old value in a full map, and warns once in a minute', async (_, Library) => {
+    const { cluster, kv, warnings } = await setUp();
+    const keyv = new Library({ store: new KeyvRaft(kv) });
+    keyv.on('error', () => {});
+    await keyv.set('k', 'old');
+    await kv.setLimits({ quotaBytes: 65_536 });
+    const counts = [];
+    for (const ms of [0, 59_000, 1_000]) {
+      await cluster.advance(ms);
+      expect(await keyv.set('k', 'x'.repeat(100_000))).toBe(false);
+      counts.push(warnings().length);
+    }
+    expect(counts).toEqual([1, 1, 2]);
+    expect(await keyv.get('k')).toBe('old');
+  });
+});
