@@ -38,7 +38,10 @@ export interface AdminApiOptions {
   readonly eventHistory?: number;
   /** The maximum number of open `GET /events` streams. Default 1,024. */
   readonly maxEventStreams?: number;
-  /** Rewrites the text of errors, health checks and `/why`: `forOperators` of `@raft/config`. Default: unchanged. */
+  /**
+   * Rewrites the text of errors, health checks and `/why`: `forOperators` of `@raft/config`. Custom checks, and the errors
+   * of rejected or invalid commands and queries, keep their text. Default: unchanged.
+   */
   readonly reword?: (message: string) => string;
   /** Default: silent. */
   readonly logger?: LoggerLike;

@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { guardCallback } from '@raft/core/internal';
+import { guardCallback, quotesApplication } from '@raft/core/internal';
 import type { AdminApiOptions } from './options.js';
 
 /** Applies the option `reword`. If that fails, the text stays as it is: an error must still reach its caller. */
@@ -10,6 +10,7 @@ export function rewordedText(text: string, { reword }: AdminApiOptions): string 
 
 export function reworded(error: unknown, options: AdminApiOptions): RaftError {
   if (!(error instanceof RaftError)) return RaftError.from(error);
+  if (quotesApplication(error)) return error;
   const message = rewordedText(error.message, options);
   return message === error.message ? error : RaftError.fromJSON({ ...error.toJSON(), message });
 }

@@ -1,6 +1,6 @@
 import { forOperators } from '@raft/config';
 import { RaftError } from '@raft/core';
-import { invalidArgument } from '@raft/core/internal';
+import { invalidArgument, quotesApplication } from '@raft/core/internal';
 import { Command, CommanderError, Option } from 'commander';
 import { endpoints, milliseconds } from './arguments.js';
 import { addCertificateCommands } from './commands/certs.js';
@@ -155,9 +155,10 @@ export async function run(args: readonly string[], io: Io): Promise<ExitCode> {
   } catch (error) {
     if (error instanceof CommanderError) return error.exitCode === 0 ? ExitCode.healthy : ExitCode.error;
     if (error instanceof OutputError && error.isClosedPipe) return ExitCode.healthy;
-    const message = forOperators(RaftError.from(error).message);
+    const failure = RaftError.from(error);
+    const message = quotesApplication(failure) ? failure.message : forOperators(failure.message);
     // Only the report on a configuration has several lines.
-    if (RaftError.from(error).code === 'RAFT_INVALID_CONFIG') terminal.note(`${message}\n`);
+    if (failure.code === 'RAFT_INVALID_CONFIG') terminal.note(`${message}\n`);
     else terminal.noteLine(message);
     if (exitCodeOf(error) === ExitCode.noQuorum && !message.includes('raft recover')) terminal.noteLine(withoutQuorum);
     return exitCodeOf(error);

@@ -16,7 +16,7 @@ export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/mach
 export { methodTypeProblems } from './node/config/machine-methods.js';
 export { within } from './node/loop/with-deadline.js';
 export { type Content, contentOf } from './offline/content.js';
-export { queryFailure } from './sessions/rejection.js';
+export { queryFailure, quotesApplication } from './sessions/rejection.js';
 export { boundedLogger } from './util/bounded-logger.js';
 export { detached } from './util/detached.js';
 export { heapBytesWithin } from './util/heap-limit.js';

@@ -108,12 +108,13 @@ function findings({ members, hasQuorum }: Facts): ClusterProblem[] {
       transport: report.links.every((link) => link.lost === null || isAbsent(link.id)),
       'replication-lag': report.cluster.nodes.some((one) => isAbsent(one.id) && (one.lag ?? 0) > 0),
     };
-    for (const { name, level, message, nextStep } of checks) {
+    for (const { name, level, message, nextStep, isCustom } of checks) {
       if (level !== 'healthy' && repeats[name] !== true) {
         add(id, {
           message: message.startsWith(`${name} delay`) ? message : `${name}: ${message}`,
           nextStep,
           runbook: runbookOfCheck[name] ?? null,
+          ...(isCustom && { isCustom }),
         });
       }
     }

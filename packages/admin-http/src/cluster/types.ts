@@ -30,6 +30,8 @@ export interface ClusterProblem {
   readonly nextStep: string | null;
   /** The anchor of a section in docs/guides/operations.md. */
   readonly runbook: string | null;
+  /** True if it comes from a check that `addHealthCheck` has added. */
+  readonly isCustom?: boolean;
 }
 
 /** The cluster, put together from the reports of all members. */

@@ -10,11 +10,15 @@ export function listed(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-/** A health check or a warning, with both of its texts rewritten. */
-export function rewordedAdvice<T extends { readonly message: string; readonly nextStep?: string | null | undefined }>(
-  advice: T,
-  reword: (text: string) => string,
-): T {
+interface Advice {
+  readonly message: string;
+  readonly nextStep?: string | null | undefined;
+  readonly isCustom?: boolean;
+}
+
+/** A health check or a warning, with both of its texts rewritten, unless they are an application's. */
+export function rewordedAdvice<T extends Advice>(advice: T, reword: (text: string) => string): T {
+  if (advice.isCustom) return advice;
   return { ...advice, message: reword(advice.message), nextStep: advice.nextStep && reword(advice.nextStep) };
 }
 

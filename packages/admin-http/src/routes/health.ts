@@ -9,6 +9,7 @@ interface Check {
   readonly name: string;
   readonly ok: boolean;
   readonly message: string;
+  readonly isCustom?: boolean;
 }
 
 const readChecks = new WeakMap<AnyNode, ReadCheck>();
@@ -40,8 +41,8 @@ async function readiness(node: AnyNode, excluded: readonly string[]): Promise<re
     { name: 'leader', ok: isLed, message: isLed ? `${node.leader} is the leader` : node.why() },
     ...applied,
     { name: 'member', ok: isMember, message: isMember ? 'the node is a member' : node.why() },
-    { name: 'storage', ok: storage?.healthy ?? true, message: storage?.message ?? 'not checked yet' },
-    ...host.map(({ name, healthy, message }) => ({ name, ok: healthy, message })),
+    { ...storage, name: 'storage', ok: storage?.healthy ?? true, message: storage?.message ?? 'not checked yet' },
+    ...host.map((check) => ({ ...check, ok: check.healthy })),
   ].filter(({ name }) => !excluded.includes(name));
 }
 

@@ -44,8 +44,8 @@ export async function startApi(options = {}) {
   return { node, ...apiOf(node, options) };
 }
 
-export async function startServer(options = {}) {
-  const node = await startNode();
+export async function startServer(options = {}, stateMachine?) {
+  const node = await startNode(stateMachine);
   const server = adminServer(node, { port: 0, ...options });
   onTestFinished(() => server.stop({ timeoutMs: 0 }));
   await server.start();

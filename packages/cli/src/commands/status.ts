@@ -102,9 +102,14 @@ function waitingLines({ rows, voters }: Survey): readonly string[] {
   return [`waiting for a voter to leave or be removed: ${ids.join(', ')}, because ${limit}`];
 }
 
-function lineOf({ message, nextStep, runbook }: ClusterProblem): string {
+/** An application's own check keeps its words. */
+function worded(text: string, isCustom: boolean | undefined): string {
+  return isCustom ? text : forOperators(text);
+}
+
+function lineOf({ message, nextStep, runbook, isCustom }: ClusterProblem): string {
   const manual = runbook === null ? '' : ` (docs/guides/operations.md#${runbook})`;
-  return forOperators(`${message}${nextStep === null ? '' : `. Next: ${nextStep}`}${manual}`);
+  return worded(`${message}${nextStep === null ? '' : `. Next: ${nextStep}`}${manual}`, isCustom);
 }
 
 /** The problems, then each member's warnings about the membership, one by one. */
@@ -171,10 +176,10 @@ export function addStatusCommands(program: Command, { io, act }: Shell): void {
           columns: {
             check: ({ name }) => name,
             level: ({ level }) => level,
-            message: ({ message }) => forOperators(message),
+            message: ({ message, isCustom }) => worded(message, isCustom),
           },
           wide: {
-            'next step': ({ nextStep }) => nextStep && forOperators(nextStep),
+            'next step': ({ nextStep, isCustom }) => nextStep && worded(nextStep, isCustom),
             ms: ({ durationMs }) => durationMs.toFixed(1),
           },
         });

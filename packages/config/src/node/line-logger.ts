@@ -7,7 +7,7 @@ import { isTree } from '../path.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Companion } from './companion.js';
 import { deferredLogger, once } from './deferred-logger.js';
-import { forOperators } from './operator-words.js';
+import { forOperators } from './quotations.js';
 
 /** A destination for log lines, such as `process.stderr`. */
 export interface LineSink {

@@ -8,6 +8,7 @@ import type { ResolvedConfig } from '../schema/config.js';
 import { BackupOwners, type Transform } from './backup-owners.js';
 import type { AnyConfiguredNode, Companion } from './companion.js';
 import { load } from './packages.js';
+import { forOperators } from './quotations.js';
 
 const pollMs = 1_000;
 const retryMs = 60_000;
@@ -124,7 +125,7 @@ export function scheduledBackups(config: ResolvedConfig, logger: Logger): Compan
     const isExposed = config.security.enable_encryption && config.backup.encryption_key === undefined;
     const usual = isExposed ? unencrypted : null;
     node.addHealthCheck('backup', () =>
-      failure === null ? (otherCluster ?? usual) : { level: 'degraded', message: failure, nextStep },
+      failure === null ? (otherCluster ?? usual) : { level: 'degraded', message: forOperators(failure), nextStep },
     );
     timer = setInterval(() => {
       if (node.state !== 'running' || node.leader === null || Date.now() < dueAt) return;

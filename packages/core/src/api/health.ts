@@ -31,6 +31,8 @@ export interface HealthCheck {
   readonly durationMs: number;
   /** Wall-clock milliseconds. */
   readonly checkedAt: number;
+  /** True for a check that `addHealthCheck` has added. */
+  readonly isCustom?: boolean;
 }
 
 export interface HealthStatus {

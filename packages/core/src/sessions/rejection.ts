@@ -42,6 +42,15 @@ export function queryFailure(thrown: unknown, signal?: AbortSignal): unknown {
   return new RaftError('RAFT_COMMAND_REJECTED', message, { cause: thrown, details });
 }
 
+/**
+ * Whether the error is about an application's command or query. Its message then has the application's own words or
+ * names, and must not be reworded for operators.
+ * @internal
+ */
+export function quotesApplication({ code }: RaftError): boolean {
+  return code === 'RAFT_COMMAND_REJECTED' || code === 'RAFT_INVALID_COMMAND';
+}
+
 function isJson(value: unknown): boolean {
   try {
     JSON.stringify(value);

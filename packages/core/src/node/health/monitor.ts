@@ -123,7 +123,7 @@ export class HealthMonitor {
     const results = await Promise.all(
       probes.map(async ([name, probe]) =>
         isWanted(name)
-          ? runProbe({ name, probe, clock, timeoutMs: healthCheckTimeoutMs, signal })
+          ? runProbe({ name, probe, isCustom: this.custom.has(name), clock, timeoutMs: healthCheckTimeoutMs, signal })
           : (this.checks.find((check) => check.name === name) ?? null),
       ),
     );

@@ -6,6 +6,7 @@ import { shown } from '../../contracts/shown.js';
 export interface ProbeRun {
   readonly name: string;
   readonly probe: HealthProbe;
+  readonly isCustom: boolean;
   readonly clock: Clock;
   readonly timeoutMs: number;
   /** Aborts when the node stops. */
@@ -14,13 +15,13 @@ export interface ProbeRun {
 
 /** Runs one check until it finishes, times out or the node stops. Never rejects. */
 export async function runProbe(run: ProbeRun): Promise<HealthCheck | null> {
-  const { name, clock } = run;
+  const { name, isCustom, clock } = run;
   const startedAt = clock.now();
   const finding = await find(run);
   if (finding === null) return null;
   const { level, message, nextStep = null } = finding;
   const times = { durationMs: clock.now() - startedAt, checkedAt: clock.wallNow() };
-  return { name, healthy: level !== 'unhealthy', level, message, nextStep, ...times };
+  return { name, healthy: level !== 'unhealthy', level, message, nextStep, ...times, ...(isCustom && { isCustom }) };
 }
 
 const levels: readonly unknown[] = ['healthy', 'degraded', 'unhealthy'] satisfies HealthLevel[];
