@@ -12,6 +12,7 @@ import { find, findRow, fixed, integer, latencies, rateOver, rounded, twoDigits 
  * @typedef {{ calls: Call[], catchUps: CatchUp[] }} Distances
  * @typedef {{ results: { name: string, size: number, operation: string, usual: number[], tenfold: number[] }[] }} Growth
  * @typedef {{ rows: { subject: string, clients: number, jobsPerSecond: number, delayMs: { p50: number } }[] }} Jobs
+ * @typedef {Rates & Record<'messages' | 'roundTrips', import('../cluster/message-counts.mjs').PerCall>} Size
  */
 
 const etcd = 'etcd through the Go client';
@@ -179,6 +180,28 @@ const etcdApi = {
 };
 
 /** @type {Figures} */
+const voters = {
+  options: { rounds: '5', seconds: '2' },
+  head: '| voters | 3 | 5 | 9 |\n|---|--:|--:|--:|',
+  rows(/** @type {{ sizes: Size[] }} */ { sizes }) {
+    const puts = (/** @type {Size} */ { rows }, subject = remoteClient) => findRow(rows, { subject, clients: 64 });
+    const both = (/** @type {number[]} */ ...counts) => counts.map(integer).join('; ');
+    /** @type {Record<string, (size: Size) => string>} */
+    const cells = {
+      'puts/s': (size) => integer(puts(size).median.operationsPerSecond),
+      '× etcd': (size) => rateOver(puts(size), etcd),
+      'CPU µs per put': (size) => integer(puts(size).median.cpuMicrosPerOperation),
+      'the same for etcd': (size) => integer(puts(size, etcd).median.cpuMicrosPerOperation),
+      'messages of a write': ({ messages }) => both(messages.leaderWrite, messages.followerWrite),
+      'messages of a read': ({ messages }) => both(messages.leaderRead, messages.followerRead),
+      'round trips of a write': ({ roundTrips }) => both(roundTrips.leaderWrite, roundTrips.followerWrite),
+      'round trips of a read': ({ roundTrips }) => both(roundTrips.leaderRead, roundTrips.followerRead),
+    };
+    return Object.entries(cells).map(([label, cell]) => [label, ...sizes.map(cell)]);
+  },
+};
+
+/** @type {Figures} */
 const growth = {
   options: {},
   head: '| number of | usual | cost of | CPU time | bytes | entries | syncs |\n|---|--:|---|--:|--:|--:|--:|',
@@ -231,6 +254,7 @@ export const performanceTables = {
   peers,
   remote,
   'etcd-api': etcdApi,
+  voters,
   growth,
   jobs,
 };

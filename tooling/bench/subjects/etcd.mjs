@@ -17,14 +17,15 @@ export async function etcdVersion() {
 }
 
 /**
- * Three members of etcd, and a process of clients.
+ * Members of etcd, and a process of clients.
  * @param {string} folder
  * @param {import('./etcd-clients.mjs').EtcdClient} client
  * @param {'defaults' | 'tuned'} [settings]
+ * @param {number} [size]
  * @returns {Promise<import('../lib/measure.mjs').Subject>}
  */
-export async function startEtcd(folder, client, settings = 'defaults') {
-  const services = await startEtcdMembers(folder, settings);
+export async function startEtcd(folder, client, settings = 'defaults', size = 3) {
+  const services = await startEtcdMembers(folder, settings, { size });
   const { url: leaderUrl } = await etcdLeader(services);
   services.sort((a, b) => Number(b.url === leaderUrl) - Number(a.url === leaderUrl));
   const clients = await startEtcdClients(client, leaderUrl);
@@ -46,11 +47,11 @@ export async function startEtcd(folder, client, settings = 'defaults') {
 /**
  * @param {string} folder
  * @param {'defaults' | 'tuned'} [settings]
- * @param {{ routes?: import('../distance/network.mjs').Route[], launcher?: string[] }} [surroundings]
+ * @param {{ routes?: import('../distance/network.mjs').Route[], launcher?: string[], size?: number }} [surroundings]
  */
-export async function startEtcdMembers(folder, settings = 'defaults', { routes, launcher = [] } = {}) {
+export async function startEtcdMembers(folder, settings = 'defaults', { routes, launcher = [], size = 3 } = {}) {
   const { args, env } = settings === 'tuned' ? tuning : { args: [], env: {} };
-  const ports = routes ?? (await freePorts(3)).map((port) => ({ port, hiddenPort: port }));
+  const ports = routes ?? (await freePorts(size)).map((port) => ({ port, hiddenPort: port }));
   const peers = ports.map(({ port, hiddenPort }, index) => ({
     name: `e${index + 1}`,
     url: `http://127.0.0.1:${port}`,

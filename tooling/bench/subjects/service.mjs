@@ -43,16 +43,17 @@ export function serviceStarts(...selection) {
 }
 
 /**
- * Three members as `@raft/node` starts them, with the admin API and metrics, and their clients.
+ * Members as `@raft/node` starts them, with the admin API and metrics, and their clients.
  * @param {string} folder
  * @param {ServicePlan} plan
+ * @param {number} [size]
  * @returns {Promise<Subject>}
  */
-export async function startService(folder, { start, clients: kind, root, suffix }) {
+export async function startService(folder, { start, clients: kind, root, suffix }, size = 3) {
   const isInMember = kind === 'own' || kind === 'follower';
   const settings = { start, root, servesEtcd: !isInMember && kind !== '@raft/client' };
   /** @type {Cluster<import('../service/member.mjs').MemberMethods>} */
-  const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), { folder, settings });
+  const cluster = await Cluster.start(new URL('../service/member.mjs', import.meta.url), { folder, settings, size });
   const leader = await cluster.leader();
   const ids = [leader, ...cluster.ids.filter((id) => id !== leader)];
   const members = ids.map((id, i) => memberOf(i === 0 ? 'leader' : `follower ${i}`, cluster.member(id)));
