@@ -41,7 +41,7 @@ export interface AdminApi {
 /** Creates the admin API of a node, without a server. */
 export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi {
   const { corsOrigins = [], eventHistory = 1_000, dashboard = true } = options;
-  const reword = (text: string): string => rewordedText(text, options);
+  const reword = (text: string, isCustom?: boolean): string => rewordedText(text, options, isCustom);
   const events = new EventStreams(node.events(), {
     history: Math.max(leastHistory, eventHistory),
     streams: options.maxEventStreams ?? 1_024,

@@ -39,8 +39,8 @@ export interface AdminApiOptions {
   /** The maximum number of open `GET /events` streams. Default 1,024. */
   readonly maxEventStreams?: number;
   /**
-   * Rewrites the text of errors, health checks and `/why`: `forOperators` of `@raft/config`. Custom checks, and the errors
-   * of rejected or invalid commands and queries, keep their text. Default: unchanged.
+   * Rewrites the text of errors, health checks and `/why`. With `forOperators` of `@raft/config`, custom checks and the errors
+   * of rejected or invalid commands and queries keep their text. A function of your own gets those too. Default: unchanged.
    */
   readonly reword?: (message: string) => string;
   /** Default: silent. */

@@ -2,15 +2,18 @@ import { RaftError } from '@raft/core';
 import { guardCallback, quotesApplication } from '@raft/core/internal';
 import type { AdminApiOptions } from './options.js';
 
+/** A `reword` with this mark is not given an application's text. Any other is, because it may remove secrets. */
+const libraryTextOnly = Symbol.for('raft.libraryTextOnly');
+
 /** Applies the option `reword`. If that fails, the text stays as it is: an error must still reach its caller. */
-export function rewordedText(text: string, { reword }: AdminApiOptions): string {
+export function rewordedText(text: string, { reword }: AdminApiOptions, isCustom = false): string {
+  if (isCustom && libraryTextOnly in Object(reword)) return text;
   const result: unknown = guardCallback(() => reword?.(text));
   return typeof result === 'string' ? result : text;
 }
 
 export function reworded(error: unknown, options: AdminApiOptions): RaftError {
   if (!(error instanceof RaftError)) return RaftError.from(error);
-  if (quotesApplication(error)) return error;
-  const message = rewordedText(error.message, options);
+  const message = rewordedText(error.message, options, quotesApplication(error));
   return message === error.message ? error : RaftError.fromJSON({ ...error.toJSON(), message });
 }

@@ -4,6 +4,7 @@ import type { z } from 'zod';
 import type { Identities } from './access/identify.js';
 import type { StateCalls } from './access/state-calls.js';
 import type { Collector } from './cluster/collector.js';
+import type { Reword } from './cluster/words.js';
 import type { Caller } from './http/caller.js';
 import type { EventStreams } from './http/event-streams.js';
 import type { AnyNode } from './node.js';
@@ -14,7 +15,7 @@ export interface Services {
   readonly node: AnyNode;
   readonly options: AdminApiOptions;
   /** Rewrites a text for operators, if the options say how. */
-  readonly reword: (text: string) => string;
+  readonly reword: Reword;
   /** Undefined without authentication. */
   readonly identities: Identities | undefined;
   readonly events: EventStreams;

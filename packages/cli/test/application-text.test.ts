@@ -21,8 +21,8 @@ const stateMachine = {
   restore() {},
 };
 
-async function start() {
-  const { node, server } = await startServer({ reword: forOperators }, stateMachine);
+async function start(reword = forOperators) {
+  const { node, server } = await startServer({ reword }, stateMachine);
   const get = async (path) => (await fetch(server.url + path)).text();
   return { node, url: server.url, get, run: (...args) => raft([...args, '--endpoint', server.url]) };
 }
@@ -50,6 +50,15 @@ it.each(['appUrl', 'storage'])('the added check %s keeps its name and its texts'
   expect((await run('status')).notes).toContain(problem);
   expect(await get('/health/detailed')).toContain(text);
   expect(await get('/readyz?verbose')).not.toContain('max_connections');
+});
+
+it("an application's own reword still gets its text, so that it can remove secrets", async () => {
+  const { node, get, run } = await start((message) => message.replace(text, 'redacted'));
+  node.addHealthCheck('database', () => ({ level: 'degraded', message: text, nextStep: text }));
+  for (const shown of [await get('/health/detailed'), (await run('status')).notes, (await run('apply', '{}')).notes]) {
+    expect(shown).toContain('redacted');
+    expect(shown).not.toContain(text);
+  }
 });
 
 it('the error that has stopped a node is quoted unchanged', async () => {

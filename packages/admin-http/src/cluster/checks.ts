@@ -1,12 +1,8 @@
 import type { HealthCheck, MemberReport } from '@raft/core';
-import { duration, plainCause, rewordedAdvice } from './words.js';
+import { duration, plainCause, type Reword, rewordedAdvice } from './words.js';
 
 /** A member's checks, corrected by what the whole cluster knows, the worst first. */
-export function checksOf(
-  report: MemberReport,
-  hasQuorum: boolean,
-  reword: (text: string) => string,
-): readonly HealthCheck[] {
+export function checksOf(report: MemberReport, hasQuorum: boolean, reword: Reword): readonly HealthCheck[] {
   const order = ['unhealthy', 'degraded', 'healthy'];
   return report.health.checks
     .map((check) => ({ ...check, ...correction(check, report, hasQuorum) }))

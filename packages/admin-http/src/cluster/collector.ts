@@ -5,6 +5,7 @@ import { mergedSamples } from './samples.js';
 import { timelineOf } from './timeline.js';
 import type { ClusterHistory, ClusterView, EntrySummary, MemberLog } from './types.js';
 import { type Answer, viewOf } from './view.js';
+import type { Reword } from './words.js';
 
 const sections = { recording: 'admin-http/recording', log: 'admin-http/log' } as const;
 const logTailEntries = 20;
@@ -36,9 +37,9 @@ export class Collector {
   /** `until` is by the member's clock. */
   readonly #recordings = new Map<string, Recording & { readonly until: number }>();
   readonly #node: AnyNode;
-  readonly #reword: (text: string) => string;
+  readonly #reword: Reword;
 
-  constructor(node: AnyNode, reword: (text: string) => string) {
+  constructor(node: AnyNode, reword: Reword) {
     this.#node = node;
     this.#reword = reword;
     this.#recorder = new Recorder(node);

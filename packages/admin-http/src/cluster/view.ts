@@ -2,7 +2,7 @@ import type { MemberReport, NodeInfo, RaftError } from '@raft/core';
 import { checksOf } from './checks.js';
 import { summaryOf } from './summary.js';
 import type { ClusterView, MemberView } from './types.js';
-import { plainCause } from './words.js';
+import { plainCause, type Reword } from './words.js';
 
 /** The outcome of asking a member. With an error, `report` is from an earlier request. */
 export interface Answer {
@@ -30,11 +30,7 @@ const hasContact = (report: MemberReport, id: string): boolean =>
   infoOf(report, id)?.status === 'active' && lossOf(report, id) === null;
 
 /** Puts the members' reports together. `answers` includes the node's own. */
-export function viewOf(
-  own: MemberReport,
-  answers: ReadonlyMap<string, Answer>,
-  reword: (text: string) => string,
-): ClusterView {
+export function viewOf(own: MemberReport, answers: ReadonlyMap<string, Answer>, reword: Reword): ClusterView {
   const evidence = evidenceOf(own, answers);
   const { leader, leading, current } = evidence;
   const [newest = own] = current.toSorted((a, b) => b.cluster.configurationIndex - a.cluster.configurationIndex);

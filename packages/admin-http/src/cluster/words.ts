@@ -10,16 +10,19 @@ export function listed(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
+/** Rewrites a text. `isCustom` says that an application has written it. */
+export type Reword = (text: string, isCustom?: boolean) => string;
+
 interface Advice {
   readonly message: string;
   readonly nextStep?: string | null | undefined;
   readonly isCustom?: boolean;
 }
 
-/** A health check or a warning, with both of its texts rewritten, unless they are an application's. */
-export function rewordedAdvice<T extends Advice>(advice: T, reword: (text: string) => string): T {
-  if (advice.isCustom) return advice;
-  return { ...advice, message: reword(advice.message), nextStep: advice.nextStep && reword(advice.nextStep) };
+/** A health check or a warning, with both of its texts rewritten. */
+export function rewordedAdvice<T extends Advice>(advice: T, reword: Reword): T {
+  const { message, nextStep, isCustom } = advice;
+  return { ...advice, message: reword(message, isCustom), nextStep: nextStep && reword(nextStep, isCustom) };
 }
 
 const causes: readonly (readonly [RegExp, string])[] = [

@@ -21,3 +21,6 @@ export function forOperators(message: string): string {
   const parts = message.split(quotation);
   return parts.map((part, i) => (i % 2 === 0 ? reword(part) : part)).join('');
 }
+
+// Tells the admin API not to pass it an application's rejections and health checks.
+Object.defineProperty(forOperators, Symbol.for('raft.libraryTextOnly'), { value: true });
