@@ -1,5 +1,5 @@
 import { RaftError } from '@raft/core';
-import { failureWarning } from './failure-warning.js';
+import { failureWarning, type WarnedWrite } from './failure-warning.js';
 import { expiryOf, Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
 
 interface Hits {
@@ -20,7 +20,8 @@ export class RaftRateLimitStore {
   /** express-rate-limit tells the stores of one request apart by it. */
   prefix: string;
   readonly #all: Folder;
-  readonly #warn: (error: unknown) => void;
+  /** Few callers await the writes that lower a count. */
+  readonly #lower: WarnedWrite;
   /** Whether the limiter calls `decrement` by itself, after a response. */
   #limiterRefunds = false;
   #window: { readonly folder: Folder; readonly ms: number } | undefined;
@@ -29,7 +30,7 @@ export class RaftRateLimitStore {
     const { prefix, timeoutMs } = rules.check(options) ?? {};
     this.prefix = prefix ?? 'rate-limit/';
     this.#all = new Folder(kv, this.prefix, timeoutMs);
-    this.#warn = failureWarning(kv, 'a rate limit count was not lowered, so it may stay until its window ends');
+    this.#lower = failureWarning(kv, 'a rate limit count was not lowered, so it may stay until its window ends');
   }
 
   /** Each length of the window has its own counts, so that a shorter one does not inherit the expiry of a longer. */
@@ -79,13 +80,6 @@ export class RaftRateLimitStore {
 
   resetAll(): Promise<void> {
     return this.#lower(() => (this.#window?.folder ?? this.#all).clear());
-  }
-
-  /** Few callers await these writes, so a failure is handled here. A caller that does await still gets the error. */
-  #lower(write: () => Promise<void>): Promise<void> {
-    const written = write();
-    written.catch(this.#warn);
-    return written;
   }
 
   #placeOf(name: string): Pick<Folder, 'kv' | 'call'> & { readonly key: string; readonly ms: number } {

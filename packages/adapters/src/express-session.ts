@@ -1,5 +1,6 @@
 import { checkLibrary } from '@raft/core/extensions';
 import session, { type SessionData } from 'express-session';
+import { failureWarning, type WarnedWrite } from './failure-warning.js';
 import { expiryOf, Folder, type Kv, positive, type StoreOptions, storeRules } from './folder.js';
 
 export interface SessionStoreOptions extends StoreOptions {
@@ -41,6 +42,7 @@ const rules = storeRules.with({
 /** A store for express-session. The default `prefix` is `sessions/`. */
 export class RaftSessionStore extends session.Store {
   readonly #folder: Folder;
+  readonly #withFailureWarning: WarnedWrite;
   readonly #ttlMs: number;
   readonly #touchAfterMs: number;
   readonly #touches: boolean;
@@ -54,6 +56,7 @@ export class RaftSessionStore extends session.Store {
     checkLibrary('express-session', { from: 1, to: 1 }, import.meta.url);
     const { prefix, timeoutMs, ttlMs, touchAfterMs, disableTouch } = rules.check(options) ?? {};
     this.#folder = new Folder(kv, prefix ?? 'sessions/', timeoutMs);
+    this.#withFailureWarning = failureWarning(kv, 'saving a session failed, so its changes may be lost');
     this.#ttlMs = ttlMs ?? 24 * 60 * 60_000;
     this.#touchAfterMs = touchAfterMs ?? 0;
     this.#touches = disableTouch !== true;
@@ -81,7 +84,9 @@ export class RaftSessionStore extends session.Store {
   }
 
   set(id: string, data: SessionData, callback?: Callback<void>): void {
-    answer(callback, () => this.#folder.set(id, this.#stored(data), this.#ttlOf(data)));
+    const save = async (): Promise<void> => this.#folder.set(id, this.#stored(data), this.#ttlOf(data));
+    // A bare `req.session.save()` passes a callback that ignores the error. Without any callback, `answer` warns.
+    answer(callback, callback ? () => this.#withFailureWarning(save) : save);
   }
 
   /** Extends the session. It cannot undo what another request has saved, or bring back a destroyed session. */

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events';
 import { invalidArgument } from '@raft/core/internal';
 import { inWaves } from '@raft/kv/internal';
-import { failureWarning } from './failure-warning.js';
+import { failureWarning, type WarnedWrite } from './failure-warning.js';
 import { Folder, type Kv, type StoreOptions, storeRules } from './folder.js';
 import { KeyvNamespaces } from './keyv-namespaces.js';
 
@@ -19,13 +19,14 @@ export class KeyvRaft extends EventEmitter {
   // Methods are called on a proxy, which `#` fields do not allow.
   private readonly all: Folder;
   private readonly namespaces = new KeyvNamespaces();
-  private readonly warn: (error: unknown) => void;
+  /** Keyv turns a failed write into an event that few programs listen for, and cache-manager then reports success. */
+  private readonly withFailureWarning: WarnedWrite;
 
   constructor(kv: Kv, options?: StoreOptions) {
     super();
     const { prefix, timeoutMs } = rules.check(options) ?? {};
     this.all = new Folder(kv, prefix ?? 'keyv/', timeoutMs);
-    this.warn = failureWarning(kv, 'a write of KeyvRaft failed, so reads may still give the old value');
+    this.withFailureWarning = failureWarning(kv, 'a write of KeyvRaft failed, so reads may still give the old value');
     // biome-ignore lint/correctness/noConstructorReturn: Keyv 6 decides by an `in` test, which only a proxy can answer.
     return this.namespaces.observe(this);
   }
@@ -40,16 +41,6 @@ export class KeyvRaft extends EventEmitter {
   private async find(key: string): Promise<{ readonly value: unknown } | undefined> {
     const entries = await Promise.all(this.placesOf(key).map(([folder, name]) => folder.get(name)));
     return entries.find((entry) => entry !== null);
-  }
-
-  /** Keyv turns a failed write into an event that few programs listen for, and cache-manager then reports success. */
-  private async write<T>(work: () => Promise<T>): Promise<T> {
-    try {
-      return await work();
-    } catch (error) {
-      this.warn(error);
-      throw error;
-    }
   }
 
   /** Keyv 5 takes a failed read for a miss and tells nobody, so the error is also emitted, and Keyv passes that on. */
@@ -75,7 +66,7 @@ export class KeyvRaft extends EventEmitter {
   }
 
   async set(key: string, value: unknown, ttl?: number): Promise<boolean> {
-    await this.write(async () => {
+    await this.withFailureWarning(async () => {
       for (const [i, [folder, name]] of this.placesOf(key).entries()) {
         if (i === 0) await folder.set(name, value as object, ttl || undefined);
         else if ((await folder.get(name)) !== null) await folder.delete(name);
@@ -90,7 +81,7 @@ export class KeyvRaft extends EventEmitter {
   }
 
   async delete(key: string): Promise<boolean> {
-    const existed = await this.write(() =>
+    const existed = await this.withFailureWarning(() =>
       Promise.all(this.placesOf(key).map(([folder, name]) => folder.delete(name))),
     );
     return existed.includes(true);
@@ -111,7 +102,7 @@ export class KeyvRaft extends EventEmitter {
       process.emitWarning(message);
       throw invalidArgument(message);
     }
-    await this.write(() => this.all.inner(this.namespace ?? '').clear());
+    await this.withFailureWarning(() => this.all.inner(this.namespace ?? '').clear());
   }
 
   async *iterator<Value>(

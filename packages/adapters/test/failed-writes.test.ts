@@ -5,6 +5,7 @@ import Keyv from 'keyv';
 import { Keyv as Keyv6 } from 'keyv-6';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { RaftRateLimitStore } from '../src/express-rate-limit.ts';
+import { RaftSessionStore } from '../src/express-session.ts';
 import { KeyvRaft } from '../src/keyv.ts';
 
 // Vitest fails the run at an unhandled rejection, which would end an application's process.
@@ -48,7 +49,38 @@ describe('a rate limiter in an outage', () => {
   });
 });
 
+it('a full map rejects the new clients of a limiter, and still lowers counts', async () => {
+  const { kv } = await setUp();
+  const store = new RaftRateLimitStore(kv);
+  rateLimit({ store });
+  await store.increment('ann');
+  await kv.set('large', 'x'.repeat(100_000));
+  await kv.setLimits({ quotaBytes: 65_536 });
+  await expect(store.increment('bob')).rejects.toMatchObject({ code: 'RAFT_QUOTA_EXCEEDED' });
+  await store.decrement('ann');
+  expect(await store.get('ann')).toMatchObject({ totalHits: 0 });
+});
+
+it("a session's failed save() warns, although express-session ignores the error", async () => {
+  const { kv, warnings, inOutage } = await setUp();
+  const sessionStore = new RaftSessionStore(kv);
+  const session = sessionStore.createSession({ sessionID: 'ann', sessionStore }, { cookie: {} });
+  await inOutage(() => session.save());
+  expect(warnings()).toEqual([expect.stringContaining('saving a session failed')]);
+});
+
 describe('a cache', () => {
+  it('can be a subclass with its own methods write and warn', async () => {
+    class Logged extends KeyvRaft {
+      write() {}
+      warn() {}
+    }
+    const store = new Logged((await setUp()).kv);
+    await store.set('k', 1);
+    expect(await store.get('k')).toBe(1);
+    expect(store.warn).toBe(Logged.prototype.warn);
+  });
+
   it.each([
     ['set', ['k', 1]],
     ['mset', [[{ key: 'k', value: 1 }]]],
