@@ -11,6 +11,8 @@ const maxLength = 1_024;
 const maxCached = 2_000;
 /** Parsing takes far longer than finding a tick, and a list of schedules needs every expression each time. */
 const cache = new Map<string, CronFields>();
+/** The expressions that have caused a warning. With `H`, one expression is parsed again for each schedule. */
+const warned = new Set<string>();
 
 /**
  * Parses a cron expression, or throws an `Error` that says what is wrong. `H` in a field stands for a pseudo-random
@@ -34,7 +36,8 @@ function split(expression: string): string[] {
 /** AWS has six fields from minute to year, so the `?` of one of its days is our hour or month. */
 function warnOfAwsForm(expression: string): void {
   const field = [hourField, monthField].find((one) => split(expression)[one] === '?');
-  if (field === undefined) return;
+  if (field === undefined || warned.has(expression) || warned.size >= maxCached) return;
+  warned.add(expression);
   process.emitWarning(
     `the cron expression '${expression}' has ? as its ${fieldNames[field]}, which is read as *. Six fields begin with the second. ` +
       'If it comes from AWS, leave out the year and write weekdays as names; otherwise write *',

@@ -54,6 +54,12 @@ it("an expression in AWS's form keeps its meaning, and causes one warning", () =
   ]);
 });
 
+it('schedules that share an expression with H cause one warning together', () => {
+  const warnings = collectWarnings();
+  for (const tenant of ['a', 'b', 'c']) parseExpression('0 H 3 * ? *', tenant);
+  expect(warnings).toHaveLength(1);
+});
+
 it('*/1 as the day of the month matches every day, beside a weekday', () => {
   expect(parseExpression('0 9 */1 * MON', 'job').days).toHaveLength(31);
 });
