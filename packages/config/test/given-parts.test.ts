@@ -130,6 +130,16 @@ describe('a key beside a part that is given in code', () => {
     expect(change).toHaveBeenCalledWith({ circuitBreakerThreshold: 0, circuitBreakerTimeoutMs: 7_000 });
   });
 
+  it('resets a limit whose key a reload removes before the start', async () => {
+    const transport = tcpTransport({ circuitBreaker: { circuitBreakerThreshold: 9 } });
+    const change = vi.spyOn(transport, 'changeCircuitBreaker');
+    const settings = { resilience: { circuit_breaker_threshold: 9 } };
+    const { node } = await nodeWith(settings, { transport });
+    settings.resilience = {};
+    await node.reload();
+    expect(change).toHaveBeenCalledWith(expect.objectContaining({ circuitBreakerThreshold: 5 }));
+  });
+
   it('encrypts the store', async () => {
     const storage = memoryStorage();
     const security = { enable_encryption: true, encryption_key: 'ab'.repeat(32) };

@@ -40,7 +40,7 @@ export async function nodeOptions<C, R, Q, A>(
   if (tls !== null) companions.push(tls);
   const store = given.storage ?? (await storageOf(config, logger));
   const transport = given.transport ?? (await transportOf(config, { tls, network }));
-  companions.push(...compactionOf(store, config), ...adjusting(transport), ...(await adminOf(config, logger)));
+  companions.push(...compactionOf(store, config), ...adjusting(transport, config), ...(await adminOf(config, logger)));
   companions.push(...(await etcdApiOf(config, given.stateMachine, logger)));
   const discovery = given.discovery ?? (await discoveryOf(config, given, companions));
   const adminUrl = adminUrlOf(config);

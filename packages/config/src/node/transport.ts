@@ -96,12 +96,16 @@ export async function transportOf(
  * Applies the circuit-breaker limits after the start and at each reload, if the transport supports that. A limit that the transport was created
  * with stays in effect until a key for it has been set.
  */
-export function adjusting(transport: AdjustableTransport | Transport): Companion[] {
+export function adjusting(transport: AdjustableTransport | Transport, config: ResolvedConfig): Companion[] {
   if (!('changeCircuitBreaker' in transport)) return [];
   const own = Object.entries(Object(Reflect.get(transport, 'settings')?.circuitBreaker));
   const replaced = new Set<string>();
-  const adopt = (next: ResolvedConfig): void => {
+  const noteKeys = (next: ResolvedConfig): void => {
     for (const [key, limit] of Object.entries(circuitNames)) if (isSet(next, `resilience.${key}`)) replaced.add(limit);
+  };
+  noteKeys(config);
+  const adopt = (next: ResolvedConfig): void => {
+    noteKeys(next);
     const kept = Object.fromEntries(own.filter(([limit]) => !replaced.has(limit)));
     if (replaced.size > 0) transport.changeCircuitBreaker({ ...circuitLimits(next), ...kept });
   };
