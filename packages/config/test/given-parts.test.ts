@@ -157,8 +157,8 @@ describe.each([
 ])('a given store beside another in storage.path: %s', { tags: ['variant'] }, (_, security) => {
   const member = { nodeId: 'a', clusterId: 'default', address: 'memory', port: 1 };
 
-  async function directory({ isRecovered }) {
-    const settings = { security, storage: { type: 'level', path: newFolder() } };
+  async function directory({ isRecovered, path = newFolder() }) {
+    const settings = { security, storage: { type: 'level', path } };
     const { storage } = await createStorage([base, settings], { env: {} });
     await RaftNode.bootstrap({ storage, ...member });
     if (isRecovered) await RaftNode.recoverCluster({ storage, ...member });
@@ -183,6 +183,19 @@ describe.each([
     const storage = memoryStorage();
     await logOfStart({ security }, storage);
     expect(await logOfStart(await directory({ isRecovered: true }), storage)).toContain('and is not used');
+  });
+
+  it('opens the one in the default path only while it is empty itself', async () => {
+    const before = process.cwd();
+    process.chdir(newFolder());
+    onTestFinished(() => process.chdir(before));
+    const storage = memoryStorage();
+    await logOfStart({ security }, storage);
+    const { path } = (await nodeWith({})).node.config.storage;
+    await directory({ isRecovered: true, path });
+    const settings = { security, storage: { type: 'level' } };
+    expect(await logOfStart(settings, storage)).not.toContain('#operations');
+    await expect(logOfStart(settings, memoryStorage())).rejects.toThrow('would start empty');
   });
 
   it('starts empty beside older data, with a warning, and is opened only once', async () => {

@@ -2,7 +2,7 @@ import { RaftError, type Storage, silentLogger } from '@raft/core';
 import { type Content, contentOf } from '@raft/core/internal';
 import { storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../../schema/config.js';
-import { withValues } from '../changes.js';
+import { isSet, withValues } from '../changes.js';
 import { storageOf } from '../storage.js';
 import { storageKind } from '../storage-kind.js';
 import { type Audience, warn } from './unused-settings.js';
@@ -17,12 +17,16 @@ const guide = 'docs/guides/own-parts.md#operations';
  */
 export function withOtherStoreCheck(given: Storage, config: ResolvedConfig, audience: Audience): Storage {
   if (storeTypesIn(config.storage.path).length === 0) return given;
+  // Reading takes the other store's lock, and in the default path that store may belong to a node that is starting too.
+  const mayBeShared = !isSet(config, 'storage.path');
+  const readOther = (): Promise<Content | undefined> => contentIn(config).catch(() => undefined);
   let isChecked = false;
   async function open(): Promise<void> {
-    const other = await contentIn(config).catch(() => undefined);
+    let other = mayBeShared ? undefined : await readOther();
     await given.open();
     // The node reports a store that cannot be read.
     const own = await contentOf(given).catch(() => undefined);
+    if (mayBeShared && own === 'nothing') other = await readOther();
     try {
       if (own !== undefined) compare(own, other, config.storage.path, audience);
       isChecked = true;
