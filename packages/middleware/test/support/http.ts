@@ -13,7 +13,11 @@ export interface Listening {
 export async function listen(server: Server): Promise<Listening> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const port = portOf(server.address());
-  const close = () => new Promise((closed) => server.close(closed).closeAllConnections?.());
+  const close = () =>
+    new Promise((closed) => {
+      server.close(closed);
+      server.closeAllConnections?.();
+    });
   return { port, url: `http://127.0.0.1:${port}`, close };
 }
 
