@@ -185,7 +185,7 @@ describe.each([
     expect(await logOfStart(await directory({ isRecovered: true }), storage)).toContain('and is not used');
   });
 
-  it('opens the one in the default path only while it is empty itself', async () => {
+  it('does not open one in the default path, and warns of it while it is empty itself', async () => {
     const before = process.cwd();
     process.chdir(newFolder());
     onTestFinished(() => process.chdir(before));
@@ -195,7 +195,7 @@ describe.each([
     await directory({ isRecovered: true, path });
     const settings = { security, storage: { type: 'level' } };
     expect(await logOfStart(settings, storage)).not.toContain('#operations');
-    await expect(logOfStart(settings, memoryStorage())).rejects.toThrow('would start empty');
+    expect(await logOfStart(settings, memoryStorage())).toContain('is empty, but');
   });
 
   it('starts empty beside older data, with a warning, and is opened only once', async () => {

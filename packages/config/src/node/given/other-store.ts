@@ -17,16 +17,13 @@ const guide = 'docs/guides/own-parts.md#operations';
  */
 export function withOtherStoreCheck(given: Storage, config: ResolvedConfig, audience: Audience): Storage {
   if (storeTypesIn(config.storage.path).length === 0) return given;
-  // Reading takes the other store's lock, and in the default path that store may belong to a node that is starting too.
-  const mayBeShared = !isSet(config, 'storage.path');
-  const readOther = (): Promise<Content | undefined> => contentIn(config).catch(() => undefined);
   let isChecked = false;
   async function open(): Promise<void> {
-    let other = mayBeShared ? undefined : await readOther();
+    // Reading takes the other store's lock, and in the default path that store may belong to a node that is starting too.
+    const other = isSet(config, 'storage.path') ? await contentIn(config).catch(() => undefined) : undefined;
     await given.open();
     // The node reports a store that cannot be read.
     const own = await contentOf(given).catch(() => undefined);
-    if (mayBeShared && own === 'nothing') other = await readOther();
     try {
       if (own !== undefined) compare(own, other, config.storage.path, audience);
       isChecked = true;
