@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { storageConformance } from '@raft/testing/storage';
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 import { MapStorage } from './own-store.js';
 
 storageConformance(
   { name: 'the store of the guide', setup: () => new Map(), storage: (place) => new MapStorage(place), teardown() {} },
-  { describe, it },
+  kitRunner,
 );
 
 it('the guide to storage shows that store', () => {
