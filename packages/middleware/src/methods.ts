@@ -1,6 +1,6 @@
 /** Whether requests with this method change nothing (RFC 9110, 9.2.1). */
 export function isSafeMethod(method: string): boolean {
-  return method === 'GET' || method === 'HEAD' || method === 'OPTIONS' || method === 'TRACE';
+  return method === 'GET' || method === 'HEAD' || method === 'OPTIONS';
 }
 
 /** Whether the Fetch API rejects this method, in `fetch` and in `new Request`. */

@@ -5,7 +5,7 @@ import { text } from 'node:stream/consumers';
 import { getRequestListener } from '@hono/node-server';
 import { Hono } from 'hono';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { readOnlyRouting, requireLeader, toExpress, toHono } from '../src/index.js';
+import { readOnlyRouting, rejectCrossSite, requireLeader, toExpress, toHono } from '../src/index.js';
 import { frameworks } from './support/frameworks.js';
 import { exchange, listen, nodeIn } from './support/http.js';
 
@@ -14,7 +14,7 @@ const echo = ({ method, headers, signal }) => new Response(`${method} ${headers.
 const onNode = (request, response) => toExpress(echo)(request, response, (error) => response.end(String(error)));
 
 describe.each(Object.entries(frameworks))('%s', (_, start) => {
-  it('shows TRACE to the rules, serves it like a read, and does not forward it', async () => {
+  it('shows TRACE to the rules, guards it like a write, and does not forward it', async () => {
     let rule = echo;
     const server = await start(
       (...args) => rule(...args),
@@ -22,11 +22,16 @@ describe.each(Object.entries(frameworks))('%s', (_, start) => {
       '',
     );
     onTestFinished(() => server.close());
-    const trace = () => exchange(server, { method: 'TRACE', path: '/sum', headers: { 'x-a': 'b' } });
+    const headers = { 'x-a': 'b', origin: 'https://other.example', 'sec-fetch-site': 'cross-site' };
+    const trace = () => exchange(server, { method: 'TRACE', path: '/sum', headers });
     expect((await trace()).text).toBe('TRACE b false');
     const forwarding = { mode: 'forward', urlOf: () => server.url };
-    rule = readOnlyRouting(nodeIn('follower'), forwarding);
+    rule = readOnlyRouting(nodeIn('leader'), forwarding);
     expect((await trace()).text).toBe('served');
+    rule = readOnlyRouting(nodeIn('follower'), forwarding);
+    expect((await trace()).status).toBe(405);
+    rule = rejectCrossSite();
+    expect((await trace()).status).toBe(403);
     rule = requireLeader(nodeIn('follower'), forwarding);
     expect((await trace()).status).toBe(405);
   });

@@ -54,7 +54,7 @@ export function requireLeader(node: RoutedNode, options: RequireLeaderOptions = 
   };
 }
 
-/** Like `requireLeader`, but any node serves GET, HEAD, OPTIONS and TRACE. */
+/** Like `requireLeader`, but any node serves GET, HEAD and OPTIONS. */
 export function readOnlyRouting(node: RoutedNode, options?: RequireLeaderOptions): Middleware {
   const onLeader = requireLeader(node, options);
   return (request, context) => (isSafeMethod(request.method) ? undefined : onLeader(request, context));
