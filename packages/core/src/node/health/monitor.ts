@@ -35,7 +35,7 @@ export class HealthMonitor {
    */
   private settledAt = 0;
   private hasWarned = false;
-  /** Aborts the current round when the node stops. */
+  /** Aborts the current round when the node stops, or when a full round replaces a partial one. */
   private controller = new AbortController();
 
   constructor(
@@ -75,7 +75,6 @@ export class HealthMonitor {
   /** Runs all checks, or waits for the full round that is running. */
   check(): Promise<void> {
     if (!this.running) return Promise.resolve();
-    if (this.partialRound !== null) return this.partialRound.then(() => this.check());
     this.round ??= this.run(() => true).then(() => {
       this.round = null;
       this.roundEndedAt = this.options.clock.now();
@@ -114,6 +113,8 @@ export class HealthMonitor {
 
   /** Runs the selected checks, and keeps the last results of the others. */
   private async run(isWanted: (name: string) => boolean): Promise<void> {
+    // To wait for a partial round would double the time that a hung check takes.
+    if (this.partialRound !== null) this.controller.abort();
     this.controller = new AbortController();
     const { signal } = this.controller;
     // Every check listens to this signal, so Node would warn of too many listeners.

@@ -9,11 +9,11 @@ export interface ProbeRun {
   readonly isCustom: boolean;
   readonly clock: Clock;
   readonly timeoutMs: number;
-  /** Aborts when the node stops. */
+  /** Aborts when the result is no longer wanted. */
   readonly signal: AbortSignal;
 }
 
-/** Runs one check until it finishes, times out or the node stops. Never rejects. */
+/** Runs one check until it finishes, times out or is aborted. Never rejects. */
 export async function runProbe(run: ProbeRun): Promise<HealthCheck | null> {
   const { name, isCustom, clock } = run;
   const startedAt = clock.now();

@@ -26,3 +26,26 @@ it('healthCheck runs all checks, also during the partial round after a change', 
   await until(() => slow.mock.calls.length > 0);
   expect((await leader.healthCheck()).checks).toContainEqual(expect.objectContaining({ name: 'database' }));
 });
+
+it('healthCheck waits for a hung check only once, also during a partial round', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c'], { healthCheckTimeoutMs: 1_000 });
+  const leader = await cluster.leader();
+  const hung = vi.fn(() => new Promise(() => {}));
+  leader.addHealthCheck('disk-space', hung);
+  await leader.transferLeadership();
+  await until(() => hung.mock.calls.length > 0);
+  const result = await Promise.race([leader.healthCheck(), after(1_100)]);
+  expect(result?.checks).toContainEqual(expect.objectContaining({ name: 'disk-space', level: 'unhealthy' }));
+});
+
+it('a partial round does not overwrite the results of a later full one', async () => {
+  await using cluster = await TestCluster.start(['a', 'b', 'c']);
+  const leader = await cluster.leader();
+  const probe = vi.fn(() => true).mockImplementationOnce(() => after(100).then(() => false));
+  leader.addHealthCheck('disk-space', probe);
+  await leader.transferLeadership();
+  await until(() => probe.mock.calls.length > 0);
+  await leader.healthCheck();
+  await after(100);
+  expect(leader.health().checks).toContainEqual(expect.objectContaining({ name: 'disk-space', level: 'healthy' }));
+});
