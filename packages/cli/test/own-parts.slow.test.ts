@@ -30,6 +30,14 @@ it('a member with its own store is operated through its port, and never starts e
   expect((await restored.kv.get('greeting')).value).toBe('hello');
 }, 120_000);
 
+it('a member with its own store does not start empty after a recovery', async () => {
+  const dir = newFolder();
+  await (await joinCluster({ dir, thread: false })).stop();
+  const { code, notes } = await raft(['--dir', dir, 'recover', '--yes']);
+  expect(code, notes).toBe(0);
+  await expect(joinCluster({ dir, thread: false, storage: memoryStorage() })).rejects.toThrow('would start empty');
+}, 120_000);
+
 it.each([
   [{}, []],
   [{ secret: 'a secret that is long enough' }, ['security.cluster_secret does not protect']],

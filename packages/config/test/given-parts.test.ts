@@ -1,3 +1,5 @@
+import { readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { createNode, createStorage } from '@raft/config';
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
 import { tlsFiles } from '@raft/security';
@@ -157,11 +159,12 @@ describe.each([
 ])('a given store beside another in storage.path: %s', { tags: ['variant'] }, (_, security) => {
   const member = { nodeId: 'a', clusterId: 'default', address: 'memory', port: 1 };
 
-  async function directory({ isRecovered, path = newFolder() }) {
+  async function directory({ isRecovered, isMarked = isRecovered, path = newFolder() }) {
     const settings = { security, storage: { type: 'level', path } };
     const { storage } = await createStorage([base, settings], { env: {} });
     await RaftNode.bootstrap({ storage, ...member });
     if (isRecovered) await RaftNode.recoverCluster({ storage, ...member });
+    if (isMarked) writeFileSync(join(path, 'raft.restored'), '');
     return settings;
   }
 
@@ -203,6 +206,15 @@ describe.each([
     const open = vi.spyOn(storage, 'open');
     expect(await logOfStart(await directory({ isRecovered: false }), storage)).toContain('is empty, but');
     expect(open).toHaveBeenCalledOnce();
+  });
+
+  it.each([false, true])('leaves one alone that another node runs on; it was once restored: %s', async (isMarked) => {
+    const settings = await directory({ isRecovered: false, isMarked });
+    if (isMarked) await logOfStart(settings, memoryStorage());
+    // LevelDB begins new files whenever it is opened.
+    const files = readdirSync(settings.storage.path);
+    await logOfStart(settings, memoryStorage());
+    expect(readdirSync(settings.storage.path)).toEqual(files);
   });
 
   it('starts without a word if both are the same', async () => {

@@ -15,7 +15,7 @@ export { UnknownCommand } from './node/apply/own-calls.js';
 export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/machine-code.js';
 export { methodTypeProblems } from './node/config/machine-methods.js';
 export { within } from './node/loop/with-deadline.js';
-export { type Content, contentOf } from './offline/content.js';
+export { type Content, contentOf, restoreMarker } from './offline/content.js';
 export { queryFailure, quotesApplication } from './sessions/rejection.js';
 export { boundedLogger } from './util/bounded-logger.js';
 export { detached } from './util/detached.js';

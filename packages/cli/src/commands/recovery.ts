@@ -12,6 +12,7 @@ import { Invocation } from '../invocation.js';
 import { noteLeftFiles } from '../left-files.js';
 import { storageOf } from '../node-config.js';
 import { regularFile } from '../pipes.js';
+import { markRestored } from '../restore-marker.js';
 import type { Shell } from '../shell.js';
 import { storageFor, storageIn } from '../stopped-member.js';
 import { addBackupCommands } from './backup.js';
@@ -69,6 +70,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
           return ExitCode.healthy;
         }
         const result = await RaftNode.restore(readBackup(file, keys, io), storage, options);
+        await markRestored(configured, io);
         const isIdAssumed = path === undefined && id === undefined;
         const advice = isIdAssumed
           ? `. Only the id '${nodeId}' can use this directory: for another member, restore into a new one with --id`
@@ -108,6 +110,7 @@ export function addRecoveryCommands(program: Command, { io, act }: Shell): void 
         }
         await confirmByName(invocation, config.node_id);
         const report = await RaftNode.recoverCluster(which);
+        await markRestored(configured, io);
         invocation.print.one(
           'recovery',
           report,

@@ -1,5 +1,8 @@
+import { existsSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import { join } from 'node:path';
 import { RaftError, type Storage, silentLogger } from '@raft/core';
-import { type Content, contentOf } from '@raft/core/internal';
+import { type Content, contentOf, restoreMarker } from '@raft/core/internal';
 import { storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../../schema/config.js';
 import { isSet, withValues } from '../changes.js';
@@ -19,8 +22,7 @@ export function withOtherStoreCheck(given: Storage, config: ResolvedConfig, audi
   if (storeTypesIn(config.storage.path).length === 0) return given;
   let isChecked = false;
   async function open(): Promise<void> {
-    // Reading takes the other store's lock, and in the default path that store may belong to a node that is starting too.
-    const other = isSet(config, 'storage.path') ? await contentIn(config).catch(() => undefined) : undefined;
+    const other = await restoredContent(config).catch(() => undefined);
     await given.open();
     // The node reports a store that cannot be read.
     const own = await contentOf(given).catch(() => undefined);
@@ -57,6 +59,16 @@ function compare(own: Content, other: Content | undefined, path: string, audienc
   if (own !== 'nothing') return;
   const found = `the storage that is given in code is empty, but ${path} holds the files of a store`;
   warn(audience, 'storage.path', `${found}. The node does not read another store's data: to keep them, see ${guide}`);
+}
+
+/** Reading takes the store's lock, which another node may need to start. So it happens only after a restore. */
+async function restoredContent(config: ResolvedConfig): Promise<Content | undefined> {
+  const marker = join(config.storage.path, restoreMarker);
+  // Unrelated nodes share the default path.
+  if (!isSet(config, 'storage.path') || !existsSync(marker)) return undefined;
+  const content = await contentIn(config);
+  if (content === 'member') await rm(marker);
+  return content;
 }
 
 /** Opens only a type that the command restores into. Files of another can be the application's own, made with the same library. */
