@@ -83,7 +83,8 @@ security: { previous_encryption_keys_file: ${fileWith(`${key}\nnone\n`)} }`;
     node.watchConfig({ intervalMs: 10 });
     await vi.waitFor(() => expect(reload).toHaveResolved(), 20_000);
     writeFileSync(api_key_file, 'the second');
-    await vi.waitFor(() => expect(node.config.admin_api.api_key?.reveal()).toBe('the second'), 20_000);
+    await vi.waitFor(() => expect(reload).toHaveResolvedWith({ applied: ['admin_api.api_key'], restart: [] }), 20_000);
+    expect(node.config.admin_api.api_key?.reveal()).toBe('the second');
   });
 });
 
@@ -225,19 +226,44 @@ describe('a running node', () => {
     expect(errors()).toHaveLength(1);
   });
 
+  it('follows a token whose own reload is the first to be rejected', async () => {
+    const { node, lines, polls } = await running({});
+    await eventually(() => expect(lines.map(({ message }) => message)).toContain('the configuration was reloaded'));
+    const reload = vi.spyOn(node, 'reload').mockRejectedValue(new Error('rejected'));
+    await polls(1);
+    expect(reload).toHaveBeenCalled();
+  });
+
+  it.each([
+    [0, 12],
+    [50, 4],
+  ])('with %i more files of secrets tries a rejected change %i times in 12 seconds', async (length, retries) => {
+    const tokens = Array.from({ length }, (_, i) => ({ role: 'read', token_file: fileWith(first + i) }));
+    const { node } = await running({ isWatched: false, tokens });
+    const reload = vi.spyOn(node, 'reload').mockRejectedValue(new Error('rejected'));
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    node.watchConfig();
+    await vi.advanceTimersByTimeAsync(1_000 + 12_000);
+    expect(reload).toHaveBeenCalledTimes(1 + retries);
+  });
+
   it.each(['cluster_secret', 'encryption_key', 'previous_encryption_keys'])(
-    'warns once that a new %s needs a restart',
+    'warns once for each reload that a new %s needs a restart',
     async (name) => {
       const file = fileWith(key);
-      const { lines, polls } = await running({ security: { [`${name}_file`]: file } });
+      const { node, lines, polls } = await running({ security: { [`${name}_file`]: file } });
       await eventually(() => expect(lines.map(({ message }) => message)).toContain('the configuration was reloaded'));
       const warned = () =>
         lines.filter(({ message }) => message.includes('after a restart')).map(({ fields }) => fields.restart);
       await polls(2);
       expect(warned()).toEqual([]);
       replace(file, 'cd'.repeat(32));
+      await eventually(() => expect(warned()).not.toEqual([]));
+      const reload = vi.spyOn(node, 'reload');
       await polls(3);
-      expect(warned()).toEqual([[`security.${name}`]]);
+      expect(reload).toHaveBeenCalledTimes(3);
+      expect(warned()).toEqual(Array(4).fill([`security.${name}`]));
     },
   );
 

@@ -17,6 +17,7 @@ import type { Sections } from '../sources/sections.js';
 import { changedKeys, withValuesOf } from './changes.js';
 import type { Admission, Companion, MetricsPage, ReloadResult } from './companion.js';
 import { FileWatch } from './file-watch.js';
+import { filedSecrets } from './filed-secrets.js';
 import type { Observation } from './observation.js';
 import { type SecretHolder, SecretWatch } from './secret-watch.js';
 import { changedTuning, tuningOf, withOptions } from './tuning.js';
@@ -32,6 +33,8 @@ export interface Composition<C, R, Q, A> {
 }
 
 const pollIntervalMs = 1_000;
+/** The retry of a rejected reload reads every secret's file, so it waits one more interval for each so many. */
+const filesPerInterval = 25;
 
 /** A node that knows its configuration. */
 export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> extends RaftNode<C, R, Q, A> {
@@ -162,9 +165,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   }
 
   /**
-   * Reloads whenever a configuration file changes, until the node stops. An invalid change is logged once, and tried
-   * again until it can be applied. `intervalMs` is the polling interval, 1,000 by default. It also applies to the files
-   * of secrets, which a running node follows in any case.
+   * Reloads whenever a configuration file or a secret's file changes, until the node stops. An invalid change is logged
+   * once, and tried again until it can be applied. `intervalMs` is the polling interval, 1,000 by default.
    */
   watchConfig({ intervalMs = pollIntervalMs }: { readonly intervalMs?: number } = {}): void {
     this.#watch?.stop();
@@ -172,7 +174,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
       this.#isWatchCalling = true;
       // The cause can lie in a file that is not watched, such as a token's that is still to come.
       this.reload()
-        .catch(() => this.#watch?.repeat())
+        .catch(() => this.#watch?.repeat(1 + Math.floor(filedSecrets(this.#config).length / filesPerInterval)))
         .finally(() => {
           this.#isWatchCalling = false;
         });
@@ -189,6 +191,10 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
         const done = this.#reloaded.then(work).catch((error: unknown) => this.#logRejection(error));
         this.#reloaded = done;
         return done;
+      },
+      reload: () => {
+        this.#watch?.report();
+        return this.#watch !== undefined && this.#rejection === undefined;
       },
       adopt: (next, applied, restart) => {
         this.#adopt(next, {}, applied);

@@ -1,4 +1,5 @@
 import { unwatchFile, watchFile } from 'node:fs';
+import { maxTimerMs } from '../schema/value-type.js';
 
 /**
  * Polls files, which also works for replaced files and mounted volumes. A change is reported after one more interval
@@ -6,6 +7,7 @@ import { unwatchFile, watchFile } from 'node:fs';
  */
 export class FileWatch {
   #settling: NodeJS.Timeout | undefined;
+  #retry: NodeJS.Timeout | undefined;
   #isStopped = false;
   readonly #files: readonly string[];
   readonly #intervalMs: number;
@@ -21,19 +23,31 @@ export class FileWatch {
     this.#changed();
   }
 
-  /** Reports a change again after an interval. */
-  repeat(): void {
-    if (!this.#isStopped) this.#changed();
+  /** Reports a change again after so many intervals, unless one is reported before. */
+  repeat(intervals = 1): void {
+    clearTimeout(this.#retry);
+    const delayMs = Math.min(intervals * this.#intervalMs, maxTimerMs);
+    if (!this.#isStopped) this.#retry = setTimeout(() => this.report(), delayMs).unref();
+  }
+
+  /** Reports a change now. If a file may still be being written, its own report follows instead. */
+  report(): void {
+    clearTimeout(this.#retry);
+    if (this.#settling === undefined) this.#onChange();
   }
 
   stop(): void {
     this.#isStopped = true;
+    clearTimeout(this.#retry);
     clearTimeout(this.#settling);
     for (const file of this.#files) unwatchFile(file, this.#changed);
   }
 
   readonly #changed = (): void => {
     clearTimeout(this.#settling);
-    this.#settling = setTimeout(this.#onChange, this.#intervalMs).unref();
+    this.#settling = setTimeout(() => {
+      this.#settling = undefined;
+      this.report();
+    }, this.#intervalMs).unref();
   };
 }

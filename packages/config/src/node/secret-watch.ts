@@ -13,6 +13,8 @@ export interface SecretHolder {
   config(): ResolvedConfig;
   /** Runs `work` while no reload is in progress. */
   enqueue(work: () => Promise<void>): Promise<void>;
+  /** Starts a reload if the configuration is watched. Returns whether that is likely to apply the changed secrets. */
+  reload(): boolean;
   /** `applied` are the keys in which `next` differs, and `restart` those whose new values need a restart. */
   adopt(next: ResolvedConfig, applied: readonly string[], restart: readonly string[]): void;
   reject(error: unknown): void;
@@ -67,14 +69,20 @@ export class SecretWatch {
     this.#seen = now;
     if (this.#isStopped) return;
     const settled = new Map([...now].filter(([file, reading]) => isSame(reading, before.get(file))));
-    const restart = this.#report(secrets, settled);
-    const { next, applied } = this.#withLiveSecrets(secrets, settled);
+    const isRepaired = [...settled].some(([file, { text }]) => text !== undefined && this.#known.get(file)?.problem);
+    const changed = this.#report(secrets, settled);
+    // A reload does not read a registry's certificates.
+    const unread = changed.filter(({ holds }) => holds === undefined);
+    // If the reload is rejected, the next poll applies the live secrets.
+    const isReloading = (isRepaired || changed.length > unread.length) && this.#holder.reload();
+    const restart = (isReloading ? unread : changed).map(({ key }) => key).filter((key) => !isLive(key));
+    const { next, applied } = this.#withLiveSecrets(isReloading ? [] : secrets, settled);
     if (applied.length + restart.length > 0) this.#holder.adopt(next, applied, restart);
   }
 
-  /** Reports each file that has become unusable. Returns the keys whose files have got a text that needs a restart. */
-  #report(secrets: readonly FiledSecret[], settled: ReadonlyMap<string, Reading>): string[] {
-    const restart: string[] = [];
+  /** Reports each file that has become unusable. Returns the secrets whose files have got a new text. */
+  #report(secrets: readonly FiledSecret[], settled: ReadonlyMap<string, Reading>): FiledSecret[] {
+    const changed: FiledSecret[] = [];
     for (const [file, reading] of settled) {
       const known = this.#known.get(file);
       if (isSame(reading, known)) continue;
@@ -86,12 +94,9 @@ export class SecretWatch {
         this.#holder.reject(new RaftError('RAFT_INVALID_CONFIG', message));
         continue;
       }
-      for (const { key, holds } of users) {
-        const hasChanged = holds === undefined ? known !== undefined : !holds(reading.text);
-        if (hasChanged && !isLive(key)) restart.push(key);
-      }
+      changed.push(...users.filter(({ holds }) => (holds === undefined ? known !== undefined : !holds(reading.text))));
     }
-    return restart;
+    return changed;
   }
 
   /** The changed secrets are checked together first, because two tokens may have been swapped. */

@@ -34,7 +34,7 @@ export interface Range {
 }
 
 /** The longest timer in Node, about 24 days. A longer one would fire at once. */
-const maxTimerMs = 2 ** 31 - 1;
+export const maxTimerMs = 2 ** 31 - 1;
 
 const maxPort = 65_535;
 
