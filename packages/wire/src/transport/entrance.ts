@@ -45,7 +45,7 @@ export class Entrance {
   /**
    * @param onSocket called for every connection from which bytes may be read
    *
-   * Throws `RAFT_INVALID_CONFIG` when the credentials cannot be used.
+   * Throws `RAFT_INVALID_CONFIG` when the credentials or `admitTimeoutMs` cannot be used.
    */
   constructor(
     private readonly settings: TransportSettings,
@@ -53,6 +53,10 @@ export class Entrance {
     onSocket: (socket: Socket) => void,
     private readonly options: EntranceOptions = {},
   ) {
+    const admitTimeoutMs = options.admitTimeoutMs ?? Infinity;
+    if (typeof admitTimeoutMs !== 'number' || !(admitTimeoutMs > 0)) {
+      throw new RaftError('RAFT_INVALID_CONFIG', 'admitTimeoutMs must be a number above 0. For no limit, leave it out');
+    }
     this.throttle = new LogThrottle(context.clock, context.logger);
     const { tls, connectionTimeoutMs } = settings;
     // Small frames must not wait for the acknowledgement of earlier ones.
@@ -124,7 +128,7 @@ export class Entrance {
     const expire = (): void => {
       if (this.unidentified.get(remote) === socket) socket.destroy();
     };
-    const deadline = admitTimeoutMs === undefined ? undefined : this.context.clock.setTimer(expire, admitTimeoutMs);
+    const deadline = admitTimeoutMs ? this.context.clock.setTimer(expire, admitTimeoutMs) : undefined;
     socket.once('close', () => {
       deadline?.cancel();
       if (this.unidentified.get(remote) === socket) this.unidentified.delete(remote);
