@@ -40,6 +40,8 @@ export class ConnectionGuard {
   readonly #options: GuardOptions;
   /** By the hash of their certificates. A sweep removes those without connections. */
   readonly #holders = new Map<string, Holder>();
+  /** See `peerChains`. */
+  readonly #chains = new Map<string, readonly Buffer[]>();
   /** A rejected holder tries again at once, so each certificate is logged once. */
   readonly #logged = new Set<string>();
   /** Set while there are holders. It does not keep the process alive. */
@@ -78,7 +80,7 @@ export class ConnectionGuard {
 
   #holderOf(socket: TLSSocket, outlivesExpiry: boolean): Holder | undefined {
     let holder: Holder | undefined;
-    for (const [own, ...sent] of peerChains(socket)) {
+    for (const [own, ...sent] of peerChains(socket, this.#chains)) {
       if (own === undefined) break;
       const hash = createHash('sha256').update(Buffer.concat([own, ...sent]));
       const key = `${outlivesExpiry} ${hash.digest('base64')}`;
