@@ -13,6 +13,7 @@ import { beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { expectMode, needs } from '../../../tooling/vitest/platform.ts';
 import { issuerFrom } from '../src/certificates/issuer.js';
 import { nameFields } from '../src/certificates/name-fields.js';
+import * as readFiles from '../src/certificates/read-files.js';
 import { makeCertificate } from '../src/certificates/sign.js';
 import { validityOf } from '../src/certificates/validity.js';
 import { sharedAuthority, sharedNode } from './support/authority.js';
@@ -171,6 +172,16 @@ describe('credentials from files', () => {
     await writeCertificateFiles(files, second, replace);
     const timer = setInterval(() => writeFileSync(files.caFile, first.ca!), 1);
     await eventually(() => expect(source.current).toEqual(second)).finally(() => clearInterval(timer));
+  });
+
+  it('do not parse unchanged authorities again while the key is rejected', async () => {
+    const files = await place();
+    const source = opened({ ...files, checkIntervalMs: 0 });
+    const parse = vi.spyOn(readFiles, 'certificatesOfFile');
+    onTestFinished(() => parse.mockRestore());
+    writeFileSync(files.keyFile, second.key);
+    await expect(source.reload()).rejects.toThrow('does not belong');
+    expect(parse.mock.calls.map(([, path]) => path)).toEqual([files.certFile]);
   });
 
   it('stay in use when OpenSSL rejects the new key as too small', async () => {

@@ -22,6 +22,8 @@ export async function withNewAuthorities(current: TlsCredentials, caFile: string
   if (caFile === undefined) return current;
   try {
     const bytes = await readFile(caFile);
+    // This runs at every poll, and parsing a system's bundle would delay heartbeats.
+    if (certificateBlocks(pemTextOf(bytes)).join('') === current.ca) return current;
     checkAuthoritiesAreWhole(current, bytes, caFile);
     const ca = certificatesOfFile(bytes, caFile).join('');
     if (ca === current.ca) return current;

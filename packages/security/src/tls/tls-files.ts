@@ -57,6 +57,9 @@ export interface TlsFiles extends TlsSource {
 
 const rejection = (error: unknown): RaftError => configError('TLS credentials', [reasonOf(error)], error);
 
+const expiryOf = (pem: string): CertificateExpiry[] =>
+  inspectCertificates(pem).map(({ subject, notAfter, daysLeft }) => ({ subject, notAfter, daysLeft }));
+
 class WatchedTlsFiles implements TlsFiles {
   #files: CredentialFiles;
   readonly #usages = new RequiredUsages();
@@ -77,7 +80,7 @@ class WatchedTlsFiles implements TlsFiles {
     const paths = pathsOf(files);
     const contents = paths.map((path) => readFileSync(path));
     this.#current = credentialsFrom(files, contents);
-    const [own] = this.expiry();
+    const [own] = expiryOf(this.#current.cert);
     if (own !== undefined && own.daysLeft < 0) {
       this.#logger.error(
         { ...own },
@@ -143,11 +146,7 @@ class WatchedTlsFiles implements TlsFiles {
 
   expiry(): CertificateExpiry[] {
     const { cert, ca = '' } = this.#current;
-    return inspectCertificates(`${cert}\n${ca}`).map(({ subject, notAfter, daysLeft }) => ({
-      subject,
-      notAfter,
-      daysLeft,
-    }));
+    return expiryOf(`${cert}\n${ca}`);
   }
 
   close(): void {
@@ -177,7 +176,7 @@ class WatchedTlsFiles implements TlsFiles {
     if (next.cert === cert && next.key === key && next.ca === ca) return false;
     this.#current = next;
     this.#withdrawals.adopt(next);
-    const [own] = this.expiry();
+    const [own] = expiryOf(next.cert);
     this.#logger.info({ ...own }, 'TLS credentials were reloaded');
     for (const listener of [...this.#listeners]) this.#notify(listener);
     return true;
