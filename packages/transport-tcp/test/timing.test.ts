@@ -312,6 +312,18 @@ describe('dialling again', () => {
     await dialAs('second');
     await listener.connection(2);
   });
+
+  it('leaves no timer of a skipped backoff behind, which would outlast the stop', async () => {
+    const { clock, node, listener } = await bench();
+    node.transport.send('raw', heartbeat(1));
+    (await listener.connection(0)).destroy();
+    await node.losesContact('raw');
+    const dialler = await RawSocket.greet(node.transport.address());
+    await dialler.answer();
+    dialler.destroy();
+    await node.transport.stop();
+    await expect.poll(() => clock.pending).toBe(0);
+  });
 });
 
 describe('losses', () => {

@@ -12,6 +12,16 @@ it('remembers the last 50,000 sessions that have ended, also after serialization
   }
 });
 
+it.each([2 ** 24 + 1, 2 ** 32 + 1, 2 ** 48 - 1])(
+  'an older tombstone keeps the sequence number %i exactly, so that a late retry of it is recognized',
+  (highest) => {
+    const ended = new Tombstones();
+    ended.add('resumed', highest);
+    ended.addGeneration(new Map());
+    for (const ids of [ended, new Tombstones(ended.generations)]) expect(ids.highestOf('resumed')).toBe(highest);
+  },
+);
+
 it('a capture keeps its tombstones and their order, whatever is deleted or added afterwards', () => {
   const generations = [Object.entries({ b: 2 ** 47, ab: 0, a: 1 }), Object.entries({ c: 3 })];
   const ended = new Tombstones(generations);

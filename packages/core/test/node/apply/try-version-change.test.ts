@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { after, clock } from '../support/clock.js';
 import { until } from '../support/cluster.js';
 import { CheckpointedDatabase, DatabaseCluster } from '../support/database.js';
@@ -65,6 +65,62 @@ describe('tryVersionChange', () => {
     await add(cluster, 1);
     await after(2_000);
     expect([await totals(cluster), cluster.trials.length]).toEqual([[20, 20, 20], 3]);
+  });
+
+  it('that has failed is not repeated while a command waits in the log', async () => {
+    await using cluster = await deployed(() => after(2));
+    await after(1_000);
+    await add(cluster, 2);
+    await after(10);
+    // The total is even when the pause after the second trial ends, but the waiting command makes it odd again.
+    await add(cluster, 1);
+    const deliver = cluster.network.deliver.bind(cluster.network);
+    const losingAppends = vi
+      .spyOn(cluster.network, 'deliver')
+      .mockImplementation((from, to, message) =>
+        message.type === 'appendRequest' ? null : deliver(from, to, message),
+      );
+    const waiting = add(cluster, 1);
+    await after(80);
+    losingAppends.mockRestore();
+    await waiting;
+    await after(1_000);
+    expect(await totals(cluster)).toEqual([11, 11, 11]);
+  });
+
+  it("runs for each version, although another member's slow trial of the previous one has just passed", async () => {
+    await using cluster = await DatabaseCluster.of('abc');
+    const trials = [];
+    const migrate = ({ version }) => {
+      if (version === 3) throw new Error('a column is missing');
+    };
+    async function deploy(id: string, version: number) {
+      await cluster.node(id).stop();
+      cluster.kind = class extends CheckpointedDatabase {
+        version = version;
+        onVersionChange = migrate;
+
+        async tryVersionChange(entry) {
+          trials.push([id, entry.version]);
+          await after(500);
+          migrate(entry);
+        }
+      };
+      await (await cluster.start(id)).catchUp();
+    }
+    for (const id of 'ab') await deploy(id, 3);
+    // The version rises in two steps, without a restart of a or b in between.
+    for (const [id, version] of Object.entries({ a: 2, b: 3 })) {
+      const leader = await cluster.leader();
+      if (leader.nodeId !== id) await leader.transferLeadership(id);
+      await deploy('c', version);
+      await after(2_000);
+    }
+    expect(await totals(cluster)).toEqual([7, 7, 7]);
+    expect(trials).toEqual([
+      ['a', 2],
+      ['b', 3],
+    ]);
   });
 
   it('runs while no entry is applied and no query runs', async () => {

@@ -58,9 +58,9 @@ describe('members that reach only a minority directly', () => {
 
 describe('a relay', () => {
   /** a to d are voters, and w to z learners. */
-  function relayOn(self: string, rulings = {}) {
+  function relayOn(self: string, rulings = {}, learners = [...'wxyz']) {
     const others = () => [...'abcdwxyz'.replace(self, '')];
-    const replica = { id: self, others, configuration: { learners: [...'wxyz'] } };
+    const replica = { id: self, others, configuration: { learners } };
     let asked = '';
     const ask = (peer, _, __, answered) => {
       asked += peer;
@@ -81,6 +81,14 @@ describe('a relay', () => {
     expect(Array(6).fill('abwxy').map(served)).toEqual(['abw', 'abwx', 'aby', 'ab', 'abwx', 'aby']);
     await after(1_000);
     expect(Array(3).fill('ay').map(served)).toEqual(['ay', 'ay', 'ay']);
+  });
+
+  it('serves a waiting learner at every request once it knows of its promotion', () => {
+    const learners = [...'wxyz'];
+    const request = relayOn('z', {}, learners);
+    for (const id of 'wxy') request(id);
+    learners.shift();
+    expect([...'www'].map((id) => request(id).asked)).toEqual(Array(3).fill('abcdxy'));
   });
 
   it('that is a voter always asks the voters', () => {

@@ -34,6 +34,14 @@ describe('with a state machine on disk, while the leader has the whole log,', ()
     },
   );
 
+  it.each([
+    ['a checkpoint', CheckpointedDatabase],
+    ['a snapshot', Database],
+  ])('an empty member gets the log if compaction is turned off, although there is %s', async (_, kind) => {
+    await using cluster = await DatabaseCluster.of('a', kind, { ...wholeLog, compactionIntervalMs: 0 });
+    expect([await addMember(cluster), cluster.database('b').restores]).toEqual([7, 0]);
+  });
+
   it('an initial member that is added again with empty storage gets a copy too', async () => {
     await using cluster = new DatabaseCluster([...'abc'], wholeLog);
     await Promise.all(cluster.ids.map((id) => cluster.start(id)));
