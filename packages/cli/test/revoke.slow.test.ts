@@ -58,6 +58,23 @@ it('a name includes the certificates that renew has replaced, and each is printe
   expect(readdirSync(at('.replaced')).filter((file) => !file.endsWith('.crt'))).toEqual([]);
 });
 
+it('a name with a dot, such as that of a host, includes its replaced certificates too', async () => {
+  await certs('revoke', 'a.B');
+  expect(verdicts('a.B.crt', 'first-a.B.pem', 'first-a.pem')).toEqual(['revoked', 'revoked', 'valid']);
+});
+
+it('a name includes every certificate of several renewals, also after its own files are gone', async () => {
+  const files = ['first-b.pem', 'second-b.pem'];
+  await certs('issue', 'b', '--role', 'read');
+  for (const file of files) {
+    copyFileSync(at('b.crt'), at(file));
+    await certs('renew', 'b');
+  }
+  for (const file of ['b.crt', 'b.key']) rmSync(at(file));
+  await certs('revoke', 'b');
+  expect(verdicts(...files)).toEqual(['revoked', 'revoked']);
+});
+
 it('a script can still copy everything in the directory after a renewal', () => {
   const copy = newFolder();
   execFileSync('sh', ['-c', 'cp * "$0"', copy], { cwd: dir });

@@ -8,6 +8,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { type Line, recordingLogger } from '../../../tooling/vitest/recording-logger.ts';
 import { certificateFiles, listFile, operatorCertificate } from './support/certificates.js';
 import { fileWith } from './support/files.js';
+import { pemsIn, securedMember } from './support/secured-member.js';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -109,29 +110,34 @@ it.each(['grpc', 'tcp'])('%s: a node sends nothing to a peer that it has dialled
   ]);
 });
 
-it('a client can neither resume a session nor renegotiate, which would get past the check of its certificate', async () => {
-  for (const url of await start({})) {
-    const options = {
-      host: '127.0.0.1',
-      port: Number(new URL(url).port),
-      maxVersion: 'TLSv1.2',
-      ...(await operatorCertificate()),
-    };
-    const first = connect(options).resume();
-    await once(first, 'secureConnect');
-    const second = connect({ ...options, session: first.getSession() });
-    await once(second, 'secureConnect');
-    expect(second.isSessionReused()).toBe(false);
-    const renegotiation = new Promise((resolve) => {
-      first.on('error', () => {}).on('close', () => resolve('refused'));
-      first.renegotiate({}, () => resolve('done'));
-      // The handshake starts with the next write.
-      first.write('G');
-    });
-    expect(await renegotiation).toBe('refused');
-    for (const socket of [first, second]) socket.destroy();
-  }
-});
+it.each(['the start', 'a change of the files'])(
+  'after %s, no port lets a resumed session or a renegotiation get past its check',
+  async (event) => {
+    const { cert_file: certFile, key_file: keyFile, ca_file: caFile } = await certificateFiles('a');
+    const pems = pemsIn({ certFile, keyFile, caFile });
+    const { node, ports, replace } = await securedMember(pems);
+    if (event === 'a change of the files') {
+      replace({ cert: pems.cert + pems.ca });
+      await node.reload();
+    }
+    for (const port of Object.values(ports)) {
+      const options = { host: '127.0.0.1', port, maxVersion: 'TLSv1.2', ...pems };
+      const first = connect(options).resume();
+      await once(first, 'secureConnect');
+      const second = connect({ ...options, session: first.getSession() });
+      await once(second, 'secureConnect');
+      expect(second.isSessionReused()).toBe(false);
+      const renegotiation = new Promise((resolve) => {
+        first.on('error', () => {}).on('close', () => resolve('refused'));
+        first.renegotiate({}, () => resolve('done'));
+        // The handshake starts with the next write.
+        first.write('G');
+      });
+      expect(await renegotiation).toBe('refused');
+      for (const socket of [first, second]) socket.destroy();
+    }
+  },
+);
 
 it.each(['security', 'admin', 'etcd'])('an unusable list of %s stops the start', async (port) => {
   const crl_file = fileWith('not a list');

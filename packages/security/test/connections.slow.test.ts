@@ -19,7 +19,8 @@ beforeAll(() => {
 afterAll(() => pki.remove());
 afterEach(() => void vi.useRealTimers());
 
-const useVirtualTime = () => vi.useFakeTimers({ toFake: ['Date', 'setTimeout', 'clearTimeout'] });
+/** With the real `performance`, a sweep on a busy machine would pause, and go on after the test has looked. */
+const useVirtualTime = () => vi.useFakeTimers({ toFake: ['Date', 'performance', 'setTimeout', 'clearTimeout'] });
 
 function passDays(days: number): void {
   vi.setSystemTime(Date.now() + days * dayMs);
@@ -35,6 +36,36 @@ it("a client's connection ends when its certificate or its issuer expires, and n
   passDays(2);
   expect(all.map(({ socket }) => socket.destroyed)).toEqual([true, true, false]);
   expect(lines).toEqual(Array(2).fill(expect.stringMatching(/^warn: a certificate is rejected.*has expired/)));
+});
+
+it.each([
+  ['the root', 'top-brief', 'upper'],
+  ['an intermediate', 'top', 'upper-brief'],
+])("a client's connection ends when %s above its issuer expires", async (_, root, upper) => {
+  pki.root('top');
+  pki.run('req -x509 -key top.key -out top-brief.crt -subj /CN=root -days 2');
+  pki.issue('upper', { subject: '/CN=upper', issuer: 'top', isAuthority: true });
+  pki.reissue('upper-brief', 'upper', 'top', '-days 2');
+  pki.reissue('lower', 'middle', 'upper');
+  useVirtualTime();
+  const { open } = await guardedServer(pki, { caFile: pki.path(`${root}.crt`) });
+  const { socket, result } = await open('carol', 'lower', upper);
+  passDays(1);
+  expect([result, socket.destroyed]).toEqual(['valid', false]);
+  passDays(2);
+  expect(socket.destroyed).toBe(true);
+});
+
+it('a slow sweep pauses for other work, and then goes on at once', async () => {
+  useVirtualTime();
+  const { open } = await guardedServer(pki, {});
+  const all = [await open('alice'), await open('carol', 'middle-brief'), await open('bob')];
+  let readings = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => 100 * readings++);
+  passDays(3);
+  expect(all.map(({ socket }) => socket.destroyed)).toEqual([true, false, false]);
+  vi.advanceTimersByTime(10);
+  expect(all.map(({ socket }) => socket.destroyed)).toEqual([true, true, false]);
 });
 
 it('a connection outlasts an issuer whose renewed certificate is trusted too', async () => {

@@ -182,6 +182,25 @@ describe('following a file', () => {
     expect([files.problem, ...(await results())]).toEqual([undefined, 'valid', 'valid']);
   });
 
+  it.each([
+    ['in the file of authorities', 'ca', ['root.crt', 'later.crt']],
+    ["with the node's renewed certificate", 'both', ['renewed.crt', 'later.crt', 'renewed.key']],
+  ])('a foreign file undoes no revocation by an issuer that came after the start, %s', async (_, file, parts) => {
+    pki.issue('later', { subject: '/CN=later', isAuthority: true });
+    for (const name of ['renewed', 'carol']) pki.issue(name, { subject: `/CN=${name}`, issuer: 'later' });
+    const both = pki.write('both', pki.text('server.crt', 'server.key'));
+    const caFile = pki.write('ca', pki.text('root.crt'));
+    const crlFile = pki.write('crl', own);
+    const { resultOf, files } = await guardedServer(pki, { certFile: both, keyFile: both, caFile, crlFile });
+    pki.write(file, pki.text(...parts));
+    await files.reload();
+    for (const content of [pki.list('later', ['carol']), foreign]) {
+      pki.write('crl', content);
+      await files.reload();
+      expect(await resultOf('carol', 'later')).toBe('CERT_REVOKED');
+    }
+  });
+
   it('a list that is put back just after a reload by hand is in force again', async () => {
     const empty = pki.list('root', []);
     const { resultOf, files } = await guardedServer(pki, { crlFile: pki.write('crl', empty), checkIntervalMs: 200 });
