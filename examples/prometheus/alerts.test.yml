@@ -205,6 +205,7 @@ tests:
     input_series:
       - { series: 'raft_health_status{cluster="c",node="a",check="certificates"}', values: "1x60" }
     alert_rule_test:
+      - { eval_time: 45s, alertname: RaftCertificateExpiring, exp_alerts: [] }
       - eval_time: 14m
         alertname: RaftCertificateExpiring
         exp_alerts:

@@ -143,6 +143,8 @@ groups:
           next: "Make a backup and delete keys, or give the members more heap. Reads and deletes go on"
       - alert: RaftCertificateExpiring
         expr: raft_health_status{check="certificates"} > 0
+        # A renewal may write the key some seconds before the certificate.
+        for: 1m
         labels: { severity: warning }
         annotations:
           runbook_url: "docs/guides/operations.md#a-certificate-expires"

@@ -182,13 +182,17 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
           expect(found.length, `${alert}: ${selector}`).toBeGreaterThan(0);
         }
       }
-      const fired = await observed.prometheus.since(observed.startedAt, 'ALERTS{alertstate="firing"}');
-      const names = fired.map(({ labels }) => `${labels.alertname} ${labels.node ?? ''}`).sort();
+      const names = async () => {
+        const fired = await observed.prometheus.since(observed.startedAt, 'ALERTS{alertstate="firing"}');
+        return fired.map(({ labels }) => `${labels.alertname} ${labels.node ?? ''}`).sort();
+      };
       // The certificates end in ten days, and the fourth node was told not to wait for its disk.
-      expect(names).toEqual([
-        ...observed.running.map(({ id }) => `RaftCertificateExpiring ${id}`),
-        `RaftSyncWritesOff ${observed.fourth.members[0]?.id}`,
-      ]);
+      await expect
+        .poll(names, { timeout: 90_000, interval: 1_000 })
+        .toEqual([
+          ...observed.running.map(({ id }) => `RaftCertificateExpiring ${id}`),
+          `RaftSyncWritesOff ${observed.fourth.members[0]?.id}`,
+        ]);
     }, 120_000);
   });
 });
