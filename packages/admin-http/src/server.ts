@@ -77,6 +77,8 @@ class Server implements AdminServer {
   #unwatchCertificate: (() => void) | undefined;
   /** The latest response on each connection. */
   readonly #responses = new WeakMap<object, ServerResponse>();
+  /** The connections whose certificates are about to expire. Each ends after its next request, and so cuts none off. */
+  readonly #expiring = new WeakSet<object>();
   readonly #node: AnyNode;
   readonly #options: AdminServerOptions;
 
@@ -109,7 +111,9 @@ class Server implements AdminServer {
       const { credentials } = tls;
       // A withdrawn certificate counts as none, because the client may still have a token.
       if ('current' in credentials) {
-        server.prependListener('secureConnection', (socket) => credentials.guardConnection?.(socket));
+        server.prependListener('secureConnection', (socket) =>
+          credentials.guardConnection?.(socket, { onExpiring: () => this.#expiring.add(socket) }),
+        );
       }
       const renew = (): void => server.setSecureContext(secureOptions(tls));
       this.#endTls = 'onChange' in credentials ? credentials.onChange(renew) : () => {};
@@ -200,6 +204,7 @@ class Server implements AdminServer {
 
   async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
     this.#responses.set(message.socket, response);
+    if (this.#expiring.has(message.socket)) response.shouldKeepAlive = false;
     try {
       await sendResponse(await this.#responseTo(message, response), response);
     } catch (error) {

@@ -56,6 +56,19 @@ it.each([
   expect(socket.destroyed).toBe(true);
 });
 
+it('an expiry is announced in its last ten seconds, and only for that certificate', async () => {
+  useVirtualTime();
+  const onExpiring = vi.fn();
+  const { open } = await guardedServer(pki, {}, { onExpiring });
+  const { socket } = await open('alice');
+  await open('bob');
+  vi.setSystemTime(Date.parse(socket.getPeerCertificate().valid_to) - 20_000);
+  vi.advanceTimersByTime(10_000);
+  expect(onExpiring).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(20_000);
+  expect([onExpiring.mock.calls.length, socket.destroyed]).toEqual([10, true]);
+});
+
 it('a slow sweep pauses for other work, and then goes on at once', async () => {
   useVirtualTime();
   const { open } = await guardedServer(pki, {});

@@ -25,9 +25,13 @@ export interface TlsSource {
    * end's certificate is revoked, loses its authority, or expires. If that has happened already, it clears `socket.authorized`, sets
    * `socket.authorizationError` and returns false, and the caller decides. Without it, certificates are checked only at the handshake.
    *
-   * @param options `outlivesExpiry`: expiry does not end the connection. Default false.
+   * @param options `outlivesExpiry`: expiry does not end the connection. Default false. `onExpiring` is called once a second for the last
+   * ten seconds before expiry ends it, so that a server can ask its client to reconnect. It must not throw.
    */
-  guardConnection?(socket: object, options?: { readonly outlivesExpiry?: boolean }): boolean;
+  guardConnection?(
+    socket: object,
+    options?: { readonly outlivesExpiry?: boolean; readonly onExpiring?: () => void },
+  ): boolean;
 }
 
 /** TLS options of a transport or server. */

@@ -13,6 +13,7 @@ export class Http1Requests {
   /** The first one is being served. */
   readonly #queue: (() => Exchange)[] = [];
   #isClosing = false;
+  #keepsAlive = true;
   readonly #socket: Socket;
   readonly #serve: (exchange: Exchange) => void;
 
@@ -22,9 +23,15 @@ export class Http1Requests {
   }
 
   add(request: IncomingMessage, response: ServerResponse): void {
+    if (!this.#keepsAlive) response.shouldKeepAlive = false;
     const length = this.#queue.push(() => new Http1Exchange(request, response));
     if (length > maxPipelined) this.#socket.destroy();
     else if (length === 1) this.#next();
+  }
+
+  /** The response announces it, so that the client sends nothing more on this connection. */
+  closeAfterNextRequest(): void {
+    this.#keepsAlive = false;
   }
 
   closeWhenIdle(): void {

@@ -25,7 +25,7 @@ export class Listener {
   /** It never listens, and only parses the connections that it is given. Like etcd, it leaves idle ones open. */
   readonly #http1 = createHttp1Server({ keepAliveTimeout: 0 });
   readonly #sockets = new Set<Socket>();
-  readonly #sessions = new Set<Http2Session>();
+  readonly #sessions = new Map<Socket, Http2Session>();
   /** The connections that do not speak HTTP/2, or not yet. */
   readonly #others = new Map<Socket, Http1Requests>();
   #unsubscribe = (): void => {};
@@ -70,11 +70,11 @@ export class Listener {
     this.#isClosing = true;
     const closed = new Promise((resolve) => this.#server.close(resolve));
     // GOAWAY comes first, or a client would reopen its streams on the same connection.
-    for (const session of this.#sessions) session.close();
+    for (const session of this.#sessions.values()) session.close();
     this.#router.stop();
     for (const requests of this.#others.values()) requests.closeWhenIdle();
     const timer = setTimeout(() => {
-      for (const open of [...this.#sessions, ...this.#sockets]) open.destroy();
+      for (const open of [...this.#sessions.values(), ...this.#sockets]) open.destroy();
     }, graceMs);
     await closed;
     clearTimeout(timer);
@@ -90,13 +90,20 @@ export class Listener {
     const requestCert = context().ca !== undefined;
     const options = { ...context(), requestCert, handshakeTimeout: 10_000, ALPNProtocols: ['h2', 'http/1.1'] };
     const server = createTlsServer(options, (socket) => {
-      if ('current' in tls && tls.guardConnection?.(socket) === false) socket.destroy();
+      const onExpiring = (): void => this.#askToReconnect(socket);
+      if ('current' in tls && tls.guardConnection?.(socket, { onExpiring }) === false) socket.destroy();
       else this.#accept(socket);
     });
     // Node leaves a connection open whose handshake has timed out.
     server.on('tlsClientError', (_, socket) => socket.destroy());
     if ('onChange' in tls) this.#unsubscribe = tls.onChange(() => server.setSecureContext(context()));
     return server;
+  }
+
+  /** Calls in flight go on, and later ones use a new connection. */
+  #askToReconnect(socket: Socket): void {
+    this.#sessions.get(socket)?.close();
+    this.#others.get(socket)?.closeAfterNextRequest();
   }
 
   readonly #accept = (socket: Socket): void => {
@@ -128,7 +135,7 @@ export class Listener {
     const session = startSession(socket, this.#settings.maxStreams, (stream, headers) =>
       this.#router.serveStream(stream, headers, connection),
     );
-    this.#sessions.add(session);
-    session.once('close', () => this.#sessions.delete(session));
+    this.#sessions.set(socket, session);
+    session.once('close', () => this.#sessions.delete(socket));
   }
 }

@@ -5,12 +5,18 @@ import type { RevocationList } from '../revocation/list.js';
 import { peerChains } from './peer-chains.js';
 import type { Fault, Trust, Verdict } from './trust.js';
 
+/** See `TlsSource.guardConnection`. */
+export interface ConnectionOptions {
+  readonly outlivesExpiry?: boolean;
+  readonly onExpiring?: () => void;
+}
+
 /** The connections that have the same certificates. They are judged together. */
 interface Holder {
   readonly own: X509Certificate;
   readonly sent: readonly X509Certificate[];
   readonly outlivesExpiry: boolean;
-  readonly sockets: Set<TLSSocket>;
+  readonly sockets: Map<TLSSocket, ConnectionOptions['onExpiring']>;
   /** Undefined until it is judged, and after the authorities or lists have changed. */
   verdict: Verdict | undefined;
 }
@@ -27,6 +33,8 @@ const sweepIntervalMs = 1_000;
 const sliceMs = 10;
 /** Changes in a row that each get their full delay. Without a limit, they could keep a withdrawn certificate connected. */
 const maxPostponements = 4;
+/** The time in which calls can finish, after a client has been asked to reconnect with its renewed certificate. */
+const noticeMs = 10_000;
 const maxLogged = 1_000;
 
 const explanations: Readonly<Record<Fault, string>> = {
@@ -53,7 +61,7 @@ export class ConnectionGuard {
   }
 
   /** See `TlsSource.guardConnection`. */
-  add(socket: TLSSocket, outlivesExpiry: boolean): boolean {
+  add(socket: TLSSocket, { outlivesExpiry = false, onExpiring }: ConnectionOptions): boolean {
     if (socket.destroyed) return false;
     if (!socket.authorized) return true;
     const holder = this.#holderOf(socket, outlivesExpiry);
@@ -65,7 +73,7 @@ export class ConnectionGuard {
     }
     // A second handshake could bring another certificate.
     socket.disableRenegotiation();
-    holder.sockets.add(socket);
+    holder.sockets.set(socket, onExpiring);
     socket.once('close', () => holder.sockets.delete(socket));
     return true;
   }
@@ -88,7 +96,7 @@ export class ConnectionGuard {
         own: new X509Certificate(own),
         sent: sent.map((raw) => new X509Certificate(raw)),
         outlivesExpiry,
-        sockets: new Set(),
+        sockets: new Map(),
         verdict: undefined,
       };
       this.#holders.set(key, holder);
@@ -122,13 +130,22 @@ export class ConnectionGuard {
       const { verdict, sockets } = holder;
       if (sockets.size > 0 && this.#faultOf(holder) !== undefined) {
         this.#log(holder);
-        for (const socket of sockets) socket.destroy();
+        for (const socket of sockets.keys()) socket.destroy();
         sockets.clear();
       }
       if (sockets.size === 0) this.#holders.delete(key);
       if (holder.verdict !== verdict && performance.now() > deadline) return this.#sweepIn(0);
     }
     this.#sweepIn(sweepIntervalMs);
+    this.#announceExpiries();
+  }
+
+  #announceExpiries(): void {
+    const soon = Date.now() + noticeMs;
+    for (const { verdict, sockets } of this.#holders.values()) {
+      if (verdict === undefined || verdict.fault !== undefined || soon < verdict.validUntil) continue;
+      for (const onExpiring of sockets.values()) if (onExpiring) onExpiring();
+    }
   }
 
   #log({ own, verdict }: Holder): void {

@@ -12,6 +12,7 @@ import {
 import { type CertificateDetails, inspectCertificates } from '../certificates/inspect.js';
 import { configError, reasonOf } from '../errors.js';
 import { notify } from '../notify.js';
+import type { ConnectionOptions } from './connection-guard.js';
 import { FileWatch } from './file-watch.js';
 import { RequiredUsages, type Usage } from './key-usage.js';
 import { type CredentialFiles, checkReplacement, credentialsFrom, pathsOf } from './load.js';
@@ -108,9 +109,9 @@ class WatchedTlsFiles implements TlsFiles {
     return () => void this.#listeners.delete(entry);
   }
 
-  guardConnection(socket: object, { outlivesExpiry = false } = {}): boolean {
+  guardConnection(socket: object, options: ConnectionOptions = {}): boolean {
     // The contract has no type for it, because the core's types do not need Node's.
-    return this.#withdrawals.guard(socket as TLSSocket, outlivesExpiry);
+    return this.#withdrawals.guard(socket as TLSSocket, options);
   }
 
   async reload(): Promise<boolean> {

@@ -2,7 +2,7 @@ import type { TLSSocket } from 'node:tls';
 import type { LoggerLike, RaftError, TlsCredentials } from '@raft/core';
 import { certificatesIn } from '../certificates/pem.js';
 import { FollowedLists } from '../revocation/followed-lists.js';
-import { ConnectionGuard } from './connection-guard.js';
+import { ConnectionGuard, type ConnectionOptions } from './connection-guard.js';
 import { Trust } from './trust.js';
 
 export interface WithdrawalOptions {
@@ -51,8 +51,8 @@ export class Withdrawals {
     return this.#lists?.problem;
   }
 
-  guard(socket: TLSSocket, outlivesExpiry: boolean): boolean {
-    return this.#guard.add(socket, outlivesExpiry);
+  guard(socket: TLSSocket, options: ConnectionOptions): boolean {
+    return this.#guard.add(socket, options);
   }
 
   adopt(credentials: TlsCredentials): void {

@@ -59,7 +59,11 @@ export class Pki extends OpensslFiles {
 export const derOf = (pem: string): Buffer => Buffer.from(pem.replace(/-----.*-----/g, ''), 'base64');
 
 /** A server on loopback with the certificate `server`, whose connections `tlsFiles` guards. */
-export async function guardedServer(pki: Pki, options: Partial<TlsFilesOptions>, { outlivesExpiry = false } = {}) {
+export async function guardedServer(
+  pki: Pki,
+  options: Partial<TlsFilesOptions>,
+  { onExpiring = undefined, outlivesExpiry = false } = {},
+) {
   const logger = recordingLogger();
   const own = { certFile: pki.path('server.crt'), keyFile: pki.path('server.key'), caFile: pki.path('root.crt') };
   const files = tlsFiles({ ...own, checkIntervalMs: 0, logger, ...options });
@@ -80,7 +84,7 @@ export async function guardedServer(pki: Pki, options: Partial<TlsFilesOptions>,
     clients.push(client.on('error', () => {}));
     const [socket] = await once(server, 'secureConnection');
     socket.on('error', () => {});
-    files.guardConnection!(socket, { outlivesExpiry });
+    files.guardConnection!(socket, { outlivesExpiry, onExpiring });
     return { socket, result: socket.authorized ? 'valid' : String(socket.authorizationError) };
   }
   const resultOf = async (name: string, ...sent: string[]) => (await open(name, ...sent)).result;
