@@ -217,6 +217,12 @@ describe.each([
     expect(readdirSync(settings.storage.path)).toEqual(files);
   });
 
+  it('finds no marker once a node has started on the restored store', async () => {
+    const settings = await directory({ isRecovered: true });
+    await logOfStart(settings, undefined);
+    await expect.poll(() => readdirSync(settings.storage.path)).not.toContain('raft.restored');
+  });
+
   it('starts without a word if both are the same', async () => {
     const settings = await directory({ isRecovered: true });
     const { storage } = await createStorage([base, { storage: settings.storage }], { env: {} });

@@ -4,7 +4,7 @@ import { openPeerPort } from '../rules/advice.js';
 import { brokenIn } from '../rules/validate.js';
 import type { Companion } from './companion.js';
 import { ConfiguredNode } from './configured-node.js';
-import { withOtherStoreCheck } from './given/other-store.js';
+import { clearingRestoreMarker, withOtherStoreCheck } from './given/other-store.js';
 import { UnusedSettings } from './given/unused-settings.js';
 import { LogThreshold, levelLogger } from './level-logger.js';
 import { type LineSink, lineLogger } from './line-logger.js';
@@ -62,6 +62,7 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
   const check: NonNullable<Companion['check']> = (next) => checkPackages(next, fromCode);
   const companions: Companion[] = [{ check, refresh: check }, threshold, unused, observation];
   const checked = fromCode.storage && { storage: withOtherStoreCheck(fromCode.storage, config, audience) };
+  if (!checked) companions.push(...clearingRestoreMarker(config));
   if (lines !== undefined) companions.push(lines.companion);
   companions.push(...scheduledBackups(config, logger));
   try {

@@ -6,6 +6,7 @@ import { type Content, contentOf, restoreMarker } from '@raft/core/internal';
 import { storeTypesIn } from '@raft/core/storage';
 import type { ResolvedConfig } from '../../schema/config.js';
 import { isSet, withValues } from '../changes.js';
+import type { Companion } from '../companion.js';
 import { storageOf } from '../storage.js';
 import { storageKind } from '../storage-kind.js';
 import { type Audience, warn } from './unused-settings.js';
@@ -41,6 +42,14 @@ export function withOtherStoreCheck(given: Storage, config: ResolvedConfig, audi
       return typeof member === 'function' ? member.bind(given) : member;
     },
   });
+}
+
+/** For a node that runs on the configured store. Once it has started, no restore waits there. */
+export function clearingRestoreMarker({ storage }: ResolvedConfig): Companion[] {
+  if (storage.type === 'memory' || storage.type === 'postgres') return [];
+  const marker = join(storage.path, restoreMarker);
+  // A marker that stays only causes a needless check.
+  return existsSync(marker) ? [{ started: () => rm(marker).catch(() => {}) }] : [];
 }
 
 function compare(own: Content, other: Content | undefined, path: string, audience: Audience): void {
