@@ -1281,7 +1281,7 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.7.0
         version: link:../wire
       protobufjs:
         specifier: ^8.8.1
@@ -1309,7 +1309,7 @@ importers:
   packages/transport-tcp:
     dependencies:
       '@raft/wire':
-        specifier: workspace:^
+        specifier: workspace:>=0.7.0
         version: link:../wire
     devDependencies:
       '@raft/core':
