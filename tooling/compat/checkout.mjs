@@ -81,6 +81,7 @@ export const hasMachines = (checkout) => existsSync(join(checkout, 'packages/nod
  *   'core/disk/record': typeof import('../../packages/core/src/disk/record.js'),
  *   'core/index': typeof import('@raft/core'),
  *   'core/offline/backup-format': typeof import('../../packages/core/src/offline/backup-format.js'),
+ *   'core/offline/content': typeof import('../../packages/core/src/offline/content.js'),
  *   'core/sessions/sessions': typeof import('../../packages/core/src/sessions/sessions.js'),
  *   'kv/etcd/index': typeof import('@raft/kv/etcd'),
  *   'kv/index': typeof import('@raft/kv'),

@@ -29,6 +29,7 @@ import {
   versionIn,
 } from './checkout.mjs';
 import { writeClientFrames } from './client-frames.mjs';
+import { writeFiles } from './files.mjs';
 import { writeFrames } from './frames.mjs';
 import { writeGrpcElements } from './grpc-elements.mjs';
 import { socketOf, writeLocalFrames } from './local-frames.mjs';
@@ -104,6 +105,9 @@ async function pin() {
   }
   if ('divergedKey' in (await load('core/disk/keys')))
     write(join(draft, 'records.json'), json(await writeRecords(load)));
+  if (existsSync(join(checkout, 'packages/security/src/revocation'))) {
+    write(join(draft, 'files.json'), json(await writeFiles(load)));
+  }
   cpSync(draft, target, { recursive: true });
   log(`pinned ${name} in ${target}`);
 }
