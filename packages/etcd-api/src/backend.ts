@@ -63,6 +63,11 @@ export class Backend {
     return accessViewOf(this.node);
   }
 
+  /** A restarted member replays its log, and so learns the map's version, only once it has a leader. */
+  get #awaitsReplay(): boolean {
+    return !this.hasCaughtUp && this.node.leader === null;
+  }
+
   header(revision: number): object {
     return { cluster_id: this.#clusterId, member_id: this.#memberId, revision, raft_term: this.node.term };
   }
@@ -79,6 +84,7 @@ export class Backend {
     principal: KvPrincipal | undefined,
   ): Promise<{ readonly mapRevision: number }> {
     if (this.node.access?.isAvailable !== true) {
+      if (this.#awaitsReplay) throw etcdError('noLeader');
       const next = 'upgrade all members; a state machine that wraps the map must pass on its `access`';
       throw new GrpcError(Status.failedPrecondition, `users need application version 3 of the map: ${next}`);
     }
@@ -123,7 +129,13 @@ export class Backend {
     // A wrapper that hides the users may not know how a request names one either.
     const named = principal?.user === null && this.node.access === undefined ? undefined : principal;
     const answer = patiently(() => readEtcd(this.#map, request, options, named), mayPass);
-    if (this.hasCaughtUp || consistency === 'local') return answer;
+    if (this.hasCaughtUp) return answer;
+    if (consistency === 'local') {
+      return answer.catch((error: unknown) => {
+        const seemsOld = error instanceof RaftError && error.code === 'RAFT_UNSUPPORTED_VERSION';
+        throw seemsOld && this.#awaitsReplay ? etcdError('noLeader') : error;
+      });
+    }
     return answer.then((result) => {
       this.hasCaughtUp = true;
       return result;

@@ -5,11 +5,12 @@ import { etcdServer } from '../src/index.ts';
 import { bytes } from './cluster.ts';
 import { post } from './gateway.ts';
 
-it('a restarted member shows no key before it knows that Auth was enabled after its snapshot', async () => {
+/** Returns a function that starts one of two members, which keep their storage. */
+function twoMembers() {
   const network = new MemoryNetwork();
   const peers = [1, 2].map((port) => ({ id: `n${port}`, address: 'memory', port }));
   const stores = peers.map(() => memoryStorage());
-  const start = async (i: number) => {
+  return async (i: number) => {
     const transport = memoryTransport({ network, port: peers[i].port });
     const node = new RaftNode({
       nodeId: peers[i].id,
@@ -24,6 +25,10 @@ it('a restarted member shows no key before it knows that Auth was enabled after 
     await Promise.all([node.start(), server.start()]);
     return { node, url: server.url, stop };
   };
+}
+
+it('a restarted member shows no key before it knows that Auth was enabled after its snapshot', async () => {
+  const start = twoMembers();
   const [first, second] = await Promise.all([start(0), start(1)]);
   const key = bytes('password');
   await expect
@@ -48,3 +53,23 @@ it('a restarted member shows no key before it knows that Auth was enabled after 
   for (const { body } of await Promise.all(answers))
     expect(body.message).toMatch(/user name is empty|leader|timed out/);
 }, 60_000);
+
+it('a member that restarts alone says that it has no leader, and asks for no upgrade', {
+  tags: ['variant'],
+  timeout: 60_000,
+}, async () => {
+  const start = twoMembers();
+  const members = await Promise.all([start(0), start(1)]);
+  const key = bytes('key');
+  await expect.poll(() => post(members[0].url, 'kv/put', { key })).toMatchObject({ status: 200 });
+  await Promise.all(members.map(({ stop }) => stop()));
+
+  const { url } = await start(0);
+  const answers = await Promise.all([
+    post(url, 'kv/range', { key, serializable: true }),
+    post(url, 'kv/put', { key }),
+    post(url, 'maintenance/status'),
+    post(url, 'auth/role/add', { name: 'reader' }),
+  ]);
+  expect(answers.map(({ body }) => body.message)).toEqual(Array(4).fill('etcdserver: no leader'));
+});
