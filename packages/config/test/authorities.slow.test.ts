@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:tls';
-import { afterAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeEach, describe, expect, it, vi } from 'vitest';
 import { freePorts } from '../../../tooling/processes/ports.mjs';
+import { chainViews } from '../../../tooling/vitest/hidden-chains.ts';
 import { type CertificateRequest, OpensslFiles } from '../../../tooling/vitest/openssl.ts';
 import { answerAt, pemsIn, securedMember } from './support/secured-member.js';
 
@@ -35,26 +36,32 @@ describe('an intermediate with the trust settings of the guide', () => {
     cert: cert + pki.text(`${issuer}.crt`, 'root.crt'),
   });
 
-  it.each(['tcp', 'grpc'] as const)('%s: is trusted on each port, and its sibling on none', async (type) => {
-    const peers = (await freePorts(2)).map((port, i) => ({ id: 'ab'[i], address: '127.0.0.1', port }));
-    const start = (id: string) =>
-      securedMember(withChain(ofNode('intermediate', id), 'intermediate'), { type, cluster: { id, peers } });
-    const [{ ports, logged, check }] = await Promise.all(peers.map(({ id }) => start(id)));
-    const own = withChain(ofAdmin({ issuer: 'intermediate' }), 'intermediate');
-    await eventually(async () => expect(await putAtEtcd(ports, own)).toBe(200));
-    expect(await asAdmin(ports, own)).toBe(200);
-    expect(await asAdmin(ports, { ...ofAdmin({ issuer: 'intermediate' }), ca })).toBe(200);
-    expect(await check()).toMatchObject({ level: 'healthy' });
-    expect([...logged('warn'), ...logged('error')].filter((line) => line.includes('certificate'))).toEqual([]);
+  describe.each(chainViews)('with chains %s', (_, view) => {
+    beforeEach(view);
 
-    const other = withChain(ofAdmin({ issuer: 'sibling' }), 'sibling');
-    expect(await asAdmin(ports, other)).toBe(401);
-    expect(await putAtEtcd(ports, other)).toEqual(expect.any(String));
-    const asPeer = { ...withChain(ofNode('sibling', 'b'), 'sibling'), host: '127.0.0.1', port: ports.peer };
-    connect(asPeer)
-      .on('error', () => {})
-      .resume();
-    await eventually(() => expect(logged('warn').join()).toMatch(/a connection was rejected: TLS: .*(CERT|SIGNATURE)/));
+    it.each(['tcp', 'grpc'] as const)('%s: is trusted on each port, and its sibling on none', async (type) => {
+      const peers = (await freePorts(2)).map((port, i) => ({ id: 'ab'[i], address: '127.0.0.1', port }));
+      const start = (id: string) =>
+        securedMember(withChain(ofNode('intermediate', id), 'intermediate'), { type, cluster: { id, peers } });
+      const [{ ports, logged, check }] = await Promise.all(peers.map(({ id }) => start(id)));
+      const own = withChain(ofAdmin({ issuer: 'intermediate' }), 'intermediate');
+      await eventually(async () => expect(await putAtEtcd(ports, own)).toBe(200));
+      expect(await asAdmin(ports, own)).toBe(200);
+      expect(await asAdmin(ports, { ...ofAdmin({ issuer: 'intermediate' }), ca })).toBe(200);
+      expect(await check()).toMatchObject({ level: 'healthy' });
+      expect([...logged('warn'), ...logged('error')].filter((line) => line.includes('certificate'))).toEqual([]);
+
+      const other = withChain(ofAdmin({ issuer: 'sibling' }), 'sibling');
+      expect(await asAdmin(ports, other)).toBe(401);
+      expect(await putAtEtcd(ports, other)).toEqual(expect.any(String));
+      const asPeer = { ...withChain(ofNode('sibling', 'b'), 'sibling'), host: '127.0.0.1', port: ports.peer };
+      connect(asPeer)
+        .on('error', () => {})
+        .resume();
+      await eventually(() =>
+        expect(logged('warn').join()).toMatch(/a connection was rejected: TLS: .*(CERT|SIGNATURE)/),
+      );
+    });
   });
 
   it('is watched by the health check', async () => {

@@ -1,8 +1,9 @@
 import { TLSSocket } from 'node:tls';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { guardedServer, Pki } from './support/pki.js';
+import { guardedServer, needsChains, Pki } from './support/pki.js';
 
-it('the call that leaks memory is made once for an unusual chain, which can still be revoked', async () => {
+it('the call that leaks memory is made once for an unusual chain, which can still be revoked', async ({ skip }) => {
+  await needsChains({ skip });
   const pki = new Pki();
   const leaking = vi.spyOn(TLSSocket.prototype, 'getPeerX509Certificate');
   onTestFinished(() => {

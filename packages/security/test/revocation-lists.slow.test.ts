@@ -60,6 +60,14 @@ describe('reading', () => {
     expect(revokes(pki.list(issuer, ['holder'], { flags: `-crldays 1 ${flags}` }), 'holder', issuer)).toBe(true);
   });
 
+  it.each([32, 48])('a list with a salt of %i bytes, of an RSA-PSS key that prescribes at least 32', (bytes) => {
+    const parameters = ['md:sha256', 'mgf1_md:sha256', 'saltlen:32'].map((one) => `-pkeyopt rsa_pss_keygen_${one}`);
+    pki.root('pss', `rsa-pss ${parameters.join(' ')}`);
+    pki.issue('holder', { subject: '/CN=holder', issuer: 'pss' });
+    const flags = `-crldays 1 -sigopt rsa_pss_saltlen:${bytes}`;
+    expect(revokes(pki.list('pss', ['holder'], { flags }), 'holder', 'pss')).toBe(true);
+  });
+
   it.each(['1', '128', '0x00ff00ff00ff00ff00ff00ff00ff00ff00ff00ff', '-1', '-128', '-129'])(
     'the serial number %s',
     (serial) => {
@@ -149,6 +157,27 @@ describe('following a file', () => {
       crlFile: pki.write('crl', pki.list('root', ['alice'], { flags })),
     });
     expect([await resultOf('alice'), await resultOf('bob')]).toEqual(['CERT_REVOKED', 'valid']);
+  });
+
+  it.each([
+    ['date', [2020, '09'], [2021, '01']],
+    ['date, across 2050', [2049, '01'], [2050, '01']],
+    ['number, within one second', [2020, 'FF'], [2020, '0100']],
+  ])('the log warns if a list is replaced by one that is older by its %s', async (_, ...versions) => {
+    const [older, newer] = versions.map(([year, number]) =>
+      pki.list('root', [], {
+        flags: `-crldays 1 -crl_lastupdate ${year}0101000000Z`,
+        extensions: `crlnumber=${pki.write('number', `${number}\n`)}`,
+      }),
+    );
+    const { files, lines } = await guardedServer(pki, { crlFile: pki.write('crl', older) });
+    const warnings = [];
+    for (const content of [newer, older + newer, older]) {
+      pki.write('crl', content);
+      await files.reload();
+      warnings.push(lines.filter((line) => /^warn: .* replaced by an older one/.test(line)).length);
+    }
+    expect(warnings).toEqual([0, 0, 1]);
   });
 
   it('a list of another authority with the same name and serial number revokes nothing, and the log says so', async () => {

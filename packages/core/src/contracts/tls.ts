@@ -15,6 +15,8 @@ export interface TlsSource {
   onChange(listener: () => void): () => void;
   /** Why a replacement is rejected, while `current` stays in use. The health check `certificates` reports it. */
   readonly problem?: Error | undefined;
+  /** Whether the certificate of `current`, or one of its issuers, is revoked. The health check `certificates` reports it. */
+  readonly isRevoked?: boolean;
   /**
    * Once it has a peer, a transport calls it for each end of a connection at which peers verify the certificate. The source then keeps a
    * valid certificate whose key usage allows that, rather than take one whose usage does not.

@@ -159,4 +159,6 @@ export interface Transport {
   authorities?(): string | null;
   /** Why a replacement of the certificate is rejected; null if none is. A health check reports it. */
   certificateProblem?(): string | null;
+  /** Whether the certificate that this node presents is revoked. A health check reports it. */
+  isCertificateRevoked?(): boolean;
 }

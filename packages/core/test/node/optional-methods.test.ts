@@ -7,7 +7,15 @@ import { Counter } from './support/counter.js';
 const decisive = ['lastApplied', 'validate', 'versionOf', 'nextWakeTime', 'onVersionChange'];
 const others = ['queryInSlices', 'digest', 'persistThrough', 'resultAt', 'tryVersionChange', 'onWake', 'quotaUsage'];
 const ofStorage = ['openDamaged', 'acceptLoss', 'diskSpace', 'allocatedBytes', 'compact'];
-const ofTransport = ['flush', 'peerLimits', 'stats', 'certificate', 'authorities', 'certificateProblem'];
+const ofTransport = [
+  'flush',
+  'peerLimits',
+  'stats',
+  'certificate',
+  'authorities',
+  'certificateProblem',
+  'isCertificateRevoked',
+];
 
 function withAll(owner: object, names: string[], value: unknown) {
   return Object.assign(owner, Object.fromEntries(names.map((name) => [name, value])));

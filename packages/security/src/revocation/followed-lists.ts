@@ -22,6 +22,8 @@ export class FollowedLists {
   #inFile: Lists = [];
   #current: Lists = [];
   #problem: RaftError | undefined;
+  /** The message of the problem that the last poll has met. */
+  #polledProblem: string | undefined;
   /** Serializes reloads, so that the last one wins. Never rejects. */
   #lastReload: Promise<unknown> = Promise.resolve();
 
@@ -31,7 +33,7 @@ export class FollowedLists {
     this.#options = options;
     this.#adopt(readListsSync(path));
     if (intervalMs === 0) return;
-    this.#watch = new FileWatch({ paths: [path], intervalMs, onChange: () => this.#onFileChanged() });
+    this.#watch = new FileWatch({ paths: [path], intervalMs, onChange: (isEdited) => this.#onFileChanged(isEdited) });
   }
 
   get current(): Lists {
@@ -49,8 +51,8 @@ export class FollowedLists {
     return this.#enqueueReload();
   }
 
-  #enqueueReload(): Promise<boolean> {
-    const reload = this.#lastReload.then(() => this.#reload());
+  #enqueueReload(isEdited = false): Promise<boolean> {
+    const reload = this.#lastReload.then(() => this.#reload(isEdited));
     this.#lastReload = Promise.allSettled([reload]);
     return reload;
   }
@@ -59,11 +61,12 @@ export class FollowedLists {
     this.#watch?.stop();
   }
 
-  async #reload(): Promise<boolean> {
+  async #reload(isEdited: boolean): Promise<boolean> {
     const lists = await readLists(this.#options.path).catch((error: unknown) => {
       const before = this.#problem?.message;
       this.#problem = configError('TLS credentials', [reasonOf(error)], error);
-      if (this.#problem.message !== before) {
+      const isRejectedAgain = isEdited && this.#problem.message === this.#polledProblem;
+      if (this.#problem.message !== before || isRejectedAgain) {
         this.#options.logger.error({ err: this.#problem }, `${reasonOf(error)}. The current list stays in use`);
       }
       throw this.#problem;
@@ -76,12 +79,14 @@ export class FollowedLists {
   }
 
   /** A file that could not be read is tried again. One with wrong content is not, because parsing is costly. */
-  async #onFileChanged(): Promise<boolean> {
+  async #onFileChanged(isEdited: boolean): Promise<boolean> {
     try {
-      await this.#enqueueReload();
+      await this.#enqueueReload(isEdited);
       return true;
     } catch (error) {
       return !isSystemError(error);
+    } finally {
+      this.#polledProblem = this.#problem?.message;
     }
   }
 
@@ -90,10 +95,15 @@ export class FollowedLists {
     const { path: file, logger } = this.#options;
     const authorities = this.#options.authorities();
     const signerOf = (list: RevocationList) => authorities.find((authority) => list.isSignedBy(authority));
-    const kept = this.#current.filter((old) => {
+    const kept: RevocationList[] = [];
+    let isOlder = false;
+    for (const old of this.#current) {
       const signer = signerOf(old);
-      return signer !== undefined && !lists.some((list) => list.isSignedBy(signer));
-    });
+      if (signer === undefined) continue;
+      const replacements = lists.filter((list) => list.isSignedBy(signer));
+      if (replacements.length === 0) kept.push(old);
+      else isOlder ||= replacements.every((list) => list.isOlderThan(old));
+    }
     this.#inFile = lists;
     this.#current = [...lists, ...kept];
     logger.info({ file, revoked: lists.reduce((sum, { size }) => sum + size, 0) }, 'the revocation list was loaded');
@@ -101,6 +111,10 @@ export class FollowedLists {
       const next =
         'Unless it is from an intermediate that only peers or clients send, it revokes nothing: copy the right one';
       logger.warn({ file }, `a revocation list is signed by none of the known authorities. ${next}`);
+    }
+    if (isOlder) {
+      const next = 'Certificates that were revoked in between are valid again: copy the latest list';
+      logger.warn({ file }, `a revocation list was replaced by an older one. ${next}`);
     }
     if (kept.length > 0) {
       const next = 'Its last list stays in force until a restart: add it to the file again';

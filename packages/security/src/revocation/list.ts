@@ -25,14 +25,18 @@ const digests = new Map<string, string | null>([
 ]);
 
 const rsaPss = '2a864886f70d01010a';
+const crlNumber = '551d14';
 const deltaIndicator = '551d1b';
 const distributionPoint = '551d1c';
 /** The flag `indirectCRL` of a distribution point. */
 const indirectTag = 0x84;
+/** The field `saltLength` of the parameters of RSA-PSS. */
+const saltTag = 0xa2;
 const maxCheckedSigners = 1_000;
 
 const hexOf = (element: Der | undefined): string => element?.content.toString('hex') ?? '';
-const isTime = (element: Der | undefined): boolean =>
+const integerIn = (parent: Der | undefined): bigint => BigInt(`0x0${hexOf(childrenOf(parent)[0])}`);
+const isTime = (element: Der | undefined): element is Der =>
   element?.tag === Tag.utcTime || element?.tag === Tag.generalizedTime;
 
 /** Some issuers pad a serial number with zeros. */
@@ -68,12 +72,31 @@ function pssDigestOf(parameters: Der | undefined): string | null | undefined {
   return named === undefined ? 'sha1' : digests.get(hexOf(childrenOf(childrenOf(named)[0])[0]));
 }
 
-function schemeOf(algorithm: Der | undefined): { digest: string | null; isPss: boolean } {
+/** RFC 4055 §3.1: the default is 20 bytes. */
+function pssSaltOf(parameters: Der | undefined): number {
+  const named = childrenOf(parameters).find(({ tag }) => tag === saltTag);
+  return named === undefined ? 20 : Number(integerIn(named));
+}
+
+/** Only RSA-PSS has a `saltLength`. */
+function schemeOf(algorithm: Der | undefined): { digest: string | null; saltLength: number | undefined } {
   const [id, parameters] = childrenOf(algorithm);
   const isPss = hexOf(id) === rsaPss;
   const digest = isPss ? pssDigestOf(parameters) : digests.get(hexOf(id));
   if (digest === undefined) throw new Error('its signature is not RSA, ECDSA or EdDSA with SHA-1 or SHA-2');
-  return { digest, isPss };
+  return { digest, saltLength: isPss ? pssSaltOf(parameters) : undefined };
+}
+
+/** As YYYYMMDDHHMMSSZ. RFC 5280 §5.1.2.4: a year of two digits is from 1950 to 2049. */
+function sortableTime({ tag, content }: Der): string {
+  const text = content.toString('latin1');
+  return tag === Tag.generalizedTime ? text : `${text < '50' ? '20' : '19'}${text}`;
+}
+
+/** RFC 5280 §5.2.3; 0 if the list has no number. */
+function numberOf(extensions: Der | undefined): bigint {
+  const all = childrenOf(childrenOf(extensions)[0]).map(childrenOf);
+  return integerIn(all.find(([id]) => hexOf(id) === crlNumber)?.at(-1));
 }
 
 /** An entry of a delta list can mean "valid again", and one of an indirect list can belong to another authority. */
@@ -89,13 +112,15 @@ function checkIsComplete(extensions: Der | undefined): void {
 }
 
 /**
- * A certificate revocation list (RFC 5280 §5). Its dates are ignored, so that a late update locks nobody out. So is the name of its
- * issuer: authorities can share a name, and tools rewrite it. Only the signature says whose list it is.
+ * A certificate revocation list (RFC 5280 §5). It never expires, so that a late update locks nobody out. The name of its
+ * issuer is ignored: authorities can share a name, and tools rewrite it. Only the signature says whose list it is.
  */
 export class RevocationList {
   /** The encoded entries. */
   readonly entries: Buffer;
   readonly #serials: ReadonlySet<string>;
+  readonly #issuedAt: string;
+  readonly #number: bigint;
   readonly #signed: Buffer;
   readonly #signature: Buffer;
   readonly #scheme: ReturnType<typeof schemeOf>;
@@ -110,7 +135,10 @@ export class RevocationList {
     if (signed === undefined || signature?.tag !== Tag.bitString || !isTime(issued)) {
       throw new Error('it holds something else, such as a certificate or a key');
     }
-    checkIsComplete(rest.find(({ tag }) => tag === Tag.explicit0));
+    const extensions = rest.find(({ tag }) => tag === Tag.explicit0);
+    checkIsComplete(extensions);
+    this.#issuedAt = sortableTime(issued);
+    this.#number = numberOf(extensions);
     this.entries = rest.find(({ tag }) => tag === Tag.sequence)?.content ?? Buffer.alloc(0);
     this.#serials = serialsIn(this.entries);
     this.#signed = signed.bytes;
@@ -129,6 +157,11 @@ export class RevocationList {
     return this.#serials.has(serialKey(serial, 0, serial.length)) && this.isSignedBy(issuer);
   }
 
+  /** The numbers decide only within a second, because each tool counts in its own way. */
+  isOlderThan(other: RevocationList): boolean {
+    return this.#issuedAt === other.#issuedAt ? this.#number < other.#number : this.#issuedAt < other.#issuedAt;
+  }
+
   isSignedBy(authority: X509Certificate): boolean {
     const { fingerprint256 } = authority;
     const isSigner = this.#checkedSigners.get(fingerprint256) ?? this.#verify(authority);
@@ -138,9 +171,16 @@ export class RevocationList {
   }
 
   #verify(authority: X509Certificate): boolean {
-    const { digest, isPss } = this.#scheme;
+    const { digest, saltLength } = this.#scheme;
     try {
-      const key = { key: authority.publicKey, ...(isPss && { padding: constants.RSA_PKCS1_PSS_PADDING }) };
+      const { publicKey } = authority;
+      // OpenSSL detects the length of the salt, except for a key that prescribes a minimum.
+      const detectsSalt = publicKey.asymmetricKeyDetails?.saltLength === undefined;
+      const pss = {
+        padding: constants.RSA_PKCS1_PSS_PADDING,
+        saltLength: detectsSalt ? constants.RSA_PSS_SALTLEN_AUTO : saltLength,
+      };
+      const key = { key: publicKey, ...(saltLength !== undefined && pss) };
       return verify(digest, this.#signed, key, this.#signature);
     } catch {
       // The key is of another type than the signature.

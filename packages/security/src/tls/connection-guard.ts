@@ -2,8 +2,9 @@ import { createHash, X509Certificate } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
 import type { LoggerLike } from '@raft/core';
 import type { RevocationList } from '../revocation/list.js';
+import type { Handshakes } from './handshakes.js';
 import { peerChains } from './peer-chains.js';
-import type { Fault, Trust, Verdict } from './trust.js';
+import { type Fault, judgeAlone, type Trust, type Verdict } from './trust.js';
 
 /** See `TlsSource.guardConnection`. */
 export interface ConnectionOptions {
@@ -16,6 +17,8 @@ interface Holder {
   readonly own: X509Certificate;
   readonly sent: readonly X509Certificate[];
   readonly outlivesExpiry: boolean;
+  /** Set if the chain is hidden: `Handshakes.removals` at the time when OpenSSL accepted it. */
+  readonly removals: number | undefined;
   readonly sockets: Map<TLSSocket, ConnectionOptions['onExpiring']>;
   /** Undefined until it is judged, and after the authorities or lists have changed. */
   verdict: Verdict | undefined;
@@ -23,6 +26,9 @@ interface Holder {
 
 export interface GuardOptions {
   readonly trust: () => Trust;
+  readonly handshakes: Handshakes;
+  /** Those of this endpoint's certificate, as DER. The other end often has the same issuer. */
+  readonly ownIntermediates: () => readonly Buffer[];
   readonly lists: () => readonly RevocationList[];
   readonly logger: LoggerLike;
 }
@@ -41,6 +47,8 @@ const explanations: Readonly<Record<Fault, string>> = {
   CERT_REVOKED: 'it is revoked. Its holder needs a new one',
   CERT_UNTRUSTED: 'its authority is no longer trusted. Its holder needs one from a trusted authority',
   CERT_HAS_EXPIRED: 'it has expired, or its issuer has. Its holder needs a new one',
+  UNABLE_TO_GET_ISSUER_CERT:
+    'Node.js hides its chain, so the revocation list cannot be checked. Add its intermediates to ca_file',
 };
 
 /** TLS checks a certificate only at the handshake. This ends the connections whose certificates become invalid later. */
@@ -65,12 +73,13 @@ export class ConnectionGuard {
     if (socket.destroyed) return false;
     if (!socket.authorized) return true;
     const holder = this.#holderOf(socket, outlivesExpiry);
-    const fault = holder === undefined ? 'CERT_UNTRUSTED' : this.#faultOf(holder);
-    if (holder === undefined || fault !== undefined) {
+    const verdict: Verdict = holder === undefined ? { fault: 'CERT_UNTRUSTED' } : this.#verdictOf(holder);
+    if (holder === undefined || verdict.fault !== undefined) {
       if (holder !== undefined) this.#log(holder);
-      Object.assign(socket, { authorized: false, authorizationError: fault });
+      Object.assign(socket, { authorized: false, authorizationError: verdict.fault });
       return false;
     }
+    this.#options.handshakes.remember(socket, holder.own, verdict.validUntil);
     // A second handshake could bring another certificate.
     socket.disableRenegotiation();
     holder.sockets.set(socket, onExpiring);
@@ -90,31 +99,50 @@ export class ConnectionGuard {
     let holder: Holder | undefined;
     for (const [own, ...sent] of peerChains(socket, this.#chains)) {
       if (own === undefined) break;
-      const hash = createHash('sha256').update(Buffer.concat([own, ...sent]));
-      const key = `${outlivesExpiry} ${hash.digest('base64')}`;
-      holder = this.#holders.get(key) ?? {
-        own: new X509Certificate(own),
-        sent: sent.map((raw) => new X509Certificate(raw)),
-        outlivesExpiry,
-        sockets: new Map(),
-        verdict: undefined,
-      };
-      this.#holders.set(key, holder);
-      // OpenSSL has just found a trusted chain that has not expired, so any other fault may come from an incomplete one.
-      const fault = this.#faultOf(holder);
-      if (fault === undefined || fault === 'CERT_REVOKED') break;
+      holder = this.#holderWith(own, sent, outlivesExpiry);
+      if (this.#isDecided(holder)) return holder;
     }
+    if (holder === undefined || holder.sent.length > 0) return holder;
+    // The chain is hidden in a resumed session, and by the servers of some Nodes (nodejs/node#65579).
+    const { handshakes, ownIntermediates } = this.#options;
+    const { own } = holder;
+    const sibling = this.#holderWith(own.raw, ownIntermediates(), outlivesExpiry);
+    if (this.#isDecided(sibling) || !handshakes.isCurrent(socket, own)) return sibling;
+    return this.#holderWith(own.raw, [], outlivesExpiry, handshakes.removals);
+  }
+
+  #holderWith(own: Buffer, sent: readonly Buffer[], outlivesExpiry: boolean, removals?: number): Holder {
+    const hash = createHash('sha256')
+      .update(`${removals} `)
+      .update(Buffer.concat([own, ...sent]));
+    const key = `${outlivesExpiry} ${hash.digest('base64')}`;
+    const holder = this.#holders.get(key) ?? {
+      own: new X509Certificate(own),
+      sent: sent.map((raw) => new X509Certificate(raw)),
+      outlivesExpiry,
+      removals,
+      sockets: new Map(),
+      verdict: undefined,
+    };
+    this.#holders.set(key, holder);
     if (this.#timer === undefined) this.#sweepIn(sweepIntervalMs);
     return holder;
   }
 
-  #faultOf(holder: Holder): Fault | undefined {
-    const { own, sent, outlivesExpiry, verdict } = holder;
-    const now = Date.now();
-    if (verdict !== undefined && (verdict.fault !== undefined || now < verdict.validUntil)) return verdict.fault;
-    const { trust, lists } = this.#options;
-    holder.verdict = trust().judge(own, sent, lists(), outlivesExpiry ? undefined : now);
-    return holder.verdict.fault;
+  /** OpenSSL has just found a trusted chain that has not expired, so any other fault may come from an incomplete one. */
+  #isDecided(holder: Holder): boolean {
+    const { fault } = this.#verdictOf(holder);
+    return fault === undefined || fault === 'CERT_REVOKED';
+  }
+
+  #verdictOf(holder: Holder): Verdict {
+    const { own, sent, outlivesExpiry, removals, verdict } = holder;
+    if (verdict !== undefined && (verdict.fault !== undefined || Date.now() < verdict.validUntil)) return verdict;
+    const { trust, lists, handshakes } = this.#options;
+    const now = outlivesExpiry ? undefined : Date.now();
+    const restsOnHandshake = removals === handshakes.removals;
+    holder.verdict = restsOnHandshake ? judgeAlone(own, lists(), now) : trust().judge(own, sent, lists(), now);
+    return holder.verdict;
   }
 
   #sweepIn(delayMs: number): void {
@@ -128,7 +156,7 @@ export class ConnectionGuard {
     const deadline = performance.now() + sliceMs;
     for (const [key, holder] of this.#holders) {
       const { verdict, sockets } = holder;
-      if (sockets.size > 0 && this.#faultOf(holder) !== undefined) {
+      if (sockets.size > 0 && this.#verdictOf(holder).fault !== undefined) {
         this.#log(holder);
         for (const socket of sockets.keys()) socket.destroy();
         sockets.clear();
@@ -148,11 +176,14 @@ export class ConnectionGuard {
     }
   }
 
-  #log({ own, verdict }: Holder): void {
+  #log({ own, verdict, removals }: Holder): void {
+    // The removed authority may be another one. The holder's next handshake decides.
+    if (removals !== undefined && verdict?.fault === 'CERT_UNTRUSTED') return;
     if (verdict?.fault === undefined || this.#logged.has(own.fingerprint256)) return;
     if (this.#logged.size >= maxLogged) this.#logged.clear();
     this.#logged.add(own.fingerprint256);
-    const fields = { subject: own.subject?.replaceAll('\n', ', '), serialNumber: own.serialNumber };
+    const [subject, issuer] = [own.subject, own.issuer].map((name) => name?.replaceAll('\n', ', '));
+    const fields = { subject, issuer, serialNumber: own.serialNumber };
     this.#options.logger.warn(
       fields,
       `a certificate is rejected, also on open connections: ${explanations[verdict.fault]}`,

@@ -5,8 +5,11 @@ export interface FileWatchOptions {
   readonly paths: readonly string[];
   /** Polling interval in milliseconds. */
   readonly intervalMs: number;
-  /** Called when the files have changed. Resolves to false to be called again at the next poll. Never rejects. */
-  readonly onChange: () => Promise<boolean>;
+  /**
+   * Called when the files have changed. Resolves to false to be called again at the next poll. Never rejects.
+   * @param isEdited whether their content differs from that at the last call
+   */
+  readonly onChange: (isEdited: boolean) => Promise<boolean>;
 }
 
 /** Changes whenever the file is written or replaced, also through a symbolic link. */
@@ -28,6 +31,8 @@ export class FileWatch {
   #timer: NodeJS.Timeout | undefined;
   #seen = '';
   #handled = '';
+  /** Like `#handled`, but `repeat` leaves it. */
+  #reported = '';
   /** By path: the digest of the content that had this stamp. */
   readonly #digests = new Map<string, { readonly stamp: string; readonly digest: string }>();
 
@@ -79,8 +84,10 @@ export class FileWatch {
     const isSettled = stamp === this.#seen;
     this.#seen = stamp;
     if (isSettled && stamp !== this.#handled && this.#timer !== undefined) {
+      const isEdited = stamp !== this.#reported;
       this.#handled = stamp;
-      if (!(await this.#options.onChange()) || (await this.#wasWritten())) this.repeat();
+      this.#reported = stamp;
+      if (!(await this.#options.onChange(isEdited)) || (await this.#wasWritten())) this.repeat();
     }
     if (this.#timer !== undefined) this.#timer = this.#schedulePoll();
   }

@@ -32,6 +32,7 @@ export function* peerChains(
   if (sentBefore !== undefined) yield sentBefore;
   // Everything that was sent. Node removes these certificates from the socket, and never frees them.
   const sent = linked(socket.getPeerX509Certificate());
+  if (sent.length <= 1) return;
   if (remembered.size >= maxRemembered) remembered.clear();
   remembered.set(own.fingerprint256, sent);
   yield sent;

@@ -70,6 +70,8 @@ class WatchedTlsFiles implements TlsFiles {
   readonly #withdrawals: Withdrawals;
   #current: TlsCredentials;
   #problem: RaftError | undefined;
+  /** False while only a caller of `reload` has met the problem, who has then reported that edit. */
+  #wasPollRejected = false;
   /** Serializes reloads, so that the last one wins. Never rejects. */
   #lastReload: Promise<unknown> = Promise.resolve();
   /** Tells `@raft/config` that a transport with these credentials enforces a list of its own. */
@@ -91,7 +93,11 @@ class WatchedTlsFiles implements TlsFiles {
     this.hasRevocationList = crlFile !== undefined;
     this.#withdrawals = new Withdrawals(this.#current, { crlFile, intervalMs: checkIntervalMs, logger: this.#logger });
     if (checkIntervalMs === 0) return;
-    this.#watch = new FileWatch({ paths, intervalMs: checkIntervalMs, onChange: () => this.#onFilesChanged() });
+    this.#watch = new FileWatch({
+      paths,
+      intervalMs: checkIntervalMs,
+      onChange: (isEdited) => this.#onFilesChanged(isEdited),
+    });
   }
 
   get current(): TlsCredentials {
@@ -100,6 +106,10 @@ class WatchedTlsFiles implements TlsFiles {
 
   get problem(): RaftError | undefined {
     return this.#problem ?? this.#withdrawals.problem;
+  }
+
+  get isRevoked(): boolean {
+    return this.#withdrawals.isRevoked;
   }
 
   onChange(listener: () => void): () => void {
@@ -188,13 +198,15 @@ class WatchedTlsFiles implements TlsFiles {
     notify(listener, undefined, (err) => this.#logger.error({ err }, 'a listener for new TLS credentials failed'));
   }
 
-  /** Handles a detected change. Rejected files are logged once, and read again until they are usable. */
-  async #onFilesChanged(): Promise<boolean> {
-    const before = this.#problem?.message;
+  /** Handles a detected change. Each rejected edit is logged once, and the files are read again until they are usable. */
+  async #onFilesChanged(isEdited: boolean): Promise<boolean> {
+    const before = isEdited && this.#wasPollRejected ? undefined : this.#problem?.message;
+    this.#wasPollRejected = false;
     try {
       await this.#reloadCredentials();
       return true;
     } catch (error) {
+      this.#wasPollRejected = true;
       const message = reasonOf(error);
       if (message !== before) this.#logger.error({ err: error }, `${message}. The current credentials stay in use`);
       return false;

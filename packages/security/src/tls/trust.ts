@@ -3,7 +3,7 @@ import { certificateBlocks } from '../certificates/pem.js';
 import type { RevocationList } from '../revocation/list.js';
 
 /** OpenSSL's names, as in `authorizationError` of a socket. */
-export type Fault = 'CERT_REVOKED' | 'CERT_UNTRUSTED' | 'CERT_HAS_EXPIRED';
+export type Fault = 'CERT_REVOKED' | 'CERT_UNTRUSTED' | 'CERT_HAS_EXPIRED' | 'UNABLE_TO_GET_ISSUER_CERT';
 
 /** Why a certificate is invalid, or the wall-clock milliseconds until which it is valid. */
 export type Verdict = { readonly fault: Fault } | { readonly fault?: undefined; readonly validUntil: number };
@@ -26,6 +26,17 @@ function hasSigned(issuer: X509Certificate, issued: X509Certificate): boolean {
     // The other end may send a certificate whose key cannot be decoded.
     return false;
   }
+}
+
+/**
+ * Judges a certificate that OpenSSL has accepted, and whose chain is hidden.
+ * @param now wall-clock milliseconds; undefined if expiry does not count
+ */
+export function judgeAlone(own: X509Certificate, lists: readonly RevocationList[], now: number | undefined): Verdict {
+  // Any of the hidden intermediates could be revoked.
+  if (lists.length > 0) return { fault: 'UNABLE_TO_GET_ISSUER_CERT' };
+  if (now === undefined) return { validUntil: Infinity };
+  return now < endOf(own) ? { validUntil: endOf(own) } : { fault: 'CERT_HAS_EXPIRED' };
 }
 
 /** The trusted authorities. It repeats those of OpenSSL's checks whose result can change after a handshake. */

@@ -1,8 +1,10 @@
+import type { X509Certificate } from 'node:crypto';
 import type { TLSSocket } from 'node:tls';
 import type { LoggerLike, RaftError, TlsCredentials } from '@raft/core';
 import { certificatesIn } from '../certificates/pem.js';
 import { FollowedLists } from '../revocation/followed-lists.js';
 import { ConnectionGuard, type ConnectionOptions } from './connection-guard.js';
+import { Handshakes } from './handshakes.js';
 import { Trust } from './trust.js';
 
 export interface WithdrawalOptions {
@@ -20,24 +22,36 @@ const renewalMs = 2_000;
 /** Applies the current authorities and revocation lists of one endpoint to its connections. */
 export class Withdrawals {
   readonly #guard: ConnectionGuard;
+  readonly #handshakes: Handshakes;
   readonly #lists: FollowedLists | undefined;
   readonly #logger: LoggerLike;
   #credentials: TlsCredentials;
+  /** This endpoint's certificate, and then its intermediates. */
+  #chain: readonly X509Certificate[];
   #trust: Trust;
+  #isRevoked = false;
 
   /** Throws if the list is unusable. */
   constructor(credentials: TlsCredentials, { crlFile, intervalMs, logger }: WithdrawalOptions) {
     this.#credentials = credentials;
     this.#logger = logger;
     this.#trust = new Trust(credentials.ca);
-    this.#guard = new ConnectionGuard({ trust: () => this.#trust, lists: () => this.#lists?.current ?? [], logger });
+    this.#chain = certificatesIn(credentials.cert);
+    this.#handshakes = new Handshakes(credentials.ca);
+    this.#guard = new ConnectionGuard({
+      trust: () => this.#trust,
+      handshakes: this.#handshakes,
+      ownIntermediates: () => this.#chain.slice(1).map(({ raw }) => raw),
+      lists: () => this.#lists?.current ?? [],
+      logger,
+    });
     if (crlFile === undefined) return;
     if (credentials.ca === undefined) throw new Error('crlFile needs a caFile, with the authority that signs the list');
     this.#lists = new FollowedLists({
       path: crlFile,
       intervalMs,
       logger,
-      authorities: () => [...this.#trust.authorities, ...certificatesIn(this.#credentials.cert).slice(1)],
+      authorities: () => [...this.#trust.authorities, ...this.#chain.slice(1)],
       onChange: () => {
         this.#guard.judgeAgain(0);
         this.#reportOwnRevocation();
@@ -51,6 +65,11 @@ export class Withdrawals {
     return this.#lists?.problem;
   }
 
+  /** Whether the lists revoke this endpoint's own certificate. */
+  get isRevoked(): boolean {
+    return this.#isRevoked;
+  }
+
   guard(socket: TLSSocket, options: ConnectionOptions): boolean {
     return this.#guard.add(socket, options);
   }
@@ -58,7 +77,9 @@ export class Withdrawals {
   adopt(credentials: TlsCredentials): void {
     const before = this.#credentials;
     this.#credentials = credentials;
+    this.#chain = certificatesIn(credentials.cert);
     if (credentials.ca !== before.ca) {
+      this.#handshakes.adopt(credentials.ca);
       this.#trust = new Trust(credentials.ca);
       this.#guard.judgeAgain(renewalMs);
     }
@@ -77,9 +98,10 @@ export class Withdrawals {
 
   #reportOwnRevocation(): void {
     if (this.#lists === undefined) return;
-    const [own, ...intermediates] = certificatesIn(this.#credentials.cert);
+    const [own, ...intermediates] = this.#chain;
     if (own === undefined) return;
-    if (this.#trust.judge(own, intermediates, this.#lists.current, undefined).fault !== 'CERT_REVOKED') return;
+    this.#isRevoked = this.#trust.judge(own, intermediates, this.#lists.current, undefined).fault === 'CERT_REVOKED';
+    if (!this.#isRevoked) return;
     const message = "this node's own certificate is revoked. Renew it; a restart is not needed";
     this.#logger.error({ serialNumber: own.serialNumber }, message);
   }

@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { connect, createServer, type TLSSocket } from 'node:tls';
+import { type ConnectionOptions, connect, createServer, type TLSSocket } from 'node:tls';
 import { type TlsFilesOptions, tlsFiles } from '@raft/security';
-import { onTestFinished } from 'vitest';
+import { onTestFinished, type TestContext } from 'vitest';
 import { OpensslFiles } from '../../../../tooling/vitest/openssl.ts';
 import { recordingLogger } from './logger.js';
 
@@ -78,15 +78,32 @@ export async function guardedServer(
   const { port } = server.address() as AddressInfo;
 
   /** The server's end of a new connection, and `valid` or why its certificate is not. The server keeps its first authorities. */
-  async function open(name: string, ...sent: string[]): Promise<{ socket: TLSSocket; result: string }> {
+  async function openWith(more: ConnectionOptions, name: string, ...sent: string[]) {
     const cert = pki.text(...[name, ...sent].map((one) => `${one}.crt`));
-    const client = connect({ host: '127.0.0.1', port, cert, key: pki.text(`${name}.key`), rejectUnauthorized: false });
+    const client = connect({
+      host: '127.0.0.1',
+      port,
+      cert,
+      key: pki.text(`${name}.key`),
+      rejectUnauthorized: false,
+      ...more,
+    });
     clients.push(client.on('error', () => {}));
     const [socket] = await once(server, 'secureConnection');
     socket.on('error', () => {});
     files.guardConnection!(socket, { outlivesExpiry, onExpiring });
-    return { socket, result: socket.authorized ? 'valid' : String(socket.authorizationError) };
+    return { socket, client, result: socket.authorized ? 'valid' : String(socket.authorizationError) };
   }
+  const open = (name: string, ...sent: string[]) => openWith({}, name, ...sent);
   const resultOf = async (name: string, ...sent: string[]) => (await open(name, ...sent)).result;
-  return { files, lines: logger.lines, open, resultOf };
+  return { files, lines: logger.lines, server, port, open, openWith, resultOf };
+}
+
+/** Skips the test on a Node whose servers hide the intermediates that a client sends. */
+export async function needsChains({ skip }: Pick<TestContext, 'skip'>): Promise<void> {
+  const pki = new Pki();
+  onTestFinished(() => pki.remove());
+  pki.issue('server', { subject: '/CN=server' });
+  const { socket } = await (await guardedServer(pki, {})).open('server', 'root');
+  skip(socket.getPeerX509Certificate().issuerCertificate === undefined, 'this Node hides the chain');
 }

@@ -152,6 +152,11 @@ export class MessageTransport implements AdjustableTransport {
     return tls === undefined ? null : (currentCredentials(tls).ca ?? null);
   }
 
+  isCertificateRevoked(): boolean {
+    const credentials = this.settings.tls?.credentials;
+    return credentials !== undefined && 'isRevoked' in credentials && credentials.isRevoked === true;
+  }
+
   certificateProblem(): string | null {
     const credentials = this.settings.tls?.credentials;
     return credentials !== undefined && 'current' in credentials ? (credentials.problem?.message ?? null) : null;

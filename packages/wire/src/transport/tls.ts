@@ -112,10 +112,23 @@ const usages = { serverAuth: '1.3.6.1.5.5.7.3.1', clientAuth: '1.3.6.1.5.5.7.3.2
  */
 export function vouchesFor(socket: object, nodeId: string, tls: TlsOptions | undefined): boolean {
   if (tls === undefined || tls.skipVerify || tls.mutual === false) return true;
-  const certificate = socket instanceof TLSSocket ? socket.getPeerX509Certificate() : undefined;
+  const certificate = socket instanceof TLSSocket ? peerCertificateOf(socket) : undefined;
   return (
     certificate !== undefined && allowsUsage(certificate, 'serverAuth') && isNamed(certificate, nodeId, tls.peerNames)
   );
+}
+
+/** Parsed once, because each unary call of gRPC asks again. */
+const peerCertificates = new WeakMap<TLSSocket, X509Certificate>();
+
+function peerCertificateOf(socket: TLSSocket): X509Certificate | undefined {
+  if (socket.destroyed) return undefined;
+  if (!peerCertificates.has(socket)) {
+    // `getPeerX509Certificate` never frees the intermediates.
+    const raw = socket.getPeerCertificate()?.raw;
+    if (raw !== undefined) peerCertificates.set(socket, new X509Certificate(raw));
+  }
+  return peerCertificates.get(socket);
 }
 
 /** A certificate without extended key usage is valid for all purposes. */

@@ -56,7 +56,13 @@ export function certificatesCheck(
       if (!logged.includes(key)) logger.warn({}, `${message}: ${nextStep}`);
     }
     logged = problems.map(({ key }) => key);
-    // The source of the credentials logs a rejection itself.
+    // The source of the credentials logs a revocation or a rejection itself.
+    if (having(transport, 'isCertificateRevoked')?.isCertificateRevoked() === true)
+      problems.push(revoked("this node's certificate"));
+    for (const { name, credentials } of listeners) {
+      if ('current' in credentials && credentials.isRevoked === true)
+        problems.push(revoked(`the certificate of ${name}`));
+    }
     const ofListeners = [...listeners].map(({ credentials }) =>
       'current' in credentials ? credentials.problem : null,
     );
@@ -105,6 +111,11 @@ function worstIssuer(
     .map((issuer) => ({ issuer, finding: validity(issuer, `the certificate of ${nameOf(issuer)}`, renewIssuer, now) }))
     .sort((a, b) => severity(a.finding) - severity(b.finding));
   return best && worse(best.finding, worstIssuer(best.issuer, without(trusted), without(sent), now));
+}
+
+function revoked(name: string): Finding {
+  const message = `${name} is revoked`;
+  return { level: 'degraded', message, nextStep: renewOwn, key: message };
 }
 
 /** Ports often share their files, so each problem is named once. */
