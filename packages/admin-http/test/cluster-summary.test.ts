@@ -166,6 +166,7 @@ describe('a finding', () => {
     ['storage', 'slow-disk'],
     ['event-loop', 'frequent-elections'],
     ['certificates', 'a-certificate-expires'],
+    ['config-reload', 'a-change-is-rejected'],
     ['raft-node', null],
     ['own-check', null],
   ])('of the check %s has the runbook %s', (name, runbook) => {

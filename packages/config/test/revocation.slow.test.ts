@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { readFileSync, renameSync } from 'node:fs';
 import { request } from 'node:https';
 import { connect, createServer } from 'node:tls';
 import { createNode, loadConfig } from '@raft/config';
@@ -113,8 +113,7 @@ it.each(['grpc', 'tcp'])('%s: a node sends nothing to a peer that it has dialled
 it.each(['the start', 'a change of the files'])(
   'after %s, no port lets a resumed session or a renegotiation get past its check',
   async (event) => {
-    const { cert_file: certFile, key_file: keyFile, ca_file: caFile } = await certificateFiles('a');
-    const pems = pemsIn({ certFile, keyFile, caFile });
+    const pems = await memberFiles();
     const { node, ports, replace } = await securedMember(pems);
     if (event === 'a change of the files') {
       replace({ cert: pems.cert + pems.ca });
@@ -138,6 +137,50 @@ it.each(['the start', 'a change of the files'])(
     }
   },
 );
+
+async function memberFiles() {
+  const { cert_file: certFile, key_file: keyFile, ca_file: caFile } = await certificateFiles('a');
+  return pemsIn({ certFile, keyFile, caFile });
+}
+
+it.each([
+  ['security', "this node's certificate"],
+  ['admin', 'the certificate of the admin API'],
+  ['etcd', 'the certificate of the etcd API'],
+])('a member is degraded while the list of %s revokes its own certificate', async (port, name) => {
+  const pems = await memberFiles();
+  const crl_file = await listFile(pems.cert);
+  const { node, check } = await securedMember(pems, { [port]: { crl_file } });
+  expect(await check()).toMatchObject({ level: 'degraded', message: expect.stringContaining(`${name} is revoked`) });
+  renameSync(await listFile(), crl_file);
+  await node.reload();
+  await expect.poll(check).toMatchObject({ level: 'healthy' });
+});
+
+it.each(['crl_file', 'ca_file'])('each rejected edit of %s is logged once for all ports', async (key) => {
+  const { config, logged, check } = await securedMember(await memberFiles(), {
+    security: { crl_file: await listFile() },
+  });
+  const file = config.security[key];
+  const usable = fileWith(readFileSync(file));
+  for (const edits of [1, 2]) {
+    renameSync(fileWith(`<html>${edits}</html>`), file);
+    await expect.poll(() => logged('error')).toHaveLength(edits);
+  }
+  renameSync(usable, file);
+  await expect.poll(check).toMatchObject({ level: 'healthy' });
+  expect(logged('error')).toEqual(Array(2).fill(logged('error')[0]));
+});
+
+it('a reload that has met only a half-renewed certificate leaves no check degraded afterwards', async () => {
+  const pems = await memberFiles();
+  const { node, replace, check } = await securedMember(pems);
+  replace({ key: (await operatorCertificate()).key });
+  await expect(node.reload()).rejects.toThrow('does not belong');
+  replace(pems);
+  await expect.poll(check).toMatchObject({ level: 'healthy' });
+  expect(node.health().checks.map(({ name }) => name)).not.toContain('config-reload');
+});
 
 it.each(['security', 'admin', 'etcd'])('an unusable list of %s stops the start', async (port) => {
   const crl_file = fileWith('not a list');

@@ -123,6 +123,7 @@ describe('a running node', () => {
       setTokens: (tokens: object[]) => replace(file, textWith(tokens)),
       accepts: async (token: string) => (await statusOf(`${url}/status`, token)) === 200,
       errors: () => lines.filter(({ level }) => level === 'error').map(({ fields }) => String(fields.err)),
+      check: async () => (await node.healthCheck()).checks.find(({ name }) => name === 'config-reload'),
       /** Waits for several more polls, by changing another secret. */
       async polls(count: number) {
         for (let i = 0; i < count; i++) {
@@ -215,6 +216,58 @@ describe('a running node', () => {
     await eventually(() => expect(errors()).not.toEqual([]));
     await polls(3);
     expect(errors()).toEqual([expect.stringContaining('differ from each other')]);
+  });
+
+  it('logs each edit that a deleted file holds up, and is degraded until the edits are applied', async () => {
+    const [retired, leaked] = [first, second].map((token) => ({ role: 'read', token_file: fileWith(token) }));
+    const { setTokens, accepts, errors, polls, check } = await running({ tokens: [retired, leaked] });
+    expect(await check()).toBeUndefined();
+    rmSync(retired.token_file);
+    await eventually(() => expect(errors()).toHaveLength(1));
+    // The second write has the same text, and so is no edit.
+    for (let i = 0; i < 2; i++) {
+      setTokens([retired]);
+      await eventually(() => expect(errors()).toHaveLength(2));
+      await polls(3);
+    }
+    expect([errors().length, await accepts(second), (await check()).level]).toEqual([2, true, 'degraded']);
+    setTokens([]);
+    await eventually(async () => expect([await accepts(second), await check()]).toEqual([false, undefined]));
+  });
+
+  it('logs a rejected secret while the configuration file has an error of its own', async () => {
+    const token_file = fileWith(first);
+    const { file, errors, polls } = await running({ tokens: [{ role: 'read', token_file }] });
+    replace(file, 'node_id: [');
+    await eventually(() => expect(errors()).toHaveLength(1));
+    replace(token_file, '');
+    await eventually(() => expect(errors()).toHaveLength(2));
+    await polls(3);
+    expect(errors().slice(1)).toEqual([expect.stringContaining('is empty')]);
+  });
+
+  it.each([
+    ['is empty', ''],
+    ['is the same as another', second],
+  ])('is degraded without watchConfig while a token %s', { tags: ['variant'], timeout: 60_000 }, async (_, text) => {
+    const tokens = [first, second].map((token) => ({ role: 'read', token_file: fileWith(token) }));
+    const { check } = await running({ isWatched: false, tokens });
+    replace(tokens[0].token_file, text);
+    await expect.poll(check).toMatchObject({ level: 'degraded', message: expect.stringContaining('admin_api.tokens') });
+    replace(tokens[0].token_file, third);
+    await expect.poll(check).toBeUndefined();
+  });
+
+  it('is degraded from a rejected reload to the next that is applied, but not by a dry run', async () => {
+    const { node, file, setTokens, check } = await running({ isWatched: false });
+    replace(file, 'node_id: [');
+    await expect(node.checkReload()).rejects.toThrow();
+    expect(await check()).toBeUndefined();
+    await expect(node.reload()).rejects.toThrow();
+    expect(await check()).toMatchObject({ level: 'degraded' });
+    setTokens([]);
+    await node.reload();
+    expect(await check()).toBeUndefined();
   });
 
   it('logs a rejected change once if the application has wrapped reload', async () => {

@@ -14,6 +14,7 @@ const runbookOfCheck: Readonly<Record<string, string>> = {
   'replication-lag': memberDown,
   transport: 'addresses',
   certificates: 'a-certificate-expires',
+  'config-reload': 'a-change-is-rejected',
 };
 
 /** The headline, and the problems behind it. `why` is that of the node that makes the view. */

@@ -19,6 +19,7 @@ import type { Admission, Companion, MetricsPage, ReloadResult } from './companio
 import { FileWatch } from './file-watch.js';
 import { filedSecrets } from './filed-secrets.js';
 import type { Observation } from './observation.js';
+import { digestOf, RejectedChanges } from './rejected-changes.js';
 import { type SecretHolder, SecretWatch } from './secret-watch.js';
 import { changedTuning, tuningOf, withOptions } from './tuning.js';
 
@@ -32,6 +33,14 @@ export interface Composition<C, R, Q, A> {
   readonly load: () => Promise<LoadedConfig>;
 }
 
+/** What a reload has read. */
+interface Changes extends ReloadResult, Pick<LoadedConfig, 'missing' | 'warnings'> {
+  readonly wanted: ResolvedConfig;
+  /** The running configuration, with the live keys of `wanted`. */
+  readonly next: ResolvedConfig;
+}
+
+const healthCheckName = 'config-reload';
 const pollIntervalMs = 1_000;
 /** The retry of a rejected reload reads every secret's file, so it waits one more interval for each so many. */
 const filesPerInterval = 25;
@@ -51,8 +60,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   #missing: readonly string[];
   /** The warnings of the last load, which a reload does not log again. */
   #warned: ReadonlySet<string>;
-  /** Why the last reload was rejected; undefined if it was applied. */
-  #rejection: string | undefined;
+  readonly #rejected: RejectedChanges;
   /** The options changed by `updateConfig` since the last load. */
   readonly #changed = new Set<keyof RaftTuning>();
   /** Without the defaults that follow from other keys. */
@@ -78,6 +86,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     this.#missing = loaded.missing;
     this.#warned = new Set(loaded.warnings.map(({ message }) => message));
     this.#config = loaded.config;
+    this.#rejected = new RejectedChanges(options.logger, () => this.#secretWatch?.rejected ?? []);
+    this.addHealthCheck(healthCheckName, () => this.#rejected.finding());
   }
 
   /** The effective configuration. `describeConfig` formats it for display. */
@@ -141,10 +151,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     const isAutomatic = this.#isWatchCalling;
     this.#isWatchCalling = false;
     const reload = this.#reloaded.then(() => this.#reload(isAutomatic));
-    this.#reloaded = reload.catch((error: unknown) => {
-      if (!isAutomatic || String(error) !== this.#rejection) this.#logRejection(error);
-      this.#rejection = String(error);
-    });
+    this.#reloaded = Promise.allSettled([reload]);
     return reload;
   }
 
@@ -165,8 +172,9 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   }
 
   /**
-   * Reloads whenever a configuration file or a secret's file changes, until the node stops. An invalid change is logged
-   * once, and tried again until it can be applied. `intervalMs` is the polling interval, 1,000 by default.
+   * Reloads whenever a configuration file or a secret's file changes, until the node stops. Each invalid edit is logged
+   * once, and tried again until it can be applied. Until then the health is `degraded`.
+   * `intervalMs` is the polling interval, 1,000 by default.
    */
   watchConfig({ intervalMs = pollIntervalMs }: { readonly intervalMs?: number } = {}): void {
     this.#watch?.stop();
@@ -188,26 +196,31 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     const holder: SecretHolder = {
       config: () => this.#config,
       enqueue: (work) => {
-        const done = this.#reloaded.then(work).catch((error: unknown) => this.#logRejection(error));
+        const done = this.#reloaded.then(work).catch((error: unknown) => this.#rejected.log(error));
         this.#reloaded = done;
         return done;
       },
       reload: () => {
         this.#watch?.report();
-        return this.#watch !== undefined && this.#rejection === undefined;
+        return this.#watch !== undefined && !this.#rejected.isPending;
       },
       adopt: (next, applied, restart) => {
         this.#adopt(next, {}, applied);
         this.#logReload({ applied, restart });
       },
-      // A reload would find the same problem, and both would log it.
-      reject: (error) => (this.#watch === undefined ? this.#logRejection(error) : this.#watch.repeat()),
+      reject: () => {
+        // A reload may find the same problem, and both would log it.
+        if (this.#watch === undefined) this.#rejected.logSecrets();
+        else this.#watch.repeat();
+        this.checkHealthSoon(healthCheckName);
+      },
+      recover: () => this.checkHealthSoon(healthCheckName),
     };
     this.#secretWatch = new SecretWatch(holder, intervalMs);
   }
 
   /** Reads the configuration, and rejects if it cannot be applied. */
-  async #readChanges() {
+  async #readChanges(): Promise<Changes> {
     const { config: wanted, missing, warnings } = await this.#load();
     const gone = missing.find((file) => !this.#missing.includes(file));
     if (gone !== undefined) throw invalidConfig([missingFile(gone, 'must')]);
@@ -222,7 +235,29 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   }
 
   async #reload(isAutomatic: boolean): Promise<ReloadResult> {
-    const { wanted, next, applied, restart, missing, warnings } = await this.#readChanges();
+    const finding = this.#rejected.finding();
+    const digest = await digestOf(this.configFiles);
+    let changes: Changes | undefined;
+    try {
+      changes = await this.#readChanges();
+      return await this.#applyChanges(changes, isAutomatic);
+    } catch (error) {
+      // If no key has changed, only certificates were rejected. They are retried by themselves, and have their own check.
+      this.#rejected.isPending = changes === undefined || changes.applied.length > 0;
+      if (this.#rejected.isPending && !isAutomatic) this.#watch?.repeat();
+      // If the files were edited meanwhile, the error may belong to either text. The watch's next attempt logs it.
+      const isOutdated = isAutomatic && digest !== (await digestOf(this.configFiles));
+      if (!isOutdated) this.#rejected.reloadRejected(error, digest, isAutomatic);
+      throw error;
+    } finally {
+      if (this.#rejected.finding()?.message !== finding?.message) this.checkHealthSoon(healthCheckName);
+    }
+  }
+
+  async #applyChanges(
+    { wanted, next, applied, restart, missing, warnings }: Changes,
+    isAutomatic: boolean,
+  ): Promise<ReloadResult> {
     // A rejected certificate must not keep a removed token valid.
     const companions = this.#companions.filter(({ followsFiles }) => !(isAutomatic && followsFiles));
     for (const companion of companions) await companion.refresh?.(next);
@@ -231,9 +266,9 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     const changes = this.changeOptions({ ...back, ...changedTuning(this.#config, next) });
     this.#changed.clear();
     this.#missing = missing;
-    this.#rejection = undefined;
     this.#adopt(next, changes, applied);
     this.#secretWatch?.resume();
+    this.#rejected.reloadApplied();
     for (const { path, message } of warnings) if (!this.#warned.has(message)) this.#logger.warn({ key: path }, message);
     this.#warned = new Set(warnings.map(({ message }) => message));
     this.#logReload({ applied, restart });
@@ -250,10 +285,6 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   #logReload({ applied, restart }: ReloadResult): void {
     this.#logger.info({ applied, restart }, 'the configuration was reloaded');
     if (restart.length > 0) this.#logger.warn({ restart }, 'some changed keys take effect after a restart');
-  }
-
-  #logRejection(error: unknown): void {
-    this.#logger.error({ err: error }, 'the changed configuration was rejected; the previous one stays in effect');
   }
 
   async #startAll(): Promise<void> {

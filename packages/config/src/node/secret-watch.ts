@@ -6,6 +6,7 @@ import { isLive } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import { printablePath } from '../values/secret.js';
 import { type FiledSecret, filedSecrets } from './filed-secrets.js';
+import { pathsIn, type RejectedSecret } from './rejected-changes.js';
 import { type Reading, SecretReader } from './secret-reader.js';
 
 /** The node whose secrets are followed. */
@@ -17,7 +18,10 @@ export interface SecretHolder {
   reload(): boolean;
   /** `applied` are the keys in which `next` differs, and `restart` those whose new values need a restart. */
   adopt(next: ResolvedConfig, applied: readonly string[], restart: readonly string[]): void;
-  reject(error: unknown): void;
+  /** Called when `rejected` has a new entry. */
+  reject(): void;
+  /** Called when `rejected` has lost one. */
+  recover(): void;
 }
 
 /**
@@ -35,8 +39,10 @@ export class SecretWatch {
   #seen: ReadonlyMap<string, Reading> = new Map();
   /** By file: the settled reading that was last reported, or first found. */
   readonly #known = new Map<string, Reading>();
-  /** Why the changed secrets do not fit together, if that has been reported. */
-  #conflict: string | undefined;
+  /** By file. */
+  readonly #unusable = new Map<string, RejectedSecret>();
+  /** Set while the changed secrets do not fit together. */
+  #conflict: RejectedSecret | undefined;
 
   constructor(holder: SecretHolder, intervalMs: number) {
     this.#holder = holder;
@@ -44,8 +50,21 @@ export class SecretWatch {
     this.resume();
   }
 
-  /** Call it after a reload, which may have added the first file. Without files, nothing is polled. */
+  get rejected(): RejectedSecret[] {
+    return [...this.#unusable.values(), ...(this.#conflict === undefined ? [] : [this.#conflict])];
+  }
+
+  /** Call it after a reload was applied, which may have added or removed files. Without files, nothing is polled. */
   resume(): void {
+    const secrets = filedSecrets(this.#holder.config());
+    for (const file of this.#unusable.keys()) {
+      const users = secrets.filter((secret) => secret.file === file);
+      // The reload has read the file or no longer needs it, unless it is a registry's certificate.
+      if (users.every(({ holds }) => holds !== undefined)) this.#unusable.delete(file);
+      // Any other secret keeps its old file until a restart, which must not be reported again.
+      if (users.every(({ key }) => isLive(key))) this.#known.delete(file);
+    }
+    this.#conflict = undefined;
     if (this.#timer === undefined) this.#schedule(0);
   }
 
@@ -91,9 +110,14 @@ export class SecretWatch {
       if (reading.text === undefined) {
         const names = users.map(({ fileKey }) => fileKey).join(' and ');
         const message = `${names} is ${printablePath(file)}, which ${reading.problem}`;
-        this.#holder.reject(new RaftError('RAFT_INVALID_CONFIG', message));
+        const paths = users.map(({ fileKey, holds }) =>
+          holds === undefined ? fileKey : fileKey.replace(/_file$/, ''),
+        );
+        this.#unusable.set(file, { error: new RaftError('RAFT_INVALID_CONFIG', message), paths });
+        this.#holder.reject();
         continue;
       }
+      if (this.#unusable.delete(file)) this.#holder.recover();
       changed.push(...users.filter(({ holds }) => (holds === undefined ? known !== undefined : !holds(reading.text))));
     }
     return changed;
@@ -109,8 +133,11 @@ export class SecretWatch {
     let next = this.#holder.config();
     const withAll = changes.reduce((config, { applyTo }) => applyTo(config), next);
     const conflict = changes.length === 0 ? undefined : conflictIn(withAll);
-    if (conflict !== undefined && conflict.message !== this.#conflict) this.#holder.reject(conflict);
-    this.#conflict = conflict?.message;
+    if (conflict?.message !== this.#conflict?.error.message) {
+      this.#conflict = conflict && { error: conflict, paths: pathsIn(conflict) };
+      if (conflict === undefined) this.#holder.recover();
+      else this.#holder.reject();
+    }
     const applied = new Set<string>();
     for (const { key, applyTo } of changes) {
       const changed = applyTo(next);
