@@ -64,7 +64,7 @@ class VirtualClock implements Clock {
     const next = this.timers.shift();
     if (next === undefined) return;
     this.quiet = 0;
-    this.time = next.at;
+    this.time = Math.max(this.time, next.at);
     next.callback();
   }
 }
@@ -82,6 +82,11 @@ export function holdTimeWhile(condition: () => boolean): () => void {
 
 export function whileTimeStands<T>(work: Promise<T>): Promise<T> {
   return work.finally(holdTimeWhile(() => true));
+}
+
+/** Lets time pass without firing timers, as synchronous work does. */
+export function block(ms: number): void {
+  virtual.time += ms;
 }
 
 export function timersThatKeepAlive(): readonly unknown[] {

@@ -6,16 +6,21 @@ import type { KeepAlive } from './keep-alive.js';
 import type { Settings } from './options.js';
 import { SignalGroups } from './signals.js';
 
+/** The time left is sent in such steps, so that calls can share a message, and a timer in the node. */
+const timeoutStepMs = 25;
+
 /** A command or query that has not settled. */
 export abstract class Call<T = never> {
   isSettled = false;
   /** See `ApplyOptions.urgent`. */
   isUrgent = false;
+  /** An earlier attempt of this command may have been applied, or may still be. */
+  isInDoubt = false;
   readonly deadline = new Deadline();
   /** The deadline has passed during a stall of this process, and was moved. That happens once. */
   isExtended = false;
   signal: AbortSignal | undefined;
-  /** The timeout that is sent to the node, rounded up to an integer. */
+  /** The caller's timeout, rounded up to an integer. */
   timeoutMs = 0;
   /** An upper bound of the size of its message. */
   readonly bytes: number;
@@ -28,6 +33,19 @@ export abstract class Call<T = never> {
     commandBytes = 0,
   ) {
     this.bytes = commandBytes + Buffer.byteLength(text) + 96;
+  }
+
+  /** The time left, rounded up. A deadline that has passed during a stall is yet to be extended. */
+  leftMsAt(now: number): number {
+    const leftMs = this.deadline.real - now;
+    if (leftMs <= 0) return Math.min(this.timeoutMs, afterStallMs);
+    return Math.min(this.timeoutMs, Math.ceil(leftMs / timeoutStepMs) * timeoutStepMs);
+  }
+
+  /** Whether the deadline has passed, and not during a stall that will extend it. */
+  isOverAt(now: number): boolean {
+    const lateMs = now - this.deadline.real;
+    return lateMs >= 0 && (this.isExtended || lateMs < stallMs);
   }
 
   /** The error for the caller when the call ends for `reason`. */

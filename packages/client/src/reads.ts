@@ -1,8 +1,9 @@
 import type { ReadResult } from '@raft/core';
-import { clientWindows, type NodeStatus } from '@raft/wire/client';
+import { clientWindows, type NodeStatus, realNow } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
 import { tooLarge } from './errors.js';
 import { frameOverhead, type Link } from './link.js';
+import { LoadShedder } from './load-shedder.js';
 import { Call } from './pending.js';
 import { CallQueue } from './queue.js';
 
@@ -15,9 +16,11 @@ export class Reads {
   readonly #queue = new CallQueue<ReadCall>();
   readonly #inFlight = new Map<number, ReadCall>();
   readonly #channel: RequestChannel;
+  readonly #shedder: LoadShedder;
 
   constructor(channel: RequestChannel) {
     this.#channel = channel;
+    this.#shedder = new LoadShedder(channel, this.#queue);
   }
 
   get isBusy(): boolean {
@@ -29,28 +32,35 @@ export class Reads {
   }
 
   send(link: Link, { maxFrameBytes }: NodeStatus): void {
+    const now = realNow();
+    this.#shedder.shed(now);
+    let id = 0;
     for (let call = this.#queue.first; call !== undefined; call = this.#queue.first) {
-      if (this.#inFlight.size >= clientWindows.reads) return;
+      if (this.#inFlight.size >= clientWindows.reads) break;
       this.#queue.dropFirst();
       if (call.bytes + frameOverhead > maxFrameBytes) {
         this.#channel.pending.reject(call, tooLarge(call.bytes + frameOverhead, maxFrameBytes));
         continue;
       }
-      const id = this.#channel.nextId();
-      link.write(`["read",${id},${call.timeoutMs},${call.text}]`, call.bytes);
+      id = this.#channel.nextId();
+      link.write(`["read",${id},${this.#shedder.timeoutOf(call, now)},${call.text}]`, call.bytes);
       this.#inFlight.set(id, call);
     }
+    this.#shedder.sent(id, now);
   }
 
   rewind(): void {
     this.#queue.putBack([...this.#inFlight.values()]);
     this.#inFlight.clear();
+    this.#shedder.rewound();
   }
 
   /** Removes and returns the in-flight call with this id; undefined if there is none. */
   take(id: number): ReadCall | undefined {
     const call = this.#inFlight.get(id);
-    if (this.#inFlight.delete(id) && this.#queue.first !== undefined) this.#channel.wake();
+    if (!this.#inFlight.delete(id)) return undefined;
+    this.#shedder.answered(id);
+    if (this.#queue.first !== undefined) this.#channel.wake();
     return call;
   }
 }

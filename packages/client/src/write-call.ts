@@ -15,8 +15,6 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
   position = 0;
   /** An attempt awaits its response. */
   isInFlight = false;
-  /** An earlier attempt may have been applied, or may still be. */
-  isInDoubt = false;
   /** See `SessionCommand.inOrder`. Only a retry can be overtaken by a later command. */
   inOrder = false;
   /** The caller's own restrictions, whose errors are not retried. */
@@ -46,15 +44,10 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
     return isBinary ? this.bytes : this.bytes - this.command.length + Buffer.byteLength(this.value);
   }
 
-  /** Whether it can follow `previous` in one `commands` message. */
+  /** Whether it can follow `previous` in one `commands` message, if both have the same timeout. */
   continues(previous: WriteCall): boolean {
     const isNext = this.session === previous.session && this.sequence === previous.sequence + 1;
-    return (
-      isNext &&
-      this.inOrder === previous.inOrder &&
-      this.timeoutMs === previous.timeoutMs &&
-      this.text === previous.text
-    );
+    return isNext && this.inOrder === previous.inOrder && this.text === previous.text;
   }
 
   override errorFor(reason: unknown, isAbort: boolean): unknown {

@@ -1,8 +1,9 @@
 import type { RaftError, Timer } from '@raft/core';
-import { clientWindows, type NodeStatus, setTimer, stopwatch } from '@raft/wire/client';
+import { clientWindows, type NodeStatus, realNow, setTimer, stopwatch } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
 import { tooLarge } from './errors.js';
 import { frameOverhead, type Link } from './link.js';
+import { LoadShedder } from './load-shedder.js';
 import { CallQueue } from './queue.js';
 import { Session } from './session.js';
 import type { WriteCall } from './write-call.js';
@@ -37,9 +38,11 @@ export class Writes {
   #expired: WriteCall[] = [];
   #pause: Timer | undefined;
   readonly #channel: RequestChannel;
+  readonly #shedder: LoadShedder;
 
   constructor(channel: RequestChannel) {
     this.#channel = channel;
+    this.#shedder = new LoadShedder(channel, this.#queue);
   }
 
   get isBusy(): boolean {
@@ -56,6 +59,9 @@ export class Writes {
     // A follower of an older release could lose one batch and forward the next, so it gets one at a time.
     if (this.isBusy && (!keepsOrder || this.#expired.length > 0)) return;
     if (this.#expired.length > 0) this.rewind();
+    const now = realNow();
+    this.#shedder.shed(now);
+    let lastId = 0;
     let previous: WriteCall | null = null;
     const isBinary = link.takesBytes;
     const next = (): WriteCall | null => this.#nextCall(maxFrameBytes, isBinary);
@@ -66,19 +72,22 @@ export class Writes {
       if (!fits || previous?.session !== call.session || previous.inOrder !== call.inOrder) {
         this.#announce(link, call, term);
       }
-      if (isBinary) this.#appendBatch(link, call, next);
+      if (isBinary) lastId = this.#appendBatch(link, call, next, now);
       else {
+        lastId = this.#begin(call);
         link.append(
-          `["apply",${this.#begin(call)},${call.sequence},${call.timeoutMs},${call.value}${call.text}]`,
+          `["apply",${lastId},${call.sequence},${this.#shedder.timeoutOf(call, now)},${call.value}${call.text}]`,
           call.bytesIn(false),
         );
       }
       previous = call;
     }
+    this.#shedder.sent(lastId, now);
   }
 
-  /** Adds one message for `first` and for the commands that can share its options. */
-  #appendBatch(link: Link, first: WriteCall, next: () => WriteCall | null): void {
+  /** Adds one message for `first` and for the commands that can share its options. Returns the last id. */
+  #appendBatch(link: Link, first: WriteCall, next: () => WriteCall | null, now: number): number {
+    const timeoutMs = this.#shedder.timeoutOf(first, now);
     const lengths: number[] = [];
     let bytes = 0;
     let lastId = 0;
@@ -88,13 +97,15 @@ export class Writes {
       lengths.push(call.command.length);
       bytes += call.bytes;
       const following = next();
-      call = following?.continues(call) === true && link.fits(bytes + following.bytes) ? following : null;
+      if (following?.continues(call) !== true || this.#shedder.timeoutOf(following, now) !== timeoutMs) break;
+      call = link.fits(bytes + following.bytes) ? following : null;
     }
     const commands = `{"lengths":[${lengths}]${first.inCodec ? ',"inCodec":true' : ''}}`;
     link.append(
-      `["commands",${lastId - lengths.length + 1},${first.sequence},${first.timeoutMs},${commands}${first.text}]`,
+      `["commands",${lastId - lengths.length + 1},${first.sequence},${timeoutMs},${commands}${first.text}]`,
       bytes,
     );
+    return lastId;
   }
 
   /** Starts an attempt for the first command of the queue, and returns its id. */
@@ -154,6 +165,7 @@ export class Writes {
     this.#queue.putBack(calls.sort((a, b) => a.position - b.position));
     this.#expired = [];
     this.#inFlight.clear();
+    this.#shedder.rewound();
     this.#bytesInFlight = 0;
     this.#pause?.cancel();
     this.#pause = undefined;
@@ -164,6 +176,7 @@ export class Writes {
     const call = this.#inFlight.get(id);
     if (call === undefined) return undefined;
     this.#inFlight.delete(id);
+    this.#shedder.answered(id);
     this.#bytesInFlight -= call.bytes;
     call.isInFlight = false;
     if (this.#queue.first !== undefined || this.#expired.length > 0) this.#channel.wake();
@@ -182,7 +195,9 @@ export class Writes {
       return;
     }
     call.isInDoubt ||= error.indeterminate;
-    if (!isTransient(error, call)) {
+    // A retry sends all commands in flight again, which is too costly for one that has no time left.
+    const isOver = error.code === 'RAFT_TIMEOUT' && call.isOverAt(realNow());
+    if (isOver || !isTransient(error, call)) {
       this.#channel.pending.reject(call, error);
       return;
     }

@@ -13,6 +13,7 @@ import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { Proposals } from '../writes/proposals.js';
+import { ApplyTimer } from './apply-timer.js';
 import { type Capture, Capturer, type Position } from './capturer.js';
 import { withDiskAdvice } from './disk-advice.js';
 import type { MachineRunner } from './machine-runner.js';
@@ -21,11 +22,6 @@ import type { StateHashes } from './state-hashes.js';
 
 /** How long applying may block the event loop before it yields to timers and sockets. */
 const sliceMs = 10;
-/**
- * How long the entries of one block may block the event loop. This is longer than `sliceMs`, because a pause within a
- * block costs more.
- */
-const blockSliceMs = 20;
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
 
@@ -60,12 +56,7 @@ export interface ApplierParts<C, R, Q, A> extends ContextWith<'store' | 'applied
  * promises, in the same order.
  */
 export class Applier<C, R, Q, A> {
-  /**
-   * Milliseconds spent applying entries since the last snapshot was captured or restored. A restart would need about as
-   * long to replay them.
-   */
-  replayMs = 0;
-  private busySince = 0;
+  private readonly timer: ApplyTimer;
   private target = 0;
   /** A persistent state machine has already applied the entries up to here; only the sessions replay them. */
   private machineApplied = 0;
@@ -82,13 +73,21 @@ export class Applier<C, R, Q, A> {
   private isFinishing = false;
   private readonly capturer: Capturer;
   private yieldsAt = 0;
-  private pausesAt = 0;
   /** After waiting for queries, the applier keeps readers out until this time; 0 when it has not waited. */
   private exclusiveUntil = 0;
   private clusterTime = 0;
 
   constructor(private readonly parts: ApplierParts<C, R, Q, A>) {
     this.capturer = new Capturer(parts);
+    this.timer = new ApplyTimer(parts.clock);
+  }
+
+  /**
+   * Milliseconds spent applying entries since the last snapshot was captured or restored. A restart would need about as
+   * long to replay them.
+   */
+  get replayMs(): number {
+    return this.timer.busyMs;
   }
 
   /** Sets the starting point: the applied index, and the state machine's `lastApplied`. */
@@ -112,6 +111,7 @@ export class Applier<C, R, Q, A> {
   applyTo(index: number): void {
     if (index <= this.target || this.isFinishing) return;
     this.target = index;
+    this.parts.proposals.window.committed(index);
     this.run();
   }
 
@@ -259,6 +259,7 @@ export class Applier<C, R, Q, A> {
     const since = clock.now();
     await applied.holdAfterQueries();
     this.exclusiveUntil = 2 * clock.now() - since;
+    this.timer.resume();
   }
 
   /** The next blocks of entries to apply. They come from the log cache, or from the disk if they were evicted. */
@@ -303,30 +304,14 @@ export class Applier<C, R, Q, A> {
     stateHashes.applying(block, first, last);
     const results: (R | Rejection)[] = [];
     this.parts.instrumentation.applying(block);
-    this.beginSlice();
+    this.timer.beginSlice();
     for (const entry of entries) {
       const result = this.applyEntry(entry);
-      if (isPromiseLike(result) || this.isOverdue()) return this.applyRest(block, entries, results, result);
+      if (isPromiseLike(result) || this.timer.isOverdue) return this.applyRest(block, entries, results, result);
       results.push(result);
     }
     this.done(block, entries, results);
     return undefined;
-  }
-
-  private beginSlice(): void {
-    this.busySince = this.parts.clock.now();
-    this.pausesAt = this.busySince + blockSliceMs;
-  }
-
-  /**
-   * Whether to pause within a block. Its entries can together take long enough to delay heartbeats, or fill the heap
-   * with their results.
-   */
-  private isOverdue(): boolean {
-    const now = this.parts.clock.now();
-    this.replayMs += now - this.busySince;
-    this.busySince = now;
-    return now >= this.pausesAt;
   }
 
   /**
@@ -360,14 +345,15 @@ export class Applier<C, R, Q, A> {
       if (isPromiseLike(next)) {
         applied.hold();
         results.push(await next);
-        this.busySince = clock.now();
+        this.timer.entryEnded('asynchronous');
         notify();
+        this.timer.resume();
       } else results.push(next);
       if (from + results.length === entries.length) break;
-      if (this.isOverdue()) {
+      if (this.timer.isOverdue) {
         notify();
         await new Promise<void>((resolve) => clock.defer(resolve));
-        this.beginSlice();
+        this.timer.beginSlice();
       }
       if (applied.hasQueries && !this.stopped) await this.waitForQueries();
       if (this.stopped) break;
@@ -386,7 +372,9 @@ export class Applier<C, R, Q, A> {
     instrumentation.applied(block, first, last);
     if (first > this.machineApplied) stateHashes.applied(entries.at(-1)!, results.at(-1));
     else stateHashes.startAt(last, true);
-    if (proposals.concerns(first, last, block.term)) proposals.applied(first, block.term, results);
+    const durationsMs = this.timer.takeDurations();
+    proposals.window.applied(last, durationsMs, this.timer.now);
+    if (proposals.concerns(first, last, block.term)) proposals.applied(first, block.term, results, durationsMs);
     if (this.exclusiveUntil > 0 && (last >= this.target || clock.now() >= this.exclusiveUntil)) this.exclusiveUntil = 0;
     if (this.exclusiveUntil > 0) applied.advanceHeld(last);
     else applied.advance(last);
@@ -396,11 +384,12 @@ export class Applier<C, R, Q, A> {
   private applyEntry(entry: LogEntry): R | Rejection | Promise<R | Rejection> {
     const { replayGuard, sessions } = this.parts;
     const result = this.runEntry(entry);
-    if (!replayGuard) return result;
     if (!isPromiseLike(result)) {
-      replayGuard.applied(entry, sessions);
+      replayGuard?.applied(entry, sessions);
+      this.timer.entryEnded('synchronous');
       return result;
     }
+    if (!replayGuard) return result;
     return result.then((value) => {
       replayGuard.applied(entry, sessions);
       return value;
@@ -445,7 +434,7 @@ export class Applier<C, R, Q, A> {
     runner.readWakeTime();
     this.parts.replayGuard?.restored();
     this.machineApplied = 0;
-    this.replayMs = 0;
+    this.timer.busyMs = 0;
     this.parts.stateHashes.startAt(snapshot.metadata.index);
     if (this.restore === snapshot) this.restore = null;
     const { index, clusterTime } = snapshot.metadata;
@@ -477,7 +466,7 @@ export class Applier<C, R, Q, A> {
           throw new RaftError('RAFT_SNAPSHOT_FAILED', 'the corrupt log is still being repaired: try again later');
         }
         const position = { index, term: log.termAt(index)!, clusterTime: this.clusterTime };
-        this.replayMs = 0;
+        this.timer.busyMs = 0;
         resolve(await (isCheckpoint ? this.checkpoint(position) : this.capturer.snapshot(position)));
       } catch (error) {
         reject(error);

@@ -29,6 +29,11 @@ export abstract class Call<T> {
     return this;
   }
 
+  /** 0 once the call has settled. */
+  get timeoutMs(): number {
+    return this.queue?.timeoutMs ?? 0;
+  }
+
   /** When the call was opened, by the monotonic clock; only known until it settles. */
   get openedAt(): number | undefined {
     return this.queue === null ? undefined : this.deadline - this.queue.timeoutMs;

@@ -10,6 +10,7 @@ import { leaderElsewhere } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import { Call } from '../loop/pending-calls.js';
 import { LongQueries } from './long-queries.js';
+import { noTurn, QueryTurns } from './query-turns.js';
 import type { ReadIndexes } from './read-index.js';
 import type { ReadSettings } from './read-options.js';
 
@@ -78,6 +79,7 @@ export class ReadCall<Q, A> extends Call<ReadResult<A>> implements IndexWaiter {
 /** Implements the consistency levels: how fresh the state must be before it is queried. */
 export class Consistencies {
   private readonly longQueries: LongQueries;
+  private readonly turns: QueryTurns;
 
   constructor(
     private readonly source: ReadSource,
@@ -88,6 +90,7 @@ export class Consistencies {
     private readonly barrier: (options: CallOptions) => Promise<number>,
   ) {
     this.longQueries = new LongQueries(source.clock);
+    this.turns = new QueryTurns(source);
   }
 
   /** Resolves the call with the query's result once the state is fresh enough. */
@@ -133,6 +136,17 @@ export class Consistencies {
   }
 
   ask<Q, A>(call: ReadCall<Q, A>): void {
+    if (this.turns.isUsedUp) {
+      call.stage = 'turn';
+      this.turns.wait(call);
+      return;
+    }
+    const startedAt = this.source.clock.now();
+    this.query(call);
+    this.turns.ran(startedAt);
+  }
+
+  private query<Q, A>(call: ReadCall<Q, A>): void {
     const { calls, applied } = this.source;
     const index = applied.current;
     const { gate } = call.options;
@@ -271,13 +285,7 @@ function lateBecause(stage: ReadCall<never, never>['stage'], leader: string | nu
         'the entries that the read depends on were not applied here before its deadline; this node is behind',
       );
     case 'turn':
-      return new RaftError(
-        'RAFT_OVERLOADED',
-        'the read waited behind large answers until its deadline; try again later',
-        {
-          details: { retryAfterMs: 1_000 },
-        },
-      );
+      return noTurn();
     case 'answer':
       return lateRead('the state machine did not respond before the deadline of the read');
   }

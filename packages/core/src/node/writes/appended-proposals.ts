@@ -13,6 +13,8 @@ export interface Batch<R> {
   readonly bytes: number;
   /** When the calls are abandoned because their leader is gone; Infinity while it is the leader. */
   giveUpAt: number;
+  /** All of its calls had settled at the last sweep. */
+  hasNoCallers?: true;
 }
 
 function lastIndexOf<R>({ firstIndex, calls }: Batch<R>): number {
@@ -23,6 +25,10 @@ export function bytesOf(parts: readonly { readonly bytes: number }[]): number {
   let sum = 0;
   for (const { bytes } of parts) sum += bytes;
   return sum;
+}
+
+function uncount<R>(calls: readonly ApplyCall<R>[]): void {
+  for (const call of calls) call.setUnapplied(false);
 }
 
 function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
@@ -55,15 +61,20 @@ export class AppendedProposals<R> {
   add(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
     const batch = { firstIndex, term, calls, bytes: bytesOf(calls), giveUpAt: Number.POSITIVE_INFINITY };
     this.bytes += batch.bytes;
+    for (const call of calls) call.setUnapplied(true);
     let at = this.all.length;
     // The leader's responses may arrive out of order.
     while (at > 0 && isBefore(batch, this.all[at - 1]!)) at--;
     this.all.splice(at, 0, batch);
   }
 
-  /** Drops the batches whose calls have all settled. */
+  /**
+   * Notes the batches whose calls have all settled. Ordinary ones still fill the node's window, which bounds their number.
+   * Urgent ones are dropped.
+   */
   sweep(): void {
-    this.keep(this.all.filter(({ calls }) => calls.some(({ settled }) => !settled)));
+    for (const batch of this.all) if (batch.calls.every(({ settled }) => settled)) batch.hasNoCallers = true;
+    this.keep(this.all.filter(({ hasNoCallers, calls }) => hasNoCallers !== true || calls[0]?.isUrgent === false));
   }
 
   private keep(batches: Batch<R>[]): void {
@@ -85,6 +96,7 @@ export class AppendedProposals<R> {
     const isOver = ({ giveUpAt }: Batch<R>): boolean => giveUpAt <= now;
     const over = this.all.filter(isOver);
     if (over.length > 0) this.keep(this.all.filter((batch) => !isOver(batch)));
+    for (const { calls } of over) uncount(calls);
     return over.flatMap(({ calls }) => calls);
   }
 
@@ -95,8 +107,8 @@ export class AppendedProposals<R> {
     return next.term < term || (next.firstIndex <= last && lastIndexOf(next) >= first);
   }
 
-  /** The entries from `first` on, all of `term`, are applied with these results. */
-  applied(first: number, term: number, results: readonly (R | Rejection)[]): void {
+  /** The entries from `first` on, all of `term`, are applied with these results, and took these times. */
+  applied(first: number, term: number, results: readonly (R | Rejection)[], durationsMs: readonly number[] = []): void {
     const last = first + results.length - 1;
     let done = 0;
     for (; done < this.all.length; done++) {
@@ -104,16 +116,23 @@ export class AppendedProposals<R> {
       if (batch.term > term || (batch.term === term && batch.firstIndex > last)) break;
       // Terms never decrease along the log, so no entry of an older term can follow.
       if (batch.term < term) this.overwritten(batch, term);
-      else this.settle(batch, first, results);
+      else this.settle(batch, first, results, durationsMs);
       if (batch.term === term && lastIndexOf(batch) > last) break;
     }
     if (done === 0) return;
-    const bytes = bytesOf(this.all.splice(0, done));
+    const ended = this.all.splice(0, done);
+    for (const { calls } of ended) uncount(calls);
+    const bytes = bytesOf(ended);
     this.bytes -= bytes;
     this.appliedBytes += bytes;
   }
 
-  private settle({ firstIndex, term, calls }: Batch<R>, first: number, results: readonly (R | Rejection)[]): void {
+  private settle(
+    { firstIndex, term, calls }: Batch<R>,
+    first: number,
+    results: readonly (R | Rejection)[],
+    durationsMs: readonly number[],
+  ): void {
     const from = Math.max(first, firstIndex);
     const to = Math.min(first + results.length, firstIndex + calls.length) - 1;
     const openedAt = calls[from - firstIndex]?.openedAt;
@@ -121,6 +140,9 @@ export class AppendedProposals<R> {
     for (let index = from; index <= to; index++) {
       const call = calls[index - firstIndex]!;
       const result = results[index - first]!;
+      call.setUnapplied(false);
+      // A duplicate costs nothing, whatever its kind does.
+      if (!call.isInDoubt) call.cost?.add(durationsMs[index - first] ?? 0);
       if (result instanceof Rejection) this.calls.reject(call, result.error);
       else this.calls.resolve(call, { value: result, index, term });
     }
@@ -141,7 +163,9 @@ export class AppendedProposals<R> {
     const rest: Batch<R>[] = [];
     for (const batch of this.all) {
       const count = Math.max(0, index + 1 - batch.firstIndex);
-      for (const call of batch.calls.slice(0, count)) this.lose(call, error);
+      const replaced = batch.calls.slice(0, count);
+      uncount(replaced);
+      for (const call of replaced) this.lose(call, error);
       // Keep only the remaining calls, so that none is reported as lost twice.
       if (count === 0) rest.push(batch);
       else if (count < batch.calls.length) {

@@ -5,6 +5,7 @@ import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 import { shownNumber } from '../../contracts/shown.js';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
+import type { ApplyCost } from './apply-cost.js';
 
 /** One pending `apply`: both the call and the proposal, so that an entry needs no extra object. */
 export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
@@ -19,6 +20,11 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   proposed = false;
   /** The outcome of an earlier attempt is unknown: it may still commit, whatever happens to this one. */
   uncertain = false;
+  /** A client has sent the command before, perhaps to another node, so it may have been applied. */
+  isRetry = false;
+  /** What commands of its kind cost; null for an urgent one, which no window holds back. */
+  cost: ApplyCost | null = null;
+  private isCounted = false;
   /** See `ApplyOptions.urgent`. */
   isUrgent = false;
   /** This call's position in the order of this node's calls. */
@@ -48,6 +54,18 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
 
   override release(): void {
     this.data = nothing;
+  }
+
+  /** Whether an earlier attempt may have been applied. */
+  get isInDoubt(): boolean {
+    return this.uncertain || this.isRetry;
+  }
+
+  /** Sets whether the command counts as work in the log. It does until it is applied or lost, even if its caller leaves. */
+  setUnapplied(isUnapplied: boolean): void {
+    if (this.cost === null || isUnapplied === this.isCounted) return;
+    this.isCounted = isUnapplied;
+    this.cost.unapplied += isUnapplied ? 1 : -1;
   }
 
   /** Whether a lost proposal may be sent again in `term`: a session deduplicates it, and it is not tied to another leader. */

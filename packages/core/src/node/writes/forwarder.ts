@@ -49,9 +49,14 @@ export class Forwarder<R> {
     const sent = { id, leader, term, calls, bytes: bytesOf(calls), sentAt: clock.now() };
     this.pending = { ...sent, probeId: 0, mayBeLost: false, giveUpAt: Number.POSITIVE_INFINITY };
     this.probeLater();
-    const fence = calls.find((call) => call.fence !== undefined)?.fence ?? 0;
+    const fence = calls.length === 0 ? probeTerm : (calls.find((call) => call.fence !== undefined)?.fence ?? 0);
     const commands = calls.map(({ data, trace, type }) => ({ data, trace, session: type === EntryType.session }));
     transport.send(leader, { type: 'proposeRequest', id, term: fence, commands });
+  }
+
+  /** Holds the lane until the leader has responded to an empty batch, or is given up. */
+  checkLeader(leader: string, term: number): void {
+    this.send(leader, term, []);
   }
 
   /** The batch that this response is for, which is then no longer pending; null for any other response. */

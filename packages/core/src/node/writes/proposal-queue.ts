@@ -3,10 +3,17 @@ import type { RaftError } from '../../contracts/errors.js';
 import { fenced } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { ApplyCall } from './apply-call.js';
+import type { ApplyCost } from './apply-cost.js';
 
 export interface QueueLimits {
   readonly replicationBatchSize: number;
   readonly maxBatchDelayMs: number;
+}
+
+/** A limit of the time that the state machine needs for a batch. */
+export interface WorkLimit {
+  readonly maxMs: number;
+  msOf(cost: ApplyCost): number;
 }
 
 /** The most commands in one batch: the limit of the wire protocol for a forwarded one. */
@@ -46,6 +53,10 @@ export class ProposalQueue<R> {
   /** Includes calls that have timed out, until the next `sweep`. */
   get all(): readonly ApplyCall<R>[] {
     return this.waiting;
+  }
+
+  get first(): ApplyCall<R> | undefined {
+    return this.waiting.find((call) => !call.settled);
   }
 
   /** Adds a new call, or puts one back at its place. */
@@ -88,13 +99,13 @@ export class ProposalQueue<R> {
   }
 
   /**
-   * Takes the next batch for `term`: at least one command, and no more than fit into `maxBytes`. A non-leader leaves it to the
-   * leader to reject commands that are fenced to a later term.
+   * Takes the next batch for `term`: at least one command, and no more than fit into `maxBytes` and `work`. A non-leader
+   * leaves it to the leader to reject commands that are fenced to a later term.
    */
-  take(term: number, leads: boolean, maxBytes: number): readonly ApplyCall<R>[] {
+  take(term: number, leads: boolean, maxBytes: number, work?: WorkLimit): readonly ApplyCall<R>[] {
     if (this.isOutOfOrder) this.sweep();
     const { waiting } = this;
-    const end = this.batchEnd(term, maxBytes);
+    const end = this.batchEnd(term, maxBytes, work);
     const taken = end === waiting.length ? waiting : waiting.slice(0, end);
     this.waiting = taken === waiting ? [] : waiting.slice(end);
     this.checked = Math.max(0, this.checked - end);
@@ -112,15 +123,18 @@ export class ProposalQueue<R> {
    * Where the next batch ends. A forwarded batch can require only one term, so it ends before a command that requires
    * another.
    */
-  private batchEnd(term: number, maxBytes: number): number {
+  private batchEnd(term: number, maxBytes: number, work: WorkLimit | undefined): number {
     const { waiting } = this;
     const most = Math.min(waiting.length, this.limits.replicationBatchSize, maxCommands);
     const fence = waiting[0]?.fence ?? term;
     let bytes = 0;
+    let roomMs = work?.maxMs ?? Number.POSITIVE_INFINITY;
     for (let end = 0; end < most; end++) {
       const call = waiting[end]!;
       bytes += carriedBytes(call);
       if (end > 0 && (bytes > maxBytes || (call.fence ?? term) !== fence)) return end;
+      if (work !== undefined && call.cost !== null && !call.settled) roomMs -= work.msOf(call.cost);
+      if (roomMs <= 0) return end + 1;
     }
     return most;
   }

@@ -8,13 +8,14 @@ import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } fr
 import type { ContextWith } from '../shared/shared-parts.js';
 import { AppendedProposals, type Batch } from './appended-proposals.js';
 import { type ApplyCall, unsettled } from './apply-call.js';
-import { Backlog } from './backlog.js';
 import { commandBytes, maxUrgentBytes, smallBatchBytes } from './commands.js';
 import { type Forwarded, Forwarder } from './forwarder.js';
-import { ProposalQueue } from './proposal-queue.js';
+import { LoadShedder } from './load-shedder.js';
+import { ProposalQueue, type WorkLimit } from './proposal-queue.js';
 import { StagingBuffer } from './staging-buffer.js';
 import { UrgentBatchLimit } from './urgent-batch-limit.js';
 import type { VersionGate } from './version-gate.js';
+import { WorkWindow } from './work-window.js';
 
 export type ProposalsParts = ContextWith<
   'driver' | 'calls' | 'ids' | 'proposalMetrics' | 'memory' | 'capabilities' | 'disk'
@@ -29,11 +30,6 @@ interface Lane<R> {
   readonly forwarder: Forwarder<R>;
 }
 
-/**
- * A new call is rejected if its expected wait in the queue exceeds both `ms` and this `share` of its timeout, or
- * exceeds the whole timeout.
- */
-const longWait = { ms: 5_000, share: 1 / 6 };
 /** Urgent calls may exceed `maxPendingProposals` by this factor. */
 const urgentReserve = 1.1;
 
@@ -53,11 +49,12 @@ export class Proposals<R> {
    * it was forwarded, which pins the buffer against reuse.
    */
   readonly staging = new StagingBuffer();
+  readonly window: WorkWindow;
   private readonly ordinary: Lane<R>;
   private readonly urgent: Lane<R>;
   private readonly lanes: readonly Lane<R>[];
   private readonly logged: AppendedProposals<R>;
-  private readonly backlog = new Backlog();
+  private readonly shedder: LoadShedder<R>;
   private lastPosition = 0;
   /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
@@ -87,6 +84,8 @@ export class Proposals<R> {
     this.urgent = lane();
     this.lanes = [this.urgent, this.ordinary];
     this.logged = new AppendedProposals(calls, proposalMetrics, (call, error) => this.lose(call, error));
+    this.window = new WorkWindow(parts);
+    this.shedder = new LoadShedder(calls, this.ordinary.queue, this.window);
   }
 
   private get forwarded(): readonly Forwarded<R>[] {
@@ -111,6 +110,10 @@ export class Proposals<R> {
     return this.parts.options.maxInflightBytes / 4;
   }
 
+  private get roomBytes(): number {
+    return Math.max(0, this.windowBytes - this.logged.bytes);
+  }
+
   /** Calls that have not settled. */
   get pending(): number {
     const lists = [...this.lanes.map(({ queue }) => queue.all), ...this.taken.map(({ calls }) => calls)];
@@ -132,6 +135,7 @@ export class Proposals<R> {
     }
     if (!calls.open(call, timeoutMs, options?.signal)) return;
     call.position = ++this.lastPosition;
+    if (!call.isUrgent) call.cost = this.window.costs.of(call.needs);
     if (gate?.holds(call) === true) this.staging.pin();
     else this.enqueue(call);
   }
@@ -142,15 +146,14 @@ export class Proposals<R> {
   }
 
   /** Why there is no room for another call; null when there is. */
-  private overload({ bytes, isUrgent }: ApplyCall<R>, timeoutMs: number): RaftError | null {
+  private overload({ bytes, isUrgent, isRetry }: ApplyCall<R>, timeoutMs: number): RaftError | null {
     const { memory, options } = this.parts;
     const { maxPendingProposals, heartbeatIntervalMs } = options;
     if (this.hasReached(maxPendingProposals * (isUrgent ? urgentReserve : 1) - this.gated)) {
       return overloaded(`${maxPendingProposals} commands of this node are pending`, heartbeatIntervalMs);
     }
     if (!memory.admits(bytes, isUrgent)) return overloaded(memoryIsShort, heartbeatIntervalMs);
-    const waitMs = isUrgent ? 0 : this.backlog.waitMs(this.ordinary.queue.bytes);
-    return waitMs > Math.min(timeoutMs, Math.max(longWait.ms, timeoutMs * longWait.share)) ? tooLate(waitMs) : null;
+    return isUrgent || isRetry ? null : this.shedder.rejection(timeoutMs, this.roomBytes);
   }
 
   /** Whether this many calls are pending. */
@@ -158,57 +161,39 @@ export class Proposals<R> {
     if (this.queued + this.inFlight < limit) return false;
     this.sweep();
     this.inFlight = 0;
-    for (const { calls } of this.taken) this.inFlight += calls.length;
+    for (const batch of this.taken) if (!('hasNoCallers' in batch)) this.inFlight += batch.calls.length;
     return this.queued + this.inFlight >= limit;
   }
 
-  /** Drops the calls that have timed out, and rejects those that would miss their deadlines. */
+  /** Drops the calls that have timed out. */
   private sweep(): void {
     const { clock, options } = this.parts;
     const now = clock.now();
     if (now < this.sweepAt) return;
     this.sweepAt = now + options.heartbeatIntervalMs;
-    this.shed(now);
     for (const { queue } of this.lanes) queue.sweep();
     this.logged.sweep();
   }
 
-  /**
-   * Rejects the queued calls that would miss their deadlines. A burst is admitted before the rate of applies is known,
-   * and its last callers should not wait only to time out.
-   */
-  private shed(now: number): void {
-    let bytesAhead = 0;
-    let error: RaftError | undefined;
-    for (const call of this.ordinary.queue.all) {
-      if (call.settled) continue;
-      const waitMs = this.backlog.waitMs(bytesAhead);
-      if (waitMs === 0 || now + waitMs <= call.deadline || call.uncertain) bytesAhead += call.bytes;
-      else {
-        error ??= tooLate(waitMs);
-        this.parts.calls.reject(call, error);
-      }
-    }
-  }
-
   /** Proposes or forwards the queued commands. While a write is in flight, the next batch accumulates. */
   feed(time: Time): void {
+    if (this.ordinary.queue.all.length === 0) this.window.isFull = false;
     if (this.queued === 0) return;
     const { replica } = this.parts;
+    const { backlog } = this.shedder;
+    if (replica.leader !== null) this.shedder.shed(time.now, this.roomBytes);
     if (replica.leadership === null) this.feedLeader(time);
     else if (!replica.writes.writing) this.feedLog(time);
-    if (this.ordinary.queue.all.length === 0 || replica.leader === null) {
-      this.backlog.reset();
-      return;
-    }
-    this.backlog.sample(time.now, this.logged.appliedBytes, this.windowBytes);
-    if (this.backlog.waitMs(1) > 0) this.sweep();
+    if (this.ordinary.queue.all.length === 0 || replica.leader === null) backlog.reset();
+    else backlog.sample(time.now, this.logged.appliedBytes, this.windowBytes);
   }
 
   private feedLog(time: Time): void {
     const { maxUncommittedBytes } = this.parts.options;
-    this.propose(this.take(this.urgent, maxUncommittedBytes), time);
-    if (!this.ordinary.queue.gathers(time.now)) this.propose(this.take(this.ordinary, maxUncommittedBytes), time);
+    this.propose(this.take(this.urgent, maxUncommittedBytes, time), time);
+    if (!this.ordinary.queue.gathers(time.now)) {
+      this.propose(this.take(this.ordinary, maxUncommittedBytes, time), time);
+    }
     if (this.queued === 0) this.staging.rewind();
   }
 
@@ -221,7 +206,7 @@ export class Proposals<R> {
       lane.queue.rejectLocal(notLeader);
       if (leader === null || time.now < this.holdUntil) continue;
       const laneBytes = lane === this.urgent ? this.urgentLimit.bytesAt(time.now) : maxBytes;
-      const calls = this.take(lane, Math.min(maxBytes, laneBytes));
+      const calls = this.take(lane, Math.min(maxBytes, laneBytes), time);
       if (calls.length === 0) continue;
       this.staging.pin();
       lane.forwarder.send(leader, term, calls);
@@ -229,19 +214,35 @@ export class Proposals<R> {
   }
 
   /** The next batch of a lane; empty while it has to wait. */
-  private take(lane: Lane<R>, maxBytes: number): readonly ApplyCall<R>[] {
+  private take(lane: Lane<R>, maxBytes: number, time: Time): readonly ApplyCall<R>[] {
     const { term, leadership } = this.parts.replica;
     const { queue, forwarder } = lane;
     if (queue.all.length === 0 || forwarder.pending !== null) return none;
-    const room = lane === this.urgent ? maxBytes : this.windowBytes - this.logged.bytes;
+    const room = lane === this.urgent ? maxBytes : this.roomBytes;
     if (room <= 0 || (lane === this.ordinary && this.logged.mayRepeatIn(term))) return none;
+    const work = lane === this.urgent ? undefined : this.workRoom(time);
+    if (work === null) return none;
     let calls: readonly ApplyCall<R>[];
     // If every call of a batch was dropped, take the next batch. An empty batch causes no further flush, so the
     // remaining calls would be stuck.
-    do calls = this.receivable(queue.take(term, leadership !== null, Math.min(room, maxBytes)));
+    do calls = this.receivable(queue.take(term, leadership !== null, Math.min(room, maxBytes), work));
     while (calls.length === 0 && queue.all.length > 0);
     this.inFlight += calls.length;
     return calls;
+  }
+
+  /** How much work the next ordinary batch may hold; null while it has to wait. */
+  private workRoom({ now }: Time): WorkLimit | null {
+    const { leader, leadership, term } = this.parts.replica;
+    const { queue, forwarder } = this.ordinary;
+    const { first } = queue;
+    const wasFull = this.window.isFull;
+    const room = this.window.room(first?.timeoutMs ?? 0, now);
+    const hasReopened = wasFull && room !== null;
+    if (!hasReopened || leadership !== null || first?.isRepeatableIn(term) !== false) return room;
+    // The leader may have died while the commands waited. Sent to it, those without a session would have an unknown outcome.
+    forwarder.checkLeader(leader!, term);
+    return null;
   }
 
   /**
@@ -258,16 +259,17 @@ export class Proposals<R> {
     if (calls.length === 0) return;
     const { replica, options } = this.parts;
     const outcome = replica.propose(calls, time);
-    if (outcome.accepted) this.track(outcome.firstIndex, outcome.term, calls);
+    if (outcome.accepted) this.track(outcome.firstIndex, outcome.term, calls, time.now);
     // Leadership is being transferred, or has just ended: the commands go to the next leader.
     else if (outcome.reason !== 'overloaded') this.requeue(calls);
     else this.rejectBatch(calls, overloaded('too many bytes are not committed yet', options.heartbeatIntervalMs));
   }
 
-  private track(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
+  private track(firstIndex: number, term: number, calls: readonly ApplyCall<R>[], takenAt: number): void {
     for (const call of calls) call.proposed = true;
     this.parts.proposalMetrics.accepted(calls.length);
     this.logged.add(firstIndex, term, calls);
+    this.window.appended(firstIndex + calls.length - 1, takenAt);
   }
 
   /** The leader has accepted or rejected a forwarded batch. `appliedIndex` is this node's. */
@@ -277,13 +279,14 @@ export class Proposals<R> {
     const { replica, proposalMetrics } = this.parts;
     const { calls, sentAt } = forwarded;
     this.resume();
+    if (calls.length === 0) return;
     if (error !== '') {
       this.refused(forwarded, RaftError.fromJSON(JSON.parse(error) as RaftErrorJson));
       return;
     }
     if (calls[0]?.isUrgent === true) this.urgentLimit.accepted(sentAt);
     proposalMetrics.forwarded(calls, { leader: from, firstIndex, term, sentAt });
-    this.track(firstIndex, term, calls);
+    this.track(firstIndex, term, calls, sentAt);
     // The entries were applied before the response arrived, so their results are gone.
     if (firstIndex <= appliedIndex) this.skipped(appliedIndex);
     // The responding leader has been replaced, and may not know it.
@@ -383,7 +386,8 @@ export class Proposals<R> {
    */
   leaderChanged(leader: string | null, term: number): void {
     this.holdUntil = 0;
-    this.backlog.reset();
+    this.shedder.backlog.reset();
+    this.window.leaderChanged();
     this.resume();
     const isCurrent = (batch: { readonly term: number }): boolean => leader !== null && batch.term === term;
     for (const batch of this.logged.batches) if (isCurrent(batch)) batch.giveUpAt = Number.POSITIVE_INFINITY;
@@ -429,9 +433,9 @@ export class Proposals<R> {
     );
   }
 
-  /** The entries from `first` on, all of `term`, are applied with these results. */
-  applied(first: number, term: number, results: readonly (R | Rejection)[]): void {
-    this.logged.applied(first, term, results);
+  /** The entries from `first` on, all of `term`, are applied with these results, and took these times. */
+  applied(first: number, term: number, results: readonly (R | Rejection)[], durationsMs: readonly number[]): void {
+    this.logged.applied(first, term, results, durationsMs);
     this.resume();
     if (!this.awaitsFormerLeader(term)) return;
     // An entry of a later term was applied, so a former leader's response will come shortly or never. Wait briefly for
@@ -450,8 +454,3 @@ export class Proposals<R> {
 }
 
 const none: readonly never[] = [];
-
-function tooLate(waitMs: number): RaftError {
-  const why = `commands arrive faster than the cluster applies them, and it would wait for ${Math.round(waitMs)} ms`;
-  return overloaded(why, Math.min(longWait.ms, Math.ceil(waitMs / 4)));
-}

@@ -213,6 +213,8 @@ export class SessionCalls<C, R> {
     // feature level, which rules out a downgrade to older releases.
     const keepsEvicted = runtime.sessions.shouldKeepEvicted && runtime.capabilities.use(FeatureLevel.sessionTombstones);
     const { id, holder, acknowledged, inOrder = false } = first;
+    // `@raft/client` asks for the order only when it sends a command again.
+    const isRetry = inOrder && isGeneratedId(id);
     const ended: Ended[] = [];
     const report = (): void => {
       const all = ended.splice(0);
@@ -250,6 +252,7 @@ export class SessionCalls<C, R> {
       );
       call.type = EntryType.session;
       call.needs = needs;
+      call.isRetry = isRetry;
       runtime.proposals.add(call, options, timeoutMs, runtime.versionGate);
     };
   }

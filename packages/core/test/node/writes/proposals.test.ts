@@ -42,7 +42,14 @@ class Follower {
     const wake = (): void => {
       this.woken = true;
     };
-    const replica = { id: 'f', leader: 'l', leadership: null, term: 4 } as unknown as Replica;
+    const replica = {
+      id: 'f',
+      leader: 'l',
+      leadership: null,
+      term: 4,
+      log: { lastIndex: 0 },
+      configuration: { members: [] },
+    } as unknown as Replica;
     const parts = { replica, transport, ids, proposalMetrics, memory, capabilities, disk };
     this.proposals = new Proposals(
       contextWith({ ...parts, calls: new Calls(clock), options: limits, driver: { wake } }),

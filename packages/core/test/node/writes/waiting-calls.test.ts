@@ -211,7 +211,14 @@ describe('commands that are in a log', () => {
       maxAppendBytes: 1_000,
     };
     const ids = new RequestIds(() => 0);
-    const replica = { id: 'f', leader: 'l', leadership: null, term: 4 };
+    const replica = {
+      id: 'f',
+      leader: 'l',
+      leadership: null,
+      term: 4,
+      log: { lastIndex: 0 },
+      configuration: { members: [] },
+    };
     const parts = { replica, calls, transport, ids, proposalMetrics, capabilities, disk };
     const options = { ...limits, maxInflightBytes: 4_000 };
     const proposals = new Proposals<number>(

@@ -1,0 +1,87 @@
+import { RaftError } from '@raft/core';
+import { realNow } from '@raft/wire/client';
+import type { RequestChannel } from './channel.js';
+import type { Call } from './pending.js';
+import type { CallQueue } from './queue.js';
+
+/** How often the whole queue is checked. */
+const checkMs = 100;
+const maxMarginMs = 1_000;
+
+/**
+ * Rejects the calls that wait behind a full window and could no longer finish in time. The rule is the node's: a call has used
+ * half of its timeout, and has less time left than responses take, with a margin.
+ */
+export class LoadShedder {
+  /** The shorter of the last two response times, so that one pause does not count. */
+  #tripMs = 0;
+  #lastTripMs = 0;
+  /** The attempt that is being timed; 0 if there is none. */
+  #timedId = 0;
+  #timedSince = 0;
+  #isFull = false;
+  #hasProgress = false;
+  #checkAt = 0;
+  readonly #channel: RequestChannel;
+  readonly #queue: CallQueue<Call>;
+
+  constructor(channel: RequestChannel, queue: CallQueue<Call>) {
+    this.#channel = channel;
+    this.#queue = queue;
+  }
+
+  /** The timeout to send. For a call that has waited, the node must know how little time is left. */
+  timeoutOf(call: Call, now: number): number {
+    return this.#isFull || call.isInDoubt ? call.leftMsAt(now) : call.timeoutMs;
+  }
+
+  /** The window has taken all that it can. `lastId` is the last attempt that it took now, or 0. */
+  sent(lastId: number, now: number): void {
+    this.#isFull = this.#queue.first !== undefined;
+    if (this.#timedId !== 0) return;
+    this.#timedId = lastId;
+    this.#timedSince = now;
+  }
+
+  answered(id: number): void {
+    this.#hasProgress = true;
+    if (id !== this.#timedId) return;
+    const ms = realNow() - this.#timedSince;
+    this.#tripMs = Math.min(ms, this.#lastTripMs);
+    this.#lastTripMs = ms;
+    this.#timedId = 0;
+  }
+
+  /** The attempts in flight were given up. */
+  rewound(): void {
+    this.#timedId = 0;
+    this.#isFull = false;
+  }
+
+  /** Checks the calls that are sent next, and now and then all of them. A node that responds to nothing is not overloaded. */
+  shed(now: number): void {
+    if (!this.#isFull || !this.#hasProgress) return;
+    this.#hasProgress = false;
+    const needsMs = this.#tripMs + Math.min(this.#tripMs, maxMarginMs) + checkMs;
+    let error: RaftError | undefined;
+    const rejects = (call: Call | undefined): boolean => {
+      if (call === undefined || call.isInDoubt || call.isUrgent) return false;
+      if (call.deadline.real - now >= Math.min(needsMs, call.timeoutMs / 2)) return false;
+      error ??= tooLate(Math.ceil(Math.min(needsMs, 5_000)));
+      this.#channel.pending.reject(call, error);
+      return true;
+    };
+    while (rejects(this.#queue.first)) {
+      // A rejected call leaves the queue.
+    }
+    if (now < this.#checkAt) return;
+    this.#checkAt = now + checkMs;
+    for (const call of this.#queue.all) rejects(call);
+  }
+}
+
+function tooLate(retryAfterMs: number): RaftError {
+  const why = 'calls arrive faster than the cluster serves them, and this one could not finish in time';
+  const message = `${why}; nothing happened, try again after ${retryAfterMs} ms`;
+  return new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs } });
+}

@@ -1,0 +1,48 @@
+import type { Clock } from '../../contracts/clock.js';
+
+/** How long the entries of one block may block the event loop. A pause within a block costs more than one between two. */
+const blockSliceMs = 20;
+
+/** Times the entries that the applier runs, with one reading of the clock for each. */
+export class ApplyTimer {
+  /** The time that entries have blocked the event loop, since it was last set to 0. */
+  busyMs = 0;
+  /** When the last entry ended, or the current one began. */
+  now = 0;
+  #pausesAt = 0;
+  #durationsMs: number[] = [];
+
+  constructor(private readonly clock: Clock) {}
+
+  /**
+   * Whether to pause within a block. Its entries can together take long enough to delay heartbeats, or fill the heap
+   * with their results.
+   */
+  get isOverdue(): boolean {
+    return this.now >= this.#pausesAt;
+  }
+
+  beginSlice(): void {
+    this.resume();
+    this.#pausesAt = this.now + blockSliceMs;
+  }
+
+  /** The time since the last entry belongs to none. */
+  resume(): void {
+    this.now = this.clock.now();
+  }
+
+  entryEnded(kind: 'synchronous' | 'asynchronous'): void {
+    const startedAt = this.now;
+    this.now = this.clock.now();
+    this.#durationsMs.push(this.now - startedAt);
+    if (kind === 'synchronous') this.busyMs += this.now - startedAt;
+  }
+
+  /** How long each entry took since the last call. */
+  takeDurations(): readonly number[] {
+    const durationsMs = this.#durationsMs;
+    this.#durationsMs = [];
+    return durationsMs;
+  }
+}

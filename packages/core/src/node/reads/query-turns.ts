@@ -1,0 +1,65 @@
+import { RaftError } from '../../contracts/errors.js';
+import type { IndexWaiter } from '../loop/applied-index.js';
+import type { Call } from '../loop/pending-calls.js';
+import { isTooLate, neededMs } from '../loop/too-late.js';
+import type { ContextWith } from '../shared/shared-parts.js';
+
+type Read = Call<never> & IndexWaiter;
+
+/** How long queries in a row may block the event loop. */
+const sliceMs = 20;
+/** A query that begins this long after the last one has ended begins a new slice. */
+const gapMs = 5;
+
+/**
+ * Spreads synchronous queries over event-loop iterations. All reads that wait for one index are due together, and a flood
+ * of them would otherwise hold up the heartbeats.
+ */
+export class QueryTurns {
+  #spentMs = 0;
+  #endedAt = 0;
+  #waiting: Read[] = [];
+
+  constructor(private readonly parts: ContextWith<'calls' | 'applied'>) {}
+
+  get isUsedUp(): boolean {
+    return this.#spentMs >= sliceMs;
+  }
+
+  wait(read: Read): void {
+    this.#waiting.push(read);
+  }
+
+  /** A query that began at `startedAt` has returned. */
+  ran(startedAt: number): void {
+    const { clock } = this.parts;
+    if (this.isUsedUp) return;
+    if (startedAt - this.#endedAt > gapMs) this.#spentMs = 0;
+    this.#endedAt = clock.now();
+    this.#spentMs += this.#endedAt - startedAt;
+    if (this.isUsedUp) clock.defer(() => this.#nextSlice());
+  }
+
+  /** Continues the reads on the current state, which is at least as fresh. Those that get no turn come back in order. */
+  #nextSlice(): void {
+    const { clock, calls, applied } = this.parts;
+    const waiting = this.#waiting;
+    const now = clock.now();
+    const needsMs = neededMs(this.#spentMs);
+    let error: RaftError | undefined;
+    this.#waiting = [];
+    this.#spentMs = 0;
+    for (const read of waiting) {
+      if (read.settled) continue;
+      if (isTooLate(read, now, needsMs)) {
+        error ??= noTurn();
+        calls.reject(read, error);
+      } else applied.add(0, read);
+    }
+  }
+}
+
+export function noTurn(): RaftError {
+  const message = 'the read waited too long behind other queries or large answers; try again later';
+  return new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 1_000 } });
+}

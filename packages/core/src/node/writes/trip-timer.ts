@@ -1,0 +1,36 @@
+/**
+ * Measures how long commands take to get somewhere, such as to the state machine. It times one entry at a time, and
+ * reports the shorter of the last two times, so that one pause or failover does not count.
+ */
+export class TripTimer {
+  /** 0 before the second trip has ended. */
+  ms = 0;
+  /** The last trip alone. */
+  lastMs = 0;
+  /** When the trip in progress began; Infinity if there is none. */
+  startedAt = Number.POSITIVE_INFINITY;
+  #index = Number.POSITIVE_INFINITY;
+  #endedAt = Number.NEGATIVE_INFINITY;
+
+  /** Times the entry at `index`, unless its trip overlaps another that is timed. */
+  start(index: number, startedAt: number): void {
+    if (this.#index !== Number.POSITIVE_INFINITY || startedAt < this.#endedAt) return;
+    this.#index = index;
+    this.startedAt = startedAt;
+  }
+
+  /** The entries up to `index` have arrived. */
+  reached(index: number, now: number): void {
+    if (index < this.#index) return;
+    const ms = now - this.startedAt;
+    this.ms = Math.min(ms, this.lastMs);
+    this.lastMs = ms;
+    this.#endedAt = now;
+    this.cancel();
+  }
+
+  cancel(): void {
+    this.#index = Number.POSITIVE_INFINITY;
+    this.startedAt = Number.POSITIVE_INFINITY;
+  }
+}

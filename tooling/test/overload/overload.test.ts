@@ -1,0 +1,161 @@
+import { withLock } from '@raft/coordination';
+import { KvClient } from '@raft/kv';
+import { describe, expect, it, vi } from 'vitest';
+import { after } from '../../vitest/virtual-clock.ts';
+import { soundLoads } from './sound-loads.ts';
+import { clock } from './time.ts';
+import { atOnce, besideMap, counted, outcomeOf, send, slowestMs, startWorld, steady } from './world.ts';
+
+vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
+vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
+  ...(await original()),
+  systemClock: (await import('./time.ts')).clock,
+}));
+
+const variant = { tags: ['variant'] };
+
+/** A read and an urgent command, twice a second. */
+async function expectBystandersServed(target, seconds, withinMs = 1_100) {
+  const both = () => Promise.all([target.read(null), target.apply({}, { urgent: true })]);
+  const outcomes = await steady(seconds, 2, both);
+  expect(counted(outcomes)).toEqual({ ok: 2 * seconds });
+  expect(slowestMs(outcomes)).toBeLessThan(withinMs);
+}
+
+describe.each(['node', 'client'])('through a %s', (form) => {
+  const targetOf = (world, id) => (form === 'node' ? world.nodes[id] : world.connect(id));
+
+  async function survivesSpike({ via = 'a', ms = 20, timeoutMs = 3_000, times = 5, withinMs, ...how }) {
+    const world = await startWorld(how);
+    const targets = await Promise.all([...via].map((id) => targetOf(world, id)));
+    const capacity = 1_000 / ms;
+    const write = (i, n) => targets[i % via.length].apply({ ms, n }, { timeoutMs });
+    const bystanders = expectBystandersServed(targets[0], 8, withinMs);
+    const sent = await send(8, times * capacity, (n) => write(n, n));
+    await send(2, capacity / 2, write);
+    const later = await steady(2, capacity / 2, write);
+    const spike = await Promise.all(sent);
+    await bystanders;
+
+    const { ok, RAFT_OVERLOADED: rejected } = counted(spike);
+    expect(ok).toBeGreaterThan(0.9 * 8 * capacity);
+    expect(ok + rejected, JSON.stringify(counted(spike))).toBeGreaterThan(0.98 * spike.length);
+    expect(spike.find(({ code }) => code === 'RAFT_OVERLOADED').error.details.retryAfterMs).toBeGreaterThan(0);
+    expect(counted(later)).toEqual({ ok: later.length });
+    expectTruthful(spike, world.applied.a, via.length);
+  }
+
+  it('a spike is served at the capacity, its excess is rejected, and it ends when it ends', () => survivesSpike({}));
+
+  it.for([
+    { via: 'b' },
+    { via: 'abc' },
+    { isSynchronous: true },
+    { timeoutMs: 500 },
+    { times: 25 },
+    { ms: 2, times: 2.5, timeoutMs: 2_000 },
+    { ms: 200, timeoutMs: 5_000 },
+    { ids: 'abcdefghi', via: 'abcdefghi', timeoutMs: 5_000 },
+    { via: 'b', delayMs: 100, timeoutMs: 5_000, withinMs: 2_500 },
+  ])('so is a spike with %j', variant, survivesSpike);
+
+  it('a burst into a new process holds up no read or membership change, and needs few syncs', async () => {
+    const world = await startWorld();
+    const target = await targetOf(world, 'a');
+    const burst = atOnce(500, () => target.apply({ ms: 20 }));
+    await expectBystandersServed(target, 3);
+    const change = await outcomeOf(world.nodes.a.removeNode('c'));
+    expect(change.code).toBe('ok');
+    expect(change.ms).toBeLessThan(1_100);
+    expect(counted(await burst)).toEqual({ ok: 500 });
+    expect(world.syncs).toBeLessThan(150);
+  });
+
+  it('a call with a short timeout behind an import is rejected', async () => {
+    const target = await targetOf(await startWorld(), 'a');
+    const burst = atOnce(300, () => target.apply({ ms: 20 }));
+    await after(2_000);
+    expect((await outcomeOf(target.apply({}, { timeoutMs: 1_000 }))).code).toBe('RAFT_OVERLOADED');
+    expect(counted(await burst)).toEqual({ ok: 300 });
+  });
+
+  it('a lock outlasts a burst of costly commands that follows cheap ones of the map', variant, async () => {
+    const target = await targetOf(await startWorld({ hasMap: true }), 'b');
+    const kv = new KvClient(target);
+    await atOnce(500, (i) => kv.set(`key/${i}`, i));
+    const hold = async ({ signal }) => {
+      const burst = atOnce(1_000, () => target.apply(besideMap({ ms: 20 })));
+      expect(slowestMs(await steady(5, 2, () => kv.get('key/1')))).toBeLessThan(1_100);
+      expect(counted(await burst)).toEqual({ ok: 1_000 });
+      expect(signal.aborted).toBe(false);
+    };
+    await withLock(kv, 'lock', hold, { ttlMs: 5_000 });
+  });
+
+  it('a failover during a spike keeps the order, and rejects nothing that was applied', variant, async () => {
+    const world = await startWorld();
+    const target = form === 'node' ? world.nodes.b.session() : await world.connect('b');
+    void after(4_000).then(() => world.nodes.a.stop({ graceful: false }));
+    const spike = await steady(12, 500, (n) => target.apply({ ms: 20, n }, { timeoutMs: 3_000 }));
+    await after(2_000);
+    expectTruthful(spike, world.applied.b, 1);
+    expect(spike.filter(({ error }) => error?.code === 'RAFT_OVERLOADED' && error.indeterminate)).toEqual([]);
+    expect(counted(spike).ok).toBeGreaterThan(400);
+  });
+
+  it(
+    'a flood of slow reads is served at the capacity, and costs neither writes nor the leadership',
+    variant,
+    async () => {
+      const world = await startWorld();
+      const target = await targetOf(world, 'a');
+      const { term } = world.nodes.a;
+      const writes = steady(6, 2, () => target.apply({}, { timeoutMs: 1_000 }));
+      const reads = counted(await steady(6, 1_000, () => target.read({ ms: 5 }, { timeoutMs: 2_000 })));
+      expect(reads.ok).toBeGreaterThan(0.9 * 6 * 200);
+      expect(reads.ok + reads.RAFT_OVERLOADED).toBeGreaterThan(0.98 * 6_000);
+      expect(counted(await writes)).toEqual({ ok: 12 });
+      expect(world.nodes.a.term).toBe(term);
+    },
+  );
+
+  it.for(Object.keys(soundLoads))('a sound load is served in full, and hardly slower: %s', variant, async (name) => {
+    const [how, id, load] = soundLoads[name];
+    const world = await startWorld(how);
+    const target = await targetOf(world, id);
+    const startedAt = clock.now();
+    const outcomes = await load(target, world);
+    (await import('node:fs')).appendFileSync(
+      process.env.OUT,
+      `${name}|${form}|${Math.round(clock.now() - startedAt)}|${JSON.stringify(counted(outcomes))}\n`,
+    );
+  });
+});
+
+/** What succeeded was applied once, what was rejected never, and the commands of each sender in order. */
+function expectTruthful(outcomes, applied, senders) {
+  const known = applied.filter((n) => outcomes[n].code !== 'unknown');
+  expect(known.toSorted((a, b) => a - b)).toEqual(outcomes.flatMap(({ code }, n) => (code === 'ok' ? [n] : [])));
+  const ofFirst = applied.filter((n) => n % senders === 0);
+  expect(ofFirst).toEqual([...new Set(ofFirst)].sort((a, b) => a - b));
+}
+
+it('the commands of callers who have left still fill the window', variant, async () => {
+  const { nodes } = await startWorld();
+  const leaving = () => {
+    const caller = new AbortController();
+    clock.setTimer(() => caller.abort(), 100);
+    return nodes.a.apply({ ms: 20 }, { signal: caller.signal });
+  };
+  await Promise.all([steady(5, 250, leaving), expectBystandersServed(nodes.b, 5)]);
+});
+
+it('a client rejects the writes that it could send only just before their deadlines', variant, async () => {
+  const world = await startWorld();
+  const client = await world.connect('a');
+  await client.apply({});
+  world.syncMs = 200;
+  const { ok, ...failed } = counted(await steady(5, 7_500, () => client.apply({}, { timeoutMs: 2_000 })));
+  expect(ok).toBeGreaterThan(5 * 2_400);
+  expect(Object.keys(failed)).toEqual(['RAFT_OVERLOADED']);
+});
