@@ -1,7 +1,7 @@
 import { withLock } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { describe, expect, it, vi } from 'vitest';
-import { after } from '../../vitest/virtual-clock.ts';
+import { after as elapse } from '../../vitest/virtual-clock.ts';
 import { soundLoads } from './sound-loads.ts';
 import { clock } from './time.ts';
 import { atOnce, besideMap, counted, outcomeOf, send, slowestMs, startWorld, steady } from './world.ts';
@@ -55,7 +55,7 @@ describe.each(['node', 'client'])('through a %s', (form) => {
     { times: 25 },
     { ms: 2, times: 2.5, timeoutMs: 2_000 },
     { ms: 200, timeoutMs: 5_000 },
-    { ids: 'abcdefghi', via: 'abcdefghi', timeoutMs: 5_000 },
+    { ids: 'abcdefghi', via: 'abcdefghi', timeoutMs: 5_000, withinMs: 1_500 },
     { via: 'b', delayMs: 100, timeoutMs: 5_000, withinMs: 2_500 },
   ])('so is a spike with %j', variant, survivesSpike);
 
@@ -74,7 +74,7 @@ describe.each(['node', 'client'])('through a %s', (form) => {
   it('a call with a short timeout behind an import is rejected', async () => {
     const target = await targetOf(await startWorld(), 'a');
     const burst = atOnce(300, () => target.apply({ ms: 20 }));
-    await after(2_000);
+    await elapse(2_000);
     expect((await outcomeOf(target.apply({}, { timeoutMs: 1_000 }))).code).toBe('RAFT_OVERLOADED');
     expect(counted(await burst)).toEqual({ ok: 300 });
   });
@@ -95,9 +95,9 @@ describe.each(['node', 'client'])('through a %s', (form) => {
   it('a failover during a spike keeps the order, and rejects nothing that was applied', variant, async () => {
     const world = await startWorld();
     const target = form === 'node' ? world.nodes.b.session() : await world.connect('b');
-    void after(4_000).then(() => world.nodes.a.stop({ graceful: false }));
+    void elapse(4_000).then(() => world.nodes.a.stop({ graceful: false }));
     const spike = await steady(12, 500, (n) => target.apply({ ms: 20, n }, { timeoutMs: 3_000 }));
-    await after(2_000);
+    await elapse(2_000);
     expectTruthful(spike, world.applied.b, 1);
     expect(spike.filter(({ error }) => error?.code === 'RAFT_OVERLOADED' && error.indeterminate)).toEqual([]);
     expect(counted(spike).ok).toBeGreaterThan(400);
@@ -120,15 +120,13 @@ describe.each(['node', 'client'])('through a %s', (form) => {
   );
 
   it.for(Object.keys(soundLoads))('a sound load is served in full, and hardly slower: %s', variant, async (name) => {
-    const [how, id, load] = soundLoads[name];
+    const [unboundedMs, how, id, load] = soundLoads[name];
     const world = await startWorld(how);
     const target = await targetOf(world, id);
     const startedAt = clock.now();
     const outcomes = await load(target, world);
-    (await import('node:fs')).appendFileSync(
-      process.env.OUT,
-      `${name}|${form}|${Math.round(clock.now() - startedAt)}|${JSON.stringify(counted(outcomes))}\n`,
-    );
+    expect(counted(outcomes)).toEqual({ ok: outcomes.length });
+    expect(clock.now() - startedAt).toBeLessThan(1.15 * unboundedMs[form]);
   });
 });
 

@@ -17,16 +17,30 @@ const during = (load, delayMs, fault) => (target, world) => {
 };
 const killLeader = ({ nodes }) => nodes.a.stop({ graceful: false });
 
-/** Loads that fit into their timeouts, by name: the cluster, the member that gets the load, and the load. */
+/**
+ * Loads that fit into their timeouts. Each has the virtual milliseconds that it takes without a window, the cluster, the member
+ * that gets the load, and the load.
+ */
 export const soundLoads = {
-  'an import': [{}, 'a', importing(2_000, () => 20)],
-  'an import into a synchronous state machine': [{ isSynchronous: true }, 'a', importing(1_000, () => 5)],
-  'an import at a distance': [far, 'b', importing(4_000, () => 2)],
-  'a first burst of cheap commands at a distance': [far, 'b', importing(1_000, () => 0)],
-  'an import on a slow disk': [{ syncMs: 200 }, 'a', importing(4_000, () => 2)],
-  'very slow commands at a distance': [far, 'b', importing(10, () => 2_000)],
-  'a burst that nearly fills its timeout': [{}, 'b', importing(440, () => 20, { timeoutMs: 10_000 })],
+  'an import': [{ node: 40_003, client: 40_003 }, {}, 'a', importing(2_000, () => 20)],
+  'an import into a synchronous state machine': [
+    { node: 5_003, client: 5_003 },
+    { isSynchronous: true },
+    'a',
+    importing(1_000, () => 5),
+  ],
+  'an import at a distance': [{ node: 8_402, client: 8_550 }, far, 'b', importing(4_000, () => 2)],
+  'a first burst of cheap commands at a distance': [{ node: 402, client: 804 }, far, 'b', importing(1_000, () => 0)],
+  'an import on a slow disk': [{ node: 8_201, client: 8_201 }, { syncMs: 200 }, 'a', importing(4_000, () => 2)],
+  'very slow commands at a distance': [{ node: 20_402, client: 20_402 }, far, 'b', importing(10, () => 2_000)],
+  'a burst that nearly fills its timeout': [
+    { node: 8_803, client: 8_803 },
+    {},
+    'b',
+    importing(440, () => 20, { timeoutMs: 10_000 }),
+  ],
   'nine tenths of the capacity at a distance': [
+    { node: 10_582, client: 10_582 },
     far,
     'b',
     sending(
@@ -37,6 +51,7 @@ export const soundLoads = {
     ),
   ],
   'one command in 500 that takes 3 s': [
+    { node: 18_004, client: 18_004 },
     {},
     'a',
     sending(
@@ -47,6 +62,7 @@ export const soundLoads = {
     ),
   ],
   'mixed timeouts': [
+    { node: 10_003, client: 10_003 },
     {},
     'b',
     sending(
@@ -56,9 +72,20 @@ export const soundLoads = {
       (i) => [150, 2_000, 30_000][i % 3],
     ),
   ],
-  'cheap commands between costly ones': [{}, 'b', importing(3_000, (i) => (i % 30 === 0 ? 100 : 0))],
-  'runs of cheap and of costly commands at a distance': [far, 'b', importing(4_400, (i) => (i % 2_200 < 200 ? 20 : 0))],
+  'cheap commands between costly ones': [
+    { node: 10_003, client: 10_003 },
+    {},
+    'b',
+    importing(3_000, (i) => (i % 30 === 0 ? 100 : 0)),
+  ],
+  'runs of cheap and of costly commands at a distance': [
+    { node: 8_402, client: 9_424 },
+    far,
+    'b',
+    importing(4_400, (i) => (i % 2_200 < 200 ? 20 : 0)),
+  ],
   'a failover during an import': [
+    { node: 20_003, client: 20_003 },
     {},
     'b',
     during(
@@ -68,6 +95,7 @@ export const soundLoads = {
     ),
   ],
   'a transfer during an import': [
+    { node: 10_003, client: 10_003 },
     {},
     'a',
     during(
@@ -77,6 +105,7 @@ export const soundLoads = {
     ),
   ],
   'a pause of 900 ms under load': [
+    { node: 8_013, client: 8_013 },
     {},
     'a',
     during(
@@ -91,6 +120,7 @@ export const soundLoads = {
     ),
   ],
   'a disk that stalls for 2 s under load': [
+    { node: 10_013, client: 10_013 },
     {},
     'a',
     during(
@@ -109,6 +139,7 @@ export const soundLoads = {
     ),
   ],
   'random costs at two thirds of the capacity': [
+    { node: 15_143, client: 15_143 },
     {},
     'b',
     (target) => {
@@ -122,6 +153,7 @@ export const soundLoads = {
     },
   ],
   'callers that wait for their results': [
+    { node: 10_003, client: 10_003 },
     {},
     'b',
     async (target) => {
@@ -134,6 +166,7 @@ export const soundLoads = {
     },
   ],
   'large values': [
+    { node: 501, client: 501 },
     { hasMap: true, syncMs: 50 },
     'b',
     (target) => {
@@ -142,6 +175,7 @@ export const soundLoads = {
     },
   ],
   'an import into the map between costly commands': [
+    { node: 6_804, client: 6_954 },
     { hasMap: true, ...far },
     'b',
     (target) => {
@@ -149,5 +183,10 @@ export const soundLoads = {
       return atOnce(3_000, (i) => (i % 1_000 < 100 ? target.apply(besideMap({ ms: 20 })) : kv.set(`key/${i}`, i)));
     },
   ],
-  'a burst of slow reads': [{}, 'a', (target) => atOnce(1_500, () => target.read({ ms: 0.5 }, { timeoutMs: 2_000 }))],
+  'a burst of slow reads': [
+    { node: 751, client: 751 },
+    {},
+    'a',
+    (target) => atOnce(1_500, () => target.read({ ms: 0.5 }, { timeoutMs: 2_000 })),
+  ],
 };

@@ -14,6 +14,8 @@ interface Peer {
   lost: { readonly reason: string; readonly since: number } | null;
   askedAt: number;
   respondedAt: number;
+  /** The shortest round trip so far; Infinity before the first. */
+  distanceMs: number;
   readonly skew: ClockSkew;
   wallOffset: WallOffset;
 }
@@ -73,6 +75,15 @@ export class Peers {
     return this.of(id).wallOffset;
   }
 
+  /** The round trip to the leader, or on the leader to the nearest majority of the voters; 0 if it is unknown. */
+  get commitDistanceMs(): number {
+    const { id: self, leader, configuration } = this.parts.replica;
+    const ids = leader === null || leader === self ? configuration.voters : [leader];
+    const distances = ids.map((id) => (id === self ? 0 : this.of(id).distanceMs)).sort((a, b) => a - b);
+    const ms = distances[Math.floor(ids.length / 2)] ?? 0;
+    return Number.isFinite(ms) ? ms : 0;
+  }
+
   reachable(id: string): void {
     this.of(id).lost = null;
   }
@@ -114,6 +125,7 @@ export class Peers {
     peerRpc.ask(id, 'introduce', self(), (introduction: Introduction) => {
       this.introduced(id, introduction);
       peer.respondedAt = clock.now();
+      peer.distanceMs = Math.min(peer.distanceMs, peer.respondedAt - askedAt);
       peer.lost = null;
       peer.wallOffset = { low: introduction.wall - peer.respondedAt, high: introduction.wall - askedAt };
       peer.skew.compare(introduction, self(), peer.respondedAt - askedAt);
@@ -129,6 +141,7 @@ export class Peers {
         lost: null,
         askedAt: never,
         respondedAt: never,
+        distanceMs: Number.POSITIVE_INFINITY,
         skew: new ClockSkew(),
         wallOffset: { low: never, high: Number.POSITIVE_INFINITY },
       };

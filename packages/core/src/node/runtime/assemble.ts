@@ -144,7 +144,14 @@ function withRequests<C, R, Q, A>(loop: Loop<C, R, Q, A>, later: Later<C, R, Q, 
   return {
     ...loop,
     disk,
-    proposals: new Proposals({ ...loop, disk }),
+    proposals: new Proposals({
+      ...loop,
+      disk,
+      expectedCommitMs: () => {
+        const { peers, syncLatency } = later().nodeMonitor;
+        return peers.commitDistanceMs + syncLatency.percentile(0.5);
+      },
+    }),
     versionGate: new VersionGate<R>({
       ...loop,
       versionOf: (id) => later().nodeMonitor.applicationVersionOf(id),

@@ -4,7 +4,7 @@ import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 const sampleMs = { actual: 50, expected: 250 };
 /** The most that one sample lowers the estimate by. A run of cheap commands may be only a gap between costly ones. */
 const maxFall = 4;
-/** So many commands show what their kind costs. */
+/** So many commands of a first burst show what their kind costs. */
 const leastCount = 16;
 const leastMs = 0.001;
 
@@ -13,18 +13,16 @@ export class ApplyCost {
   ms = leastMs;
   /** How many commands of this kind the node has in the log. */
   unapplied = 0;
+  isKnown = false;
   #hasSample = false;
   #count = 0;
   #totalMs = 0;
-
-  get isKnown(): boolean {
-    return this.#hasSample || this.#count >= leastCount;
-  }
 
   add(ms: number): void {
     this.#totalMs += ms;
     const meanMs = Math.max(leastMs, this.#totalMs / ++this.#count);
     if (!this.#hasSample) this.ms = meanMs;
+    this.isKnown ||= this.unapplied === 0 || this.#count >= leastCount || this.#totalMs >= sampleMs.actual;
     if (this.#totalMs < sampleMs.actual && this.#count * this.ms < sampleMs.expected) return;
     this.ms = Math.max(meanMs, this.ms / maxFall);
     this.#hasSample = true;

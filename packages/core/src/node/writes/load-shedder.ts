@@ -32,9 +32,9 @@ export class LoadShedder<R> {
   /** Checks the calls that leave the queue next, and now and then all of them. */
   shed(now: number, roomBytes: number): void {
     const { queue, window } = this;
-    const needsMs = neededMs(window.trip.ms);
+    const needsMs = neededMs(window.trip.ms ?? 0);
     // A cluster that applies nothing is stalled and not overloaded. Its calls wait until their deadlines.
-    const isServing = window.trip.ms > 0 && now - window.progressAt <= needsMs;
+    const isServing = window.trip.ms !== null && now - window.progressAt <= needsMs;
     const checksAll = now >= this.#checkAt;
     let bytesAhead = -roomBytes;
     let hasSettled = false;

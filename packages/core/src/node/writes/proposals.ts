@@ -15,11 +15,10 @@ import { ProposalQueue, type WorkLimit } from './proposal-queue.js';
 import { StagingBuffer } from './staging-buffer.js';
 import { UrgentBatchLimit } from './urgent-batch-limit.js';
 import type { VersionGate } from './version-gate.js';
-import { WorkWindow } from './work-window.js';
+import { WorkWindow, type WorkWindowParts } from './work-window.js';
 
-export type ProposalsParts = ContextWith<
-  'driver' | 'calls' | 'ids' | 'proposalMetrics' | 'memory' | 'capabilities' | 'disk'
->;
+export type ProposalsParts = WorkWindowParts &
+  ContextWith<'calls' | 'ids' | 'proposalMetrics' | 'memory' | 'capabilities' | 'disk'>;
 
 /**
  * A queue of commands that are appended in order. There is one lane for ordinary commands, and one for urgent commands,
@@ -190,10 +189,8 @@ export class Proposals<R> {
 
   private feedLog(time: Time): void {
     const { maxUncommittedBytes } = this.parts.options;
-    this.propose(this.take(this.urgent, maxUncommittedBytes, time), time);
-    if (!this.ordinary.queue.gathers(time.now)) {
-      this.propose(this.take(this.ordinary, maxUncommittedBytes, time), time);
-    }
+    this.propose(this.take(this.urgent, maxUncommittedBytes), time);
+    if (!this.ordinary.queue.gathers(time.now)) this.propose(this.take(this.ordinary, maxUncommittedBytes), time);
     if (this.queued === 0) this.staging.rewind();
   }
 
@@ -206,7 +203,7 @@ export class Proposals<R> {
       lane.queue.rejectLocal(notLeader);
       if (leader === null || time.now < this.holdUntil) continue;
       const laneBytes = lane === this.urgent ? this.urgentLimit.bytesAt(time.now) : maxBytes;
-      const calls = this.take(lane, Math.min(maxBytes, laneBytes), time);
+      const calls = this.take(lane, Math.min(maxBytes, laneBytes));
       if (calls.length === 0) continue;
       this.staging.pin();
       lane.forwarder.send(leader, term, calls);
@@ -214,13 +211,13 @@ export class Proposals<R> {
   }
 
   /** The next batch of a lane; empty while it has to wait. */
-  private take(lane: Lane<R>, maxBytes: number, time: Time): readonly ApplyCall<R>[] {
+  private take(lane: Lane<R>, maxBytes: number): readonly ApplyCall<R>[] {
     const { term, leadership } = this.parts.replica;
     const { queue, forwarder } = lane;
     if (queue.all.length === 0 || forwarder.pending !== null) return none;
     const room = lane === this.urgent ? maxBytes : this.roomBytes;
     if (room <= 0 || (lane === this.ordinary && this.logged.mayRepeatIn(term))) return none;
-    const work = lane === this.urgent ? undefined : this.workRoom(time);
+    const work = lane === this.urgent ? undefined : this.workRoom();
     if (work === null) return none;
     let calls: readonly ApplyCall<R>[];
     // If every call of a batch was dropped, take the next batch. An empty batch causes no further flush, so the
@@ -232,12 +229,12 @@ export class Proposals<R> {
   }
 
   /** How much work the next ordinary batch may hold; null while it has to wait. */
-  private workRoom({ now }: Time): WorkLimit | null {
+  private workRoom(): WorkLimit | null {
     const { leader, leadership, term } = this.parts.replica;
     const { queue, forwarder } = this.ordinary;
     const { first } = queue;
     const wasFull = this.window.isFull;
-    const room = this.window.room(first?.timeoutMs ?? 0, now);
+    const room = this.window.room(first?.timeoutMs ?? 0);
     const hasReopened = wasFull && room !== null;
     if (!hasReopened || leadership !== null || first?.isRepeatableIn(term) !== false) return room;
     // The leader may have died while the commands waited. Sent to it, those without a session would have an unknown outcome.

@@ -3,12 +3,11 @@
  * reports the shorter of the last two times, so that one pause or failover does not count.
  */
 export class TripTimer {
-  /** 0 before the second trip has ended. */
-  ms = 0;
+  /** Null before the second trip has ended. */
+  ms: number | null = null;
   /** The last trip alone. */
-  lastMs = 0;
-  /** When the trip in progress began; Infinity if there is none. */
-  startedAt = Number.POSITIVE_INFINITY;
+  lastMs: number | null = null;
+  #startedAt = 0;
   #index = Number.POSITIVE_INFINITY;
   #endedAt = Number.NEGATIVE_INFINITY;
 
@@ -16,14 +15,14 @@ export class TripTimer {
   start(index: number, startedAt: number): void {
     if (this.#index !== Number.POSITIVE_INFINITY || startedAt < this.#endedAt) return;
     this.#index = index;
-    this.startedAt = startedAt;
+    this.#startedAt = startedAt;
   }
 
   /** The entries up to `index` have arrived. */
   reached(index: number, now: number): void {
     if (index < this.#index) return;
-    const ms = now - this.startedAt;
-    this.ms = Math.min(ms, this.lastMs);
+    const ms = now - this.#startedAt;
+    if (this.lastMs !== null) this.ms = Math.min(ms, this.lastMs);
     this.lastMs = ms;
     this.#endedAt = now;
     this.cancel();
@@ -31,6 +30,5 @@ export class TripTimer {
 
   cancel(): void {
     this.#index = Number.POSITIVE_INFINITY;
-    this.startedAt = Number.POSITIVE_INFINITY;
   }
 }

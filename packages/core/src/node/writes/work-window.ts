@@ -1,4 +1,3 @@
-import type { Timer } from '../../contracts/clock.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ApplyCost, ApplyCosts } from './apply-cost.js';
 import type { WorkLimit } from './proposal-queue.js';
@@ -14,6 +13,11 @@ const leastCommits = 4;
 const firstCommands = 40;
 /** If a commit takes longer, a first burst does not wait for that measurement, which would delay it noticeably. */
 const fastCommitMs = 50;
+
+export interface WorkWindowParts extends ContextWith<'driver'> {
+  /** How long a commit takes by the network and the disk, for a node that has yet to time its own. */
+  expectedCommitMs(): number;
+}
 
 /**
  * Bounds the time that the state machine needs for the commands in the log, because reads, urgent commands and
@@ -33,22 +37,18 @@ export class WorkWindow {
   readonly #anyEntry = new ApplyCost();
   #appliedIndex = Number.POSITIVE_INFINITY;
   #assumedMs = 0;
-  #timer: Timer | null = null;
-  readonly #parts: ContextWith<'driver'>;
+  readonly #parts: WorkWindowParts;
 
-  constructor(parts: ContextWith<'driver'>) {
+  constructor(parts: WorkWindowParts) {
     this.#parts = parts;
   }
 
   readonly #msOf = ({ isKnown, ms }: ApplyCost): number => (isKnown ? ms : Math.max(ms, this.#assumedMs));
 
   /** How much work this node may add for a caller with this timeout; null if it has to wait. */
-  room(timeoutMs: number, now: number): WorkLimit | null {
-    const commitMs = Math.max(this.#commit.lastMs, now - this.#commit.startedAt);
-    const fullMs = Math.max(
-      Math.min(windowMs, timeoutShare * timeoutMs),
-      leastCommits * (this.#commit.ms || this.#commit.lastMs),
-    );
+  room(timeoutMs: number): WorkLimit | null {
+    const commitMs = this.#commit.ms ?? this.#parts.expectedCommitMs();
+    const fullMs = Math.max(Math.min(windowMs, timeoutShare * timeoutMs), leastCommits * commitMs);
     this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
     let entries = 0;
     let ownMs = 0;
@@ -60,9 +60,7 @@ export class WorkWindow {
     // Waiting until half is free keeps the batches large, and each costs a sync. However slow the commands are, one more is
     // committed while the last is applied.
     this.isFull = ownMs > limitMs / 2 && entries > 1;
-    if (!this.isFull) return { maxMs: limitMs - ownMs, msOf: this.#msOf };
-    if (this.#commit.startedAt <= now && commitMs < fastCommitMs) this.#wakeAfter(fastCommitMs - commitMs);
-    return null;
+    return this.isFull ? null : { maxMs: limitMs - ownMs, msOf: this.#msOf };
   }
 
   /** This node's window shrinks by half of the work that the other members have in the log. */
@@ -70,16 +68,8 @@ export class WorkWindow {
     const { log, configuration } = this.#parts.replica;
     const othersMs = Math.max(0, log.lastIndex - this.#appliedIndex - ownEntries) * this.#anyEntry.ms;
     // A member of an older release has no window. The others still get their share of the log that it fills.
-    const loggedMs = Math.max(fullMs, Math.min(othersMs, this.trip.lastMs));
+    const loggedMs = Math.max(fullMs, Math.min(othersMs, this.trip.lastMs ?? 0));
     return Math.max(fullMs - othersMs / 2, loggedMs / Math.max(1, configuration.members.length));
-  }
-
-  #wakeAfter(ms: number): void {
-    const { clock, driver } = this.#parts;
-    this.#timer ??= clock.setTimer(() => {
-      this.#timer = null;
-      driver.wake();
-    }, Math.ceil(ms));
   }
 
   /** This node's commands up to `index` are in the leader's log. */
