@@ -154,4 +154,18 @@ export const replication = [
     find: 'log.clusterTime',
     replace: '0',
   },
+  {
+    name: 'a new leader replicates to learners before it has committed',
+    file: 'consensus/rules/replication.ts',
+    find: '!hasCommitted && !replica.isVoter(peer)',
+    replace: 'false',
+    test: 'consensus/replication/voters-first.test.ts',
+  },
+  {
+    name: 'a new leader takes the old voters for learners',
+    file: 'consensus/rules/replication.ts',
+    find: '!replica.isVoter(peer)',
+    replace: '!replica.configuration.voters.includes(peer)',
+    test: 'consensus/replication/voters-first.test.ts',
+  },
 ];

@@ -80,11 +80,16 @@ export function configurationChanged(replica: RaftState): void {
 /**
  * Sends each follower the entries it lacks, as far as its window allows. Identical appends share one object, encoded
  * once.
+ *
+ * Learners get no entries or snapshot until an entry of this term is committed. A learner cannot campaign, but a candidate
+ * with an uncommitted promotion may need its vote. If the learner alone had the newest log, nobody could win.
  */
 export function replicate(replica: RaftState, leadership: Leadership): void {
   const { shared } = leadership;
   leadership.commitNotice.deadline = Number.POSITIVE_INFINITY;
+  const hasCommitted = replica.commit >= leadership.firstIndex;
   for (const [peer, progress] of leadership.progress) {
+    if (!hasCommitted && !replica.isVoter(peer)) continue;
     while (sendNext(replica, leadership, peer, progress)) {
       // Repeats until the follower was sent all entries, or its window is full.
     }
