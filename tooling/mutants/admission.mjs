@@ -37,4 +37,25 @@ export const admission = [
     replace: 'false',
     test: 'regressions/promoted-before-it-knows.test.ts',
   },
+  {
+    name: 'a peer that was reached once is never asked through a relay',
+    file: 'node/identity/admission-client.ts',
+    find: 'this.reaching.clear();',
+    replace: '',
+    test: 'node/identity/admission-relay.test.ts',
+  },
+  {
+    name: 'a relay leaves out the learners',
+    file: 'node/identity/admission-relay.ts',
+    find: 'reached.includes(peer)',
+    replace: 'reached.includes(peer) || replica.configuration?.learners.includes(peer)',
+    test: 'node/identity/admission-relay.test.ts',
+  },
+  {
+    name: 'admission does not wait for a relay of an older release',
+    file: 'node/identity/admission-client.ts',
+    find: ' + this.roundsForOlderRelays',
+    replace: '',
+    test: 'node/identity/admission-client.test.ts',
+  },
 ];

@@ -22,6 +22,11 @@ export interface AdmissionParts extends ContextWith<'peerRpc' | 'capabilities'> 
   readonly formerly: readonly string[];
 }
 
+interface PeerView extends Electorate, Pick<AdmissionResponse, 'term' | 'incarnation'> {
+  /** The peer runs 0.11.0 or older: it does not list itself in `others`. */
+  readonly isOlderRelease: boolean;
+}
+
 /**
  * Asks the other members to admit this boot (one run of the process) before the node takes part in Raft. They reject a
  * node that starts from an old copy of its data, or from other storage (another incarnation) than they know. See
@@ -30,13 +35,16 @@ export interface AdmissionParts extends ContextWith<'peerRpc' | 'capabilities'> 
 export class Admission {
   private readonly responses = new Map<string, AdmissionResult>();
   /** The voters as each peer reported them, with the peer's term. */
-  private readonly configurations = new Map<string, Electorate & Pick<AdmissionResponse, 'term' | 'incarnation'>>();
+  private readonly configurations = new Map<string, PeerView>();
   /** Senders that are not known members, or that sent a message before this node was admitted. */
   private readonly nonMembers = new Set<string>();
   /** When each such sender was last sent an admission request. */
   private readonly askedAt = new Map<string, number>();
   private readonly retryAfterMs: number;
   private rounds = 0;
+  /** The peers that have accepted this boot directly: in the current round, and in the one before. */
+  private readonly reaching = new Set<string>();
+  private reached: readonly string[] = [];
   /** The last peer that accepted this boot as the leader. */
   private leader: string | null = null;
   private accepted = false;
@@ -125,6 +133,8 @@ export class Admission {
     if (this.accepted) return;
     const { allNodes } = this;
     if (allNodes.size > 0) this.rounds++;
+    this.reached = [...this.reaching];
+    this.reaching.clear();
     for (const id of allNodes) this.ask(id);
     this.timer = this.parts.clock.setTimer(() => this.tick(), this.retryAfterMs);
   }
@@ -138,7 +148,14 @@ export class Admission {
     const isMember = memberOf(configuration, self)?.incarnation === parseBootId(self, name).incarnation;
     const memberSince = isMember ? placeOfConfiguration(log) : null;
     const data = { id: self, life: name, boot, previous, formerly, capabilities: this.parts.capabilities.stated };
-    const request: AdmissionRequest = { ...data, term, origin: originOf(replica), memberSince, relay };
+    const request: AdmissionRequest = {
+      ...data,
+      term,
+      origin: originOf(replica),
+      memberSince,
+      relay,
+      ...(relay && { reached: this.reached }),
+    };
     peerRpc.ask(id, 'admit', request, (response: AdmissionResponse) => {
       // A response is valid for one boot epoch only: a peer that knows a newer epoch rejects the older.
       if (boot === life.boot) this.onResponse(id, response);
@@ -163,10 +180,11 @@ export class Admission {
     }
     if (ruling === 'accepted') capabilities.learn(id, response.capabilities);
     if (ruling === 'accepted' && response.leads) this.leader = id;
+    if (ruling === 'accepted' && !this.accepted) this.reaching.add(id);
     this.forgetNonMembers();
     this.responses.set(id, ruling);
     for (const [other, relayed] of Object.entries(others)) this.responses.set(other, relayed);
-    this.configurations.set(id, { ...configuration, term, incarnation });
+    this.configurations.set(id, { ...configuration, term, incarnation, isOlderRelease: !Object.hasOwn(others, id) });
     if (!this.granted && this.hasLostEntries(counted, term)) this.responses.set(id, 'outdated');
     this.evaluate();
   }
@@ -193,7 +211,7 @@ export class Admission {
     if (this.accepted) return;
     if (!this.electorates.some((electorate) => this.isAcceptedBy(electorate))) return;
     const silent = replica.others().some((id) => !this.responses.has(id));
-    if (silent && this.rounds <= graceRounds + this.roundsUntilRelayed) return;
+    if (silent && this.rounds <= graceRounds + this.roundsForOlderRelays) return;
     this.accepted = true;
     this.timer?.cancel();
     life.admitted(() => {
@@ -205,14 +223,15 @@ export class Admission {
   }
 
   /**
-   * A peer that has missed this node's promotion takes it for a learner, and relays its request only in turn. So if the
-   * members disagree on whether it votes, they get that much longer to object.
+   * A relay of 0.11.0 serves one waiting learner per round. If such a peer may have missed this node's promotion, silent
+   * members get that much longer to object.
    */
-  private get roundsUntilRelayed(): number {
+  private get roundsForOlderRelays(): number {
     const { replica } = this.parts;
-    const views = [replica.configuration, ...this.configurations.values()].filter(({ voters }) => voters.length > 0);
-    const isDisputed = new Set(views.map(({ voters }) => voters.includes(replica.id))).size > 1;
-    return isDisputed ? replica.others().length : 0;
+    const views = [...this.configurations.values()].filter(({ voters }) => voters.length > 0);
+    const mayVote = [replica.configuration, ...views].some(({ voters }) => voters.includes(replica.id));
+    const mayBeDeferred = views.some(({ voters, isOlderRelease }) => isOlderRelease && !voters.includes(replica.id));
+    return mayVote && mayBeDeferred ? replica.others().length : 0;
   }
 
   /** This node is the only voter that it knows. */

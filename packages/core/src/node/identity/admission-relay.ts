@@ -6,22 +6,16 @@ import type { ContextWith } from '../shared/shared-parts.js';
  * request at every interval, so by then it has been admitted or has stopped.
  */
 const keptHeartbeats = 100;
-/** A node counts as waiting for this many heartbeat intervals after its request. */
-const waitingHeartbeats = 2;
 
 /** What a relay keeps for one starting node. */
 interface Relayed {
   readonly responses: Map<string, AdmissionResult>;
-  readonly isLearner: boolean;
   readonly askedAt: number;
-  requestsUntilTurn: number;
-  /** Whether the latest request went to all members. */
-  wentToAll: boolean;
 }
 
 /**
  * Passes the admission requests of starting nodes on to the members, which they may not reach, and collects the responses.
- * Learners that wait at the same time take turns: otherwise their traffic would grow with the cube of their number.
+ * Any one member may be the only witness of an old copy, so each is asked in every round: by the node, or else by every relay.
  */
 export class AdmissionRelay {
   /**
@@ -35,61 +29,32 @@ export class AdmissionRelay {
     this.#parts = parts;
   }
 
-  /** Sends the request to all members. Between a learner's turns, its request goes only from voter to voter. */
-  forward(request: AdmissionRequest): void {
+  /**
+   * Sends the request to the members that the requester has not reached itself. If it went to all, the traffic of waiting
+   * members would grow with the cube of their number.
+   */
+  forward({ reached = [], ...request }: AdmissionRequest): void {
     const { replica, peerRpc } = this.#parts;
-    const relayed = this.#record(request);
-    // A voter waits for no turn: an old copy of it can lose acknowledged writes, and any one member may be the only witness.
-    relayed.wentToAll = !relayed.isLearner || this.#takeTurn(relayed);
-    // Also ask the peers that have already accepted the request: they may have learned of a change since.
+    const { responses } = this.#record(request);
+    // A response that is not renewed could overwrite what the requester has learned since. Only `outdated` is final.
+    for (const peer of reached) if (responses.get(peer) !== 'outdated') responses.delete(peer);
+    // Also ask the peers that have already responded to this relay: they may have learned of a change since.
     for (const peer of replica.others()) {
-      if (peer === request.id || !this.#goesTo(peer, relayed)) continue;
+      if (peer === request.id || reached.includes(peer)) continue;
       peerRpc.ask(peer, 'admit', { ...request, relay: false }, ({ ruling }: AdmissionResponse) => {
-        relayed.responses.set(peer, ruling);
+        responses.set(peer, ruling);
       });
     }
   }
 
-  /**
-   * The responses for the requester. That of a peer which is not asked again is reported once, because it could overwrite
-   * what the requester has learned since. `outdated` is final, and is always repeated.
-   */
-  takeResponses(request: AdmissionRequest): AdmissionResponse['others'] {
-    const relayed = this.#relayed.get(keyOf(request));
-    if (relayed === undefined) return {};
-    const taken = Object.fromEntries(relayed.responses);
-    for (const [peer, ruling] of relayed.responses) {
-      if (ruling !== 'outdated' && !this.#goesTo(peer, relayed)) relayed.responses.delete(peer);
-    }
-    return taken;
-  }
-
-  #goesTo(peer: string, { wentToAll }: Relayed): boolean {
-    return wentToAll || !(this.#isLearner(this.#parts.replica.id) || this.#isLearner(peer));
-  }
-
-  /** Of n waiting learners, each has its turn at every nth request, in the order of their arrival. */
-  #takeTurn(relayed: Relayed): boolean {
-    const since = relayed.askedAt - waitingHeartbeats * this.#parts.options.heartbeatIntervalMs;
-    const others = [...this.#relayed.values()].filter(
-      (other) => other !== relayed && other.isLearner && other.askedAt >= since,
-    );
-    const left = Math.min(relayed.requestsUntilTurn, others.length);
-    relayed.requestsUntilTurn = left === 0 ? others.length : left - 1;
-    return left === 0;
+  responsesFor(request: AdmissionRequest): AdmissionResponse['others'] {
+    return Object.fromEntries(this.#relayed.get(keyOf(request))?.responses ?? []);
   }
 
   #record(request: AdmissionRequest): Relayed {
     const { clock, options } = this.#parts;
     const key = keyOf(request);
-    const earlier = this.#relayed.get(key);
-    const relayed: Relayed = {
-      responses: earlier?.responses ?? new Map(),
-      isLearner: this.#isLearner(request.id),
-      askedAt: clock.now(),
-      requestsUntilTurn: earlier?.requestsUntilTurn ?? Number.POSITIVE_INFINITY,
-      wentToAll: false,
-    };
+    const relayed: Relayed = { responses: this.#relayed.get(key)?.responses ?? new Map(), askedAt: clock.now() };
     this.#relayed.delete(key);
     this.#relayed.set(key, relayed);
     for (const [old, { askedAt }] of this.#relayed) {
@@ -97,10 +62,6 @@ export class AdmissionRelay {
       this.#relayed.delete(old);
     }
     return relayed;
-  }
-
-  #isLearner(id: string): boolean {
-    return this.#parts.replica.configuration.learners.includes(id);
   }
 }
 

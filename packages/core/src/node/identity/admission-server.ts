@@ -45,7 +45,7 @@ export class AdmissionServer {
     const ruling = await this.decide(requester, request);
     // A peer that only relays the request does not pass `others` on.
     const isDirect = from.id === id;
-    const others = isDirect ? this.relay.takeResponses(request) : {};
+    const others = isDirect ? { [replica.id]: ruling, ...this.relay.responsesFor(request) } : {};
     if (leads && isDirect && ruling === 'accepted') driver.input(() => replica.peerStarted(requester, driver.time()));
     const configuration = electorateOf(replica);
     const incarnation = this.parts.knownBoots.incarnationOf(id);

@@ -13,7 +13,7 @@ describe('a node that starts', () => {
     });
   });
 
-  it('waits longer for silent peers if a relay may take it for a learner', async () => {
+  it('waits longer for silent peers if a relay of an older release may take it for a learner', async () => {
     const stale = { c: { configuration: { voters: [...'bcde'], oldVoters: null, index: 2, committedIndex: 2 } } };
     const isAdmitted = async (saidBy, rounds) =>
       (await startingNode({ b: 'accepted', c: 'accepted' }, {}, saidBy, { rounds })).isAdmitted;

@@ -6,6 +6,7 @@ import { after } from '../support/clock.js';
 import { placeOf, TestCluster } from '../support/cluster.js';
 import { contextWith } from '../support/context.js';
 import { copyOf } from '../support/copy.js';
+import { startingNode } from '../support/starting-node.js';
 
 type Shape = (i: number, j: number, size: number) => boolean;
 
@@ -32,14 +33,23 @@ async function clusterOf(voters: string, learners: string) {
 async function admittedAfterRestart(voters: string, learners: string, isLinked: Shape) {
   await using cluster = await clusterOf(voters, learners);
   const ids = [...voters, ...learners];
-  await Promise.all(ids.map((id) => cluster.node(id).stop({ graceful: false })));
+  await stopAll(cluster, ids);
   for (const [j, id] of ids.entries()) {
     for (let i = 0; i < j; i++) if (!isLinked(i, j, ids.length)) cluster.network.cut(ids[i], id);
   }
+  return await admittedOf(cluster, ids, 150);
+}
+
+/** Starts the members, and returns those that are admitted within this time. */
+async function admittedOf(cluster: TestCluster, ids: string[], withinMs: number) {
   const lines = new Map(ids.map((id) => [id, []]));
   await Promise.all(ids.map((id) => cluster.start(id, { peers: [], logger: recordingLogger(lines.get(id)) })));
-  await after(150);
+  await after(withinMs);
   return ids.filter((id) => lines.get(id).some(({ message }) => message === 'admitted by the other members')).join('');
+}
+
+function stopAll(cluster: TestCluster, ids: Iterable<string>) {
+  return Promise.all([...ids].map((id) => cluster.node(id).stop({ graceful: false })));
 }
 
 describe('members that reach only a minority directly', () => {
@@ -57,60 +67,91 @@ describe('members that reach only a minority directly', () => {
 });
 
 describe('a relay', () => {
-  /** a to d are voters, and w to z learners. */
-  function relayOn(self: string, rulings = {}, learners = [...'wxyz']) {
-    const others = () => [...'abcdwxyz'.replace(self, '')];
-    const replica = { id: self, others, configuration: { learners } };
+  function relayOf(rulings) {
     let asked = '';
     const ask = (peer, _, __, answered) => {
       asked += peer;
       answered({ ruling: rulings[peer] ?? 'accepted' });
     };
-    const relay = new AdmissionRelay(contextWith({ replica, peerRpc: { ask } }));
-    return (id: string) => {
-      const request = { ...fromB, id, life: id };
+    const relay = new AdmissionRelay(contextWith({ replica: { others: () => [...'bcde'] }, peerRpc: { ask } }));
+    return (reached?: string[]) => {
       asked = '';
-      relay.forward(request);
-      return { asked, responses: relay.takeResponses(request) };
+      relay.forward({ ...fromB, reached });
+      return { asked, responses: relay.responsesFor(fromB) };
     };
   }
 
-  it('serves voters at every request, and waiting learners in turn', async () => {
-    const request = relayOn('z');
-    const served = (ids: string) => [...ids].filter((id) => request(id).asked.length === 6).join('');
-    expect(Array(6).fill('abwxy').map(served)).toEqual(['abw', 'abwx', 'aby', 'ab', 'abwx', 'aby']);
-    await after(1_000);
-    expect(Array(3).fill('ay').map(served)).toEqual(['ay', 'ay', 'ay']);
-  });
-
-  it('serves a waiting learner at every request once it knows of its promotion', () => {
-    const learners = [...'wxyz'];
-    const request = relayOn('z', {}, learners);
-    for (const id of 'wxy') request(id);
-    learners.shift();
-    expect([...'www'].map((id) => request(id).asked)).toEqual(Array(3).fill('abcdxy'));
-  });
-
-  it('that is a voter always asks the voters', () => {
-    const request = relayOn('a');
-    expect([...'wx'].map((id) => request(id).asked)).toEqual(['bcdxyz', 'bcd']);
+  it('asks every member that the node has not reached, and all for a node of an older release', () => {
+    const request = relayOf({});
+    expect([['c'], ['c'], ['d', 'e'], undefined].map((reached) => request(reached).asked)).toEqual([
+      'de',
+      'de',
+      'c',
+      'cde',
+    ]);
   });
 
   it('stops reporting a response that it does not renew, unless the data are an old copy', () => {
-    const request = relayOn('z', { c: 'unsure', d: 'outdated' });
-    for (const id of 'wxyw') request(id);
-    expect(request('w').responses).toMatchObject({ c: 'unsure', d: 'outdated' });
-    expect(request('w').responses).toEqual({ d: 'outdated' });
+    const request = relayOf({ c: 'unsure', d: 'outdated' });
+    expect(request([]).responses).toMatchObject({ c: 'unsure', d: 'outdated' });
+    expect(request([...'cde']).responses).toEqual({ d: 'outdated' });
+  });
+});
+
+it('a waiting node counts as reached only the peers that accepted it directly in the last round', async () => {
+  const responses = { b: 'accepted', c: 'unsure' };
+  const lists = [];
+  const onRequest = (peer, { reached }) => {
+    if (peer === 'e') lists.push(reached);
+    if (lists.length === 2) responses.b = undefined;
+  };
+  await startingNode(responses, { others: { w: 'accepted' } }, {}, { onRequest });
+  expect(lists.slice(0, 4)).toEqual([undefined, ['b'], ['b'], []]);
+});
+
+describe('after the learner x has replaced the voter a while a member was down', () => {
+  async function replaced(learners: string, down: string) {
+    const cluster = await clusterOf('abc', learners);
+    const b = cluster.node('b');
+    await b.transferLeadership('b');
+    await stopAll(cluster, down);
+    await b.promoteNode('x');
+    await b.removeNode('a', { force: true });
+    await after(50);
+    await stopAll(cluster, 'a');
+    return cluster;
+  }
+
+  it.each(['wx', 'xw'])(
+    'an old copy of x is stopped by a learner that waits beside it, started in the order %s',
+    async (order) => {
+      await using cluster = await replaced('wx', 'c');
+      const copy = await copyOf(cluster.storages.get('x'));
+      await stopAll(cluster, 'x');
+      await (await cluster.start('x', { peers: [] })).apply({ add: 1 });
+      await stopAll(cluster, 'bwx');
+      cluster.storages.set('x', copy);
+      cluster.network.cut('w', 'x');
+      for (const id of order) await cluster.start(id, { peers: [] });
+      await after(200);
+      await cluster.start('c');
+      await expect(Promise.race([cluster.node('x').closed, after(60)])).rejects.toThrow('are an old copy');
+    },
+  );
+
+  it("that member's stale view does not delay the admission of x", async () => {
+    await using cluster = await replaced('tuvwx', 'w');
+    await stopAll(cluster, 'bctuvx');
+    expect(await admittedOf(cluster, [...'btuvwx'], 60)).toContain('x');
   });
 });
 
 it('an old copy of a voter is rejected although only one learner reaches the member that knows better', async () => {
   await using cluster = await clusterOf('abc', 'wxyz');
-  const stop = (ids: string) => Promise.all([...ids].map((id) => cluster.node(id).stop({ graceful: false })));
   const copy = await copyOf(cluster.storages.get('a'));
-  await stop('acwxyz');
+  await stopAll(cluster, 'acwxyz');
   await (await cluster.start('a')).apply({ add: 1 });
-  await stop('a');
+  await stopAll(cluster, 'a');
   cluster.storages.set('a', copy);
   for (const id of 'acwxy') cluster.network.cut('b', id);
   await Promise.all([...'cwxyza'].map((id) => cluster.start(id, { peers: [] })));

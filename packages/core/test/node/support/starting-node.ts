@@ -24,7 +24,7 @@ export async function startingNode(
   responses: Readonly<Record<string, AdmissionResult>>,
   said: Partial<AdmissionResponse> = {},
   saidBy: Readonly<Record<string, Partial<AdmissionResponse>>> = {},
-  { term = 2, isEmpty = false, isRemoved = false, later = null, rounds = 10 } = {},
+  { term = 2, isEmpty = false, isRemoved = false, later = null, rounds = 10, onRequest = null } = {},
 ) {
   const configuration = isRemoved ? { ...votersNamed(ids.slice(1)), removed: ['a'] } : votersNamed(isEmpty ? [] : ids);
   const end = isEmpty ? { lastIndex: 0, configurationIndex: 0 } : { lastIndex: 5, configurationIndex: 3 };
@@ -43,7 +43,13 @@ export async function startingNode(
     leads: false,
   };
   let current = responses;
-  const ask = (id: string, _: string, __: AdmissionRequest, answered: (answer: AdmissionResponse) => void): void => {
+  const ask = (
+    id: string,
+    _: string,
+    request: AdmissionRequest,
+    answered: (answer: AdmissionResponse) => void,
+  ): void => {
+    onRequest?.(id, request);
     const ruling = current[id];
     if (ruling !== undefined) answered({ ...nothing, ...said, ...saidBy[id], ruling });
   };
