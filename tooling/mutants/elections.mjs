@@ -110,4 +110,11 @@ export const elections = [
     find: 'if (replica.time.now < replica.stickyUntil) {',
     replace: 'if (replica.time.now < Number.NEGATIVE_INFINITY) {',
   },
+  {
+    name: 'a change of one election timeout keeps the deadline',
+    file: 'consensus/rules/timing.ts',
+    find: 'options.electionTimeoutMinMs &&',
+    replace: 'options.electionTimeoutMinMs ||',
+    test: 'consensus/elections/timing.test.ts',
+  },
 ];

@@ -85,4 +85,18 @@ export const reads = [
     replace: 'get hasQueries(): boolean { return false;',
     only: ['slow-queries', 'bursts'],
   },
+  {
+    name: 'a round for reads leaves out the old voters',
+    file: 'consensus/rules/heartbeats.ts',
+    find: 'replica.isVoter(id)',
+    replace: 'replica.configuration.voters.includes(id)',
+    test: 'consensus/reads/joint-configuration.test.ts',
+  },
+  {
+    name: 'staleness counts from the response',
+    file: 'node/reads/read-index.ts',
+    find: 'this.confirmed(index, asked.askedAt);',
+    replace: 'this.confirmed(index, this.context.clock.now());',
+    test: 'node/reads/distance.test.ts',
+  },
 ];

@@ -17,7 +17,7 @@ describe.each([
     cluster.settle();
     expect(a.replica.configuration.oldVoters).toEqual(['a', 'b', 'c']);
     const heartbeats = () => cluster.advance(2 * defaultOptions.heartbeatIntervalMs);
-    return { a, heartbeats, hearOne: holds[0] };
+    return { cluster, a, heartbeats, hearOne: holds[0] };
   }
 
   it('confirms no read', () => {
@@ -27,6 +27,14 @@ describe.each([
     expect(a.reads.size).toBe(0);
     hearOne();
     heartbeats();
+    expect(a.reads.get(1)).toBe(3);
+  });
+
+  it('confirms a read without waiting for a periodic heartbeat once it hears one of them', () => {
+    const { cluster, a, hearOne } = start();
+    hearOne();
+    a.read(1);
+    cluster.settle();
     expect(a.reads.get(1)).toBe(3);
   });
 

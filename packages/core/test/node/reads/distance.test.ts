@@ -53,3 +53,16 @@ it('bounded reads on a follower that lags wait only if the lag exceeds their bou
   expect(Math.max(...waits[1000].slice(50))).toBe(0);
   expect(Math.min(...waits[100].slice(50))).toBeGreaterThan(100);
 });
+
+it('the staleness of a bounded read counts from the request for a read index, not from its response', async () => {
+  await using cluster = new DistantCluster(['a', 'b', 'c'], defaultTiming);
+  await cluster.startAll();
+  const follower = await cluster.follower();
+  cluster.links.set(follower.nodeId, { roundTripMs: 200 });
+  await follower.read('total');
+  cluster.network.isolate(follower.nodeId);
+  const read = (maxStalenessMs: number) =>
+    follower.read('total', { consistency: 'bounded', maxStalenessMs, timeoutMs: 50 });
+  await expect(read(250)).resolves.toMatchObject({ value: 0 });
+  await expect(read(90)).rejects.toMatchObject({ code: 'RAFT_STALE_READ' });
+});
