@@ -74,6 +74,6 @@ it("a member does not pass on a peer's rejection of a node's previous boot epoch
   const knownBoots = new KnownBoots(contextWith({ storage, replica }));
   new AdmissionServer(contextWith({ capabilities, replica, knownBoots, peerRpc, onHardStateLost: () => {} }));
   const data = { id: 'a', life: 'data.4.run', previous: null, term: 2, formerly: [], memberSince: null, origin: '' };
-  expect((await rule({ ...data, boot: 4, relay: true })).others).toEqual({ c: 'outdated' });
-  expect((await rule({ ...data, boot: 5, relay: false })).others).toEqual({});
+  expect((await rule({ ...data, boot: 4, relay: true })).others).toEqual({ b: 'accepted', c: 'outdated' });
+  expect((await rule({ ...data, boot: 5, relay: false })).others).toEqual({ b: 'accepted' });
 });

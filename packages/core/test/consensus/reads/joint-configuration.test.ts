@@ -5,14 +5,14 @@ describe.each([
   ['old', ['b', 'c']],
   ['new', ['d', 'e']],
 ])('a leader in a joint configuration that does not hear the %s voters', (_, silent) => {
-  function start() {
-    const cluster = new Cluster({ voters: ['a', 'b', 'c'], learners: ['d', 'e'] });
+  function start(learners: string[] = []) {
+    const cluster = new Cluster({ voters: ['a', 'b', 'c'], learners: ['d', 'e', ...learners] });
     const a = cluster.elect('a');
     cluster.propose('x');
     // The joint entry stays uncommitted, so the leader cannot go on to the new voters alone.
     cluster.network.hold({ type: 'appendResponse' });
     const holds = silent.map((from) => cluster.network.hold({ from }));
-    const joint = configurationEntry({ voters: ['a', 'd', 'e'], oldVoters: ['a', 'b', 'c'] });
+    const joint = configurationEntry({ voters: ['a', 'd', 'e'], oldVoters: ['a', 'b', 'c'], learners });
     a.give((replica, time) => replica.propose([joint], time));
     cluster.settle();
     expect(a.replica.configuration.oldVoters).toEqual(['a', 'b', 'c']);
@@ -31,7 +31,8 @@ describe.each([
   });
 
   it('confirms a read without waiting for a periodic heartbeat once it hears one of them', () => {
-    const { cluster, a, hearOne } = start();
+    // With a learner, a round for reads goes only to the voters.
+    const { cluster, a, hearOne } = start(['f']);
     hearOne();
     a.read(1);
     cluster.settle();
