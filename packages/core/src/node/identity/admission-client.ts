@@ -223,15 +223,16 @@ export class Admission {
   }
 
   /**
-   * A relay of 0.11.0 serves one waiting learner per round. If such a peer may have missed this node's promotion, silent
-   * members get that much longer to object.
+   * A relay of 0.11.0 that takes this node for a learner relays its request only in turn. So beside an older peer, members
+   * that disagree on whether it votes get that much longer to object.
    */
   private get roundsForOlderRelays(): number {
     const { replica } = this.parts;
-    const views = [...this.configurations.values()].filter(({ voters }) => voters.length > 0);
-    const mayVote = [replica.configuration, ...views].some(({ voters }) => voters.includes(replica.id));
-    const mayBeDeferred = views.some(({ voters, isOlderRelease }) => isOlderRelease && !voters.includes(replica.id));
-    return mayVote && mayBeDeferred ? replica.others().length : 0;
+    const peers = [...this.configurations.values()];
+    if (!peers.some(({ isOlderRelease }) => isOlderRelease)) return 0;
+    const views = [replica.configuration, ...peers].filter(({ voters }) => voters.length > 0);
+    const isDisputed = new Set(views.map(({ voters }) => voters.includes(replica.id))).size > 1;
+    return isDisputed ? replica.others().length : 0;
   }
 
   /** This node is the only voter that it knows. */

@@ -13,7 +13,7 @@ describe('a node that starts', () => {
     });
   });
 
-  it('waits longer for silent peers if a relay of an older release may take it for a learner', async () => {
+  it('waits longer for silent peers if one may take it for a learner, and any runs an older release', async () => {
     const stale = { c: { configuration: { voters: [...'bcde'], oldVoters: null, index: 2, committedIndex: 2 } } };
     const isAdmitted = async (saidBy, rounds) =>
       (await startingNode({ b: 'accepted', c: 'accepted' }, {}, saidBy, { rounds })).isAdmitted;
@@ -22,6 +22,9 @@ describe('a node that starts', () => {
       false,
       true,
     ]);
+    const current = (id) => ({ [id]: { ...stale[id], others: { [id]: 'accepted' } } });
+    expect(await isAdmitted(current('c'), 5)).toBe(false);
+    expect(await isAdmitted({ ...current('b'), ...current('c') }, 3)).toBe(true);
   });
 
   it('waits while less than a majority has accepted it, whatever the others respond', async () => {
