@@ -16,6 +16,7 @@ import {
   readEtcd,
   writeEtcd,
 } from '@raft/kv/etcd';
+import type { CallLimit } from './grpc/call-limit.js';
 import { GrpcError, Status } from './grpc/status.js';
 import { etcdError } from './protocol/errors.js';
 
@@ -25,6 +26,8 @@ export type MapNode = RaftNode<never, unknown, never, unknown>;
 /** How long a call waits for a node that is starting, and a read for one that has lost its leader. */
 const patienceMs = 5_000;
 const retryMs = 50;
+/** The node's default timeouts, which a client's deadline does not extend. */
+const maxTimeoutMs = { write: 30_000, read: 10_000 };
 
 /** etcd's ids are 64-bit numbers. */
 export const numberOfId = (name: string): bigint => createHash('sha256').update(name).digest().readBigUInt64BE();
@@ -72,23 +75,26 @@ export class Backend {
     return { cluster_id: this.#clusterId, member_id: this.#memberId, revision, raft_term: this.node.term };
   }
 
-  write<W extends EtcdWrite>(request: W, principal?: KvPrincipal): Promise<EtcdResult<W['op']>> {
+  write<W extends EtcdWrite>(request: W, principal?: KvPrincipal, limit?: CallLimit): Promise<EtcdResult<W['op']>> {
     // Once the node runs, its session repeats the write.
-    const options = request.op === 'keepAlive' ? { urgent: true } : undefined;
-    const attempt = (): Promise<EtcdResult<W['op']> | EtcdFailed> => writeEtcd(this.#map, request, options, principal);
+    const options = () => (request.op === 'keepAlive' ? { urgent: true } : limit?.options(maxTimeoutMs.write));
+    const attempt = (): Promise<EtcdResult<W['op']> | EtcdFailed> =>
+      writeEtcd(this.#map, request, options(), principal);
     return (this.node.state === 'running' ? attempt() : patiently(attempt, isStarting)).then(succeeded);
   }
 
   async changeUsers(
     changes: readonly AccessChange[],
     principal: KvPrincipal | undefined,
+    limit?: CallLimit,
   ): Promise<{ readonly mapRevision: number }> {
     if (this.node.access?.isAvailable !== true) {
       if (this.#awaitsReplay) throw etcdError('noLeader');
       const next = 'upgrade all members; a state machine that wraps the map must pass on its `access`';
       throw new GrpcError(Status.failedPrecondition, `users need application version 3 of the map: ${next}`);
     }
-    const result = await changeAccess(this.#map, changes, undefined, principal).catch((error: unknown) => {
+    const options = limit?.options(maxTimeoutMs.write);
+    const result = await changeAccess(this.#map, changes, options, principal).catch((error: unknown) => {
       const isInvalid = error instanceof RaftError && error.code === 'RAFT_INVALID_COMMAND';
       throw isInvalid ? new GrpcError(Status.invalidArgument, error.message) : error;
     });
@@ -101,8 +107,9 @@ export class Backend {
     consistency: 'linearizable' | 'local',
     gate?: Gate,
     principal?: KvPrincipal,
+    limit?: CallLimit,
   ): Promise<EtcdResult<R['op']>> {
-    return succeeded((await this.#query(request, consistency, gate, principal)).value);
+    return succeeded((await this.#query(request, consistency, gate, principal, limit)).value);
   }
 
   async watchSource(principal: KvPrincipal | undefined): Promise<EtcdWatchSource> {
@@ -114,8 +121,11 @@ export class Backend {
   }
 
   /** With the log index at which this node has that state. */
-  async status(consistency: 'linearizable' | 'local'): Promise<EtcdResult<'status'> & { readonly index: number }> {
-    const { value, index } = await this.#query({ op: 'status' }, consistency);
+  async status(
+    consistency: 'linearizable' | 'local',
+    limit?: CallLimit,
+  ): Promise<EtcdResult<'status'> & { readonly index: number }> {
+    const { value, index } = await this.#query({ op: 'status' }, consistency, undefined, undefined, limit);
     return { ...succeeded(value), index };
   }
 
@@ -124,11 +134,12 @@ export class Backend {
     consistency: 'linearizable' | 'local',
     gate?: Gate,
     principal?: KvPrincipal,
+    limit?: CallLimit,
   ): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
-    const options = gate === undefined ? { consistency } : { consistency, gate };
+    const options = () => ({ consistency, ...(gate && { gate }), ...limit?.options(maxTimeoutMs.read) });
     // A wrapper that hides the users may not know how a request names one either.
     const named = principal?.user === null && this.node.access === undefined ? undefined : principal;
-    const answer = patiently(() => readEtcd(this.#map, request, options, named), mayPass);
+    const answer = patiently(() => readEtcd(this.#map, request, options(), named), mayPass);
     if (this.hasCaughtUp) return answer;
     if (consistency === 'local') {
       return answer.catch((error: unknown) => {

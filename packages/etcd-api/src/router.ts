@@ -6,6 +6,7 @@ import { Authenticator, type Peer } from './auth/authenticator.js';
 import type { Caller } from './auth/caller.js';
 import type { Body } from './grpc/body.js';
 import { Call } from './grpc/call.js';
+import { CallLimit, deadlineExceeded, timeoutMsOf } from './grpc/call-limit.js';
 import { GrpcChannel } from './grpc/channel.js';
 import { GrpcError, Status } from './grpc/status.js';
 import { type Exchange, Http2Exchange, type Page, sendPage } from './http/exchange.js';
@@ -102,6 +103,7 @@ export class Router {
     const metadata = {
       path: headers[':path'] ?? '',
       requiresLeader: headers.hasleader === 'true',
+      timeoutMs: timeoutMsOf(headers['grpc-timeout']),
       token: (headers.token ?? headers.authorization)?.toString(),
     };
     const channel = new GrpcChannel(stream, headers, this.#maxMessageBytes);
@@ -122,6 +124,7 @@ export class Router {
     const metadata = {
       path: pathOf(route.method),
       requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
+      timeoutMs: timeoutMsOf(headers['grpc-timeout']),
       token: (headers['grpc-metadata-token'] ?? headers.authorization)?.toString(),
     };
     const channel = new GatewayChannel(exchange, route, this.#context.messages, this.#maxMessageBytes);
@@ -191,7 +194,9 @@ export class Router {
     if (known === undefined) throw unimplemented(path);
     const { method, counts } = known;
     counts.started++;
+    const limit = new CallLimit(call.metadata.timeoutMs);
     call.onClose(() => {
+      limit.cancel();
       counts.ended(call.status);
       this.#finiteCalls.delete(call);
       if (this.#streams.delete(call)) this.#context.watchers.open -= streamWeight;
@@ -201,7 +206,7 @@ export class Router {
     if (this.#lacksLeader(call)) throw etcdError('noLeader');
     if ('unary' in method) {
       this.#finiteCalls.add(call);
-      call.onRequest((request) => void this.#answer(call, method, request, connection));
+      call.onRequest((request) => void this.#answer(call, method, request, connection, limit));
       return;
     }
     const { watchers, settings } = this.#context;
@@ -216,7 +221,13 @@ export class Router {
   }
 
   /** The request counts until its method has ended, even if the client has cancelled the call before. */
-  async #answer(call: Call, method: UnaryMethod, request: Buffer, connection: Connection): Promise<void> {
+  async #answer(
+    call: Call,
+    method: UnaryMethod,
+    request: Buffer,
+    connection: Connection,
+    limit: CallLimit,
+  ): Promise<void> {
     const { account } = call;
     const client = { address: connection.address, isWaiting: () => call.isOpen };
     const answer = (caller: Caller): Promise<Body> => {
@@ -228,17 +239,23 @@ export class Router {
       const bytes = callCost(request) + (method.overheadOf?.(request) ?? 0);
       if (!account.receive(bytes)) throw etcdError('tooManyRequests');
       counted = bytes;
-      call.finish(await this.#run(call, method, connection, answer));
+      call.finish(await this.#run(call, method, connection, answer, limit));
     } catch (error) {
-      this.#fail(call, error);
+      this.#fail(call, limit.hasExpired ? deadlineExceeded : error);
     } finally {
       account.answered(counted);
     }
   }
 
-  /** Runs a method for its caller, and audits a denial. */
-  async #run<T>(call: Call, { role }: Method, peer: Peer, run: (caller: Caller) => Promise<T>): Promise<T> {
-    const found = this.#authenticator.callerOf(peer, call.metadata.path, call.metadata.token);
+  /** Runs a method for its caller, and audits a denial. A stream has no `limit`, because it cleans up after its client has left. */
+  async #run<T>(
+    call: Call,
+    { role }: Method,
+    peer: Peer,
+    run: (caller: Caller) => Promise<T>,
+    limit?: CallLimit,
+  ): Promise<T> {
+    const found = this.#authenticator.callerOf(peer, call.metadata.path, call.metadata.token, limit);
     const caller = found instanceof Promise ? await found : found;
     try {
       if (role === 'admin') await caller.checkAdmin();

@@ -4,6 +4,7 @@ import { silentLogger } from '@raft/core';
 import type { KvPrincipal } from '@raft/kv/etcd';
 import { accessControl, credentialRoleOf, type Role } from '@raft/security';
 import type { Backend } from '../backend.js';
+import type { CallLimit } from '../grpc/call-limit.js';
 import { currentOf, type Settings } from '../options.js';
 import { Caller } from './caller.js';
 import { Tokens } from './tokens.js';
@@ -57,12 +58,13 @@ export class Authenticator {
   }
 
   /** It is a promise only if this member has to catch up first. */
-  callerOf(peer: Peer, action: string, token: string | undefined): Caller | Promise<Caller> {
+  callerOf(peer: Peer, action: string, token: string | undefined, limit?: CallLimit): Caller | Promise<Caller> {
     const caller = (principal: KvPrincipal | undefined): Caller =>
       new Caller(this.#backend, principal, {
         address: peer.address,
         name: principal?.user || (peer.certificate && nameOf(peer.certificate)),
         action,
+        limit,
         authorize: (role) => this.authorize(peer, action, role),
         audit: (entry, error) => this.#access.audit(entry, error),
       });
@@ -79,7 +81,7 @@ export class Authenticator {
     const isDoubtful = token ? principal?.login === undefined || principal === nobody : false;
     const needsNoUsers = principal === undefined || (principal.user === null && diagnostics.test(action));
     if (!isDoubtful && (backend.hasCaughtUp || needsNoUsers)) return caller(principal);
-    return backend.status('linearizable').then(() => caller(judge()));
+    return backend.status('linearizable', limit).then(() => caller(judge()));
   }
 
   /** Undefined for a certificate with a role, which `authorize` alone limits. */

@@ -10,6 +10,7 @@ import type {
 } from '@raft/kv/etcd';
 import type { Role } from '@raft/security';
 import type { Backend } from '../backend.js';
+import type { CallLimit } from '../grpc/call-limit.js';
 import { GrpcError } from '../grpc/status.js';
 import { etcdError, grpcErrorOf, isDenial } from '../protocol/errors.js';
 
@@ -26,6 +27,7 @@ interface Origin {
   /** Of its user or its certificate. */
   readonly name: string | undefined;
   readonly action: string;
+  readonly limit: CallLimit | undefined;
   /** Throws unless its certificate has the role. */
   authorize(role: Role): void;
   audit(entry: AuditEntry, error?: unknown): void;
@@ -64,7 +66,7 @@ export class Caller {
     consistency: 'linearizable' | 'local',
     gate?: Gate,
   ): Promise<EtcdResult<R['op']>> {
-    return this.#backend.read(request, consistency, gate, this.principal);
+    return this.#backend.read(request, consistency, gate, this.principal, this.origin.limit);
   }
 
   watchSource(): Promise<EtcdWatchSource> {
@@ -77,7 +79,8 @@ export class Caller {
   }
 
   #write<W extends EtcdWrite>(request: W): Promise<EtcdResult<W['op']>> {
-    const write = (): Promise<EtcdResult<W['op']>> => this.#backend.write(request, this.#principalForLog());
+    const write = (): Promise<EtcdResult<W['op']>> =>
+      this.#backend.write(request, this.#principalForLog(), this.origin.limit);
     const isAudited = this.origin.name !== undefined && request.op !== 'keepAlive' && request.op !== 'timeToLive';
     return isAudited ? this.#audited({ type: 'etcd', request }, write) : write();
   }
@@ -85,7 +88,7 @@ export class Caller {
   /** Returns the map's revision. */
   async changeUsers(change: AccessChange): Promise<number> {
     const changes = [change];
-    const run = () => this.#backend.changeUsers(changes, this.principal);
+    const run = () => this.#backend.changeUsers(changes, this.principal, this.origin.limit);
     return (await this.#audited({ type: 'access', changes }, run)).mapRevision;
   }
 

@@ -20,6 +20,8 @@ export interface Metadata {
   readonly path: string;
   readonly requiresLeader: boolean;
   readonly token: string | undefined;
+  /** Infinity without a deadline. */
+  readonly timeoutMs: number;
 }
 
 /** One call of a method. Its responses are encoded piece by piece, as the client reads them and the budget allows. */

@@ -17,6 +17,7 @@ const pauseLength = 64 * 1024;
 const httpStatuses: Readonly<Record<number, number>> = {
   [Status.canceled]: 408,
   [Status.invalidArgument]: 400,
+  [Status.deadlineExceeded]: 504,
   [Status.notFound]: 404,
   [Status.permissionDenied]: 403,
   [Status.resourceExhausted]: 429,
