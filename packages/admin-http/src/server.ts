@@ -144,6 +144,7 @@ class Server implements AdminServer {
 
   start(): Promise<void> {
     const { host = '127.0.0.1', port = 8_080, tls } = this.#options;
+    const prepared = this.#clients.prepare();
     return new Promise((resolve, reject) => {
       this.#server.once('error', (cause: NodeJS.ErrnoException) => {
         const why = cause.code === 'EADDRINUSE' ? 'the port is in use; choose another one' : cause.message;
@@ -159,7 +160,7 @@ class Server implements AdminServer {
         // The application may have made the node with an older copy of the core, which lacks the method.
         this.#unwatchCertificate =
           tls && this.#node.watchCertificate?.({ name: 'the admin API', credentials: tls.credentials });
-        resolve();
+        resolve(prepared);
       });
     });
   }

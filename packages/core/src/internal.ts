@@ -21,6 +21,7 @@ export { boundedLogger } from './util/bounded-logger.js';
 export { detached } from './util/detached.js';
 export { heapBytesWithin } from './util/heap-limit.js';
 export { heapSizeWithoutGaps } from './util/heap-size.js';
+export { lateLoad } from './util/late-load.js';
 export { parentMemoryLimitBytes } from './util/memory-limit.js';
 export { onAbort } from './util/on-abort.js';
 export { having, isMethod } from './util/optional-methods.js';

@@ -65,7 +65,13 @@ export class ClientGateway {
     this.#clients.close();
   }
 
-  /** `ws` is loaded on demand: the CLI imports this package at every start, and many nodes have no remote clients. */
+  /** Loads `ws` now: the first client may come when no file descriptor is free, and Node remembers a failed import. */
+  async prepare(): Promise<void> {
+    // The rest of the API works without it, and a client gets the error.
+    await this.#createServer().catch(() => {});
+  }
+
+  /** `ws` is no static import, because the CLI imports this package at every start. */
   async #createServer(): Promise<WebSocketServer> {
     const { WebSocketServer } = await import('ws');
     const { maxBodyBytes: maxPayload = defaultBodyBytes } = this.#options;

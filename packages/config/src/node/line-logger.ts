@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events';
 import type { Logger } from '@raft/core';
-import { guardCallback } from '@raft/core/internal';
+import { guardCallback, lateLoad } from '@raft/core/internal';
 import type { LoggerOptions } from 'pino';
 import { loadPino, loadPinoPretty } from '../on-demand.cjs';
 import { isTree } from '../path.js';
@@ -66,7 +66,7 @@ export function lineLogger(
     write(pretty === undefined ? reworded(line) : pretty(printable(reworded(line))));
   };
   const root = once((): Logger => {
-    const pino = loadPino();
+    const pino = lateLoad('require', loadPino)();
     const options: LoggerOptions = {
       level: 'trace',
       base: null,

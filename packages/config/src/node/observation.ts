@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ApplyOptions } from '@raft/core';
+import { lateLoad } from '@raft/core/internal';
 import type { CommandTraces, Instrumentation } from '@raft/observability';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { AnyConfiguredNode, Companion, MetricsPage } from './companion.js';
@@ -18,6 +19,7 @@ async function tools() {
 /** The metrics and traces of a node, as currently configured. */
 export class Observation implements Companion {
   #tools: Tools | undefined;
+  readonly #loadLate = lateLoad('import', tools);
   #node: AnyConfiguredNode | undefined;
   #wanted: Partial<Observability> = {};
   #instrumentation: Instrumentation | undefined;
@@ -31,7 +33,8 @@ export class Observation implements Companion {
   }
 
   async refresh({ observability: { metrics, tracing } }: ResolvedConfig): Promise<void> {
-    if (metrics.enabled || tracing.enabled) this.#tools ??= await tools();
+    if (!metrics.enabled && !tracing.enabled) return;
+    this.#tools ??= await (this.#node?.state === 'running' ? this.#loadLate() : tools());
   }
 
   adopt({ observability: { metrics, tracing } }: ResolvedConfig): void {
@@ -55,7 +58,7 @@ export class Observation implements Companion {
   }
 
   async startMetrics(node: AnyConfiguredNode): Promise<void> {
-    this.#tools ??= await tools();
+    this.#tools ??= await this.#loadLate();
     if (this.#instrumentation === undefined) this.#count(node, { ...node.config.observability.metrics, enabled: true });
   }
 

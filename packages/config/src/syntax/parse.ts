@@ -1,3 +1,4 @@
+import { lateLoad } from '@raft/core/internal';
 import type { CST, Document, ErrorCode, LineCounter } from 'yaml';
 import { loadYaml } from '../on-demand.cjs';
 import { cleaned, withHiddenVariables } from './clean.js';
@@ -39,8 +40,10 @@ export function parseDocuments(source: string, isLossy = false): ParsedDocument[
   return documents.map((document) => builder.build(document));
 }
 
+const yamlLibrary = lateLoad('require', loadYaml);
+
 function compose(text: string) {
-  const { Composer, LineCounter } = loadYaml();
+  const { Composer, LineCounter } = yamlLibrary();
   const lines = new LineCounter();
   lines.addNewLine(0);
   const lineAt = (offset: number): number => lines.linePos(offset).line;
@@ -67,7 +70,7 @@ const tokensPerKey = 12;
 
 /** Stops far beyond a limit, before the parser runs out of stack or memory. `TreeBuilder` checks the exact limits. */
 function* tokensOf(text: string, lines: LineCounter): Generator<CST.Token> {
-  const { CST, Lexer, Parser } = loadYaml();
+  const { CST, Lexer, Parser } = yamlLibrary();
   const parser = new Parser(lines.addNewLine);
   let tokens = 0;
   for (const lexeme of new Lexer().lex(text)) {

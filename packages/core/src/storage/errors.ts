@@ -18,12 +18,18 @@ const systemTroubles: Readonly<Record<string, string>> = {
   EROFS: 'the file system is read-only. Mount it writable, or choose another path',
   ENOSPC: 'the disk is full. Free some space',
   EDQUOT: 'the disk quota is used up. Free some space',
+  EMFILE: 'this process has too many open files. Raise its limit (ulimit -n)',
   ENOTDIR: 'a component of the path is a file, not a directory. Choose another path',
   EEXIST: 'the path is a file, not a directory. Choose another path',
   ENOENT: 'the path does not exist (a broken link?). Choose another path',
 };
 
 const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** Only chooses the advice. LevelDB and RocksDB give no code, but the system's text for it, in the error or its cause. */
+function lacksDescriptors(error: unknown): boolean {
+  return [error, Object(error).cause].some((one) => /too many open files|no file descriptors/i.test(reasonOf(one)));
+}
 
 export const hex = (key: Uint8Array): string => Buffer.from(key.buffer, key.byteOffset, key.length).toString('hex');
 
@@ -143,6 +149,9 @@ export class StoreErrors {
     const trouble = this.diagnose(error);
     if (trouble === 'damaged') return this.corrupt(`the data are corrupt (${reasonOf(error)})`, error);
     const reason = trouble === 'full' ? `the disk is full (${reasonOf(error)})` : reasonOf(error);
-    return this.make('RAFT_STORAGE_FAILED', `${what}: ${reason}. Check the disk and the system log`, { cause: error });
+    const next = lacksDescriptors(error)
+      ? 'The process has run out of file descriptors: raise its limit (ulimit -n), and start it again'
+      : 'Check the disk and the system log';
+    return this.make('RAFT_STORAGE_FAILED', `${what}: ${reason}. ${next}`, { cause: error });
   }
 }

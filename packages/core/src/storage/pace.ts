@@ -1,3 +1,4 @@
+import { randomFill } from 'node:crypto';
 import type { MaybePromise } from './maybe-promise.js';
 
 /**
@@ -20,6 +21,11 @@ const maxDistrustMs = 60_000;
 /** The share of the time for which a slow disk may block the event loop, to test whether it is fast again. */
 const trialShare = 0.005;
 
+/** A task for Node's thread pool that takes no time and needs no disk. */
+function emptyPoolTask(): Promise<void> {
+  return new Promise((resolve) => randomFill(new Uint8Array(1), () => resolve()));
+}
+
 /**
  * Tracks whether one kind of disk operation has recently been quick enough to run synchronously on the event loop.
  *
@@ -29,6 +35,7 @@ export class Pace {
   /** The longest time that counts as quick. */
   static readonly quickMs: number = quickMs;
   readonly #limitMs: number;
+  readonly #probePool: () => Promise<void>;
   #averageMs = 0;
   #distrustedUntil = 0;
   /**
@@ -36,9 +43,12 @@ export class Pace {
    * node only a synchronous trial can show that the disk is fast again.
    */
   #trialAt = Number.POSITIVE_INFINITY;
+  /** Whether the latest operation in the background took as long as a stall. */
+  #wasLong = false;
 
   /** @param limitMs the average time from which the operation counts as slow */
-  constructor(limitMs: number = quickMs) {
+  constructor(limitMs: number = quickMs, probePool: () => Promise<void> = emptyPoolTask) {
+    this.#probePool = probePool;
     this.#limitMs = limitMs;
   }
 
@@ -57,13 +67,28 @@ export class Pace {
 
   /** Runs `blocking` while the operation is quick, and `background` otherwise. */
   run(blocking: () => MaybePromise<void>, background: () => Promise<void>): MaybePromise<void> {
+    if (!this.isQuick) return this.#inBackground(background);
     const started = performance.now();
-    if (!this.isQuick) return background().then(() => this.record(performance.now() - started));
     const result = blocking();
     const durationMs = performance.now() - started;
     if (durationMs < this.#limitMs && this.#averageMs >= this.#limitMs) this.#averageMs = 0;
     this.record(durationMs);
     this.#trialAt = started + durationMs / trialShare;
     return result;
+  }
+
+  /**
+   * A wait behind the application's tasks in the thread pool must not count as a stall, which would keep the operation
+   * in that pool. Measuring the wait costs a task, so it begins only after a sign of a stall.
+   */
+  async #inBackground(background: () => Promise<void>): Promise<void> {
+    const queuedAt = performance.now();
+    const isSuspect = this.#wasLong || queuedAt < this.#distrustedUntil;
+    const reachedAt = isSuspect ? this.#probePool().then(() => performance.now()) : undefined;
+    await background();
+    const endedAt = performance.now();
+    this.#wasLong = endedAt - queuedAt >= stallMs;
+    if (!this.#wasLong) this.record(endedAt - queuedAt);
+    else if (reachedAt !== undefined) this.record(Math.max(0, endedAt - (await reachedAt)));
   }
 }

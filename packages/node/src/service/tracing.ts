@@ -1,6 +1,7 @@
 /** The application's OpenTelemetry SDK exists only in its own thread, so all spans are created there. */
 import type { Client } from '@raft/client/carrier';
-import type { Logger, SpanEnd, TracedStep } from '@raft/core';
+import { isRetryable, type Logger, type SpanEnd, type TracedStep } from '@raft/core';
+import { lateLoad } from '@raft/core/internal';
 import type { NodeStatus } from '@raft/wire/client';
 
 /** Work that the member's thread has done: the steps of commands, or a task such as an election. */
@@ -16,13 +17,12 @@ export interface MemberSpans {
 
 // The tracing modules, loaded on first use. `@opentelemetry/api` ignores an SDK that was registered through an older
 // minor version of itself, so package.json asks for its oldest version.
-let modules:
-  | Promise<[typeof import('@raft/observability'), { default: Pick<typeof import('@opentelemetry/api'), 'trace'> }]>
-  | undefined;
+const loadModules = lateLoad('import', () =>
+  Promise.all([import('@raft/observability'), import('@opentelemetry/api')]),
+);
 
 async function load(name: string) {
-  modules ??= Promise.all([import('@raft/observability'), import('@opentelemetry/api')]);
-  const [tools, api] = await modules;
+  const [tools, api] = await loadModules();
   return { ...tools, tracer: api.default.trace.getTracer(name) };
 }
 
@@ -39,6 +39,8 @@ export function commandTracing(client: Client, logger: Logger): (status: NodeSta
       const { CommandTraces, tracer } = await load(wanted.name);
       if (current === wanted) client.traces = new CommandTraces(tracer, wanted.sampleRate);
     } catch (error) {
+      // The next status tries again.
+      if (isRetryable(error) && current === wanted) current = undefined;
       logger.warn({ err: error }, 'commands are not traced: @raft/observability cannot be loaded');
     }
   };

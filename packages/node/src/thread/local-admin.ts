@@ -1,10 +1,13 @@
 import type { Socket } from 'node:net';
 import type { AdminServer } from '@raft/admin-http';
 import { type ConfiguredNode, describeConfig, forOperators } from '@raft/config';
+import { lateLoad } from '@raft/core/internal';
 import type { FramedSocket } from '../local/socket.js';
 
 /** The admin API records events and samples, so it is closed when nobody has used it for this long. */
 const lingerMs = 60_000;
+
+const loadAdmin = lateLoad('import', () => import('@raft/admin-http'));
 
 /** The admin API for `raft --dir`. It needs no token: only the owner of the data can reach the directory's socket. */
 export class LocalAdmin {
@@ -28,7 +31,7 @@ export class LocalAdmin {
       }
     });
     try {
-      const { adminServer } = await import('@raft/admin-http');
+      const { adminServer } = await loadAdmin();
       if (socket.destroyed) return;
       this.#server ??= adminServer(node, {
         // Only trusted clients reach this socket, and the default timeout could expire while this thread is busy.

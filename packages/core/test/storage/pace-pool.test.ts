@@ -1,0 +1,20 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { Pace } from '../../src/storage/pace.js';
+
+afterEach(() => void vi.useRealTimers());
+
+it.each([
+  ['returns to the event loop if it only waits for a busy pool', 3_000, 0, true],
+  ['stays in the pool if the disk keeps stalling', 0, 3_000, false],
+  ['stays in a busy pool if the disk keeps stalling', 3_000, 500, false],
+])('after a stall, a sync %s', async (_, poolMs, diskMs, returns) => {
+  vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] });
+  const after = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+  const pace = new Pace(Pace.quickMs, () => after(poolMs));
+  const blocking = vi.fn();
+  pace.record(120);
+  for (let n = 0; n < 5; n++) {
+    await Promise.all([pace.run(blocking, () => after(poolMs + diskMs)), vi.runAllTimersAsync()]);
+  }
+  expect(blocking.mock.calls.length > 0).toBe(returns);
+});
