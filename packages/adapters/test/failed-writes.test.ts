@@ -113,3 +113,13 @@ describe('a cache', () => {
     expect(await keyv.get('k')).toBe('old');
   });
 });
+
+it("a session's renewal is not urgent, so that a flood of requests cannot delay the renewals of locks", async () => {
+  const { kv } = await setUp();
+  const store = new RaftSessionStore(kv);
+  const session = { cookie: { originalMaxAge: null } };
+  const keepAlive = vi.spyOn(kv, 'keepAlive');
+  await new Promise((resolve) => store.set('id', session, resolve));
+  await new Promise((resolve) => store.touch('id', session, resolve));
+  expect(keepAlive).toHaveBeenCalledWith(expect.any(String), expect.objectContaining({ urgent: false }));
+});

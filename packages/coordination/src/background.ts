@@ -1,5 +1,6 @@
 /** The context in which the handlers of jobs and cron schedules run. */
-import { detached } from '@raft/core/internal';
+import { detached, lateLoad } from '@raft/core/internal';
+import { isOverload } from '@raft/kv/internal';
 import { errorText } from './error-text.js';
 import { loadOpenTelemetry } from './load-opentelemetry.cjs';
 
@@ -9,8 +10,18 @@ import { loadOpenTelemetry } from './load-opentelemetry.cjs';
  */
 const registry = Symbol.for('opentelemetry.js.api.1');
 
-/** A process without an OpenTelemetry SDK loads nothing for tracing. */
-export const hasTracing = (): boolean => registry in globalThis;
+const loadApi = lateLoad('require', loadOpenTelemetry);
+
+/** A process without an OpenTelemetry SDK loads nothing for tracing. While the API cannot be loaded yet, nothing is traced. */
+export function hasTracing(): boolean {
+  if (!(registry in globalThis)) return false;
+  try {
+    loadApi();
+    return true;
+  } catch (error) {
+    return !isOverload(error);
+  }
+}
 
 export interface RunSpan {
   readonly name: string;

@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { type Clock, isIndeterminate, isRetryable, RaftError, type Timer } from '@raft/core';
 import { Backoff, onAbort } from '@raft/core/internal';
 import type { KvEvent, KvWatchOptions } from '@raft/kv';
+import { RetryDelays } from '@raft/kv/internal';
 import type { Kv } from './keys.js';
 
 /** A timer that is this late shows that the event loop was blocked. */
@@ -82,7 +83,7 @@ export async function persist<T>(
     });
   if (timeoutMs !== undefined) scope!.timeOut(clock, timeoutMs, late);
   const limit = scope?.signal ?? holdings.stopping;
-  const backoff = new Backoff(clock, { firstMs: 100, maxMs: 500 });
+  const delays = new RetryDelays(clock);
   for (;;) {
     try {
       limit.throwIfAborted();
@@ -92,7 +93,7 @@ export async function persist<T>(
       if (!isTransient(error)) throw error;
       cause = error;
     }
-    await sleep(clock, backoff.nextMs(), limit);
+    await sleep(clock, delays.nextMs(cause), limit);
   }
 }
 

@@ -14,6 +14,7 @@ export { type LeasedTxn, leave } from './client/leased-txn.js';
 export { errorOfRejection } from './client/node.js';
 export { isTooLarge } from './client/parts.js';
 export { withOwnValue, withOwnValues } from './client/plain-value.js';
+export { isOverload, RetryDelays } from './client/retry-delays.js';
 // biome-ignore lint/performance/noReExportAll: that list never changes
 export * from './frozen.js';
 export type { MapSizes, SizePart } from './native/sizes.js';

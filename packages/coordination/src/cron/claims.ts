@@ -1,10 +1,12 @@
 /** The transactions that claim a run and record its outcome. */
 
-import { RaftError } from '@raft/core';
+import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import type { KvCondition } from '@raft/kv';
+import { withOwnValue } from '@raft/kv/internal';
 import { thisProcess } from '../keys.js';
 import { revokeQuietly } from '../locks/line.js';
+import { despiteOverload, type Patience } from '../overload.js';
 import type { Claim } from './planner.js';
 import { messageOf } from './reporter.js';
 import { perform } from './run.js';
@@ -29,40 +31,47 @@ export async function claimAndRun(
   stopping: AbortSignal,
 ): Promise<void> {
   const { kv, prefix, ttlMs } = setup;
-  const lease = await kv.grant({ ttlMs, renew: true, signal: stopping });
+  const grant = (call?: ApplyOptions) => kv.grant({ ttlMs, renew: true, ...call });
+  const lease = await despiteOverload(kv, grant, { signal: stopping }, patienceFor(setup, claim, stopping));
   try {
     using _running = lease.inUse();
     stopping.throwIfAborted();
-    const run = runOf(setup, claim);
+    const start = async (call?: ApplyOptions) => {
+      const run = runOf(setup, claim);
+      const running = { ...stored.set('running', run.instance), lease: lease.id };
+      const then = [...begin(stored, claim), running, stored.set('last', run)];
+      return { run, ...(await kv.txn({ if: conditionsOf(stored, claim), then }, call)) };
+    };
     // The transaction gets no signal, so `stop` cannot abort it: a tick that is claimed must run.
-    const { ok, index } = await kv.txn({
-      if: conditionsOf(stored, claim),
-      then: [
-        ...begin(stored, claim),
-        { ...stored.set('running', run.instance), lease: lease.id },
-        stored.set('last', run),
-      ],
-    });
+    const { run, ok, index } = await despiteOverload(kv, start, undefined, patienceFor(setup, claim, stopping));
     if (!ok) return;
     // Skip this check during a graceful stop, which aborts the lease's signal but keeps the lease until the run ends.
     if (!kv.holdings.isGraceful || kv.holdings.hasEnded) lease.signal.throwIfAborted();
     const outcome = await perform(setup, job, claim, run, { stopping, leased: lease.signal });
-    await kv.txn({
+    const record = {
       if: [{ key: `${prefix}last`, version: index }],
       then: [...end(stored, { ...run, ...outcome, finishedAt: iso(kv.clock.wallNow()) }), stored.delete('running')],
-    });
+    };
+    await despiteOverload(kv, (call) => kv.txn(record, call), undefined, { until: stopping });
   } finally {
     await revokeQuietly(lease);
   }
 }
 
 /** One transaction claims the tick and applies the steps, so it needs no lease. */
-export async function claimWithSteps(setup: Setup, job: CronSteps, stored: Stored, claim: Claim): Promise<void> {
+export async function claimWithSteps(
+  setup: Setup,
+  job: CronSteps,
+  stored: Stored,
+  claim: Claim,
+  stopping: AbortSignal,
+): Promise<void> {
   const { kv, reporter } = setup;
   const started = runOf(setup, claim);
   const commit = async (run: Pick<CronRun, 'state' | 'error'>, steps: readonly Step[]): Promise<boolean> => {
     const record = end(stored, { ...started, ...run, finishedAt: started.startedAt });
-    return (await kv.txn({ if: conditionsOf(stored, claim), then: [...steps, ...begin(stored, claim), ...record] })).ok;
+    const txn = { if: conditionsOf(stored, claim), then: [...steps, ...begin(stored, claim), ...record] };
+    return (await despiteOverload(kv, (call) => kv.txn(txn, call), undefined, patienceFor(setup, claim, stopping))).ok;
   };
   let steps: readonly Step[] | undefined;
   try {
@@ -74,9 +83,13 @@ export async function claimWithSteps(setup: Setup, job: CronSteps, stored: Store
   }
 }
 
+function patienceFor({ kv, overloadGraceMs }: Setup, { tick, isManual }: Claim, until: AbortSignal): Patience {
+  return { until, forMs: isManual ? undefined : tick + overloadGraceMs - kv.clock.wallNow() };
+}
+
 function stepsOf(job: CronSteps, { tick, token }: Claim): readonly Step[] {
   const steps = job.steps({ tick: new Date(tick), token });
-  if (Array.isArray(steps)) return [...steps];
+  if (Array.isArray(steps)) return steps.map((step, i) => withOwnValue(step, `then[${i}].value`));
   // If `steps` was async, prevent an unhandled rejection.
   Promise.resolve(steps).catch(() => {});
   throw invalidArgument('steps must return an array of the steps of a transaction, and cannot be async');

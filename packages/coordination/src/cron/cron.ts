@@ -41,7 +41,8 @@ export function cron(
     throw invalidArgument(`missed must be skip, once or all, not '${missed}'`);
   }
   const reporter = new Reporter(name, given.onError ?? undefined);
-  const setup = { kv, name, prefix, schedule, missed, graceMs, ttlMs, timeoutMs, reporter };
+  const overloadGraceMs = missed === 'skip' ? (given.graceMs ?? Infinity) : Infinity;
+  const setup = { kv, name, prefix, schedule, missed, graceMs, overloadGraceMs, ttlMs, timeoutMs, reporter };
   const instance = detached(() => new Instance(setup, job));
   return {
     ...controlsOf(kv, name, false),

@@ -1,5 +1,6 @@
 import { RaftError, type Timer } from '@raft/core';
-import { Backoff } from '@raft/core/internal';
+import { RetryDelays } from '@raft/kv/internal';
+import { despiteOverload } from '../overload.js';
 import { nextEvent, Scope, sleep } from '../waiting.js';
 import { claimAndRun, claimWithSteps } from './claims.js';
 import { toleranceMs } from './gaps.js';
@@ -45,7 +46,7 @@ export class Instance {
 
   async #loop(signal: AbortSignal): Promise<void> {
     const { kv, reporter } = this.#setup;
-    const backoff = new Backoff(kv.clock, { firstMs: 500, maxMs: 1_000 });
+    const delays = new RetryDelays(kv.clock, { firstMs: 500, maxMs: 1_000 });
     while (!signal.aborted) {
       try {
         await this.#step(signal);
@@ -56,7 +57,7 @@ export class Instance {
         if (code !== 'RAFT_COMPACTED' && code !== 'RAFT_NOT_STARTED') {
           reporter.remind('cluster', code, kv.clock.wallNow(), () => error);
         }
-        await sleep(kv.clock, backoff.nextMs(), signal);
+        await sleep(kv.clock, delays.nextMs(error), signal);
       }
     }
   }
@@ -75,9 +76,10 @@ export class Instance {
     switch (plan.kind) {
       case 'claim':
         if (typeof job === 'function') return claimAndRun(setup, job, stored, plan, signal);
-        return claimWithSteps(setup, job, stored, plan);
+        return claimWithSteps(setup, job, stored, plan, signal);
       case 'write': {
-        const { ok } = await kv.txn({ if: stored.unchanged(), then: plan.steps }, { signal });
+        const txn = { if: stored.unchanged(), then: plan.steps };
+        const { ok } = await despiteOverload(kv, (call) => kv.txn(txn, call), { signal });
         if (ok && plan.notice !== undefined) reporter.report(plan.notice);
         return;
       }

@@ -10,5 +10,7 @@ export interface Setup extends Required<Pick<CronOptions, 'missed' | 'graceMs' |
   readonly prefix: string;
   readonly schedule: Schedule;
   readonly timeoutMs: number | undefined;
+  /** How late an overload may make a tick. Only a `graceMs` that the caller has chosen limits that. */
+  readonly overloadGraceMs: number;
   readonly reporter: Reporter;
 }

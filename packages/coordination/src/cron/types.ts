@@ -12,7 +12,10 @@ export interface CronOptions {
    * - `all`: each runs, in order.
    */
   readonly missed?: 'skip' | 'once' | 'all';
-  /** How late a tick may still run with `missed: 'skip'`, in milliseconds. Default 30 000. */
+  /**
+   * How late a tick may still run with `missed: 'skip'`, in milliseconds. Default: 30 000, and no limit for a tick that
+   * an overloaded cluster holds up.
+   */
   readonly graceMs?: number;
   /** How long the next run waits after an instance has died during one, in milliseconds. Default 10 000. */
   readonly ttlMs?: number;

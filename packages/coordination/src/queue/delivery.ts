@@ -4,7 +4,9 @@ import { type KvClaimedJob, type KvTransaction, type KvTransactOptions, plainVal
 import { progressProblem, type QueueTxnStep, since, supports, withOwnValue } from '@raft/kv/internal';
 import { errorText } from '../error-text.js';
 import { commandsWith } from '../options.js';
+import { despiteOverload, type Patience } from '../overload.js';
 import { type QueueApi, tooOld } from './api.js';
+import { keepClaim } from './claim-keeper.js';
 import type { Consumer, Ending, Finish, FinishResult } from './consumer.js';
 import { watchForCrash } from './crashes.js';
 import { isUnrecoverable, resultDropped } from './errors.js';
@@ -38,6 +40,8 @@ export interface Holder {
   /** Called when the delivery has ended. `isInLine` is true if the same command has registered the consumer as idle. */
   ended(isInLine: boolean): void;
   extended?(): void;
+  /** When the claim expires. Absent if the holder renews it. */
+  readonly expiresAt?: () => number;
   /** Set if the run has a `runTimeoutMs`. */
   deadline?(): RunDeadline | undefined;
   /** Gets a problem that does not fail the job. */
@@ -172,9 +176,25 @@ export class Delivery<T> {
     await this.#excusing;
   }
 
-  /** Sends one step by itself, with the steps that depend on it. Returns whether the delivery was valid. */
-  async send(step: Ending, options?: ApplyOptions, steps: readonly QueueTxnStep[] = []): Promise<boolean> {
-    return (await this.#finish({ ending: step, steps }, options)).isValid;
+  /** Sends one step by itself, once. Returns whether the delivery was valid. */
+  async send(step: Ending, options?: ApplyOptions): Promise<boolean> {
+    return (await this.#finish({ ending: step, steps: [] }, options)).isValid;
+  }
+
+  /** Ends the delivery, with the steps that depend on that, and outlasts an overload. Returns whether it was valid. */
+  async end(step: Ending, options?: ApplyOptions, steps: readonly QueueTxnStep[] = []): Promise<boolean> {
+    return (await this.#end({ ending: step, steps }, options)).isValid;
+  }
+
+  async #end(
+    what: Omit<Finish, 'attempt' | 'wants'>,
+    options?: ApplyOptions,
+    patience?: Patience,
+  ): Promise<FinishResult> {
+    const { kv } = this.#source.api;
+    const { expiresAt } = this.#holder;
+    using _kept = expiresAt && keepClaim(kv.clock, expiresAt, () => this.#extend(undefined));
+    return await despiteOverload(kv, (call) => this.#finish(what, call), options, patience);
   }
 
   async #finish(what: Omit<Finish, 'attempt' | 'wants'>, options: ApplyOptions | undefined): Promise<FinishResult> {
@@ -198,7 +218,10 @@ export class Delivery<T> {
         if (this.progress !== undefined) await this.progress.flush();
         if (deadline !== undefined && api.kv.clock.now() >= deadline.at) throw deadline.error();
         const ending = this.lenientAckStep(result);
-        const { isValid, isConflict, index = 0 } = await this.#finish({ ending, conditions, steps }, options);
+        // The default timeout of a transaction does not end the wait for an overload, which would run the job again.
+        const ownMs = given?.timeoutMs === undefined ? undefined : options.timeoutMs;
+        const forMs = Math.min(ownMs ?? Infinity, (deadline?.at ?? Infinity) - api.kv.clock.now());
+        const { isValid, isConflict, index = 0 } = await this.#end({ ending, conditions, steps }, options, { forMs });
         if (isValid) return isConflict === true ? null : index;
         const message = `job ${this.job.id} of the queue ${api.name} has ended, or another worker has it; nothing was changed. Stop working on it`;
         throw new RaftError('RAFT_LEASE_EXPIRED', message, { details: { id: this.job.id } });
@@ -210,23 +233,23 @@ export class Delivery<T> {
     const most = perWrite.steps - ownSteps;
     if ((then?.length ?? 0) > most) throw rules.ack.error(`takes at most ${most} steps`);
     const steps = Array.from(then ?? [], (step, i) => withOwnValue(step, `then[${i}].value`));
-    return this.send(this.ackStep(result), options, steps);
+    return this.end(this.ackStep(result), options, steps);
   }
 
   #nack({ delayMs, error, ...options }: NackOptions): Promise<boolean> {
-    return this.send(this.requeueStep('nack', error ?? undefined, delayMs), options);
+    return this.end(this.requeueStep('nack', error ?? undefined, delayMs), options);
   }
 
   #snooze(delayMs: number, options: ApplyOptions | undefined): Promise<boolean> {
     rules.snoozeDelay.check({ delayMs: typeof delayMs === 'number' ? Math.ceil(delayMs) : delayMs });
     // Without a delay the job would keep its place, and could block the queue.
-    return this.send(this.requeueStep('release', undefined, Math.max(leastSnoozeMs, Math.ceil(delayMs))), options);
+    return this.end(this.requeueStep('release', undefined, Math.max(leastSnoozeMs, Math.ceil(delayMs))), options);
   }
 
   async #extend(options: ApplyOptions | undefined): Promise<boolean> {
     const isValid = await this.send(
       { action: 'extend', ...this.ids, ttlMs: this.#source.settings.ackWithinMs },
-      options,
+      { urgent: true, ...options },
     );
     if (isValid) this.#holder.extended?.();
     return isValid;

@@ -78,7 +78,10 @@ export class JobExecution<T> {
           { key: `${prefix}attempts/${claimed.id}`, version: token },
           { key: `${prefix}claims/${claimed.id}`, exists: true },
         ];
-        const { ok, results } = await kv.txn({ if: isCurrent, then: [{ type: 'timeToLive', lease }] }, call);
+        const { ok, results } = await kv.txn(
+          { if: isCurrent, then: [{ type: 'timeToLive', lease }] },
+          { urgent: true, ...call },
+        );
         return ok && results[0] !== null;
       },
       get signal() {

@@ -152,7 +152,7 @@ export class Taker<T> {
         const excused = delivery.excuse();
         void excused.then(holdings.add({ interrupt() {}, isUnused: () => true, release: () => excused, abandon() {} }));
       },
-      release: (timeoutMs) => delivery.send(delivery.shutdownStep('release'), { timeoutMs }),
+      release: (timeoutMs) => delivery.end(delivery.shutdownStep('release'), { timeoutMs }),
       abandon() {},
     };
     const forget = (): void => {
@@ -169,10 +169,11 @@ export class Taker<T> {
     };
     const source = { api: this.#api, consumer, settings: this.#settings };
     const report = (error: unknown): void => this.#report(error, delivery.job);
-    const delivery: Delivery<T> = new Delivery(source, claim.jobs[0]!, claim.token, { wants, ended, extended, report });
+    const holder = { wants, ended, extended, report, expiresAt: () => held.get(forget) ?? 0 };
+    const delivery: Delivery<T> = new Delivery(source, claim.jobs[0]!, claim.token, holder);
     const remove = holdings.add(holding);
     extended();
-    const giveBack = () => delivery.send(delivery.giveBackStep(), { timeoutMs: leastClaimTimeoutMs });
+    const giveBack = () => delivery.end(delivery.giveBackStep(), { timeoutMs: leastClaimTimeoutMs });
     return { job: delivery.job, holding, giveBack };
   }
 

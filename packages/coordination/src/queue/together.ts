@@ -1,5 +1,6 @@
 import type { Holdings } from '@raft/core/internal';
 import { type QueueTxnStep, writeInParts } from '@raft/kv/internal';
+import { despiteOverload } from '../overload.js';
 import type { QueueApi } from './api.js';
 import { leaveWithinMs } from './consumer.js';
 
@@ -24,9 +25,9 @@ export function sendTogether(api: QueueApi, step: QueueTxnStep): Promise<unknown
     const then: QueueTxnStep[] = [];
     const sent = new Promise<void>((resolve) => clock.defer(resolve)).then(() => {
       if (batches.get(prefix)?.then === then) batches.delete(prefix);
-      return writeInParts(then, (part) => api.send('take', { then: part }, { timeoutMs: leaveWithinMs })).catch(
-        () => {},
-      );
+      const send = (part: readonly QueueTxnStep[]) =>
+        despiteOverload(api.kv, (call) => api.send('take', { then: part }, call), { timeoutMs: leaveWithinMs });
+      return writeInParts(then, send).catch(() => {});
     });
     batch = { then, sent };
     batches.set(prefix, batch);

@@ -1,7 +1,7 @@
-import { RaftError } from '@raft/core';
+import { type ApplyOptions, RaftError } from '@raft/core';
 import type { Holding } from '@raft/core/internal';
-import { Backoff } from '@raft/core/internal';
 import type { KvQueueResult } from '@raft/kv';
+import { isOverload, RetryDelays } from '@raft/kv/internal';
 import { isTransient, Scope, sleep } from '../waiting.js';
 import type { Ending } from './consumer.js';
 import type { Source } from './delivery.js';
@@ -17,6 +17,8 @@ import type { RunningJob, WorkerSettings, WorkOptions } from './types.js';
 interface Finished<T> {
   readonly execution: JobExecution<T>;
   readonly step: Ending;
+  /** It was sent as an urgent command once. If that was rejected too, it is too large to be urgent. */
+  wasUrgent?: boolean;
 }
 
 /**
@@ -25,7 +27,7 @@ interface Finished<T> {
  */
 export class Worker<T> {
   settings: WorkerSettings;
-  readonly #backoff: Readonly<Record<'transient' | 'lasting', Backoff>>;
+  readonly #backoff: Readonly<Record<'transient' | 'lasting', RetryDelays>>;
   readonly #source: Source;
   readonly #runner: Runner<T>;
   readonly #isolation: Isolation;
@@ -54,8 +56,8 @@ export class Worker<T> {
     this.settings = { concurrency, paused: false };
     this.#source = source;
     this.#backoff = {
-      transient: new Backoff(source.api.kv.clock, { firstMs: 100, maxMs: 500 }),
-      lasting: new Backoff(source.api.kv.clock, { firstMs: 1_000, maxMs: 2_000 }),
+      transient: new RetryDelays(api.kv.clock),
+      lasting: new RetryDelays(api.kv.clock, { firstMs: 1_000, maxMs: 2_000 }),
     };
     this.#report = reporterOf(api.name, onError);
     this.#noteEvictions = evictionReporterOf(api, this.#report);
@@ -192,7 +194,7 @@ export class Worker<T> {
     if (!isTransient(error)) this.#report(error);
     await sleep(
       this.#source.api.kv.clock,
-      this.#backoff[isTransient(error) ? 'transient' : 'lasting'].nextMs(),
+      this.#backoff[isTransient(error) ? 'transient' : 'lasting'].nextMs(error),
       signal,
     );
   }
@@ -208,7 +210,7 @@ export class Worker<T> {
     await this.#runner.prepare();
     const batch = this.#nextBatch();
     const count = batch.length < this.#finished.length ? 0 : this.#freeSlots();
-    if (batch.length + count === 0) return this.#sendEach(this.#finished.length);
+    if (batch.length + count === 0) return this.#sendEach([...this.#finished]);
     const stalled = count > 0 ? this.#isolation.nextClaim() : 'pass';
     const onResults = (results: readonly KvQueueResult[]): void => {
       if (count > 0) {
@@ -227,11 +229,19 @@ export class Worker<T> {
       if (claim !== null) await this.#runner.start(claim);
     } catch (error) {
       if (batch.length === 0 && signal.aborted) return;
+      if (isOverload(error)) await this.#sendUrgently();
       if (batch.length === 0 || isTransient(error)) throw error;
-      await this.#sendEach(batch.length);
+      await this.#sendEach(batch);
     } finally {
       this.#isolation.end();
     }
+  }
+
+  /** Records finished jobs ahead of an overload's queue, since they would run again if this process ended first. */
+  #sendUrgently(): Promise<undefined> {
+    const untried = this.#finished.filter(({ wasUrgent }) => wasUrgent !== true);
+    for (const finished of untried) finished.wasUrgent = true;
+    return this.#sendEach(untried, { urgent: true });
   }
 
   #nextBatch(): Finished<T>[] {
@@ -250,14 +260,14 @@ export class Worker<T> {
    * Sends one command per finished job, when batching is not possible. A rejected result is dropped, and its job still
    * completes.
    */
-  async #sendEach(count: number): Promise<undefined> {
+  async #sendEach(all: readonly Finished<T>[], options?: ApplyOptions): Promise<undefined> {
     const send = async (finished: Finished<T>): Promise<void> => {
       const { execution, step } = finished;
       const { delivery } = execution;
       try {
-        await delivery.send(step).catch((error) => {
+        await delivery.send(step, options).catch((error) => {
           if (isTransient(error) || !('value' in step) || this.#abandoned.signal.aborted) throw error;
-          return delivery.send(delivery.ackStepWithout(error));
+          return delivery.send(delivery.ackStepWithout(error), options);
         });
       } catch (error) {
         if (isTransient(error)) throw error;
@@ -267,7 +277,7 @@ export class Worker<T> {
       }
       this.#finished.splice(this.#finished.indexOf(finished), 1);
     };
-    for (const outcome of await Promise.allSettled(this.#finished.slice(0, count).map(send))) {
+    for (const outcome of await Promise.allSettled(all.map(send))) {
       if (outcome.status === 'rejected') throw outcome.reason;
     }
   }

@@ -1,9 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { type CallOptions, type Clock, isIndeterminate, isRetryable, RaftError, systemClock } from '@raft/core';
-import { Backoff, detached, type Holdings } from '@raft/core/internal';
+import { detached, type Holdings } from '@raft/core/internal';
 import type { KvPage } from '../types.js';
 import { applyOnce, type KvNode, query } from './node.js';
 import { pagesOf } from './pages.js';
+import { RetryDelays } from './retry-delays.js';
 
 /** How long a caller that has given up, or a stop of the node, waits for a revocation. */
 export const leaveWithinMs = 1_000;
@@ -69,13 +70,13 @@ export class AbandonedLeases {
       signal.addEventListener('abort', () => timer.cancel());
     };
     const forget = holdings.add({ interrupt, isUnused: () => true, release: async () => end(), abandon: end });
-    const backoff = new Backoff(clock, { firstMs: 100, maxMs: 500 });
+    const delays = new RetryDelays(clock);
     while (!signal.aborted && this.#leases.size + this.#requests.size > 0) {
       try {
         await this.#sweep();
       } catch (error) {
         if (signal.aborted || !isUnanswered(error)) break;
-        await pause(clock, backoff.nextMs());
+        await pause(clock, delays.nextMs(error));
       }
     }
     active.delete(this.#node);

@@ -1,0 +1,27 @@
+import { type Clock, RaftError } from '@raft/core';
+import { Backoff } from '@raft/core/internal';
+
+/** A longer `retryAfterMs` would keep a recipe idle long after an overload has ended. */
+const maxRetryAfterMs = 5_000;
+
+/** @internal Whether a request was rejected because of an overload, and has had no effect. */
+export function isOverload(error: unknown): error is RaftError {
+  return error instanceof RaftError && error.code === 'RAFT_OVERLOADED' && !error.indeterminate;
+}
+
+/** @internal The delays between retries: short in an outage, and longer in an overload, to which each retry adds. */
+export class RetryDelays {
+  readonly #outage: Backoff;
+  readonly #overload: Backoff;
+
+  constructor(clock: Pick<Clock, 'now'>, inOutage = { firstMs: 100, maxMs: 500 }) {
+    this.#outage = new Backoff(clock, inOutage);
+    this.#overload = new Backoff(clock, { firstMs: inOutage.firstMs, maxMs: 2_000 });
+  }
+
+  nextMs(error: unknown): number {
+    if (!isOverload(error)) return this.#outage.nextMs();
+    // The sum keeps the jitter, so that callers who were rejected together do not return together.
+    return Math.min(maxRetryAfterMs, Number(error.details.retryAfterMs) || 0) + this.#overload.nextMs();
+  }
+}
