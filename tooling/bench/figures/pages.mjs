@@ -1,6 +1,6 @@
 /** `--write`: replaces the figures of suites in the manual and in the README. */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { moreTables } from './more-tables.mjs';
 import { performanceTables } from './performance-tables.mjs';
 
@@ -10,6 +10,7 @@ import { performanceTables } from './performance-tables.mjs';
  * @property {string} head the first two lines of its table
  * @property {(data: never) => string[][]} rows
  * @property {Record<string, (data: never) => string[]>} [readme] the next cells of the README's rows, by their first
+ * @property {{ file: string, title: string, draw: (data: never) => string }} [plot] an image below the table
  *
  * @typedef {{ release: string, processor: string, system: string }} Origin
  * @typedef {{ page: string, from: string, to: string, text: (data: never, origin: Origin) => string }} Place
@@ -65,6 +66,8 @@ export function writeFigures(root, results, origin) {
         throw new Error(`The run of "${suite}" is incomplete: ${problem}. Repeat it on an idle machine.`, { cause });
       }
     }
+    const { plot } = figuresOf(suite);
+    if (plot !== undefined) pages.set(plot.file, plot.draw(/** @type {never} */ (data)));
   }
   for (const [page, text] of pages) writeFileSync(join(root, page), text);
   return [...pages.keys()];
@@ -72,7 +75,7 @@ export function writeFigures(root, results, origin) {
 
 /** @param {string} suite @returns {Place[]} */
 function placesOf(suite) {
-  const { page, head, rows, readme = {} } = figuresOf(suite);
+  const { page, head, rows, plot, readme = {} } = figuresOf(suite);
   /** @type {Place} */
   const table = {
     page,
@@ -81,7 +84,8 @@ function placesOf(suite) {
     text(data, { release, processor, system }) {
       const lines = rows(data).map((cells) => `|${cellsOf(cells)}`);
       const caption = `Measured with ${release} on ${processor}, ${system} (\`${argumentsOf(suite)}\`).`;
-      return ['', head, ...lines, '', caption, ''].join('\n');
+      const image = plot ? [`![${plot.title}](${posix.relative(posix.dirname(page), plot.file)})`, ''] : [];
+      return ['', head, ...lines, '', ...image, caption, ''].join('\n');
     },
   };
   /** @type {Place[]} */

@@ -1,6 +1,7 @@
 /** The tables of the manual's page on performance, and the README's rows, by suite. */
 import { median } from '../lib/statistics.mjs';
 import { find, findRow, fixed, integer, latencies, rateOver, rounded, twoDigits } from './cells.mjs';
+import { overload } from './overload.mjs';
 
 /**
  * @typedef {import('./pages.mjs').Figures} Figures
@@ -254,6 +255,7 @@ export const performanceTables = {
   peers,
   remote,
   'etcd-api': etcdApi,
+  overload,
   voters,
   growth,
   jobs,

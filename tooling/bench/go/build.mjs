@@ -24,7 +24,7 @@ const packages = [
 
 /**
  * One of the programs in this folder, compiled from Debian's packages if necessary.
- * @param {'hashicorp' | 'etcd-client'} name
+ * @param {'hashicorp' | 'etcd-client' | 'spike'} name
  * @returns {Promise<string>} its path
  */
 export async function buildProgram(name) {

@@ -19,6 +19,14 @@ type request struct {
 	Bytes      int
 	PerSecond  float64
 	DurationMs float64
+	TimeoutMs  float64
+	Spike      phase
+	Calm       phase
+}
+
+type phase struct {
+	PerSecond  float64
+	DurationMs float64
 }
 
 type window struct {

@@ -1,4 +1,4 @@
-import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { checkMethod } from '../../bench/figures/method.mjs';
@@ -62,6 +62,25 @@ describe('writing the figures', () => {
     expect(changedLines(folder, 'README.md')).toEqual([
       "| Writes resume after the leader's process is killed | 0.003 s | etcd: 70 s. After a silent loss, we too need 1 to 2 s. | 7.0.0 on 4 cores of Z80 |",
     ]);
+  });
+
+  it("draws a suite's plot, and shows it below the table", () => {
+    const folder = copyOfPages();
+    mkdirSync(join(folder, 'docs/images'));
+    const spike = {
+      load: 5,
+      sent: 4,
+      served: 0.5,
+      rejected: 0.8,
+      unknown: 0.01,
+      peakBytes: 2 ** 27,
+      recoveryMs: 4_900,
+    };
+    const subjects = [{ name: 'etcd', capacity: 1_234, spikes: [{ ...spike, hasRecovered: false }] }];
+    writeFigures(folder, new Map([['overload', { subjects }]]), origin);
+    expect(read(folder, performance)).toContain('| etcd, 1,200/s | 5.0 | 4.0 | 0.50 | 80.0 | 1.0 | 128 | over 4.9 |');
+    expect(read(folder, performance)).toContain('](../images/overload.svg)');
+    expect(read(folder, 'docs/images/overload.svg')).toContain('<circle cx="550" cy="164"');
   });
 
   it('keeps the figures of each suite that shares a page', () => {
