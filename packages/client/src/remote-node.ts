@@ -56,8 +56,8 @@ export interface CloseOptions {
   readonly releaseAfterMs?: number;
 }
 
-/** `urgent` is ignored for larger commands, as it is on a node. */
-const maxUrgentLength = 1_022;
+/** `urgent` is ignored for larger commands, as it is on a node, which counts the session's header too. */
+const maxUrgentLength = 4_000;
 
 function encodeCommand(command: unknown, codec: Codec<unknown> | undefined, hooks: MachineHooks): Buffer {
   if (codec === undefined) {

@@ -107,8 +107,8 @@ describe('a command', () => {
     const plain = { forward: true, trace: '', requestId: '' };
     const options = [{}, { term: 0 }, { forward: false }, { trace: 't' }, { requestId: 'r' }];
     for (const one of options) void outcomeOf(remote.apply(0, one));
-    void outcomeOf(remote.apply('x'.repeat(1_021), { urgent: true, timeoutMs: 9_000.5 }));
-    void outcomeOf(remote.apply('x'.repeat(1_020), { urgent: true, timeoutMs: 2 ** 40 }));
+    void outcomeOf(remote.apply('x'.repeat(3_999), { urgent: true, timeoutMs: 9_000.5 }));
+    void outcomeOf(remote.apply('x'.repeat(3_998), { urgent: true, timeoutMs: 2 ** 40 }));
     expect((await sent('apply', 7)).map(([, , , timeoutMs, , fields]) => [timeoutMs, fields])).toEqual([
       [2 ** 31 - 1, { ...plain, urgent: true }],
       [30_000, undefined],

@@ -6,6 +6,9 @@ import { Scope, sleep } from './waiting.js';
 /** A stopping node has little time left, and no long timer may outlive it. */
 const stoppingDelayMs = 250;
 
+/** For a command that must be on time. A wait in an overloaded queue can last for its whole timeout. */
+export const urgent: ApplyOptions = Object.freeze({ urgent: true });
+
 export interface Patience {
   /** For how long the command is repeated. Default: the `timeoutMs` of its options, or without a limit. */
   readonly forMs?: number | undefined;
@@ -17,7 +20,7 @@ export interface Patience {
  * Sends a command whose rejection would lose or repeat work. If an overload rejects it, it is sent again at once as
  * an urgent command. A large command cannot be urgent, so it is then repeated with delays.
  *
- * The first attempt is not urgent, so that it keeps its place behind the writes that were called before it.
+ * By default the first attempt is not urgent, so that it keeps its place behind the writes that were called before it.
  */
 export function despiteOverload<T>(
   kv: Kv,

@@ -1,4 +1,4 @@
-import { withLock } from '@raft/coordination';
+import { cron, elect, queue, withLock } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { describe, expect, it, vi } from 'vitest';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
@@ -91,6 +91,30 @@ describe.each(['node', 'client'])('through a %s', (form) => {
     };
     await withLock(kv, 'lock', hold, { ttlMs: 5_000 });
   });
+
+  it.for([2_000, 30_000])(
+    'cron, a job and an election outlast a spike with timeouts of %i ms',
+    variant,
+    async (timeoutMs) => {
+      const target = await targetOf(await startWorld({ hasMap: true }), 'b');
+      const kv = new KvClient(target);
+      const leadership = await elect(kv, 'leader');
+      const [tick, handler, onError] = [vi.fn(), vi.fn(() => elapse(12_000)), vi.fn()];
+      const jobs = queue(kv, 'jobs', { ackWithinMs: 5_000 });
+      await jobs.push(1);
+      const worker = jobs.work(handler, { onError });
+      const schedule = cron(kv, 'report', '*/3 * * * * *', tick, { onError });
+      await elapse(500);
+      tick.mockClear();
+      const sent = await send(30, 100, () => target.apply(besideMap({ ms: 50 }), { timeoutMs }));
+      expect(tick.mock.calls.length).toBeGreaterThanOrEqual(9);
+      expect(counted(await Promise.all(sent)).RAFT_OVERLOADED).toBeGreaterThan(1_000);
+      await Promise.all([worker.stop(), schedule.stop()]);
+      expect(leadership.isHeld()).toBe(true);
+      expect(handler).toHaveBeenCalledOnce();
+      expect(onError).not.toHaveBeenCalled();
+    },
+  );
 
   it('a failover during a spike keeps the order, and rejects nothing that was applied', variant, async () => {
     const world = await startWorld();

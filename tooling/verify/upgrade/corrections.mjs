@@ -5,6 +5,11 @@
  */
 
 const corrected = {
+  '0.11.0': {
+    'The claim of a cron tick was too large to be urgent, so an overload cost ticks.': [
+      'carries its options, and those of a read carry theirs',
+    ],
+  },
   '0.10.0': {
     'TRACE is a valid request, but failed with status 500.': ['a malformed request goes to the error handler'],
   },

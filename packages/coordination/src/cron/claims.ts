@@ -6,7 +6,7 @@ import type { KvCondition } from '@raft/kv';
 import { withOwnValue } from '@raft/kv/internal';
 import { thisProcess } from '../keys.js';
 import { revokeQuietly } from '../locks/line.js';
-import { despiteOverload, type Patience } from '../overload.js';
+import { despiteOverload, type Patience, urgent } from '../overload.js';
 import type { Claim } from './planner.js';
 import { messageOf } from './reporter.js';
 import { perform } from './run.js';
@@ -32,7 +32,7 @@ export async function claimAndRun(
 ): Promise<void> {
   const { kv, prefix, ttlMs } = setup;
   const grant = (call?: ApplyOptions) => kv.grant({ ttlMs, renew: true, ...call });
-  const lease = await despiteOverload(kv, grant, { signal: stopping }, patienceFor(setup, claim, stopping));
+  const lease = await despiteOverload(kv, grant, { ...urgent, signal: stopping }, patienceFor(setup, claim, stopping));
   try {
     using _running = lease.inUse();
     stopping.throwIfAborted();
@@ -43,7 +43,7 @@ export async function claimAndRun(
       return { run, ...(await kv.txn({ if: conditionsOf(stored, claim), then }, call)) };
     };
     // The transaction gets no signal, so `stop` cannot abort it: a tick that is claimed must run.
-    const { run, ok, index } = await despiteOverload(kv, start, undefined, patienceFor(setup, claim, stopping));
+    const { run, ok, index } = await despiteOverload(kv, start, urgent, patienceFor(setup, claim, stopping));
     if (!ok) return;
     // Skip this check during a graceful stop, which aborts the lease's signal but keeps the lease until the run ends.
     if (!kv.holdings.isGraceful || kv.holdings.hasEnded) lease.signal.throwIfAborted();
@@ -52,9 +52,9 @@ export async function claimAndRun(
       if: [{ key: `${prefix}last`, version: index }],
       then: [...end(stored, { ...run, ...outcome, finishedAt: iso(kv.clock.wallNow()) }), stored.delete('running')],
     };
-    await despiteOverload(kv, (call) => kv.txn(record, call), undefined, { until: stopping });
+    await despiteOverload(kv, (call) => kv.txn(record, call), urgent, { until: stopping });
   } finally {
-    await revokeQuietly(lease);
+    await revokeQuietly(lease, urgent);
   }
 }
 
@@ -71,7 +71,7 @@ export async function claimWithSteps(
   const commit = async (run: Pick<CronRun, 'state' | 'error'>, steps: readonly Step[]): Promise<boolean> => {
     const record = end(stored, { ...started, ...run, finishedAt: started.startedAt });
     const txn = { if: conditionsOf(stored, claim), then: [...steps, ...begin(stored, claim), ...record] };
-    return (await despiteOverload(kv, (call) => kv.txn(txn, call), undefined, patienceFor(setup, claim, stopping))).ok;
+    return (await despiteOverload(kv, (call) => kv.txn(txn, call), urgent, patienceFor(setup, claim, stopping))).ok;
   };
   let steps: readonly Step[] | undefined;
   try {

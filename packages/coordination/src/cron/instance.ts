@@ -1,6 +1,6 @@
 import { RaftError, type Timer } from '@raft/core';
 import { RetryDelays } from '@raft/kv/internal';
-import { despiteOverload } from '../overload.js';
+import { despiteOverload, urgent } from '../overload.js';
 import { nextEvent, Scope, sleep } from '../waiting.js';
 import { claimAndRun, claimWithSteps } from './claims.js';
 import { toleranceMs } from './gaps.js';
@@ -79,7 +79,7 @@ export class Instance {
         return claimWithSteps(setup, job, stored, plan, signal);
       case 'write': {
         const txn = { if: stored.unchanged(), then: plan.steps };
-        const { ok } = await despiteOverload(kv, (call) => kv.txn(txn, call), { signal });
+        const { ok } = await despiteOverload(kv, (call) => kv.txn(txn, call), { ...urgent, signal });
         if (ok && plan.notice !== undefined) reporter.report(plan.notice);
         return;
       }

@@ -4,7 +4,7 @@
  * too many.
  */
 
-import { RaftError } from '@raft/core';
+import { type CallOptions, RaftError } from '@raft/core';
 import type { JsonValue, KvCondition, KvPage, KvRenewedLease } from '@raft/kv';
 import { leave, lockGuard, newLease, type OwnLease } from '@raft/kv/internal';
 import type { Kv } from '../keys.js';
@@ -168,9 +168,9 @@ function hold(kv: Kv, lease: OwnLease, { key, version, sequence: token }: Append
 }
 
 /** Revokes a lease, and ignores transient errors. The revocation then continues in the background. */
-export async function revokeQuietly(lease: KvRenewedLease): Promise<void> {
+export async function revokeQuietly(lease: KvRenewedLease, options?: CallOptions): Promise<void> {
   try {
-    await lease.revoke();
+    await lease.revoke(options);
   } catch (error) {
     if (!isTransient(error) && RaftError.from(error).code !== 'RAFT_STOPPED') throw error;
   }

@@ -56,8 +56,8 @@ export interface ApplyOptions extends CallOptions {
   /** Fencing: reject with `RAFT_TERM_MISMATCH` if the leader's term differs from this one. */
   readonly term?: number;
   /**
-   * Lets a command of a few hundred bytes overtake those that wait, so that it gets through an overload: for renewals of leases.
-   * It is exempt from the order of calls. A command of more than about 800 bytes waits like any other. Default false.
+   * Lets a small command overtake those that wait, so that it gets through an overload: for renewals of leases.
+   * It is exempt from the order of calls. A command of more than about 3,800 bytes waits like any other. Default false.
    */
   readonly urgent?: boolean;
   /** W3C `traceparent` that travels with the command: see `Observer.traced`. */

@@ -91,12 +91,13 @@ export function commandBytes({ data, type }: Proposal): number {
 
 /**
  * The size limit in bytes of a command with the `urgent` option, including its session header. It is small, because
- * urgent commands overtake others and may use the memory and queue space that is held in reserve.
+ * urgent commands overtake others and may use the memory and queue space that is held in reserve. The claim of a cron
+ * tick must fit.
  */
-export const maxUrgentBytes = 1_024;
+export const maxUrgentBytes = 4_096;
 
 /**
  * The largest forwarded batch of urgent commands, in bytes, for which a leader of any release may use its whole memory
  * reserve.
  */
-export const smallBatchBytes: number = 16 * maxUrgentBytes;
+export const smallBatchBytes: number = 16 * 1_024;
