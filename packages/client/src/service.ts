@@ -58,7 +58,7 @@ export class Service {
     return this.#dispatcher.router.link?.status ?? null;
   }
 
-  /** Also null while the member is silent, because a local connection stays open however long that lasts. */
+  /** The member's last status, or null while it is silent. A local connection stays open however long that lasts. */
   get recentStatus(): NodeStatus | null {
     const { router, settings } = this.#dispatcher;
     return (router.link?.silentMs ?? 0) < settings.pingTimeoutMs ? this.status : null;

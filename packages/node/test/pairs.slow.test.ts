@@ -26,7 +26,7 @@ describe.each(rows)('%s', (row) => {
   });
 });
 
-it('the table of features and outcomes in pairs/README.md matches the outcomes that these tests expect', () => {
+it('the table of features and outcomes in the manual matches the outcomes that these tests expect', () => {
   const line = (cells: string[]) => `| ${cells.join(' | ')} |`;
   const exceptionsOf = (row: string) => {
     const outcomes = new Set(columns.map((column) => cellOf(row, column)));
@@ -39,6 +39,6 @@ it('the table of features and outcomes in pairs/README.md matches the outcomes t
     '|---|---|---|',
     ...rows.map((row) => line([row, features[row].outcomes.usually, exceptionsOf(row)])),
   ];
-  const page = readFileSync(new URL('./pairs/README.md', import.meta.url), 'utf8');
+  const page = readFileSync(new URL('../../../docs/reference/outcomes.md', import.meta.url), 'utf8');
   expect(page.split('\n\n').find((block) => block.startsWith('| feature |'))).toBe(table.join('\n'));
 });

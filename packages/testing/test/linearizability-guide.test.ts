@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { checkAccount } from './linearizability-guide.js';
 
-const guide = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
+const guide = readFileSync(new URL('../../../docs/guides/linearizability.md', import.meta.url), 'utf8');
 const example = readFileSync(new URL('./linearizability-guide.ts', import.meta.url), 'utf8');
 
 type Service = Parameters<typeof checkAccount>[0];

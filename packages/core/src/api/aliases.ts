@@ -1,5 +1,5 @@
 /*
- * Types under the names that they have in Forge's consensus extension, whose API this one follows: see packages/core/test/go-names/names.md, which also
+ * Types under the names that they have in Forge's consensus extension, whose API this one follows: see docs/reference/forge-names.md, which also
  * has the names that are the same, and those that are gone.
  */
 import type { DiscoveryChange } from '../contracts/discovery.js';

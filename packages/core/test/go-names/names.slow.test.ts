@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { root } from '../../../../tooling/scripts/lib/workspace.mjs';
 import { routes } from '../../../admin-http/src/routes/index.js';
 
-/** A row of `packages/core/test/go-names/names.md`: what became of one name of the Go package. */
+/** A row of `docs/reference/forge-names.md`: what became of one name of the Go package. */
 interface Row {
   readonly section: string;
   readonly seed: string;
@@ -19,7 +19,7 @@ interface Row {
 
 /** The names that Forge's documentation exports or shows never change, so their number and hash stand for them. */
 const seedNames = { count: 394, sha256: 'c8d881ffdf0c0c22f0c22a129d6f96a4cfe3998712d10f6bd3bea3726fd1efa4' };
-const rows = parse(read('packages/core/test/go-names/names.md'));
+const rows = parse(read('docs/reference/forge-names.md'));
 const { exported, checker } = program();
 
 const configNames = namesIn(JSON.parse(read('packages/config/schema.json')) as ConfigSchema);
@@ -32,7 +32,7 @@ const measured = [...read('packages/observability/src/catalogue.ts').matchAll(/^
 
 const alive = rows.filter(({ state }) => state === 'there');
 
-describe('packages/core/test/go-names/names.md', () => {
+describe('docs/reference/forge-names.md', () => {
   test('has exactly one row for every name of Forge, in its section, and no other', () => {
     const names = rows.map(({ section, seed }) => `${section}: ${seed}`).sort();
     const sha256 = createHash('sha256').update(names.join('\n')).digest('hex');

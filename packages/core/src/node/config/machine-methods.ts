@@ -3,7 +3,7 @@ import { isMethod } from '../../util/optional-methods.js';
 
 type Machine = Partial<StateMachine<never, unknown, never>>;
 
-/** To ignore a mistake in one of these would give a wrong state. */
+/** Optional methods that affect the state, so a wrong type cannot be ignored. */
 const decisiveMethods = ['lastApplied', 'validate', 'versionOf', 'nextWakeTime'] as const;
 
 /**
