@@ -3,7 +3,7 @@
  *
  *     node dist/start.js [--data DIR] [--fresh] [--port BASE] [--nodes N] [--check]
  */
-import { type ClusterKind, launch, parseLaunchFlags, type Running } from '@raft/cli/launcher';
+import { type ClusterKind, launch, type MemberProcess, parseLaunchFlags, type Running } from '@raft/cli/launcher';
 import { requestJson } from './launcher/http-client.js';
 import { LocalCluster } from './launcher/local-cluster.js';
 import { localMembers } from './launcher/ports.js';
@@ -31,6 +31,10 @@ const note = (text: string): void => void process.stderr.write(text);
 const outcome = await launch(kind, { ...flags, base: port, data: data ?? defaultData }, { out, note });
 process.exitCode = { done: 0, failed: 1, interrupted: 130 }[outcome];
 
+function adminUrlOf({ member }: MemberProcess): string {
+  return `http://${member.host}:${member.adminPort}/consensus`;
+}
+
 async function describe({ cluster, leader, existed, checked }: Running<LocalCluster>): Promise<string> {
   const { keys } = await cluster.status(leader);
   const rows = cluster.members.map((member) => [
@@ -38,36 +42,35 @@ async function describe({ cluster, leader, existed, checked }: Running<LocalClus
     member === leader ? 'leader' : 'follower',
     `${member.member.host}:${member.member.raftPort}`,
     member.url,
+    adminUrlOf(member),
     String(member.pid),
-    member.files.folder,
   ]);
   const { members } = cluster;
-  const at = (i: number): string => members[i % members.length]!.url;
-  // The console of a follower goes on when the leader is killed.
-  const follower = members.find((member) => member !== leader) ?? leader;
-  const { host, adminPort } = follower.member;
+  // Commands for followers still work after the leader is killed.
+  const [follower = leader, other = follower] = members.filter((member) => member !== leader);
   const kill = process.platform === 'win32' ? 'taskkill /f /pid' : 'kill -9';
   const failover = `
 See a failover: open the console, which ${follower.id} serves, and kill the leader, ${leader.id}:
   ${kill} ${leader.pid}
 `;
+  const dataFlag = data === undefined ? '' : `--data "${data}" `;
   const survivesLoss = members.length > cluster.quorum;
-  const operators = `http://${host}:${adminPort}/consensus`;
+  const operators = adminUrlOf(follower);
   return `
-${table(['id', 'role', 'raft', 'url', 'pid', 'data'], rows)}
+${table(['id', 'role', 'raft', 'url', 'admin API', 'pid'], rows)}
   console: ${operators}/dashboard
   checked: ${checked}
   data: ${existed ? 'of an earlier run' : 'new'}, ${keys} ${keys === 1 ? 'key' : 'keys'}
 
 Any node takes any request:
-  curl -X PUT ${at(0)}/kv/greeting -d '"hello"'
-  curl ${at(1)}/kv/greeting
-  curl ${at(2)}/status
+  curl -X PUT ${follower.url}/kv/greeting -d '"hello"'
+  curl ${other.url}/kv/greeting
+  curl ${other.url}/status
 
-Operators ask any node at /consensus, with curl or the raft command:
+Operators ask the admin API of any node, with curl or the raft command:
   curl ${operators}/why
   node packages/cli/dist/cli.js --endpoint ${operators} status
 ${survivesLoss ? failover : ''}
-Ctrl-C stops all nodes. The data stays; npm start -- --fresh starts over.
+Ctrl-C stops all nodes. The data stays; npm start -- ${dataFlag}--fresh starts over.
 `;
 }

@@ -5,6 +5,7 @@ import { until } from '@raft/cli/launcher';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Program } from '../../../tooling/processes/program.mjs';
 import { Program as ChildProgram } from '../../../tooling/processes/program.mjs';
+import { root } from '../../../tooling/scripts/lib/workspace.mjs';
 import { requestJson } from '../dist/launcher/http-client.js';
 import { freeBase } from '../dist/launcher/ports.js';
 import { inFolder, nodesOn, noProcessOn, run, runInShell } from './programs.ts';
@@ -31,6 +32,14 @@ async function refused(program: Program, folder: string): Promise<string> {
   return program.stderr;
 }
 
+async function runPrintedCommands({ stdout }: Program): Promise<void> {
+  const commands = stdout.match(/^ {2}(curl|node) .*/gm).map((line) => line.replace('curl', 'curl -fsS'));
+  const shell = new ChildProgram('sh', ['-ec', commands.join('\n')], { cwd: root });
+  // `raft status` comes last, and exits with 2 for a degraded cluster.
+  expect((await shell.exited).code, shell.output).toBeOneOf([0, 2]);
+  expect(shell.stdout).toMatch(/"value": ?"hello".*\bROLE\b/s);
+}
+
 /** What the three nodes have logged since they last stopped, except about how busy or full this machine is. */
 async function warningsOfStart(folder: string): Promise<string[]> {
   const logs = await Promise.all([1, 2, 3].map((n) => readFile(join(folder, 'data', `node-${n}`, 'node.log'), 'utf8')));
@@ -45,7 +54,7 @@ describe('npm start', () => {
       const first = startNew(folder);
       await first.prints(serving);
       expect(first.stdout).toMatch(/a key written through node-1 was read through node-3/);
-      expect(first.stdout).toMatch(/node-[123] +leader +127\.0\.0\.1:\d+ +http:\/\/127\.0\.0\.1:\d+ +\d+ +\//);
+      expect(first.stdout).toMatch(/node-[123] +leader +127\.0\.0\.1:\d+ +http:\/\/127\.0\.0\.1:\d+ +\S+ +\d+\n/);
       expect(first.stdout.match(/^ {2}curl /gm)).toHaveLength(4);
       await requestJson(`${url(1)}/kv/a%2Fkey`, { method: 'PUT', body: { kept: true } });
       expect(await requestJson(`${url(2)}/kv/a%2Fkey`)).toMatchObject({ key: 'a/key', value: { kept: true } });
@@ -73,17 +82,22 @@ describe('npm start', () => {
     });
   });
 
-  test("prints a follower's console, which shows the next leader after the printed kill", async () => {
+  test('prints commands and a console that work before and after the printed kill', async () => {
     await inFolder(async (folder) => {
       const program = startNew(folder);
       await program.prints(serving);
-      const [, leader, pid] = /(node-\d) +leader +\S+ +\S+ +(\d+)/.exec(program.stdout);
+      const [, leader, pid] = /(node-\d) +leader +\S+ +\S+ +\S+ +(\d+)/.exec(program.stdout);
       const [, operators] = /console: (\S+)\/dashboard/.exec(program.stdout);
       expect(program.stdout).toContain(`kill the leader, ${leader}:\n  kill -9 ${pid}\n`);
+      const adminUrls = program.stdout.match(/\S+\/consensus(?= +\d+\n)/g);
+      expect(adminUrls).toHaveLength(3);
+      for (const adminUrl of adminUrls) expect((await fetch(adminUrl)).status).toBe(200);
+      await runPrintedCommands(program);
       process.kill(Number(pid), 'SIGKILL');
       const nextLeader = async () => (await requestJson(`${operators}/leader`)).leaderId;
       await expect.poll(nextLeader, { timeout: 30_000 }).not.toBe(leader);
       expect((await fetch(`${operators}/dashboard`)).status).toBe(200);
+      await runPrintedCommands(program);
       program.signal('SIGINT');
       await program.exited;
     });
@@ -114,7 +128,7 @@ describe('npm start', () => {
       const program = startNew(folder);
       await program.prints(serving);
       const [one, two, three] = ['node-1', 'node-2', 'node-3'].map((id) => {
-        const pid = new RegExp(`${id} +\\w+ +\\S+ +\\S+ +(\\d+)`).exec(program.stdout)?.[1];
+        const pid = new RegExp(`${id} +\\w+ +\\S+ +\\S+ +\\S+ +(\\d+)`).exec(program.stdout)?.[1];
         return Number(pid);
       }) as [number, number, number];
       process.kill(one, 'SIGKILL');
@@ -140,7 +154,7 @@ describe('npm start', () => {
       const program = startNew(folder);
       await program.prints(serving);
       const kill = (id) =>
-        process.kill(Number(new RegExp(`${id} +\\w+ +\\S+ +\\S+ +(\\d+)`).exec(program.stdout)[1]), 'SIGKILL');
+        process.kill(Number(new RegExp(`${id} +\\w+ +\\S+ +\\S+ +\\S+ +(\\d+)`).exec(program.stdout)[1]), 'SIGKILL');
       kill('node-1');
       const command = () => /in another terminal:\n +node (.*)/.exec(program.stderr)?.[1];
       await expect.poll(command).toBeDefined();
@@ -153,6 +167,10 @@ describe('npm start', () => {
         await expect.poll(() => program.stderr).toMatch(/node-3 has ended.*\n.*\n +1 of 3 .*\n +to start it again/);
         await end({ program, restarted });
         expect((await program.exited).code).toBe(code);
+        if (!restarted.isRunning) return;
+        for (const more of [[], ['--fresh']]) {
+          await expect(startNew(folder, ...more).succeeds()).rejects.toThrow('A node that you have started by hand');
+        }
       } finally {
         await restarted.kill();
         program.signal('SIGINT');

@@ -94,10 +94,10 @@ async function open(
     format,
     fresh,
     async chooseMembers(existing) {
-      if (existing === undefined) return requireFreePorts(layout(count, newBase));
+      if (existing === undefined) return requireFreePorts(layout(count, newBase), fresh);
       const itsBase = (existing[0]?.raftPort ?? 0) - (layout(1, 0)[0]?.raftPort ?? 0);
       if ((base ?? itsBase) === itsBase && (nodes ?? existing.length) === existing.length) {
-        return requireFreePorts(existing);
+        return requireFreePorts(existing, true);
       }
       throw new Error(
         `the data in ${path} belongs to ${nodeCount(existing.length)} at --port ${itsBase}, which is part of what they ` +
@@ -107,10 +107,19 @@ async function open(
   });
 }
 
-async function requireFreePorts(members: readonly MemberConfig[]): Promise<readonly MemberConfig[]> {
+async function requireFreePorts(
+  members: readonly MemberConfig[],
+  mayHaveRun: boolean,
+): Promise<readonly MemberConfig[]> {
   const busy = await busyPorts(members);
   if (busy.length === 0) return members;
   const ports = busy.length === 1 ? `port ${busy[0]} is` : `ports ${busy.join(', ')} are`;
+  if (mayHaveRun) {
+    throw new Error(
+      `${ports} in use. A node that you have started by hand outlives its cluster: stop it in its own terminal. ` +
+        'If none runs, free the ports, or start a new cluster with --data DIR --port BASE',
+    );
+  }
   throw new Error(
     `${ports} in use by another program. Stop it, or start a new cluster on other ports with --port BASE`,
   );
