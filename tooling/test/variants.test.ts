@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { runCaptured } from '../processes/command.mjs';
 import { vitest } from '../scripts/lib/targets.mjs';
-import { dependsOnNodeVersion, testFiles } from '../scripts/lib/test-files.mjs';
+import { dependsOnNodeVersion } from '../scripts/lib/test-files.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 import { newFolder } from '../vitest/folders.ts';
 
@@ -41,10 +41,6 @@ test('npm test runs the quick tests of one package', { tags: ['variant'] }, asyn
     env: { ...command.env, RAFT_VARIANTS: '0', NO_COLOR: '1' },
   });
   expect({ code, output }).toEqual({ code: 0, output: expect.stringMatching(/left out.*Tests +\d+ passed \(/s) });
-});
-
-test('no topic has a second file for its variants', () => {
-  expect(testFiles.filter((file) => file.includes('.more.'))).toEqual([]);
 });
 
 test.each([

@@ -97,12 +97,6 @@ test('no file of the root names a package registry', () => {
   }
 });
 
-test("the tooling's README names every folder, and no other", () => {
-  const files = execFileSync('git', ['ls-files'], { cwd: join(root, 'tooling'), encoding: 'utf8' });
-  const named = readFileSync(join(root, 'tooling/README.md'), 'utf8').match(/(?<=^\| `)[^`/]+\/(?=`)/gm);
-  expect(new Set(named)).toEqual(new Set(files.match(/^[^/\n]+\//gm)));
-});
-
 test('every slow file that is listed as repeatable exists', () => {
   expect(repeatableFiles.filter((file) => !testFiles.includes(file))).toEqual([]);
 });

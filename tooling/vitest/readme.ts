@@ -1,19 +1,38 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { randomUUID } from 'node:crypto';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { expect, it, vi } from 'vitest';
 import { freePorts } from '../processes/ports.mjs';
 
-/** The quick start of a package's README is its `test/quick-start.ts`, letter for letter, and prints what it says. */
+/**
+ * Runs the first TypeScript block after the text `after` of a page, and returns its exports.
+ * @param page Relative to the package.
+ */
+export async function importBlock(packageFolder: URL, page: string, after: string): Promise<Record<string, unknown>> {
+  const text = readFileSync(new URL(page, packageFolder), 'utf8');
+  const code = /```ts\n(.*?)```/s.exec(text.split(after)[1] ?? '')?.[1];
+  if (code === undefined) throw new Error(`${page} has no TypeScript block after "${after}"`);
+  // Below the package, whose dependencies the block imports.
+  const file = fileURLToPath(new URL(`.cache/block-${randomUUID()}.ts`, packageFolder));
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, code);
+  return import(file).finally(() => rmSync(file));
+}
+
+export function importQuickStart(packageFolder: URL): Promise<Record<string, unknown>> {
+  return importBlock(packageFolder, 'README.md', '## Quick start');
+}
+
+/** The quick start of a package's README prints what it says. Give `quickStart` if it needs a server or other set-up. */
 export function quickStartTest(
   packageFolder: URL,
-  quickStart: () => Promise<unknown>,
   printed: readonly unknown[],
+  quickStart: (packageFolder: URL) => Promise<unknown> = importQuickStart,
 ): void {
-  const read = (path: string): string => readFileSync(new URL(path, packageFolder), 'utf8');
-
   it('the quick start of the README works', async () => {
-    expect(read('README.md')).toContain(`\`\`\`ts\n${read('test/quick-start.ts')}\`\`\``);
     const log = vi.spyOn(console, 'log').mockReturnValue();
-    await quickStart();
+    await quickStart(packageFolder);
     await vi.waitFor(() => expect(log.mock.calls).toEqual([printed]), { timeout: 30_000 });
   });
 }

@@ -1,3 +1,3 @@
 import { quickStartTest } from '../../../tooling/vitest/readme.js';
 
-quickStartTest(new URL('..', import.meta.url), () => import('./quick-start.js'), ['node-1', 1]);
+quickStartTest(new URL('..', import.meta.url), ['node-1', 1]);

@@ -1,3 +1,3 @@
 import { quickStartTest } from '../../../tooling/vitest/readme.js';
 
-quickStartTest(new URL('..', import.meta.url), () => import('./quick-start.js'), ['hello']);
+quickStartTest(new URL('..', import.meta.url), ['hello']);

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it, vi } from 'vitest';
+import { importQuickStart } from '../../../tooling/vitest/readme.js';
 import { temporaryDirectory } from './support/files.js';
 import { rejectionOf } from './support/problems.js';
 
@@ -15,8 +16,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-it('the quick start of the README is test/quick-start.ts, and works with its file', async () => {
-  expect(readme).toContain(`\`\`\`ts\n${read('./quick-start.ts')}\`\`\``);
+it('the quick start of the README works with its file', async () => {
   const directory = temporaryDirectory();
   writeFileSync(join(directory, 'node-1.yaml'), /```yaml\n([\s\S]*?)```/.exec(readme)![1]!);
   process.chdir(directory);
@@ -25,7 +25,7 @@ it('the quick start of the README is test/quick-start.ts, and works with its fil
   vi.stubEnv('RAFT_ADMIN_API__BIND_PORT', '0');
   const log = vi.spyOn(console, 'log').mockReturnValue();
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  await import('./quick-start.js');
+  await importQuickStart(new URL('..', import.meta.url));
   expect(log.mock.calls).toEqual([['hello']]);
   expect(write.mock.calls.join('')).toContain('"message":"started"');
 }, 60_000);

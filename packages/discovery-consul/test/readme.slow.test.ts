@@ -1,6 +1,6 @@
 import { describe, vi } from 'vitest';
 import { startService, whyNoService } from '../../../tooling/services/index.mjs';
-import { quickStartTest } from '../../../tooling/vitest/readme.js';
+import { importQuickStart, quickStartTest } from '../../../tooling/vitest/readme.js';
 
 const folder = new URL('..', import.meta.url);
 const missing = await whyNoService('consul');
@@ -8,7 +8,7 @@ const missing = await whyNoService('consul');
 async function quickStart(): Promise<void> {
   await using server = await startService('consul');
   vi.stubEnv('CONSUL_URL', server.url);
-  await import('./quick-start.js');
+  await importQuickStart(folder);
 }
 
-describe.skipIf(missing !== undefined)('with a real Consul', () => quickStartTest(folder, quickStart, ['hello']));
+describe.skipIf(missing !== undefined)('with a real Consul', () => quickStartTest(folder, ['hello'], quickStart));

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, vi } from 'vitest';
 import { serveRecords, startService, whyNoService } from '../../../tooling/services/index.mjs';
-import { quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
+import { importQuickStart, quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
 
 const folder = new URL('..', import.meta.url);
 const missing = await whyNoService('dns');
@@ -12,7 +12,7 @@ async function quickStart(): Promise<void> {
   const zone = /```zone\n([\s\S]*?)\n```/.exec(readFileSync(new URL('README.md', folder), 'utf8'))![1]!;
   await serveRecords(server, zone.replaceAll(/700(\d)/g, (_, n) => String(ports[n - 1])).split('\n'));
   vi.stubEnv('DNS_SERVER', server.url);
-  await import('./quick-start.js');
+  await importQuickStart(folder);
 }
 
-describe.skipIf(missing !== undefined)('with a real DNS server', () => quickStartTest(folder, quickStart, ['hello']));
+describe.skipIf(missing !== undefined)('with a real DNS server', () => quickStartTest(folder, ['hello'], quickStart));

@@ -18,7 +18,7 @@ const revisionsOf = (responses) =>
   responses.flatMap(({ events }) => events.map((event) => Number(event.kv.mod_revision)));
 afterAll(single.stop);
 
-quickStartTest(new URL('..', import.meta.url), () => import('./quick-start.ts'), ['{"limit":100}', { limit: 200 }]);
+quickStartTest(new URL('..', import.meta.url), ['{"limit":100}', { limit: 200 }]);
 
 it('keys written through either face are read and watched through the other', async () => {
   const native = kv.watch({ prefix: 'both/', from: (await kv.revision()) + 1 });

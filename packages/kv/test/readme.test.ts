@@ -1,12 +1,9 @@
-import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
+import { importQuickStart } from '../../../tooling/vitest/readme.js';
 
-const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
-
-test('the quick start of the README is test/quick-start.ts, and does what it says', async () => {
-  expect(read('../README.md')).toContain(`\`\`\`ts\n${read('./quick-start.ts')}\`\`\``);
+test('the quick start of the README does what it says', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue();
-  await import('./quick-start.ts');
+  await importQuickStart(new URL('..', import.meta.url));
   expect(log.mock.calls).toEqual([
     [true, false],
     ['articles/1', 1],

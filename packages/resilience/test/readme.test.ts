@@ -1,16 +1,11 @@
-import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, it, vi } from 'vitest';
-import { optionsTest, quickStartTest } from '../../../tooling/vitest/readme.js';
+import { importBlock, optionsTest, quickStartTest } from '../../../tooling/vitest/readme.js';
 
-const read = (path: string) => readFileSync(new URL(path, import.meta.url), 'utf8');
-const readme = read('../README.md');
+quickStartTest(new URL('..', import.meta.url), ['hello']);
 
-quickStartTest(new URL('..', import.meta.url), () => import('./quick-start.js'), ['hello']);
-
-it('the circuit breaker example of the README is test/circuit-example.ts, and gets an answer at the third attempt', async () => {
-  expect(readme).toContain(`\`\`\`ts\n${read('./circuit-example.ts')}\`\`\``);
+it('the circuit breaker example of the README gets an answer at the third attempt', async () => {
   vi.spyOn(console, 'log').mockReturnValue();
   let requests = 0;
   const server = createServer((request, response) => {
@@ -18,7 +13,7 @@ it('the circuit breaker example of the README is test/circuit-example.ts, and ge
     else response.end('hello');
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const { get } = await import('./circuit-example.js');
+  const { get } = await importBlock(new URL('..', import.meta.url), 'README.md', '## Retries and circuit breakers');
   expect(await get(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)).toBe('hello');
   server.closeAllConnections();
   server.close();

@@ -1,8 +1,8 @@
 import { MemoryNetwork, memoryStorage, memoryTransport, RaftNode } from '@raft/core';
-import { quickStartTest } from '../../../tooling/vitest/readme.js';
-import { bank } from './quick-start.js';
+import { importQuickStart, quickStartTest } from '../../../tooling/vitest/readme.js';
 
-async function useBank() {
+async function useBank(folder: URL) {
+  const { bank } = await importQuickStart(folder);
   await using node = new RaftNode({
     ...bank.create(),
     nodeId: 'a',
@@ -15,4 +15,4 @@ async function useBank() {
   console.log((await bank.client(node).read('balance')).value);
 }
 
-quickStartTest(new URL('..', import.meta.url), useBank, [500n]);
+quickStartTest(new URL('..', import.meta.url), [500n], useBank);

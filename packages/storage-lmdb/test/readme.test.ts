@@ -2,4 +2,4 @@
 
 import { readmeTests } from '../../../tooling/vitest/storage-readme.js';
 
-readmeTests(new URL('..', import.meta.url), () => import('./quick-start.js'));
+readmeTests(new URL('..', import.meta.url));

@@ -12,5 +12,5 @@ describe.skipIf(missing !== undefined)('with a real PostgreSQL', () => {
   }, 120_000);
   afterAll(() => server.stop());
 
-  readmeTests(new URL('..', import.meta.url), () => import('./quick-start.js'));
+  readmeTests(new URL('..', import.meta.url));
 });

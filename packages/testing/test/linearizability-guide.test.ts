@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { checkAccount } from './linearizability-guide.js';
+import { importBlock } from '../../../tooling/vitest/readme.js';
 
-const guide = readFileSync(new URL('../../../docs/guides/linearizability.md', import.meta.url), 'utf8');
-const example = readFileSync(new URL('./linearizability-guide.ts', import.meta.url), 'utf8');
+const folder = new URL('..', import.meta.url);
+const page = '../../docs/guides/linearizability.md';
+const guide = readFileSync(new URL(page, folder), 'utf8');
+const { checkAccount } = await importBlock(folder, page, '## An example');
 
-type Service = Parameters<typeof checkAccount>[0];
+type Service = (call: { op: 'withdraw'; amount: number } | { op: 'balance' }) => Promise<boolean | number>;
 
 /** A balance that is read and written with a pause between: on disk, or on another node. */
 function accountService(isSerial: boolean): Service {
@@ -27,10 +29,6 @@ function accountService(isSerial: boolean): Service {
 }
 
 describe('the guide', () => {
-  it('shows the example that is run here', () => {
-    expect(guide).toContain(example.trim());
-  });
-
   it('finds nothing wrong with a service that does one call after the other', async () => {
     expect(await checkAccount(accountService(true))).toEqual({ ok: true, verdict: 'linearizable' });
   });

@@ -1,13 +1,14 @@
 import { memoryStorage, RaftNode } from '@raft/core';
 import { KvStateMachine } from '@raft/kv';
 import { expect, it } from 'vitest';
-import { optionsTest, quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
+import { importQuickStart, optionsTest, quickStartTest, stubFreePorts } from '../../../tooling/vitest/readme.js';
 import { grpcTransport } from '../src/index.js';
 import { caller, ForeignClient } from './support/foreign-client.js';
 
-quickStartTest(new URL('..', import.meta.url), () => stubFreePorts('PORTS', 3).then(() => import('./quick-start.js')), [
-  'hello',
-]);
+quickStartTest(new URL('..', import.meta.url), ['hello'], async (folder) => {
+  await stubFreePorts('PORTS', 3);
+  await importQuickStart(folder);
+});
 
 it('an empty RequestVote returns the term of a node, as the reference says', async () => {
   const [port = 0] = await stubFreePorts('PORTS', 1);

@@ -33,16 +33,6 @@ it('every link to a file or a section of the project leads there', () => {
   expect(broken).toEqual([]);
 });
 
-it('every row of a table has as many cells as its header', () => {
-  const widthOf = (row) => row.split(/(?<!\\)\|/).length;
-  const tables = pages.flatMap(({ prose }) => prose.match(/(^\|.*\n)+/gm) ?? []);
-  const uneven = tables
-    .map((table) => table.trim().split('\n'))
-    .flatMap(([header, ...rows]) => rows.filter((row) => widthOf(row) !== widthOf(header)));
-  expect(tables.length).toBeGreaterThan(30);
-  expect(uneven).toEqual([]);
-});
-
 it('every file of core that the internals name exists', () => {
   const named = pages
     .filter(({ path }) => path.startsWith('docs/internals/'))

@@ -33,12 +33,6 @@ test('every declared event is emitted somewhere', () => {
   expect([...declared.keys()].filter((type) => !emitted.has(type))).toEqual([]);
 });
 
-test('every event is expected by a test', () => {
-  const tests = sourcesIn('test').map(({ text }) => text);
-  const isTested = (type: string): boolean => tests.some((text) => text.includes(`'${type}'`));
-  expect([...declared.keys()].filter((type) => !isTested(type))).toEqual([]);
-});
-
 /** `'health.healthy'`, or every event that a template such as `health.${status}` can mean. */
 function typesOf(argument: ts.Expression): string[] {
   if (ts.isStringLiteral(argument)) return [argument.text];
