@@ -28,7 +28,7 @@ const reportFile = reportFileOf(set);
 const maxReruns = 12;
 const namedForNewerNode = [
   // Its tests of proxies are skipped on Node 20, which cannot use one.
-  'tooling/test/secrets.slow.test.ts',
+  'packages/node/test/outbound/secrets.slow.test.ts',
   // It only runs the compiler.
   'tooling/test/compat/api.slow.test.ts',
 ];

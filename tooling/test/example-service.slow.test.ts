@@ -4,7 +4,7 @@ import { Program } from '../processes/program.mjs';
 import { root } from '../scripts/lib/workspace.mjs';
 
 it('the example service keeps its sessions, limit, jobs, schedule and ranking when an instance is killed', async () => {
-  const example = new Program(process.execPath, [join(root, 'examples/service/start.mjs')], { detached: true });
+  const example = new Program(process.execPath, [join(root, 'tooling/examples/service.mjs')], { detached: true });
   try {
     await example.prints(/Ctrl-C/);
     const [a, b, c] = ['a', 'b', 'c'].map((id) => new RegExp(`${id} serves (\\S+)`).exec(example.stdout)[1]);

@@ -66,7 +66,7 @@ it('keeps every acknowledged write when its leader is killed, when all are, and 
 }, 240_000);
 
 it('the root command prints lines that work', async () => {
-  const example = run('start.mjs');
+  const example = run('../../tooling/examples/own-parts.mjs');
   await example.prints(/Ctrl-C/);
   const printed = (command) => main(...new RegExp(`main.js (${command} .*)`).exec(example.stdout)[1].split(' '));
   await printed('set').succeeds();

@@ -121,7 +121,8 @@ it('takes its cluster secret from the environment, and serves metrics', async ()
 });
 
 it('runs three members with one command, and what it prints works', async () => {
-  const example = new Program(process.execPath, [join(import.meta.dirname, '../start.mjs')], { detached: true });
+  const launcher = join(import.meta.dirname, '../../../tooling/examples/sqlite.mjs');
+  const example = new Program(process.execPath, [launcher], { detached: true });
   onTestFinished(() => example.kill());
   await example.prints(/Ctrl-C/);
   const commands = example.stdout.match(/(curl|kill) .*/g).join('\n');

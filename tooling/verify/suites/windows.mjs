@@ -46,7 +46,7 @@ async function install(project) {
   writeFileSync(join(project, '.npmrc'), 'os=win32\ncpu=x64\nignore-scripts=true\naudit=false\nfund=false\n');
   const names = ['node', 'coordination', 'cli', 'adapters', 'state-machine'];
   await outputOf(process.execPath, ['tooling/scripts/pack.mjs', project, ...names]);
-  for (const path of ['tooling/processes', 'tooling/verify/windows', 'examples/service']) {
+  for (const path of ['tooling/processes', 'tooling/examples', 'tooling/verify/windows', 'examples/service']) {
     cpSync(join(root, path), join(project, path), {
       recursive: true,
       filter: (file) => !file.endsWith('node_modules'),

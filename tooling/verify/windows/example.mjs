@@ -6,7 +6,7 @@ import { node, startTimeoutMs } from './processes.mjs';
 
 // Without a console there is no Ctrl-C, so a message raises the same event.
 const interruptible = "data:text/javascript,process.once('message', () => process.emit('SIGINT'))";
-const example = node('--import', interruptible, 'examples/service/start.mjs');
+const example = node('--import', interruptible, 'tooling/examples/service.mjs');
 const [url] = await example.prints(/http\S+\/login\/ann/, startTimeoutMs);
 // Node's `fetch` cannot connect under Wine 8.
 const [response] = await once(request(url, { method: 'POST', agent: false }).end(), 'response');

@@ -4,7 +4,7 @@ import { until } from '@raft/cli/launcher';
 import { metrics } from '@raft/observability';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { attributeOf, type Span } from '../../../../examples/observability/collector.mjs';
+import { attributeOf, type Span } from '../../../../tooling/examples/collector.mjs';
 import { whyNoService } from '../../../../tooling/services/index.mjs';
 import { requestJson } from '../../dist/launcher/http-client.js';
 import { inFolder } from '../programs.ts';

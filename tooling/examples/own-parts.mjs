@@ -3,10 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
-import { freePorts } from '../../tooling/processes/ports.mjs';
-import { Program } from '../../tooling/processes/program.mjs';
+import { freePorts } from '../processes/ports.mjs';
+import { Program } from '../processes/program.mjs';
 
-const main = relative('.', join(import.meta.dirname, 'dist/main.js'));
+const main = relative('.', join(import.meta.dirname, '../../examples/own-parts/dist/main.js'));
 const folder = mkdtempSync(join(tmpdir(), 'raft-own-parts-'));
 const env = { ...process.env, CLUSTER_SECRET: randomUUID() };
 const ports = await freePorts(6);

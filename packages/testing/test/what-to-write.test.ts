@@ -1,6 +1,6 @@
 import { stateMachineConformance } from '@raft/testing/state-machine';
 import { describe, expect, it } from 'vitest';
-import { KvCluster } from '../vitest/kv-cluster.ts';
+import { KvCluster } from '../../../tooling/vitest/kv-cluster.ts';
 
 describe.each(['strong', 'eventual'])(
   "the middleware's level %s is rejected with the level to write",

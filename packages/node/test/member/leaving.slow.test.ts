@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { joinCluster } from '@raft/node';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { freePorts } from '../processes/ports.mjs';
-import { Program } from '../processes/program.mjs';
-import { until } from '../processes/until.mjs';
-import { root } from '../scripts/lib/workspace.mjs';
-import { startService, whyNoService } from '../services/index.mjs';
-import { newFolder } from '../vitest/folders.ts';
+import { freePorts } from '../../../../tooling/processes/ports.mjs';
+import { Program } from '../../../../tooling/processes/program.mjs';
+import { until } from '../../../../tooling/processes/until.mjs';
+import { root } from '../../../../tooling/scripts/lib/workspace.mjs';
+import { startService, whyNoService } from '../../../../tooling/services/index.mjs';
+import { newFolder } from '../../../../tooling/vitest/folders.ts';
 
 const hasLeft = 'this node has left the cluster';
 let etcd;

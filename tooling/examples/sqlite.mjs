@@ -2,8 +2,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { freePorts } from '../../tooling/processes/ports.mjs';
-import { Program } from '../../tooling/processes/program.mjs';
+import { freePorts } from '../processes/ports.mjs';
+import { Program } from '../processes/program.mjs';
 
 const folder = await mkdtemp(join(tmpdir(), 'raft-sqlite-'));
 const ports = await freePorts(9);
@@ -11,7 +11,7 @@ const peers = `a=127.0.0.1:${ports[6]},b=127.0.0.1:${ports[7]},c=127.0.0.1:${por
 const members = ['a', 'b', 'c'].map((id, i) => {
   const flags = { id, peers, dir: join(folder, id), port: ports[i], 'admin-port': ports[3 + i] };
   const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
-  return new Program(process.execPath, [join(import.meta.dirname, 'dist/main.js'), 'serve', ...args], {
+  return new Program(process.execPath, [join(import.meta.dirname, '../../examples/sqlite/dist/main.js'), 'serve', ...args], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
 });

@@ -1,16 +1,16 @@
-/** `npm run example`: runs three instances of service.mjs until Ctrl-C. */
+/** `npm run example`: runs three instances of the example service until Ctrl-C. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { freePorts } from '../../tooling/processes/ports.mjs';
-import { Program } from '../../tooling/processes/program.mjs';
+import { freePorts } from '../processes/ports.mjs';
+import { Program } from '../processes/program.mjs';
 
 const ids = ['a', 'b', 'c'];
 const ports = await freePorts(6);
 const peers = ids.map((id, i) => `${id}=127.0.0.1:${ports[3 + i]}`).join(',');
 const folder = mkdtempSync(join(tmpdir(), 'raft-example-'));
-const service = fileURLToPath(new URL('./service.mjs', import.meta.url));
+const service = fileURLToPath(new URL('../../examples/service/service.mjs', import.meta.url));
 
 const instances = ids.map((id, i) => {
   const instance = new Program(process.execPath, [service, id, peers, String(ports[i]), join(folder, id)], {

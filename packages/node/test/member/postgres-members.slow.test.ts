@@ -1,9 +1,9 @@
 import { joinCluster } from '@raft/node';
 import { postgresStorage } from '@raft/storage-postgres';
 import { expect, onTestFinished, test } from 'vitest';
-import { freePorts } from '../processes/ports.mjs';
-import { runPostgresTool, startService, whyNoService } from '../services/index.mjs';
-import { newFolder } from '../vitest/folders.ts';
+import { freePorts } from '../../../../tooling/processes/ports.mjs';
+import { runPostgresTool, startService, whyNoService } from '../../../../tooling/services/index.mjs';
+import { newFolder } from '../../../../tooling/vitest/folders.ts';
 
 const missing = await whyNoService('postgres');
 

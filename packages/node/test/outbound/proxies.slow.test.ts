@@ -4,9 +4,9 @@ import { type AddressInfo, createServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, onTestFinished, test } from 'vitest';
-import { newFolder } from '../vitest/folders.ts';
+import { newFolder } from '../../../../tooling/vitest/folders.ts';
 
-const fixture = fileURLToPath(new URL('fixtures/every-client.mjs', import.meta.url));
+const fixture = fileURLToPath(new URL('every-client.mjs', import.meta.url));
 const nodeHasProxies = process.allowedNodeEnvironmentFlags.has('--use-env-proxy');
 
 /** Counts its connections, and rejects each. It stands in for a server or a proxy. */

@@ -9,9 +9,9 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { createAuthority, issueCertificate } from '@raft/security';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { newFolder } from '../vitest/folders.ts';
+import { newFolder } from '../../../../tooling/vitest/folders.ts';
 
-const fixture = fileURLToPath(new URL('fixtures/every-client.mjs', import.meta.url));
+const fixture = fileURLToPath(new URL('every-client.mjs', import.meta.url));
 const authority = await createAuthority();
 const hasIpv6 = Object.values(networkInterfaces())
   .flat()

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { requestJson } from '../../apps/cluster/dist/launcher/http-client.js';
 import { LocalCluster } from '../../apps/cluster/dist/launcher/local-cluster.js';
 import { busyPorts, localMembers } from '../../apps/cluster/dist/launcher/ports.js';
-import { startService } from '../../tooling/services/index.mjs';
+import { startService } from '../services/index.mjs';
 import { drawTrace, startCollector } from './collector.mjs';
 
 const interrupted = new AbortController();
@@ -38,7 +38,7 @@ const cluster = new LocalCluster({
 
 try {
   process.stdout.write('starting three nodes and a Prometheus …\n');
-  const read = (/** @type {string} */ name) => readFile(new URL(`../prometheus/${name}`, import.meta.url), 'utf8');
+  const read = (/** @type {string} */ name) => readFile(new URL(`../../examples/prometheus/${name}`, import.meta.url), 'utf8');
   const files = { 'prometheus.yml': await read('prometheus.yml'), 'alerts.yml': await read('alerts.yml') };
   const [prometheus] = await Promise.all([startService('prometheus', { files }), cluster.start()]);
   try {

@@ -8,9 +8,9 @@ import { silentLogger } from '@raft/core';
 import { joinCluster } from '@raft/node';
 import { writeCertificateFiles } from '@raft/security';
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import { openDataFolder } from '../../packages/cli/src/launcher/data-folder.js';
-import { raft } from '../../packages/cli/test/support/shell.js';
-import { writeRecord } from '../../packages/node/src/directory/record.js';
+import { openDataFolder } from '../../../cli/src/launcher/data-folder.js';
+import { raft } from '../../../cli/test/support/shell.js';
+import { writeRecord } from '../../src/directory/record.js';
 
 const spying = vi.hoisted(() => async (original, ...names) => {
   const module = await original();
