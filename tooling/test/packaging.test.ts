@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { FeatureLevel } from '../../packages/core/src/log/feature-level.ts';
 import { isEmbeddedLibrary } from '../scripts/lib/embedded.mjs';
 import { embeddedPage } from '../scripts/lib/embedded-list.mjs';
-import { exportedFile, packages, publishedRange } from '../scripts/lib/packages.mjs';
+import { copyPackage, exportedFile, packages, publishedRange } from '../scripts/lib/packages.mjs';
 import { inspectProject, installArguments, rejectSecondTarball, withPeers } from '../scripts/lib/project-install.mjs';
 import { inPublishingOrder, inScope } from '../scripts/lib/publishing.mjs';
 import { tarballFields } from '../scripts/lib/tarballs.mjs';
@@ -54,6 +54,14 @@ test.each([...packages])('the README of %s names the packages that its quick sta
   const { names, program = '' } = readmeOf(source);
   const imported = [...program.matchAll(/ from '(?!node:)((?:@[\w-]+\/)?[\w-]+)/g)].map(([, name]) => name);
   expect(names).toEqual(expect.arrayContaining(imported));
+});
+
+test('a shipped README names the pages that are not shipped, and does not link to them', () => {
+  const folder = newFolder();
+  copyPackage(packages.get('@raft/coordination'), folder);
+  const readme = readFileSync(join(folder, 'README.md'), 'utf8');
+  expect(readme).toContain('install (`docs/guides/install.md`)');
+  expect(readme).not.toMatch(/\]\((?!https:|#)/);
 });
 
 test('every page installs with the lines of docs/guides/install.md, which `verify -- install` runs', () => {

@@ -1,6 +1,7 @@
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { copyDeclarations, withoutSourceMap } from './declarations.mjs';
+import { shippedPage } from './shipped-pages.mjs';
 import { root } from './workspace.mjs';
 
 /** @typedef {Record<string, string>} Ranges */
@@ -46,8 +47,7 @@ export function copyPackage(source, destination, fields = {}) {
     if (/(?:tsbuildinfo|\.map|\.d\.c?ts|\.test\.[^/\\]*)$/.test(name)) continue;
     const [from, to] = [join(path, name), join(destination, name)];
     mkdirSync(dirname(to), { recursive: true });
-    const content = name.endsWith('.js') ? withoutSourceMap(readFileSync(from, 'utf8')) : readFileSync(from);
-    writeFileSync(to, content, { mode: statSync(from).mode });
+    writeFileSync(to, shippedContent(source, from), { mode: statSync(from).mode });
   }
   const targets = Object.values(manifest.publishConfig.exports);
   copyDeclarations(
@@ -59,6 +59,13 @@ export function copyPackage(source, destination, fields = {}) {
   const common = Object.fromEntries(Object.entries(manifest).filter(([field]) => kept.includes(field)));
   const copy = { ...common, exports: manifest.publishConfig.exports, ...fields };
   writeFileSync(join(destination, 'package.json'), `${JSON.stringify(copy, null, 2)}\n`);
+}
+
+/** @param {Package} source @param {string} file */
+function shippedContent({ folder, path }, file) {
+  if (file.endsWith('.js')) return withoutSourceMap(readFileSync(file, 'utf8'));
+  if (file.endsWith('.md') && dirname(file) === path) return shippedPage(folder, readFileSync(file, 'utf8'));
+  return readFileSync(file);
 }
 
 /** Throws unless each file that the manifest names exists. @param {Package} source */
