@@ -91,7 +91,7 @@ describe('npm start', () => {
       expect(program.stdout).toContain(`kill the leader, ${leader}:\n  kill -9 ${pid}\n`);
       const adminUrls = program.stdout.match(/\S+\/consensus(?= +\d+\n)/g);
       expect(adminUrls).toHaveLength(3);
-      for (const adminUrl of adminUrls) expect((await fetch(adminUrl)).status).toBe(200);
+      for (const adminUrl of adminUrls) expect((await fetch(`${adminUrl}/status`)).status).toBe(200);
       await runPrintedCommands(program);
       process.kill(Number(pid), 'SIGKILL');
       const nextLeader = async () => (await requestJson(`${operators}/leader`)).leaderId;

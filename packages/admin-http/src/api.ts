@@ -84,6 +84,7 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     }
     app.all(pattern, () => notAllowed(atPath));
   }
+  const onError = (error: unknown): Response => errorResponse(node, reworded(error, options));
   app.notFound(({ req }) => {
     const hint = req.path.startsWith(base)
       ? ''
@@ -92,9 +93,9 @@ export function adminApi(node: AnyNode, options: AdminApiOptions = {}): AdminApi
     const correction = lacksPrefix ? `: use ${base}${req.path}` : '';
     // The CLI, also that of earlier releases, reads the prefix from the part that names openapi.json.
     const message = `there is no route ${req.path}${correction}; GET ${base}/openapi.json lists the routes${hint}`;
-    throw new RaftError('RAFT_NODE_NOT_FOUND', message);
+    // Clients decide by this code, but the title that follows from it would blame a node.
+    return withTitle(onError(new RaftError('RAFT_NODE_NOT_FOUND', message)), 'not found');
   });
-  const onError = (error: unknown): Response => errorResponse(node, reworded(error, options));
   app.onError(onError);
   return {
     async fetch(request, caller = { address: 'unknown' }) {
@@ -127,6 +128,11 @@ function byPath(all: readonly Route[]): Map<string, Route[]> {
 
 function errorResponse(node: AnyNode, error: unknown): Response {
   return problemResponse(error, { leader: node.leader, leaderUrl: leaderUrlOf(node, ({ adminUrl }) => adminUrl) });
+}
+
+async function withTitle(response: Response, title: string): Promise<Response> {
+  const problem = { ...JSON.parse(await response.text()), title };
+  return new Response(`${JSON.stringify(problem)}\n`, response);
 }
 
 function notAllowed(atPath: readonly Route[]): Response {

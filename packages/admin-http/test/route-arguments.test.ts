@@ -173,3 +173,8 @@ it.each(['?recent=1', '?follow=false'])('the stream of /events%s goes on with ne
   }
   expect(text).toContain('event: snapshot.completed');
 });
+
+it('does not call an unknown route a missing node, and keeps the code by which clients know it', async () => {
+  const { get } = await startApi();
+  expect(await jsonOf(get('/nothing'))).toMatchObject({ status: 404, title: 'not found', code: 'RAFT_NODE_NOT_FOUND' });
+});
