@@ -38,7 +38,8 @@ const cluster = new LocalCluster({
 
 try {
   process.stdout.write('starting three nodes and a Prometheus …\n');
-  const read = (/** @type {string} */ name) => readFile(new URL(`../../examples/prometheus/${name}`, import.meta.url), 'utf8');
+  const read = (/** @type {string} */ name) =>
+    readFile(new URL(`../../examples/prometheus/${name}`, import.meta.url), 'utf8');
   const files = { 'prometheus.yml': await read('prometheus.yml'), 'alerts.yml': await read('alerts.yml') };
   const [prometheus] = await Promise.all([startService('prometheus', { files }), cluster.start()]);
   try {

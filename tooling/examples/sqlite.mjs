@@ -11,9 +11,13 @@ const peers = `a=127.0.0.1:${ports[6]},b=127.0.0.1:${ports[7]},c=127.0.0.1:${por
 const members = ['a', 'b', 'c'].map((id, i) => {
   const flags = { id, peers, dir: join(folder, id), port: ports[i], 'admin-port': ports[3 + i] };
   const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
-  return new Program(process.execPath, [join(import.meta.dirname, '../../examples/sqlite/dist/main.js'), 'serve', ...args], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+  return new Program(
+    process.execPath,
+    [join(import.meta.dirname, '../../examples/sqlite/dist/main.js'), 'serve', ...args],
+    {
+      stdio: ['ignore', 'pipe', 'inherit'],
+    },
+  );
 });
 const killAll = () => Promise.all(members.map((member) => member.kill()));
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => void killAll());

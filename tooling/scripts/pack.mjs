@@ -70,7 +70,7 @@ async function writeAll(destination) {
   process.stdout.write(`${files.join('\n')}\n${files.length} tarballs written to ${destination}\n`);
   const paths = withPeers(['node', 'coordination']).map((source) => join(destination, tarballName(source)));
   const line = paths.map((path) => `"${path.replaceAll(sep, '/')}"`).join(' ');
-  process.stdout.write(`For the quick start, run this in your project:\nnpm install ${line}\n`);
+  process.stdout.write(`For joinCluster, run this in your project:\nnpm install ${line}\n`);
   const others = readdirSync(destination).filter((name) => /^raft-.*\.tgz$/.test(name) && !files.includes(name));
   if (others.length > 0) {
     process.stderr.write(`Patterns with * also match these tarballs. Move them away first: ${others.join(' ')}\n`);

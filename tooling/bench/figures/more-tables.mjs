@@ -1,4 +1,4 @@
-/** The tables of the benchmarks' own README, by suite. */
+/** The tables of the manual's page on workloads, by suite. */
 import { find, findRow, fixed, integer, rateOver, rounded, twoDigits } from './cells.mjs';
 
 /**

@@ -13,11 +13,12 @@ import { performanceTables } from './performance-tables.mjs';
  * @property {{ file: string, title: string, draw: (data: never) => string }} [plot] an image below the table
  *
  * @typedef {{ release: string, processor: string, system: string }} Origin
- * @typedef {{ page: string, from: string, to: string, text: (data: never, origin: Origin) => string }} Place
+ * @typedef {(page: string) => string} Read a page with the changes so far
+ * @typedef {{ page: string, from: string, to: string, text: (data: never, origin: Origin, read: Read) => string }} Place
  *   what stands between `from` and the next `to` is replaced
  */
 
-const tablesByPage = { 'docs/reference/performance.md': performanceTables, 'tooling/bench/README.md': moreTables };
+const tablesByPage = { 'docs/reference/performance.md': performanceTables, 'docs/reference/workloads.md': moreTables };
 
 /** By suite. @type {Map<string, Figures & { page: string }>} */
 export const published = new Map(
@@ -54,12 +55,14 @@ export function checkPlaces(root, suite) {
 export function writeFigures(root, results, origin) {
   /** @type {Map<string, string>} */
   const pages = new Map();
+  /** @type {Read} */
+  const read = (page) => pages.get(page) ?? readFileSync(join(root, page), 'utf8');
   for (const [suite, data] of results) {
     for (const place of placesOf(suite)) {
-      const text = pages.get(place.page) ?? readFileSync(join(root, place.page), 'utf8');
+      const text = read(place.page);
       const { start, end } = locate(text, place);
       try {
-        const figures = place.text(/** @type {never} */ (data), origin);
+        const figures = place.text(/** @type {never} */ (data), origin, read);
         pages.set(place.page, text.slice(0, start) + figures + text.slice(end));
       } catch (cause) {
         const problem = /** @type {Error} */ (cause).message;
@@ -93,10 +96,25 @@ function placesOf(suite) {
     page: 'README.md',
     from: `| ${label} |`,
     to: '\n',
-    text: (data, { release, processor }) => cellsOf([...cells(data), `${release} on ${processor}`]),
+    text: (data) => cellsOf(cells(data)),
   }));
-  return [table, ...readmeRows];
+  return readmeRows.length === 0 ? [table] : [table, ...readmeRows, readmeCaption];
 }
+
+/** The README's rows can be of different runs, so this names each origin that their tables have. @type {Place} */
+const readmeCaption = {
+  page: 'README.md',
+  from: 'Measured with ',
+  to: '\n',
+  text(_data, _origin, read) {
+    const origins = [...published]
+      .filter(([, { readme }]) => readme !== undefined)
+      .map(
+        ([suite, { page }]) => new RegExp(`Measured with ([^,]+).*\n<!-- end of ${suite} -->`).exec(read(page))?.[1],
+      );
+    return `${[...new Set(origins)].join(', and with ')}.`;
+  },
+};
 
 /** @param {string[]} cells */
 const cellsOf = (cells) => cells.map((cell) => (cell === '' ? ' |' : ` ${cell} |`)).join('');

@@ -40,7 +40,7 @@ const failover = {
   readme: {
     "Writes resume after the leader's process is killed": (/** @type {Failovers} */ { kills }) => [
       `${twoDigits(kills.grpc && kills.grpc.median / 1_000)} s`,
-      `etcd: ${twoDigits(kills.etcd && kills.etcd.median / 1_000)} s. After a silent loss, we too need 1 to 2 s.`,
+      `etcd: ${twoDigits(kills.etcd && kills.etcd.median / 1_000)} s. If the machine or network fails, we need 1 to 2 s too.`,
     ],
   },
 };
@@ -53,7 +53,7 @@ const lone = {
     const subjects = {
       '`joinCluster`': 'joinCluster',
       '`joinCluster`, from another process through `@raft/client`': remoteClient,
-      'the least Node program, without Raft': 'Node without Raft',
+      'a minimal baseline in Node, without Raft': 'Node without Raft',
       'etcd, through its Go client': etcd,
       'hashicorp/raft, tuned': tunedHashicorp,
     };
@@ -97,7 +97,7 @@ const callKinds = {
 /** @type {Figures} */
 const roundTrips = {
   options: { rounds: '3', seconds: '4' },
-  head: '| | limit at 2 ms | ours | etcd | limit at 30 ms | ours | etcd |\n|---|--:|--:|--:|--:|--:|--:|',
+  head: '| | lower bound at 2 ms | ours | etcd | lower bound at 30 ms | ours | etcd |\n|---|--:|--:|--:|--:|--:|--:|',
   rows: (/** @type {Distances} */ { calls, catchUps }) => [
     ...Object.entries(callKinds).map(([label, kind]) => [
       label,
@@ -113,6 +113,9 @@ const roundTrips = {
     },
   },
 };
+
+/** @param {import('../lib/compare.mjs').Row} row */
+const leaderMiB = (row) => integer(row.median.firstResidentBytes / 2 ** 20);
 
 /** @type {Figures} */
 const peers = {
@@ -134,7 +137,7 @@ const peers = {
           integer(row.median.operationsPerSecond),
           ...latencies(row),
           rateOver(row, tunedHashicorp),
-          integer(row.median.firstResidentBytes / 2 ** 20),
+          leaderMiB(row),
         ];
       }),
     );
@@ -155,13 +158,15 @@ const mapClients = [1, 64, 256];
 /** @type {Figures} */
 const remote = {
   options: { rounds: '3', seconds: '1' },
-  head: '| operation | clients | through `@raft/client`, ops/s | p50 ms | p99 ms | × etcd |\n|---|--:|--:|--:|--:|--:|',
+  head: "| operation | clients | through `@raft/client`, ops/s | p50 ms | p99 ms | × etcd | leader's resident MiB | etcd's |\n|---|--:|--:|--:|--:|--:|--:|--:|",
   rows: (/** @type {Rates} */ { rows }) =>
     mapOperations.flatMap((operation) =>
       mapClients.map((clients) => {
         const row = findRow(rows, { subject: remoteClient, operation, clients });
         const rate = integer(row.median.operationsPerSecond);
-        return [clients === 1 ? operation : '', integer(clients), rate, ...latencies(row), rateOver(row, etcd)];
+        const memory = [row, findRow(rows, { subject: etcd, operation, clients })].map(leaderMiB);
+        const label = clients === 1 ? operation : '';
+        return [label, integer(clients), rate, ...latencies(row), rateOver(row, etcd), ...memory];
       }),
     ),
   readme: { 'Puts by 64 clients': remotePuts(64), 'Puts by 1 client': remotePuts(1) },
@@ -186,17 +191,20 @@ const voters = {
   head: '| voters | 3 | 5 | 9 |\n|---|--:|--:|--:|',
   rows(/** @type {{ sizes: Size[] }} */ { sizes }) {
     const puts = (/** @type {Size} */ { rows }, subject = remoteClient) => findRow(rows, { subject, clients: 64 });
-    const both = (/** @type {number[]} */ ...counts) => counts.map(integer).join('; ');
     /** @type {Record<string, (size: Size) => string>} */
     const cells = {
       'puts/s': (size) => integer(puts(size).median.operationsPerSecond),
       '× etcd': (size) => rateOver(puts(size), etcd),
       'CPU µs per put': (size) => integer(puts(size).median.cpuMicrosPerOperation),
       'the same for etcd': (size) => integer(puts(size, etcd).median.cpuMicrosPerOperation),
-      'messages of a write': ({ messages }) => both(messages.leaderWrite, messages.followerWrite),
-      'messages of a read': ({ messages }) => both(messages.leaderRead, messages.followerRead),
-      'round trips of a write': ({ roundTrips }) => both(roundTrips.leaderWrite, roundTrips.followerWrite),
-      'round trips of a read': ({ roundTrips }) => both(roundTrips.leaderRead, roundTrips.followerRead),
+      'messages of a write on the leader': ({ messages }) => integer(messages.leaderWrite),
+      'messages of a write on a follower': ({ messages }) => integer(messages.followerWrite),
+      'messages of a read on the leader': ({ messages }) => integer(messages.leaderRead),
+      'messages of a read on a follower': ({ messages }) => integer(messages.followerRead),
+      'round trips of a write on the leader': ({ roundTrips }) => integer(roundTrips.leaderWrite),
+      'round trips of a write on a follower': ({ roundTrips }) => integer(roundTrips.followerWrite),
+      'round trips of a read on the leader': ({ roundTrips }) => integer(roundTrips.leaderRead),
+      'round trips of a read on a follower': ({ roundTrips }) => integer(roundTrips.followerRead),
     };
     return Object.entries(cells).map(([label, cell]) => [label, ...sizes.map(cell)]);
   },

@@ -1,4 +1,4 @@
-/** One process of the least Node program for a replicated write. Like `joinCluster`, it runs its member in a thread. */
+/** One process of the minimal baseline for a replicated write. Like `joinCluster`, it runs its member in a thread. */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { serve } from '../../processes/serve.mjs';

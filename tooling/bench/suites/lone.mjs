@@ -6,7 +6,7 @@ import { serviceStarts } from '../subjects/service.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'Ten writes a second in processes that have just started, without a warm-up, beside etcd 3.5 through its Go client, hashicorp/raft, and the least Node program that sends and syncs a write. A window is five times `--seconds` long.';
+  'Ten writes a second in processes that have just started, without a warm-up, beside etcd 3.5 through its Go client, hashicorp/raft, and a minimal baseline in Node that sends and syncs a write. A window is five times `--seconds` long.';
 
 /** @param {import('../run.mjs').Context} context */
 export function run(context) {

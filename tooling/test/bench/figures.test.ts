@@ -8,7 +8,8 @@ import { root } from '../../scripts/lib/workspace.mjs';
 import { newFolder } from '../../vitest/folders.ts';
 
 const performance = 'docs/reference/performance.md';
-const pages = [performance, 'README.md', 'tooling/bench/README.md'];
+const workloads = 'docs/reference/workloads.md';
+const pages = [performance, 'README.md', workloads];
 const origin = { release: '7.0.0', processor: '4 cores of Z80', system: '8 GiB, Linux, Node 24.1.0' };
 
 const read = (folder, page) => readFileSync(join(folder, page), 'utf8');
@@ -37,15 +38,25 @@ const failover = {
   },
 };
 
-const remoteRows = ['put', 'get'].flatMap((operation) =>
+const ourRows = ['put', 'get'].flatMap((operation) =>
   [1, 64, 256].map((clients) => ({
     subject: 'joinCluster through @raft/client',
     operation,
     clients,
-    median: { operationsPerSecond: 1_111 * clients, p50Micros: 1_240, p99Micros: 9_960, failures: 0 },
+    median: {
+      operationsPerSecond: 1_111 * clients,
+      p50Micros: 1_240,
+      p99Micros: 9_960,
+      failures: 0,
+      firstResidentBytes: 2 ** 27,
+    },
     against: { 'etcd through the Go client': { operationsPerSecond: clients / 4 } },
   })),
 );
+const remoteRows = ourRows.flatMap((row) => [
+  row,
+  { ...row, subject: 'etcd through the Go client', median: { ...row.median, firstResidentBytes: 2 ** 25 } },
+]);
 
 describe('writing the figures', () => {
   it("replaces a suite's table and its rows of the README, names their origin, and changes nothing else", () => {
@@ -60,7 +71,8 @@ describe('writing the figures', () => {
       'Measured with 7.0.0 on 4 cores of Z80, 8 GiB, Linux, Node 24.1.0 (`--suite failover --rounds 2`).',
     ]);
     expect(changedLines(folder, 'README.md')).toEqual([
-      "| Writes resume after the leader's process is killed | 0.003 s | etcd: 70 s. After a silent loss, we too need 1 to 2 s. | 7.0.0 on 4 cores of Z80 |",
+      "| Writes resume after the leader's process is killed | 0.003 s | etcd: 70 s. If the machine or network fails, we need 1 to 2 s too. |",
+      expect.stringMatching(/^Measured with 7.0.0 on 4 cores of Z80, and with .+ cores /),
     ]);
   });
 
@@ -87,10 +99,11 @@ describe('writing the figures', () => {
     const folder = copyOfPages();
     writeFigures(folder, new Map(Object.entries({ failover, remote: { rows: remoteRows } })), origin);
     expect(changedLines(folder, performance)).toHaveLength(6 + 7);
-    expect(changedLines(folder, performance)).toContain('| | 64 | 71,104 | 1.2 | 10 | 16.0 |');
+    expect(changedLines(folder, performance)).toContain('| | 64 | 71,104 | 1.2 | 10 | 16.0 | 128 | 32 |');
     expect(changedLines(folder, 'README.md').slice(1)).toEqual([
-      '| Puts by 64 clients | 71,000/s | 16.0 times the rate of etcd | 7.0.0 on 4 cores of Z80 |',
-      '| Puts by 1 client | 1,100/s | 0.3 times the rate of etcd | 7.0.0 on 4 cores of Z80 |',
+      '| Puts by 64 clients | 71,000/s | 16.0 times the rate of etcd |',
+      '| Puts by 1 client | 1,100/s | 0.3 times the rate of etcd |',
+      expect.stringMatching(/^Measured with 7.0.0 on 4 cores of Z80(?!.*Z80)/),
     ]);
   });
 
@@ -157,7 +170,7 @@ describe('the committed pages', () => {
   it('have no table of figures, and no row on speed, that must be pasted', () => {
     const withoutWritten = (page) => read(root, page).replaceAll(/<!-- npm run bench .*?<!-- end of /gs, '');
     expect(withoutWritten(performance)).not.toContain('--:|');
-    expect(withoutWritten('tooling/bench/README.md')).not.toContain('--:|');
+    expect(withoutWritten(workloads)).not.toContain('--:|');
     const speed = /^## Speed$.*?^## /ms.exec(read(root, 'README.md'))![0];
     const labels = [...speed.matchAll(/^\| (\w.*?) \|/gm)].map(([, label]) => label);
     const written = [...published.values()].flatMap(({ readme = {} }) => Object.keys(readme));

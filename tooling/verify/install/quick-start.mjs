@@ -13,7 +13,7 @@ const ids = ['a', 'b', 'c'];
 const maxLines = 10;
 
 /**
- * Runs the two programs of the README's quick start. The cron job must outlast a rolling
+ * Runs the README's two programs with `joinCluster`. The cron job must outlast a rolling
  * restart, and then a kill.
  * @param {Project} project
  */

@@ -61,7 +61,7 @@ export async function serverSet(route) {
 }
 
 /**
- * The packages of the README's quick start, and nothing else.
+ * The packages of the README's programs with `joinCluster`, and nothing else.
  * @param {Route} route
  */
 export async function mapSet(route) {

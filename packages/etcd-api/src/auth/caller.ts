@@ -24,7 +24,7 @@ interface AuditEntry {
 /** Where a call comes from. */
 interface Origin {
   readonly address: string;
-  /** Of its user or its certificate. */
+  /** The name of the caller's user or certificate. */
   readonly name: string | undefined;
   readonly action: string;
   readonly limit: CallLimit | undefined;

@@ -16,9 +16,9 @@ import { postgresStorage } from '@raft/storage-postgres';
 import { Etcd3 } from 'etcd3';
 import pino from 'pino';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { lineLogger } from '../../../config/src/node/line-logger.ts';
 import { runPostgresTool, startService, whyNoService } from '../../../../tooling/services/index.mjs';
 import { newFolder } from '../../../../tooling/vitest/folders.ts';
+import { lineLogger } from '../../../config/src/node/line-logger.ts';
 
 vi.setConfig({ testTimeout: 180_000 });
 
