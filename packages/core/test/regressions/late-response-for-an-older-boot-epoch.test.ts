@@ -28,7 +28,7 @@ it("a node ignores a peer's late rejection of its previous boot epoch, but fails
         ask: (_: string, __: string, ___: unknown, answered: (answer: AdmissionResponse) => void) =>
           answers.push(answered),
       } as unknown as PeerRpc,
-      clock: { setTimer: () => ({ cancel: () => {} }) },
+      clock: { now: () => 0, setTimer: () => ({ cancel: () => {} }) },
       life,
       formerly: [],
       onFailure: (error) => void refused.push(error),

@@ -4,7 +4,7 @@ import { Admission } from '../../../src/node/identity/admission-client.js';
 import type { AdmissionRequest, AdmissionResponse, AdmissionResult } from '../../../src/node/loop/peer-payloads.js';
 import type { PeerRpc } from '../../../src/node/loop/peer-rpc.js';
 import { capabilities } from './capabilities.js';
-import { after } from './clock.js';
+import { after, clock } from './clock.js';
 import { addressOf } from './cluster.js';
 import { contextWith } from './context.js';
 
@@ -24,7 +24,7 @@ export async function startingNode(
   responses: Readonly<Record<string, AdmissionResult>>,
   said: Partial<AdmissionResponse> = {},
   saidBy: Readonly<Record<string, Partial<AdmissionResponse>>> = {},
-  { term = 2, isEmpty = false, isRemoved = false, later = null, rounds = 10, onRequest = null } = {},
+  { term = 2, isEmpty = false, isRemoved = false, later = null, rounds = 10, onRequest = null, responseMs = null } = {},
 ) {
   const configuration = isRemoved ? { ...votersNamed(ids.slice(1)), removed: ['a'] } : votersNamed(isEmpty ? [] : ids);
   const end = isEmpty ? { lastIndex: 0, configurationIndex: 0 } : { lastIndex: 5, configurationIndex: 3 };
@@ -51,7 +51,10 @@ export async function startingNode(
   ): void => {
     onRequest?.(id, request);
     const ruling = current[id];
-    if (ruling !== undefined) answered({ ...nothing, ...said, ...saidBy[id], ruling });
+    if (ruling === undefined) return;
+    const respond = () => answered({ ...nothing, ...said, ...saidBy[id], ruling });
+    if (responseMs === null) respond();
+    else clock.setTimer(respond, responseMs());
   };
   const admission = new Admission(
     contextWith({

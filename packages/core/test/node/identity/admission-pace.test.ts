@@ -1,0 +1,49 @@
+import { describe, expect, it } from 'vitest';
+import { AdmissionRelay } from '../../../src/node/identity/admission-relay.js';
+import { fromB } from '../support/admission-server.js';
+import { after, clock } from '../support/clock.js';
+import { contextWith } from '../support/context.js';
+import { startingNode } from '../support/starting-node.js';
+
+const gapsOf = (times: number[]) => times.slice(1).map((time, i) => Math.round(time - times[i]));
+
+describe('the rounds of a waiting node, with a heartbeat interval of 10 ms,', () => {
+  async function roundsWith(responseMs: () => number) {
+    const times = { b: [], c: [], d: [], e: [] };
+    const onRequest = (peer: string) => times[peer].push(clock.now());
+    await startingNode({ b: 'accepted' }, {}, {}, { rounds: 150, onRequest, responseMs });
+    expect([times.c, times.d, times.e]).toEqual([times.b, times.b, times.b]);
+    return gapsOf(times.b);
+  }
+
+  it.each([
+    [10, 5],
+    [45, 45],
+    [200, 500],
+  ])('ask every member and last %i ms if responses take %i ms', async (length, responseMs) => {
+    expect((await roundsWith(() => responseMs)).at(-1)).toBe(length);
+  });
+
+  it('get short again when the responses are quick again', async () => {
+    let requests = 0;
+    const lengths = await roundsWith(() => (requests++ < 10 ? 45 : 1));
+    expect([Math.max(...lengths), lengths.at(-1)]).toEqual([45, 10]);
+  });
+});
+
+it.each([
+  ['an older release when its response is due', undefined, 50],
+  ['this release in every round', [], 10],
+])('a relay asks a slow member for a node of %s, and the others in every round', async (_, reached, gap) => {
+  const times = { slow: [], quick: [], silent: [] };
+  const ask = (peer, _method, _request, answered) => {
+    times[peer].push(clock.now());
+    if (peer !== 'silent') clock.setTimer(() => answered({ ruling: 'accepted' }), peer === 'slow' ? 45 : 1);
+  };
+  const relay = new AdmissionRelay(contextWith({ replica: { others: () => Object.keys(times) }, peerRpc: { ask } }));
+  for (let round = 0; round < 30; round++) {
+    relay.forward({ ...fromB, reached });
+    await after(10);
+  }
+  expect([gapsOf(times.slow).at(-1), times.quick.length, times.silent.length]).toEqual([gap, 30, 30]);
+});
