@@ -59,6 +59,45 @@ describe('a certificate whose chain is hidden', () => {
     expect(await resultOf('carol', 'foreign')).toBe('CERT_UNTRUSTED');
   });
 
+  it.each([
+    ['an array', () => [pki.text('ours.crt'), Buffer.from(pki.text('root.crt'))], 'valid'],
+    ['a part of the file', () => `# The root\n${pki.text('root.crt')}`, 'valid'],
+    [
+      'an array with the removed one',
+      () => [pki.text('root.crt'), new TextEncoder().encode(pki.text('other.crt'))],
+      'CERT_UNTRUSTED',
+    ],
+  ])("is judged after a removal by the server's authorities, given as %s", async (_, ca, result) => {
+    const { server, files, resultOf, change } = await start();
+    await change('ca', pki.text('root.crt', 'ours.crt'));
+    server.setSecureContext({ ...files.current, ca: ca() });
+    expect(await resultOf('bob', 'sibling')).toBe(result);
+  });
+
+  it('is rejected if the server keeps an unrelated removed authority, and the advice in the log helps', async () => {
+    const caFile = pki.write('ca', pki.text('root.crt', 'other.crt'));
+    const { resultOf, files, lines } = await guardedServer(pki, { caFile });
+    pki.write('ca', pki.text('root.crt'));
+    await files.reload();
+    expect(await resultOf('bob', 'sibling')).toBe('CERT_UNTRUSTED');
+    expect(lines.at(-1)).toMatch(/hides its chain.*add its intermediates to ca_file/);
+    pki.write('ca', pki.text('root.crt', 'sibling.crt'));
+    await files.reload();
+    expect(await resultOf('bob', 'sibling')).toBe('valid');
+  });
+
+  it('needs the old and the new intermediates in ca_file while a port with a list changes its authority', async () => {
+    const { resultOf, change } = await start({
+      certFile: pki.write('moved.crt', pki.text('carol.crt', 'foreign.crt')),
+      keyFile: pki.path('carol.key'),
+      crlFile: pki.write('crl', pki.list('root', [])),
+    });
+    await change('ca', pki.text('root.crt', 'other.crt', 'foreign.crt'));
+    expect(await resultOf('alice', 'ours')).toBe('UNABLE_TO_GET_ISSUER_CERT');
+    await change('ca', pki.text('root.crt', 'other.crt', 'foreign.crt', 'ours.crt'));
+    expect([await resultOf('alice', 'ours'), await resultOf('carol', 'foreign')]).toEqual(['valid', 'valid']);
+  });
+
   it.each([false, true])(
     "loses its connection when it expires, unless it is a member's (%s)",
     async (outlivesExpiry) => {

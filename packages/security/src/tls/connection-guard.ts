@@ -51,6 +51,9 @@ const explanations: Readonly<Record<Fault, string>> = {
     'Node.js hides its chain, so the revocation list cannot be checked. Add its intermediates to ca_file',
 };
 
+const unverifiable =
+  'Node.js hides its chain, and its handshake may rest on an authority that is no longer trusted. If it is still valid, add its intermediates to ca_file';
+
 /** TLS checks a certificate only at the handshake. This ends the connections whose certificates become invalid later. */
 export class ConnectionGuard {
   readonly #options: GuardOptions;
@@ -107,8 +110,10 @@ export class ConnectionGuard {
     const { handshakes, ownIntermediates } = this.#options;
     const { own } = holder;
     const sibling = this.#holderWith(own.raw, ownIntermediates(), outlivesExpiry);
-    if (this.#isDecided(sibling) || !handshakes.isCurrent(socket, own)) return sibling;
-    return this.#holderWith(own.raw, [], outlivesExpiry, handshakes.removals);
+    if (this.#isDecided(sibling)) return sibling;
+    if (handshakes.isCurrent(socket, own)) return this.#holderWith(own.raw, [], outlivesExpiry, handshakes.removals);
+    if (sibling.verdict?.fault === 'CERT_UNTRUSTED') this.#log(sibling, unverifiable);
+    return sibling;
   }
 
   #holderWith(own: Buffer, sent: readonly Buffer[], outlivesExpiry: boolean, removals?: number): Holder {
@@ -176,7 +181,7 @@ export class ConnectionGuard {
     }
   }
 
-  #log({ own, verdict, removals }: Holder): void {
+  #log({ own, verdict, removals }: Holder, explanation?: string): void {
     // The removed authority may be another one. The holder's next handshake decides.
     if (removals !== undefined && verdict?.fault === 'CERT_UNTRUSTED') return;
     if (verdict?.fault === undefined || this.#logged.has(own.fingerprint256)) return;
@@ -186,7 +191,7 @@ export class ConnectionGuard {
     const fields = { subject, issuer, serialNumber: own.serialNumber };
     this.#options.logger.warn(
       fields,
-      `a certificate is rejected, also on open connections: ${explanations[verdict.fault]}`,
+      `a certificate is rejected, also on open connections: ${explanation ?? explanations[verdict.fault]}`,
     );
   }
 }

@@ -4,17 +4,29 @@ import { certificateBlocks } from '../certificates/pem.js';
 
 const maxRemembered = 10_000;
 
+type ServerAuthorities = string | Uint8Array | (string | Uint8Array)[];
+
 /** Node has no public way to ask for the context of a handshake. If these fields go, `usesAuthorities` is false. */
 interface AcceptedSocket {
   readonly _tlsOptions?: { readonly secureContext?: object };
-  readonly server?: { readonly _sharedCreds?: object; readonly ca?: unknown };
+  readonly server?: { readonly _sharedCreds?: object; readonly ca?: ServerAuthorities };
+}
+
+/** The certificates in a server's option `ca`: a text, bytes, or an array of those. */
+function authoritiesIn(ca: ServerAuthorities = []): string[] {
+  return [ca].flat().flatMap((pem) => certificateBlocks(typeof pem === 'string' ? pem : new TextDecoder().decode(pem)));
 }
 
 /** A socket keeps the context that its server had when it connected, however late its handshake ends. */
 function usesAuthorities(socket: object, ca: string | undefined): boolean {
   const { _tlsOptions, server }: AcceptedSocket = socket;
   const context = server?._sharedCreds;
-  return context !== undefined && context === _tlsOptions?.secureContext && String(server?.ca) === ca;
+  if (context === undefined || context !== _tlsOptions?.secureContext) return false;
+  if (String(server?.ca) === ca) return true;
+  const trusted = new Set(authoritiesIn(ca));
+  const used = authoritiesIn(server?.ca);
+  // Without any, the server trusts Node's own authorities.
+  return used.length > 0 && used.every((block) => trusted.has(block));
 }
 
 /** Says whether OpenSSL's acceptance of a certificate still counts. It does until an authority is removed. */
