@@ -264,10 +264,37 @@ describe('a running node', () => {
     await expect(node.checkReload()).rejects.toThrow();
     expect(await check()).toBeUndefined();
     await expect(node.reload()).rejects.toThrow();
-    expect(await check()).toMatchObject({ level: 'degraded' });
+    expect(await check()).toMatchObject({ level: 'degraded', message: expect.stringContaining('the last reload was') });
     setTokens([]);
     await node.reload();
     expect(await check()).toBeUndefined();
+  });
+
+  it.each([true, false])(
+    'is not degraded by a deleted key file until that holds up an edit (watched: %s)',
+    async (isWatched) => {
+      const security = { enable_encryption: true, encryption_key_file: fileWith(key) };
+      const { node, errors, polls, check, setTokens } = await running({
+        isWatched,
+        security,
+        tokens: [{ role: 'read', token: first }],
+      });
+      rmSync(security.encryption_key_file);
+      await eventually(() => expect(errors()).toHaveLength(1));
+      if (isWatched) await polls(2);
+      expect(await check()).toBeUndefined();
+      setTokens([]);
+      await expect(node.reload()).rejects.toThrow('does not exist');
+      expect(await check()).toMatchObject({ level: 'degraded' });
+    },
+  );
+
+  it("lets an application's check named config-reload replace its own", async () => {
+    const { node, file, check } = await running({ isWatched: false });
+    node.addHealthCheck('config-reload', () => ({ level: 'healthy', message: 'mine' }));
+    replace(file, 'node_id: [');
+    await expect(node.reload()).rejects.toThrow();
+    expect(await check()).toMatchObject({ message: 'mine' });
   });
 
   it('logs a rejected change once if the application has wrapped reload', async () => {

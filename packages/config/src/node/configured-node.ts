@@ -17,9 +17,9 @@ import type { Sections } from '../sources/sections.js';
 import { changedKeys, withValuesOf } from './changes.js';
 import type { Admission, Companion, MetricsPage, ReloadResult } from './companion.js';
 import { FileWatch } from './file-watch.js';
-import { filedSecrets } from './filed-secrets.js';
+import { areStartOnly, filedSecrets } from './filed-secrets.js';
 import type { Observation } from './observation.js';
-import { digestOf, RejectedChanges } from './rejected-changes.js';
+import { digestOf, pathsIn, RejectedChanges } from './rejected-changes.js';
 import { type SecretHolder, SecretWatch } from './secret-watch.js';
 import { changedTuning, tuningOf, withOptions } from './tuning.js';
 
@@ -61,6 +61,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   /** The warnings of the last load, which a reload does not log again. */
   #warned: ReadonlySet<string>;
   readonly #rejected: RejectedChanges;
+  /** The digest of the configuration files that are in effect. */
+  #digest: string | Promise<string>;
   /** The options changed by `updateConfig` since the last load. */
   readonly #changed = new Set<keyof RaftTuning>();
   /** Without the defaults that follow from other keys. */
@@ -86,6 +88,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     this.#missing = loaded.missing;
     this.#warned = new Set(loaded.warnings.map(({ message }) => message));
     this.#config = loaded.config;
+    this.#digest = digestOf(loaded.files);
     this.#rejected = new RejectedChanges(options.logger, () => this.#secretWatch?.rejected ?? []);
     this.addHealthCheck(healthCheckName, () => this.#rejected.finding());
   }
@@ -240,10 +243,14 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     let changes: Changes | undefined;
     try {
       changes = await this.#readChanges();
-      return await this.#applyChanges(changes, isAutomatic);
+      const result = await this.#applyChanges(changes, isAutomatic);
+      this.#digest = digest;
+      return result;
     } catch (error) {
+      // A key's file may be deleted after the start. That holds nothing up until the configuration is edited.
+      const isHarmless = areStartOnly(this.#config, pathsIn(error)) && digest === (await this.#digest);
       // If no key has changed, only certificates were rejected. They are retried by themselves, and have their own check.
-      this.#rejected.isPending = changes === undefined || changes.applied.length > 0;
+      this.#rejected.isPending = changes === undefined ? !isHarmless : changes.applied.length > 0;
       if (this.#rejected.isPending && !isAutomatic) this.#watch?.repeat();
       // If the files were edited meanwhile, the error may belong to either text. The watch's next attempt logs it.
       const isOutdated = isAutomatic && digest !== (await digestOf(this.configFiles));
@@ -298,6 +305,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
       throw error;
     }
     for (const companion of this.#companions) companion.started?.(this.#config);
+    // An edit that follows the start must not count as being in effect.
+    await this.#digest;
   }
 
   async #stopAll(options: StopOptions | undefined): Promise<void> {

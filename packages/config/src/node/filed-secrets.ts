@@ -31,6 +31,12 @@ export function filedSecrets(config: ResolvedConfig): FiledSecret[] {
   return [...secretKeys.flatMap((key) => secretAt(config, key)), ...tokensOf(config), ...ofRegistry];
 }
 
+/** Whether `paths` name secrets that `config` reads from files at the start only, and nothing else. */
+export function areStartOnly(config: ResolvedConfig, paths: readonly string[]): boolean {
+  const keys = filedSecrets(config).map(({ key }) => key);
+  return paths.length > 0 && paths.every((path) => keys.includes(path) && !isLive(path));
+}
+
 function secretAt(config: ResolvedConfig, key: string): FiledSecret[] {
   const fileKey = `${key}_file`;
   const file = valueIn(config, fileKey);

@@ -8,6 +8,8 @@ export interface RejectedSecret {
   readonly error: Error;
   /** The keys under which a reload reports the same problem. */
   readonly paths: readonly string[];
+  /** The node uses the file only at its start, so no change is waiting on it. */
+  readonly isStartOnly?: boolean;
 }
 
 /** The keys that an error of the configuration names. */
@@ -68,12 +70,15 @@ export class RejectedChanges {
 
   /** It leaves the reason to the log, because that can quote the files, and more people can read the health. */
   finding(): HealthFinding | null {
-    const paths = [...new Set(this.#secrets().flatMap((secret) => secret.paths))];
+    const paths = [...new Set(this.#secrets().flatMap((secret) => (secret.isStartOnly ? [] : secret.paths)))];
     if (!this.isPending && paths.length === 0) return null;
-    const subject = paths.length === 0 ? 'the configuration' : paths.join(' and ');
+    const message =
+      paths.length === 0
+        ? 'the last reload was rejected, so the previous settings stay in effect'
+        : `a change of ${paths.join(' and ')} is rejected, so the previous settings and secrets stay in effect`;
     return {
       level: 'degraded',
-      message: `a change of ${subject} is rejected, so the previous settings and secrets stay in effect`,
+      message,
       nextStep: "correct the problem that this node's log names, then run `raft config reload`",
     };
   }

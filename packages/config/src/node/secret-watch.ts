@@ -113,7 +113,8 @@ export class SecretWatch {
         const paths = users.map(({ fileKey, holds }) =>
           holds === undefined ? fileKey : fileKey.replace(/_file$/, ''),
         );
-        this.#unusable.set(file, { error: new RaftError('RAFT_INVALID_CONFIG', message), paths });
+        const isStartOnly = !users.some(({ key }) => isLive(key));
+        this.#unusable.set(file, { error: new RaftError('RAFT_INVALID_CONFIG', message), paths, isStartOnly });
         this.#holder.reject();
         continue;
       }
