@@ -35,6 +35,7 @@ tests:
       - { eval_time: 14m, alertname: RaftQuotaNearlyFull, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftQuotaFull, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftCertificateExpiring, exp_alerts: [] }
+      - { eval_time: 14m, alertname: RaftChangeRejected, exp_alerts: [] }
       - { eval_time: 14m, alertname: RaftSyncWritesOff, exp_alerts: [] }
   - name: RaftNoLeader fires
     interval: 15s
@@ -214,6 +215,20 @@ tests:
               runbook_url: "docs/guides/operations.md#a-certificate-expires"
               summary: "A certificate of a expires soon"
               next: "raft health names it. Renew it; the node loads the new one without a restart"
+  - name: RaftChangeRejected fires
+    interval: 15s
+    input_series:
+      - { series: 'raft_health_status{cluster="c",node="a",check="config-reload"}', values: "1x60" }
+    alert_rule_test:
+      - { eval_time: 45s, alertname: RaftChangeRejected, exp_alerts: [] }
+      - eval_time: 14m
+        alertname: RaftChangeRejected
+        exp_alerts:
+          - exp_labels: { cluster: c, node: a, check: config-reload, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/guides/operations.md#a-change-is-rejected"
+              summary: "a has rejected a changed configuration or secret, so a removed token may still be valid"
+              next: "Correct the problem that its log names, then run raft config reload"
   - name: RaftSyncWritesOff fires
     interval: 15s
     input_series:

@@ -150,6 +150,14 @@ groups:
           runbook_url: "docs/guides/operations.md#a-certificate-expires"
           summary: "A certificate of {{ $labels.node }} expires soon"
           next: "raft health names it. Renew it; the node loads the new one without a restart"
+      - alert: RaftChangeRejected
+        expr: raft_health_status{check="config-reload"} > 0
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/guides/operations.md#a-change-is-rejected"
+          summary: "{{ $labels.node }} has rejected a changed configuration or secret, so a removed token may still be valid"
+          next: "Correct the problem that its log names, then run raft config reload"
       - alert: RaftSyncWritesOff
         expr: raft_sync_writes == 0
         labels: { severity: critical }

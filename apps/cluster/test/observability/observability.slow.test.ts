@@ -176,8 +176,10 @@ describe.skipIf(missing !== undefined)('the example cluster under a real Prometh
       const rules = alertRules();
       for (const { alert, expr } of rules) {
         await observed.prometheus.since(observed.startedAt, expr);
-        // This check exists only while it fails.
-        for (const [selector] of expr.replace('{check="state-hashes"}', '').matchAll(/raft_[a-z_]+(\{[^}]*\})?/g)) {
+        // These checks exist only while they fail.
+        for (const [selector] of expr
+          .replace(/\{check="(state-hashes|config-reload)"\}/, '')
+          .matchAll(/raft_[a-z_]+(\{[^}]*\})?/g)) {
           const found = await observed.prometheus.since(observed.startedAt, selector);
           expect(found.length, `${alert}: ${selector}`).toBeGreaterThan(0);
         }
