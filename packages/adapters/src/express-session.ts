@@ -136,10 +136,8 @@ export class RaftSessionStore extends session.Store {
     };
     const renew = async (): Promise<void> => {
       if (entry.lease === undefined) return;
-      // Every request may cause one of these. As urgent commands, a flood of them would delay the renewals of locks.
-      const call = { urgent: false, ...folder.call };
       // The lease is gone if another request has saved or destroyed the session meanwhile.
-      await folder.kv.keepAlive(entry.lease, call).catch(unless('RAFT_LEASE_EXPIRED'));
+      await folder.kv.keepAlive(entry.lease, folder.call).catch(unless('RAFT_LEASE_EXPIRED'));
     };
     if (hasChanged || this.#outlasts(data, stored)) {
       if (!(await replace(data.cookie)) && hasChanged) return false;

@@ -114,12 +114,13 @@ describe('a cache', () => {
   });
 });
 
-it("a session's renewal is not urgent, so that a flood of requests cannot delay the renewals of locks", async () => {
+it("a session's renewal is urgent, so that it succeeds during an import", async () => {
   const { kv } = await setUp();
   const store = new RaftSessionStore(kv);
   const session = { cookie: { originalMaxAge: null } };
   const keepAlive = vi.spyOn(kv, 'keepAlive');
   await new Promise((resolve) => store.set('id', session, resolve));
   await new Promise((resolve) => store.touch('id', session, resolve));
-  expect(keepAlive).toHaveBeenCalledWith(expect.any(String), expect.objectContaining({ urgent: false }));
+  expect(keepAlive).toHaveBeenCalledOnce();
+  expect(keepAlive.mock.calls[0][1]?.urgent).not.toBe(false);
 });
