@@ -21,6 +21,10 @@ const maxDistrustMs = 60_000;
 /** The share of the time for which a slow disk may block the event loop, to test whether it is fast again. */
 const trialShare = 0.005;
 
+function endOfDistrust(stalledMs: number): number {
+  return performance.now() + Math.min(distrustFactor * stalledMs, maxDistrustMs);
+}
+
 /** A task for Node's thread pool that takes no time and needs no disk. */
 function emptyPoolTask(): Promise<void> {
   return new Promise((resolve) => randomFill(new Uint8Array(1), () => resolve()));
@@ -43,8 +47,8 @@ export class Pace {
    * node only a synchronous trial can show that the disk is fast again.
    */
   #trialAt = Number.POSITIVE_INFINITY;
-  /** Whether the latest operation in the background took as long as a stall. */
-  #wasLong = false;
+  /** The distrust after a stall whose wait in the pool was not measured. It ends early if the pool proves to be busy. */
+  #suspectedUntil = 0;
 
   /** @param limitMs the average time from which the operation counts as slow */
   constructor(limitMs: number = quickMs, probePool: () => Promise<void> = emptyPoolTask) {
@@ -52,16 +56,18 @@ export class Pace {
     this.#limitMs = limitMs;
   }
 
+  get #isDistrusted(): boolean {
+    const until = Math.max(this.#distrustedUntil, this.#suspectedUntil);
+    return until > 0 && performance.now() < until;
+  }
+
   get isQuick(): boolean {
-    if (this.#distrustedUntil > 0 && performance.now() < this.#distrustedUntil) return false;
+    if (this.#isDistrusted) return false;
     return this.#averageMs < this.#limitMs || performance.now() >= this.#trialAt;
   }
 
   record(durationMs: number): void {
-    if (durationMs >= stallMs) {
-      const until = performance.now() + Math.min(distrustFactor * durationMs, maxDistrustMs);
-      this.#distrustedUntil = Math.max(this.#distrustedUntil, until);
-    }
+    if (durationMs >= stallMs) this.#distrustedUntil = Math.max(this.#distrustedUntil, endOfDistrust(durationMs));
     this.#averageMs += weight * (Math.min(durationMs, maxCountedLimits * this.#limitMs) - this.#averageMs);
   }
 
@@ -83,12 +89,16 @@ export class Pace {
    */
   async #inBackground(background: () => Promise<void>): Promise<void> {
     const queuedAt = performance.now();
-    const isSuspect = this.#wasLong || queuedAt < this.#distrustedUntil;
-    const reachedAt = isSuspect ? this.#probePool().then(() => performance.now()) : undefined;
+    const reachedAt = this.#isDistrusted ? this.#probePool().then(() => performance.now()) : undefined;
     await background();
-    const endedAt = performance.now();
-    this.#wasLong = endedAt - queuedAt >= stallMs;
-    if (!this.#wasLong) this.record(endedAt - queuedAt);
-    else if (reachedAt !== undefined) this.record(Math.max(0, endedAt - (await reachedAt)));
+    const durationMs = performance.now() - queuedAt;
+    if (durationMs < stallMs) return this.record(durationMs);
+    if (reachedAt === undefined) {
+      this.#suspectedUntil = endOfDistrust(durationMs);
+      return;
+    }
+    const poolMs = (await reachedAt) - queuedAt;
+    if (poolMs >= stallMs) this.#suspectedUntil = 0;
+    this.record(Math.max(0, durationMs - poolMs));
   }
 }
