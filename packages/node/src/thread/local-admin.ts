@@ -7,7 +7,9 @@ import type { FramedSocket } from '../local/socket.js';
 /** The admin API records events and samples, so it is closed when nobody has used it for this long. */
 const lingerMs = 60_000;
 
-const loadAdmin = lateLoad('import', () => import('@raft/admin-http'));
+/** Loading the admin API opens about 18 files at once. The number varies with the order in which they are read. */
+const adminDescriptors = 24;
+const loadAdmin = lateLoad('import', () => import('@raft/admin-http'), adminDescriptors);
 
 /** The admin API for `raft --dir`. It needs no token: only the owner of the data can reach the directory's socket. */
 export class LocalAdmin {

@@ -1,4 +1,4 @@
-/** Uses a feature for the first time while the process has no file descriptor to spare, and again afterwards. */
+/** Uses a feature for the first time while the process has only `spare` free file descriptors, and again afterwards. */
 import { once } from 'node:events';
 import { closeSync, openSync } from 'node:fs';
 import { get } from 'node:http';
@@ -6,7 +6,7 @@ import { queue } from '@raft/coordination';
 import { startNode } from '@raft/node';
 import { clientProtocol } from '@raft/wire/client';
 
-const [feature, dir, port, adminPort] = process.argv.slice(2);
+const [feature, dir, port, adminPort, spare] = process.argv.slice(2);
 const isRemote = feature === 'a remote client';
 const { kv, node } = await startNode({
   id: 'a',
@@ -44,11 +44,12 @@ const taken = [];
 try {
   for (;;) taken.push(openSync('/dev/null'));
 } catch {
+  for (const descriptor of taken.splice(0, Number(spare))) closeSync(descriptor);
   // One for each end of the connection.
   if (isRemote) for (const descriptor of taken.splice(-2)) closeSync(descriptor);
 }
 await use().catch((error) => {
-  if (error.code !== 'RAFT_OVERLOADED') throw error;
+  if (spare !== '0' || error.code !== 'RAFT_OVERLOADED') throw error;
 });
 for (const descriptor of taken) closeSync(descriptor);
 await use();
