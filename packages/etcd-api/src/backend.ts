@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Gate, RaftError, type RaftNode, type ReadResult } from '@raft/core';
+import { type Gate, RaftError, RaftNode, type ReadResult } from '@raft/core';
 import type { KvNode } from '@raft/kv';
 import {
   type AccessChange,
@@ -71,13 +71,22 @@ export class Backend {
     return !this.hasCaughtUp && this.node.leader === null;
   }
 
+  /** Whether a subclass or a wrapper sees the options of requests, and may pass their signal to Node's own functions. */
+  get #isIntercepted(): boolean {
+    const { node } = this;
+    // Writes go through a session, and never through `apply`.
+    const { read, session } = RaftNode.prototype;
+    return node.read !== read || node.session !== session;
+  }
+
   header(revision: number): object {
     return { cluster_id: this.#clusterId, member_id: this.#memberId, revision, raft_term: this.node.term };
   }
 
   write<W extends EtcdWrite>(request: W, principal?: KvPrincipal, limit?: CallLimit): Promise<EtcdResult<W['op']>> {
     // Once the node runs, its session repeats the write.
-    const options = () => (request.op === 'keepAlive' ? { urgent: true } : limit?.options(maxTimeoutMs.write));
+    const options = () =>
+      request.op === 'keepAlive' ? { urgent: true } : limit?.options(maxTimeoutMs.write, this.#isIntercepted);
     const attempt = (): Promise<EtcdResult<W['op']> | EtcdFailed> =>
       writeEtcd(this.#map, request, options(), principal);
     return (this.node.state === 'running' ? attempt() : patiently(attempt, isStarting)).then(succeeded);
@@ -93,7 +102,7 @@ export class Backend {
       const next = 'upgrade all members; a state machine that wraps the map must pass on its `access`';
       throw new GrpcError(Status.failedPrecondition, `users need application version 3 of the map: ${next}`);
     }
-    const options = limit?.options(maxTimeoutMs.write);
+    const options = limit?.options(maxTimeoutMs.write, this.#isIntercepted);
     const result = await changeAccess(this.#map, changes, options, principal).catch((error: unknown) => {
       const isInvalid = error instanceof RaftError && error.code === 'RAFT_INVALID_COMMAND';
       throw isInvalid ? new GrpcError(Status.invalidArgument, error.message) : error;
@@ -136,7 +145,11 @@ export class Backend {
     principal?: KvPrincipal,
     limit?: CallLimit,
   ): Promise<ReadResult<EtcdResult<R['op']> | EtcdFailed>> {
-    const options = () => ({ consistency, ...(gate && { gate }), ...limit?.options(maxTimeoutMs.read) });
+    const options = () => ({
+      consistency,
+      ...(gate && { gate }),
+      ...limit?.options(maxTimeoutMs.read, this.#isIntercepted),
+    });
     // A wrapper that hides the users may not know how a request names one either.
     const named = principal?.user === null && this.node.access === undefined ? undefined : principal;
     const answer = patiently(() => readEtcd(this.#map, request, options(), named), mayPass);

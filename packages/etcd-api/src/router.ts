@@ -196,7 +196,7 @@ export class Router {
     counts.started++;
     const limit = new CallLimit(call.metadata.timeoutMs);
     call.onClose(() => {
-      limit.cancel();
+      if (call.status !== Status.ok) limit.cancel();
       counts.ended(call.status);
       this.#finiteCalls.delete(call);
       if (this.#streams.delete(call)) this.#context.watchers.open -= streamWeight;

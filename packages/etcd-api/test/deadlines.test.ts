@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { constants } from 'node:http2';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { memoryStorage } from '@raft/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { CallLimit, timeoutMsOf } from '../src/grpc/call-limit.ts';
@@ -94,4 +95,28 @@ it('grpc-timeout is read in all its units, and ignored if it is malformed', () =
 
 it("a distant deadline leaves the node's timeout in force", () => {
   expect(new CallLimit(3_600_000).options(30_000)).not.toHaveProperty('timeoutMs');
+});
+
+it.each(['session', 'read'])("a node's own %s gets a real signal, which a success does not abort", async (method) => {
+  const { members, stop } = await startCluster(1);
+  onTestFinished(() => stop());
+  const [{ client, node }] = members;
+  const signals: AbortSignal[] = [];
+  const wrap = (target, name: string) => {
+    const inherited = target[name].bind(target);
+    target[name] = async (request, options) => {
+      if (options?.signal) signals.push(options.signal, AbortSignal.any([options.signal]));
+      await sleep(1, undefined, { signal: options?.signal });
+      return inherited(request, options);
+    };
+    return target;
+  };
+  const session = node.session.bind(node);
+  wrap(node, 'apply');
+  if (method === 'read') wrap(node, 'read');
+  else node.session = () => wrap(session(), 'apply');
+  await client.put('k').value('v');
+  expect(await client.get('k').string()).toBe('v');
+  expect(signals[0]).toBeInstanceOf(AbortSignal);
+  expect(signals.some(({ aborted }) => aborted)).toBe(false);
 });

@@ -41,6 +41,7 @@ class Cancellation {
 export class CallLimit {
   readonly #cancellation = new Cancellation();
   readonly #deadline: number;
+  #controller: AbortController | undefined;
 
   constructor(timeoutMs: number) {
     this.#deadline = performance.now() + timeoutMs;
@@ -52,15 +53,17 @@ export class CallLimit {
 
   cancel(): void {
     this.#cancellation.abort();
+    this.#controller?.abort(cancelled);
   }
 
   /**
    * The options for a request to the node. Throws if the call has ended. With more than `maxMs` left, the node's own
    * timeout applies, so that a client with a distant deadline still learns of an outage.
    */
-  options(maxMs: number): CallOptions {
+  options(maxMs: number, needsRealSignal = false): CallOptions {
     this.#cancellation.throwIfAborted();
-    const signal = this.#cancellation as unknown as AbortSignal;
+    if (needsRealSignal) this.#controller ??= new AbortController();
+    const signal = this.#controller?.signal ?? (this.#cancellation as unknown as AbortSignal);
     // Requests with the same whole timeout share a timer.
     const timeoutMs = Math.ceil(this.#deadline - performance.now());
     if (timeoutMs <= 0) throw deadlineExceeded;
