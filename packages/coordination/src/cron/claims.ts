@@ -71,7 +71,8 @@ export async function claimWithSteps(
   const commit = async (run: Pick<CronRun, 'state' | 'error'>, steps: readonly Step[]): Promise<boolean> => {
     const record = end(stored, { ...started, ...run, finishedAt: started.startedAt });
     const txn = { if: conditionsOf(stored, claim), then: [...steps, ...begin(stored, claim), ...record] };
-    return (await despiteOverload(kv, (call) => kv.txn(txn, call), urgent, patienceFor(setup, claim, stopping))).ok;
+    // Not urgent at first: the steps must follow the writes that this client has called before.
+    return (await despiteOverload(kv, (call) => kv.txn(txn, call), undefined, patienceFor(setup, claim, stopping))).ok;
   };
   let steps: readonly Step[] | undefined;
   try {

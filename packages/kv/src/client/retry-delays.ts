@@ -3,13 +3,15 @@ import { Backoff } from '@raft/core/internal';
 
 /** A longer `retryAfterMs` would keep a recipe idle long after an overload has ended. */
 const maxRetryAfterMs = 5_000;
+/** A `retryAfterMs` up to this is a sign of a brief burst, which longer delays would only draw out. */
+const briefMs = 500;
 
 /** @internal Whether a request was rejected because of an overload, and has had no effect. */
 export function isOverload(error: unknown): error is RaftError {
   return error instanceof RaftError && error.code === 'RAFT_OVERLOADED' && !error.indeterminate;
 }
 
-/** @internal The delays between retries: short in an outage, and longer in an overload, to which each retry adds. */
+/** @internal The delays between retries: short in an outage, and longer in a lasting overload, to which each retry adds. */
 export class RetryDelays {
   readonly #outage: Backoff;
   readonly #overload: Backoff;
@@ -20,8 +22,9 @@ export class RetryDelays {
   }
 
   nextMs(error: unknown): number {
-    if (!isOverload(error)) return this.#outage.nextMs();
+    const retryAfterMs = isOverload(error) ? Number(error.details.retryAfterMs) || 0 : 0;
+    if (retryAfterMs <= briefMs) return this.#outage.nextMs();
     // The sum keeps the jitter, so that callers who were rejected together do not return together.
-    return Math.min(maxRetryAfterMs, Number(error.details.retryAfterMs) || 0) + this.#overload.nextMs();
+    return Math.min(maxRetryAfterMs, retryAfterMs) + this.#overload.nextMs();
   }
 }
