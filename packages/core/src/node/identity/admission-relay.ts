@@ -7,6 +7,8 @@ import { ResponseTimes } from './response-times.js';
  * request in every round, so by then it has been admitted or has stopped.
  */
 const keptHeartbeats = 100;
+/** A node of 0.11.0 or older waits this long for objections. A peer that can respond in that time needs every retry. */
+const olderGraceHeartbeats = 2;
 
 /** What a relay keeps for one starting node. */
 interface Relayed {
@@ -38,7 +40,7 @@ export class AdmissionRelay {
    * members would grow with the cube of their number.
    */
   forward({ reached: listed, ...request }: AdmissionRequest): void {
-    const { replica, peerRpc, clock } = this.#parts;
+    const { replica, peerRpc, clock, options } = this.#parts;
     const { responses, pending, responseTimes } = this.#record(request);
     const reached = listed ?? [];
     const now = clock.now();
@@ -49,7 +51,8 @@ export class AdmissionRelay {
       if (peer === request.id || reached.includes(peer)) continue;
       // A node of 0.11.0 or older does not slow its rounds down, so they share a request whose response is not due yet.
       const dueAt = (pending.get(peer) ?? Number.NEGATIVE_INFINITY) + responseTimes.of(peer);
-      if (listed === undefined && now < dueAt) continue;
+      const isSlow = responseTimes.of(peer) > olderGraceHeartbeats * options.heartbeatIntervalMs;
+      if (listed === undefined && isSlow && now < dueAt) continue;
       pending.set(peer, now);
       peerRpc.ask(peer, 'admit', { ...request, relay: false }, ({ ruling }: AdmissionResponse) => {
         responseTimes.record(peer, now);

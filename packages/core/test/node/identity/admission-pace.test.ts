@@ -35,15 +35,18 @@ it.each([
   ['an older release when its response is due', undefined, 50],
   ['this release in every round', [], 10],
 ])('a relay asks a slow member for a node of %s, and the others in every round', async (_, reached, gap) => {
-  const times = { slow: [], quick: [], silent: [] };
+  const times = { slow: [], distant: [], silent: [] };
   const ask = (peer, _method, _request, answered) => {
     times[peer].push(clock.now());
-    if (peer !== 'silent') clock.setTimer(() => answered({ ruling: 'accepted' }), peer === 'slow' ? 45 : 1);
+    if (peer !== 'silent') clock.setTimer(() => answered({ ruling: 'accepted' }), peer === 'slow' ? 45 : 19);
   };
-  const relay = new AdmissionRelay(contextWith({ replica: { others: () => Object.keys(times) }, peerRpc: { ask } }));
+  const options = { heartbeatIntervalMs: 10 };
+  const relay = new AdmissionRelay(
+    contextWith({ replica: { others: () => Object.keys(times) }, peerRpc: { ask }, options }),
+  );
   for (let round = 0; round < 30; round++) {
     relay.forward({ ...fromB, reached });
     await after(10);
   }
-  expect([gapsOf(times.slow).at(-1), times.quick.length, times.silent.length]).toEqual([gap, 30, 30]);
+  expect([gapsOf(times.slow).at(-1), times.distant.length, times.silent.length]).toEqual([gap, 30, 30]);
 });
