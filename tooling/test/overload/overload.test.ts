@@ -1,6 +1,7 @@
 import { cron, elect, queue, withLock } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { describe, expect, it, vi } from 'vitest';
+import { NodeMonitor } from '../../../packages/core/src/node/monitoring/monitor.ts';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
 import { soundLoads } from './sound-loads.ts';
 import { clock } from './time.ts';
@@ -11,6 +12,8 @@ vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => (
   ...(await original()),
   systemClock: (await import('./time.ts')).clock,
 }));
+// The server's time slices.
+vi.stubGlobal('performance', { now: clock.now });
 
 const variant = { tags: ['variant'] };
 
@@ -161,6 +164,57 @@ function expectTruthful(outcomes, applied, senders) {
   const ofFirst = applied.filter((n) => n % senders === 0);
   expect(ofFirst).toEqual([...new Set(ofFirst)].sort((a, b) => a - b));
 }
+
+it.for(['a', 'b'])('a barrier on %s waits for the commands that are queued there', async (id) => {
+  const { nodes, applied } = await startWorld();
+  void atOnce(100, (n) => nodes[id].apply({ ms: 20, n }));
+  await nodes[id].barrier();
+  expect(applied[id]).toHaveLength(100);
+});
+
+it('a member has no window beside one that has none', async () => {
+  const { introduction } = NodeMonitor.prototype;
+  using _older = vi.spyOn(NodeMonitor.prototype, 'introduction').mockImplementation(function () {
+    return { ...introduction.call(this), boundsWork: undefined };
+  });
+  const { nodes } = await startWorld();
+  void atOnce(200, () => nodes.b.apply({ ms: 20 }));
+  await elapse(100);
+  expect(nodes.a.clusterInfo().commitIndex).toBeGreaterThan(200);
+});
+
+it('a small burst on a member that lags waits for that lag only once', variant, async () => {
+  const { nodes, slowness } = await startWorld();
+  slowness.b = 2;
+  await atOnce(1_000, () => nodes.a.apply({ ms: 5 }));
+  const others = steady(8, 90, () => nodes.a.apply({ ms: 5 }));
+  expect(counted(await atOnce(100, () => nodes.b.apply({}, { timeoutMs: 8_000 })))).toEqual({ ok: 100 });
+  await others;
+});
+
+it('a cheap burst after costly commands takes only one more commit', variant, async () => {
+  const { nodes } = await startWorld({ delayMs: 40 });
+  await atOnce(2, () => nodes.b.apply({ ms: 2_000 }));
+  const commit = await outcomeOf(nodes.b.apply({}));
+  expect(slowestMs(await atOnce(3_000, () => nodes.b.apply({})))).toBeLessThan(2.6 * commit.ms);
+});
+
+it('a spike in which few commands are costly is bounded too', variant, async () => {
+  const { nodes } = await startWorld();
+  const write = (i) => nodes.b.apply({ ms: i % 100 === 99 ? 300 : 0 }, { timeoutMs: 2_000 });
+  const [spike] = await Promise.all([steady(8, 1_000, write), expectBystandersServed(nodes.c, 8, 1_300)]);
+  expect(counted(spike).unknown ?? 0).toBeLessThan(0.02 * spike.length);
+});
+
+it('queries get their turns beside slow commands, and see no later write', variant, async () => {
+  const { nodes } = await startWorld();
+  const read = () => nodes.a.read({ ms: 2 }, { consistency: 'local', timeoutMs: 2_000 });
+  const before = Promise.all(Array.from({ length: 100 }, read));
+  const { index } = await nodes.a.apply({});
+  expect((await before).filter((result) => result.index >= index)).toEqual([]);
+  const [reads] = await Promise.all([steady(10, 150, read), atOnce(50, () => nodes.a.apply({ ms: 200 }))]);
+  expect(counted(reads)).toEqual({ ok: 1_500 });
+});
 
 it('the commands of callers who have left still fill the window', variant, async () => {
   const { nodes } = await startWorld();

@@ -43,7 +43,7 @@ export async function startWorld({
   const contexts = {};
   const clients = [];
   const address = (id) => ({ id, address: 'memory', port: id.charCodeAt(0) });
-  const world = { nodes: {}, applied: {}, syncMs, syncs: 0, connect, add };
+  const world = { nodes: {}, applied: {}, syncMs, syncs: 0, slowness: {}, connect, add };
 
   function add(id: string, peers = [...ids].map(address)) {
     const storage = memoryStorage();
@@ -65,7 +65,10 @@ export async function startWorld({
       },
     };
     world.applied[id] = [];
-    const machine = machineOf(world.applied[id], isSynchronous ? (ms) => block(id === 'a' ? ms : 0) : after);
+    const machine = machineOf(
+      world.applied[id],
+      isSynchronous ? (ms) => block(id === 'a' ? ms : 0) : (ms) => after(ms * (world.slowness[id] ?? 1)),
+    );
     const stateMachine = hasMap ? new MapWithMachines({ slow: { stateMachine: machine } }) : machine;
     const random = seededRandom(id.charCodeAt(0));
     world.nodes[id] = new RaftNode({ nodeId: id, peers, stateMachine, storage, transport, clock, random });

@@ -315,7 +315,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     const answer = new Promise<ReadResult<T>>((resolve, reject) => {
       const settings = readSettingsOf(options);
       const runtime = this.lifecycle.running();
-      this.consistencies ??= new Consistencies(runtime, (call) => this.barrier(call));
+      this.consistencies ??= new Consistencies(runtime, (call) => this.appendBarrier(this.deadlineOf(call, 0)));
       const timeoutMs = timeoutOf(options, this.options.readTimeoutMs);
       this.consistencies.read(new ReadCall(this.consistencies, query, machine, settings, resolve, reject), timeoutMs);
     });
@@ -377,9 +377,15 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return watchState(() => this.lifecycle.running(), query, options ?? {});
   }
 
-  /** Appends an empty entry. Resolves once it and everything before it are applied here, with the index applied by then. */
+  /** Appends an empty entry behind this node's queued commands. Resolves once it is applied here, with the index applied by then. */
   async barrier(options?: CallOptions): Promise<number> {
     const left = this.deadlineOf(options, this.options.applyTimeoutMs);
+    const { proposals } = this.lifecycle.running();
+    if (proposals.hasQueue) await proposals.queuePassed(left());
+    return this.appendBarrier(left);
+  }
+
+  private async appendBarrier(left: () => CallOptions): Promise<number> {
     const index = await this.callLeader('barrier', {}, { repeatable: true }, left());
     return this.waitFor(index, left());
   }

@@ -84,6 +84,14 @@ export class Peers {
     return Number.isFinite(ms) ? ms : 0;
   }
 
+  /** Whether a reachable member may fill the log with any amount of work. */
+  get hasUnboundedWriter(): boolean {
+    for (const { introduction, lost } of this.peers.values()) {
+      if (introduction !== null && lost === null && introduction.boundsWork !== true) return true;
+    }
+    return false;
+  }
+
   reachable(id: string): void {
     this.of(id).lost = null;
   }

@@ -1,7 +1,7 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { IndexWaiter } from '../loop/applied-index.js';
 import type { Call } from '../loop/pending-calls.js';
-import { isTooLate, neededMs } from '../loop/too-late.js';
+import { isTooLate, lateCheckMs } from '../loop/too-late.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 
 type Read = Call<never> & IndexWaiter;
@@ -10,6 +10,8 @@ type Read = Call<never> & IndexWaiter;
 const sliceMs = 20;
 /** A query that begins this long after the last one has ended begins a new slice. */
 const gapMs = 5;
+/** How long the reads that were due together keep the applier waiting. Without that, they would get one slice per slow command. */
+const holdMs = 300;
 
 /**
  * Spreads synchronous queries over event-loop iterations. All reads that wait for one index are due together, and a flood
@@ -19,6 +21,8 @@ export class QueryTurns {
   #spentMs = 0;
   #endedAt = 0;
   #waiting: Read[] = [];
+  /** While it is set, the state does not change, as during an asynchronous query. */
+  #hold: { readonly until: number; release(): void } | null = null;
 
   constructor(private readonly parts: ContextWith<'calls' | 'applied'>) {}
 
@@ -32,12 +36,14 @@ export class QueryTurns {
 
   /** A query that began at `startedAt` has returned. */
   ran(startedAt: number): void {
-    const { clock } = this.parts;
+    const { clock, applied } = this.parts;
     if (this.isUsedUp) return;
     if (startedAt - this.#endedAt > gapMs) this.#spentMs = 0;
     this.#endedAt = clock.now();
     this.#spentMs += this.#endedAt - startedAt;
-    if (this.isUsedUp) clock.defer(() => this.#nextSlice());
+    if (!this.isUsedUp) return;
+    this.#hold ??= { until: this.#endedAt + holdMs, release: applied.beginQuery() };
+    clock.defer(() => this.#nextSlice());
   }
 
   /** Continues the reads on the current state, which is at least as fresh. Those that get no turn come back in order. */
@@ -45,17 +51,26 @@ export class QueryTurns {
     const { clock, calls, applied } = this.parts;
     const waiting = this.#waiting;
     const now = clock.now();
-    const needsMs = neededMs(this.#spentMs);
+    const needsMs = this.#spentMs + lateCheckMs;
     let error: RaftError | undefined;
     this.#waiting = [];
     this.#spentMs = 0;
+    const isHeld = this.#hold !== null && now < this.#hold.until;
+    if (!isHeld) this.#release();
     for (const read of waiting) {
       if (read.settled) continue;
       if (isTooLate(read, now, needsMs)) {
         error ??= noTurn();
         calls.reject(read, error);
-      } else applied.add(0, read);
+      } else if (isHeld) read.reached(applied.current);
+      else applied.add(0, read);
     }
+    if (!this.isUsedUp) this.#release();
+  }
+
+  #release(): void {
+    this.#hold?.release();
+    this.#hold = null;
   }
 }
 

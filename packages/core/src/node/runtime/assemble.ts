@@ -147,6 +147,7 @@ function withRequests<C, R, Q, A>(loop: Loop<C, R, Q, A>, later: Later<C, R, Q, 
     proposals: new Proposals({
       ...loop,
       disk,
+      hasUnboundedWriter: () => later().nodeMonitor.peers.hasUnboundedWriter,
       expectedCommitMs: () => {
         const { peers, syncLatency } = later().nodeMonitor;
         return peers.commitDistanceMs + syncLatency.percentile(0.5);

@@ -1,33 +1,68 @@
 import type { CommandNeeds } from '../../contracts/machine-hooks.js';
 
-/** A sample ends when its commands have taken `actual`, or were expected to take `expected`. */
-const sampleMs = { actual: 50, expected: 250 };
-/** The most that one sample lowers the estimate by. A run of cheap commands may be only a gap between costly ones. */
-const maxFall = 4;
+/** The short mean covers this much work. It notices at once that commands have become costly. */
+const shortMs = 50;
+/** Beyond either of these, the long mean halves the weight of its commands. It spans the gaps between costly ones. */
+const long = { ms: 4_000, count: 2_000 };
 /** So many commands of a first burst show what their kind costs. */
 const leastCount = 16;
 const leastMs = 0.001;
 
+class Sample {
+  totalMs = 0;
+  count = 0;
+
+  get meanMs(): number {
+    return this.count === 0 ? 0 : this.totalMs / this.count;
+  }
+
+  add(ms: number): void {
+    this.totalMs += ms;
+    this.count++;
+  }
+
+  scale(factor: number): void {
+    this.totalMs *= factor;
+    this.count *= factor;
+  }
+}
+
 /** Estimates how long the state machine takes for one command of a kind. */
 export class ApplyCost {
-  ms = leastMs;
   /** How many commands of this kind the node has in the log. */
   unapplied = 0;
   isKnown = false;
-  #hasSample = false;
-  #count = 0;
-  #totalMs = 0;
+  readonly #short = new Sample();
+  #long = new Sample();
+  #sinceMark = new Sample();
+
+  get ms(): number {
+    return Math.max(leastMs, this.#short.meanMs, this.#long.meanMs);
+  }
+
+  get msSinceMark(): number {
+    return this.#sinceMark.totalMs;
+  }
 
   add(ms: number): void {
-    this.#totalMs += ms;
-    const meanMs = Math.max(leastMs, this.#totalMs / ++this.#count);
-    if (!this.#hasSample) this.ms = meanMs;
-    this.isKnown ||= this.unapplied === 0 || this.#count >= leastCount || this.#totalMs >= sampleMs.actual;
-    if (this.#totalMs < sampleMs.actual && this.#count * this.ms < sampleMs.expected) return;
-    this.ms = Math.max(meanMs, this.ms / maxFall);
-    this.#hasSample = true;
-    this.#count = 0;
-    this.#totalMs = 0;
+    if (this.#short.totalMs >= shortMs || this.#short.count >= long.count) this.#short.scale(0);
+    if (this.#long.totalMs >= long.ms || this.#long.count >= long.count) this.#long.scale(0.5);
+    this.#short.add(ms);
+    this.#long.add(ms);
+    this.#sinceMark.add(ms);
+    this.isKnown ||= this.unapplied === 0 || this.#long.count >= leastCount || this.#long.totalMs >= shortMs;
+  }
+
+  mark(): void {
+    this.#sinceMark.scale(0);
+  }
+
+  /** Forgets the commands before the mark, if any has followed it. */
+  restartAtMark(): void {
+    if (this.#sinceMark.count === 0) return;
+    this.#short.scale(0);
+    this.#long = this.#sinceMark;
+    this.#sinceMark = new Sample();
   }
 }
 

@@ -1,10 +1,17 @@
-import type { ApplyOptions } from '../../api/types.js';
+import type { ApplyOptions, CallOptions } from '../../api/types.js';
 import type { Time } from '../../consensus/state/options.js';
 import type { Timer } from '../../contracts/clock.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
 import type { ProposeResponse } from '../../contracts/messages.js';
 import type { Rejection } from '../../sessions/rejection.js';
-import { leaderElsewhere, memoryIsShort, overloaded, tooLarge, unreceivable } from '../loop/error-factories.js';
+import {
+  leaderElsewhere,
+  memoryIsShort,
+  neverProposed,
+  overloaded,
+  tooLarge,
+  unreceivable,
+} from '../loop/error-factories.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { AppendedProposals, type Batch } from './appended-proposals.js';
 import { type ApplyCall, unsettled } from './apply-call.js';
@@ -18,7 +25,7 @@ import type { VersionGate } from './version-gate.js';
 import { WorkWindow, type WorkWindowParts } from './work-window.js';
 
 export type ProposalsParts = WorkWindowParts &
-  ContextWith<'calls' | 'ids' | 'proposalMetrics' | 'memory' | 'capabilities' | 'disk'>;
+  ContextWith<'calls' | 'conditions' | 'ids' | 'proposalMetrics' | 'memory' | 'capabilities' | 'disk'>;
 
 /**
  * A queue of commands that are appended in order. There is one lane for ordinary commands, and one for urgent commands,
@@ -113,6 +120,18 @@ export class Proposals<R> {
     return Math.max(0, this.windowBytes - this.logged.bytes);
   }
 
+  get hasQueue(): boolean {
+    return this.ordinary.queue.first !== undefined;
+  }
+
+  /** Resolves once the ordinary commands that are queued now have left the queue. */
+  queuePassed(options: CallOptions): Promise<void> {
+    const { conditions, replica } = this.parts;
+    const { lastPosition } = this;
+    const hasPassed = (): boolean => (this.ordinary.queue.first?.position ?? Infinity) > lastPosition;
+    return conditions.until(hasPassed, () => neverProposed(replica.leader !== null), options.timeoutMs!, options);
+  }
+
   /** Calls that have not settled. */
   get pending(): number {
     const lists = [...this.lanes.map(({ queue }) => queue.all), ...this.taken.map(({ calls }) => calls)];
@@ -176,7 +195,7 @@ export class Proposals<R> {
 
   /** Proposes or forwards the queued commands. While a write is in flight, the next batch accumulates. */
   feed(time: Time): void {
-    if (this.ordinary.queue.all.length === 0) this.window.isFull = false;
+    if (this.ordinary.queue.all.length === 0) this.window.queueEmptied();
     if (this.queued === 0) return;
     const { replica } = this.parts;
     const { backlog } = this.shedder;
@@ -233,10 +252,8 @@ export class Proposals<R> {
     const { leader, leadership, term } = this.parts.replica;
     const { queue, forwarder } = this.ordinary;
     const { first } = queue;
-    const wasFull = this.window.isFull;
     const room = this.window.room(first?.timeoutMs ?? 0);
-    const hasReopened = wasFull && room !== null;
-    if (!hasReopened || leadership !== null || first?.isRepeatableIn(term) !== false) return room;
+    if (room?.hasWaited !== true || leadership !== null || first?.isRepeatableIn(term) !== false) return room;
     // The leader may have died while the commands waited. Sent to it, those without a session would have an unknown outcome.
     forwarder.checkLeader(leader!, term);
     return null;

@@ -13,10 +13,21 @@ const leastCommits = 4;
 const firstCommands = 40;
 /** If a commit takes longer, a first burst does not wait for that measurement, which would delay it noticeably. */
 const fastCommitMs = 50;
+/** How long a full window may leave the state machine idle: a share of the work before, up to a limit. */
+const idle = { share: 0.05, maxMs: 200 };
+
+export interface Room extends WorkLimit {
+  /** The commands have waited for the state machine, and not only for a commit. */
+  readonly hasWaited: boolean;
+}
+
+const unlimited: Room = { maxMs: Number.POSITIVE_INFINITY, msOf: () => 0, hasWaited: false };
 
 export interface WorkWindowParts extends ContextWith<'driver'> {
   /** How long a commit takes by the network and the disk, for a node that has yet to time its own. */
   expectedCommitMs(): number;
+  /** Whether another member has no window. This node's would then protect nobody, and starve its own callers. */
+  hasUnboundedWriter(): boolean;
 }
 
 /**
@@ -26,17 +37,20 @@ export interface WorkWindowParts extends ContextWith<'driver'> {
 export class WorkWindow {
   readonly costs = new ApplyCosts();
   /** From the queue to the result. */
-  readonly trip = new TripTimer();
-  /** Whether the last request for room had to wait. */
-  isFull = false;
+  readonly trip = new TripTimer(8);
   /** When an entry was last applied. */
   progressAt = Number.NEGATIVE_INFINITY;
   /** From the queue until the entry may be applied here. */
-  readonly #commit = new TripTimer();
+  readonly #commit = new TripTimer(2);
+  /** From then until it is applied, for the entries of all members. */
+  readonly #lag = new TripTimer(1);
   /** The mean of the entries of all members. */
   readonly #anyEntry = new ApplyCost();
   #appliedIndex = Number.POSITIVE_INFINITY;
   #assumedMs = 0;
+  /** Whether the last request for room had to wait. */
+  #isFull = false;
+  #idleBudgetMs = 0;
   readonly #parts: WorkWindowParts;
 
   constructor(parts: WorkWindowParts) {
@@ -46,7 +60,8 @@ export class WorkWindow {
   readonly #msOf = ({ isKnown, ms }: ApplyCost): number => (isKnown ? ms : Math.max(ms, this.#assumedMs));
 
   /** How much work this node may add for a caller with this timeout; null if it has to wait. */
-  room(timeoutMs: number): WorkLimit | null {
+  room(timeoutMs: number): Room | null {
+    if (this.#parts.hasUnboundedWriter()) return unlimited;
     const commitMs = this.#commit.ms ?? this.#parts.expectedCommitMs();
     const fullMs = Math.max(Math.min(windowMs, timeoutShare * timeoutMs), leastCommits * commitMs);
     this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
@@ -57,19 +72,45 @@ export class WorkWindow {
       ownMs += cost.unapplied * this.#msOf(cost);
     }
     const limitMs = this.#shareOf(fullMs, entries);
+    const wasFull = this.#isFull;
     // Waiting until half is free keeps the batches large, and each costs a sync. However slow the commands are, one more is
     // committed while the last is applied.
-    this.isFull = ownMs > limitMs / 2 && entries > 1;
-    return this.isFull ? null : { maxMs: limitMs - ownMs, msOf: this.#msOf };
+    this.#isFull = ownMs > limitMs / 2 && entries > 1;
+    if (this.#isFull) {
+      if (!wasFull) for (const cost of this.costs.all) cost.mark();
+      return null;
+    }
+    const workedMs = wasFull ? this.costs.all.reduce((sum, cost) => sum + cost.msSinceMark, 0) : 0;
+    if (wasFull) this.#correctCosts(workedMs, commitMs);
+    return { maxMs: limitMs - ownMs, msOf: this.#msOf, hasWaited: workedMs > commitMs };
+  }
+
+  /**
+   * If a full window held less work than a commit takes, the estimates are too high, or these commands are only a gap between
+   * costly ones. So the estimates start again only once the idle time matters.
+   */
+  #correctCosts(workedMs: number, commitMs: number): void {
+    const idleMs = Math.max(0, commitMs - workedMs);
+    this.#idleBudgetMs = Math.min(idle.maxMs, this.#idleBudgetMs + idle.share * workedMs - idleMs);
+    if (this.#idleBudgetMs > 0) return;
+    this.#idleBudgetMs = 0;
+    for (const cost of this.costs.all) cost.restartAtMark();
   }
 
   /** This node's window shrinks by half of the work that the other members have in the log. */
   #shareOf(fullMs: number, ownEntries: number): number {
-    const { log, configuration } = this.#parts.replica;
-    const othersMs = Math.max(0, log.lastIndex - this.#appliedIndex - ownEntries) * this.#anyEntry.ms;
-    // A member of an older release has no window. The others still get their share of the log that it fills.
-    const loggedMs = Math.max(fullMs, Math.min(othersMs, this.trip.lastMs ?? 0));
-    return Math.max(fullMs - othersMs / 2, loggedMs / Math.max(1, configuration.members.length));
+    const { replica, clock } = this.#parts;
+    const othersMs = Math.max(0, replica.log.lastIndex - this.#appliedIndex - ownEntries) * this.#anyEntry.ms;
+    if (othersMs === 0) return fullMs;
+    // The windows explain no such lag, so this member is behind the others. Each of its windows waits for that whole lag.
+    const isBehind = this.#lag.latestMs(clock.now()) > 2 * Math.max(windowMs, fullMs);
+    const sharedMs = isBehind ? Math.max(fullMs, othersMs) : fullMs;
+    return Math.max(fullMs - othersMs / 2, sharedMs / Math.max(1, replica.configuration.members.length));
+  }
+
+  queueEmptied(): void {
+    this.#isFull = false;
+    this.#idleBudgetMs = 0;
   }
 
   /** This node's commands up to `index` are in the leader's log. */
@@ -81,7 +122,9 @@ export class WorkWindow {
 
   /** The entries up to `index` may be applied. */
   committed(index: number): void {
-    this.#commit.reached(index, this.#parts.clock.now());
+    const now = this.#parts.clock.now();
+    this.#commit.reached(index, now);
+    this.#lag.start(index, now);
   }
 
   /** The entries up to `index` are applied, and took these times. */
@@ -90,7 +133,8 @@ export class WorkWindow {
     this.#appliedIndex = index;
     this.progressAt = now;
     this.trip.reached(index, now);
-    if (this.isFull) this.#parts.driver.wake();
+    this.#lag.reached(index, now);
+    if (this.#isFull) this.#parts.driver.wake();
   }
 
   /** The timed entries may never commit. */

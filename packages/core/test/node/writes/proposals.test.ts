@@ -50,7 +50,17 @@ class Follower {
       log: { lastIndex: 0 },
       configuration: { members: [] },
     } as unknown as Replica;
-    const parts = { replica, transport, ids, proposalMetrics, memory, capabilities, disk, expectedCommitMs: () => 0 };
+    const parts = {
+      replica,
+      transport,
+      ids,
+      proposalMetrics,
+      memory,
+      capabilities,
+      disk,
+      expectedCommitMs: () => 0,
+      hasUnboundedWriter: () => false,
+    };
     this.proposals = new Proposals(
       contextWith({ ...parts, calls: new Calls(clock), options: limits, driver: { wake } }),
     );

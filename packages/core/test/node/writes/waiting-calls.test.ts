@@ -219,7 +219,17 @@ describe('commands that are in a log', () => {
       log: { lastIndex: 0 },
       configuration: { members: [] },
     };
-    const parts = { replica, calls, transport, ids, proposalMetrics, capabilities, disk, expectedCommitMs: () => 0 };
+    const parts = {
+      replica,
+      calls,
+      transport,
+      ids,
+      proposalMetrics,
+      capabilities,
+      disk,
+      expectedCommitMs: () => 0,
+      hasUnboundedWriter: () => false,
+    };
     const options = { ...limits, maxInflightBytes: 4_000 };
     const proposals = new Proposals<number>(
       contextWith({ ...parts, options, driver: { wake() {} }, memory: { admits: () => true } }),
