@@ -189,6 +189,7 @@ it('the procedures of the runbook work as they are printed', async () => {
   await expectCluster(...three);
   await run('raft certs inspect certs/n1.crt');
   await run('raft certs renew n1');
+  await run('raft config reload');
   await expectCluster(...three);
 
   await run('raft kv limits');
