@@ -1,21 +1,15 @@
 import type { AdmissionRequest, AdmissionResponse, AdmissionResult } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { ResponseTimes } from './response-times.js';
 
 /**
  * Relayed responses are dropped after this many heartbeat intervals without a request. A starting node repeats its
  * request in every round, so by then it has been admitted or has stopped.
  */
 const keptHeartbeats = 100;
-/** A node of 0.11.0 or older waits this long for objections. A peer that can respond in that time needs every retry. */
-const olderGraceHeartbeats = 2;
 
 /** What a relay keeps for one starting node. */
 interface Relayed {
   readonly responses: Map<string, AdmissionResult>;
-  /** By peer: when the last request was sent, until its response arrives. */
-  readonly pending: Map<string, number>;
-  readonly responseTimes: ResponseTimes;
   readonly askedAt: number;
 }
 
@@ -39,24 +33,15 @@ export class AdmissionRelay {
    * Sends the request to the members that the requester has not reached itself. If it went to all, the traffic of waiting
    * members would grow with the cube of their number.
    */
-  forward({ reached: listed, ...request }: AdmissionRequest): void {
-    const { replica, peerRpc, clock, options } = this.#parts;
-    const { responses, pending, responseTimes } = this.#record(request);
-    const reached = listed ?? [];
-    const now = clock.now();
+  forward({ reached = [], ...request }: AdmissionRequest): void {
+    const { replica, peerRpc } = this.#parts;
+    const { responses } = this.#record(request);
     // A response that is not renewed could overwrite what the requester has learned since. Only `outdated` is final.
     for (const peer of reached) if (responses.get(peer) !== 'outdated') responses.delete(peer);
     // Also ask the peers that have already responded to this relay: they may have learned of a change since.
     for (const peer of replica.others()) {
       if (peer === request.id || reached.includes(peer)) continue;
-      // A node of 0.11.0 or older does not slow its rounds down, so they share a request whose response is not due yet.
-      const dueAt = (pending.get(peer) ?? Number.NEGATIVE_INFINITY) + responseTimes.of(peer);
-      const isSlow = responseTimes.of(peer) > olderGraceHeartbeats * options.heartbeatIntervalMs;
-      if (listed === undefined && isSlow && now < dueAt) continue;
-      pending.set(peer, now);
       peerRpc.ask(peer, 'admit', { ...request, relay: false }, ({ ruling }: AdmissionResponse) => {
-        responseTimes.record(peer, now);
-        if (pending.get(peer) === now) pending.delete(peer);
         responses.set(peer, ruling);
       });
     }
@@ -69,12 +54,7 @@ export class AdmissionRelay {
   #record(request: AdmissionRequest): Relayed {
     const { clock, options } = this.#parts;
     const key = keyOf(request);
-    const kept = this.#relayed.get(key) ?? {
-      responses: new Map(),
-      pending: new Map(),
-      responseTimes: new ResponseTimes(clock, options.heartbeatIntervalMs),
-    };
-    const relayed: Relayed = { ...kept, askedAt: clock.now() };
+    const relayed: Relayed = { responses: this.#relayed.get(key)?.responses ?? new Map(), askedAt: clock.now() };
     this.#relayed.delete(key);
     this.#relayed.set(key, relayed);
     for (const [old, { askedAt }] of this.#relayed) {

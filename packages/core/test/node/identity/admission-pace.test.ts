@@ -32,9 +32,9 @@ describe('the rounds of a waiting node, with a heartbeat interval of 10 ms,', ()
 });
 
 it.each([
-  ['an older release when its response is due', undefined, 50],
-  ['this release in every round', [], 10],
-])('a relay asks a slow member for a node of %s, and the others in every round', async (_, reached, gap) => {
+  ['an older release', undefined],
+  ['this release', []],
+])('for a node of %s, a relay asks even a slow member in every round', async (_, reached) => {
   const times = { slow: [], distant: [], silent: [] };
   const ask = (peer, _method, _request, answered) => {
     times[peer].push(clock.now());
@@ -48,5 +48,5 @@ it.each([
     relay.forward({ ...fromB, reached });
     await after(10);
   }
-  expect([gapsOf(times.slow).at(-1), times.distant.length, times.silent.length]).toEqual([gap, 30, 30]);
+  expect([times.slow.length, times.distant.length, times.silent.length]).toEqual([30, 30, 30]);
 });
