@@ -11,19 +11,17 @@ const spikeMs = 70_000;
 const sessionHeaderBytes = 64;
 const large = 'x'.repeat(20_000);
 const write = (value) => [{ type: 'set', key: 'done', value }];
-const windDown = (kv, timeoutMs) => kv.holdings.windDown(failure('RAFT_STOPPED'), clock, { timeoutMs });
 
 /** During a `spike`, the client `kv` has each command rejected after `queuedMs`, unless it is small and urgent. */
 async function setUp({ queuedMs = 0, retryAfterMs = 600 } = {}) {
   const cluster = await alone();
   const node = cluster.connection();
   const rejected = [];
-  const delays = { ordinaryMs: 0, urgentMs: 0 };
+  const delays = { ordinaryMs: 0 };
   let endsAt = 0;
   const apply = async (command, options) => {
     const isUrgent = options?.urgent && JSON.stringify(command).length + sessionHeaderBytes <= maxUrgentBytes;
-    const delayMs = isUrgent ? delays.urgentMs : delays.ordinaryMs;
-    if (delayMs > 0) await after(delayMs);
+    if (!isUrgent && delays.ordinaryMs > 0) await after(delays.ordinaryMs);
     if (isUrgent || clock.now() >= endsAt) return node.apply(command, options);
     rejected.push(command);
     if (queuedMs > 0) await after(queuedMs);
@@ -133,54 +131,14 @@ describe('in an overload, a job', () => {
     expect(await Promise.race([next(), after(500)])).toMatchObject({ value: 1 });
   });
 
-  describe.each([0, 2_000])('whose end is queued at a stop with a timeout of %i ms', (timeoutMs) => {
-    it.each(['worker', 'node'])('of its %s does not run again', async (what) => {
-      const { kv, jobs, next, spike } = await withJob({ queuedMs: 30_000 });
-      const worker = jobs.work(() => after(1_000));
-      await after(500);
-      void spike();
-      await after(1_000);
-      await (what === 'worker' ? worker.stop({ timeoutMs }) : windDown(kv, timeoutMs));
-      kv.holdings.end(failure('RAFT_STOPPED'));
-      expect(await next()).toBeNull();
-    });
-  });
-
-  it.each(
-    Object.entries({
-      ack: (job) => job.ack(),
-      transact: (job) => job.transact((tx) => tx.set('done', 1)),
-      'progress and a result': (job) => void job.progress(1),
-    }),
-  )('that ends with a queued %s while its worker stops does not run again', async (_, end) => {
-    const { jobs, next, spike } = await withJob({ queuedMs: 30_000 });
-    const worker = jobs.work((job) => after(1_000).then(() => end(job)));
-    await after(500);
-    void spike();
-    await worker.stop({ timeoutMs: 2_000 });
-    expect(await next()).toBeNull();
-  });
-
-  it('whose process stops is handed over ahead of the queue', async () => {
-    const { kv, jobs, next, spike } = await withJob({ queuedMs: 30_000 });
-    jobs.work(untilAborted);
-    await after(500);
-    void spike();
-    void windDown(kv, 10_000);
-    expect(await Promise.race([next(), after(1_000)])).toMatchObject({ value: 1 });
-  });
-
-  it.each([
-    ['the urgent copy', 0],
-    ['the original', 2_000],
-  ])('that is acknowledged at a stop applies its steps once if %s arrives first', async (_, urgentMs) => {
+  it('that is acknowledged at a stop overtakes no earlier write', async () => {
     const { kv, jobs, delays } = await withJob();
     const job = await jobs.take();
-    Object.assign(delays, { ordinaryMs: 1_000, urgentMs });
-    const acked = job.ack({ then: [{ type: 'increment', key: 'runs', by: 1 }] });
-    await Promise.all([windDown(kv, 5_000), after(5_000)]);
-    expect(await acked).toBe(true);
-    expect((await kv.get('runs')).value).toBe(1);
+    delays.ordinaryMs = 1_000;
+    const written = Promise.all([kv.set('done', 'earlier'), job.ack({ then: write('later') })]);
+    await kv.holdings.windDown(failure('RAFT_STOPPED'), clock, { timeoutMs: 5_000 });
+    await written;
+    expect((await kv.get('done')).value).toBe('later');
   });
 
   it('gives up its acknowledgement at the timeout or the signal of that call', async () => {

@@ -10,7 +10,6 @@ import { keepClaim } from './claim-keeper.js';
 import type { Consumer, Ending, Finish, FinishResult } from './consumer.js';
 import { watchForCrash } from './crashes.js';
 import { isUnrecoverable, resultDropped } from './errors.js';
-import { type Hurried, hurryAtStop } from './hurry.js';
 import { ProgressWriter } from './progress.js';
 import { perWrite, sizeOf } from './push.js';
 import { rules } from './rules.js';
@@ -41,8 +40,6 @@ export interface Holder {
   /** Called when the delivery has ended. `isInLine` is true if the same command has registered the consumer as idle. */
   ended(isInLine: boolean): void;
   extended?(): void;
-  /** Aborts when the holder begins to stop. Default: when its node does. */
-  readonly stopping?: AbortSignal;
   /** When the claim expires. Absent if the holder renews it. */
   readonly expiresAt?: () => number;
   /** Set if the run has a `runTimeoutMs`. */
@@ -197,16 +194,7 @@ export class Delivery<T> {
     const { kv } = this.#source.api;
     const { expiresAt } = this.#holder;
     using _kept = expiresAt && keepClaim(kv.clock, expiresAt, () => this.#extend(undefined));
-    const command: Hurried<FinishResult> = {
-      send: (call) => this.#finish(what, call),
-      hasTakenEffect: ({ isValid, isConflict }) => isValid && isConflict !== true,
-    };
-    return await despiteOverload(kv, (call) => this.#hurryAtStop(command, call), options, patience);
-  }
-
-  #hurryAtStop<R>(command: Hurried<R>, options?: ApplyOptions): Promise<R> {
-    const { clock, holdings } = this.#source.api.kv;
-    return hurryAtStop(clock, this.#holder.stopping ?? holdings.stopping, command, options);
+    return await despiteOverload(kv, (call) => this.#finish(what, call), options, patience);
   }
 
   async #finish(what: Omit<Finish, 'attempt' | 'wants'>, options: ApplyOptions | undefined): Promise<FinishResult> {
@@ -280,10 +268,7 @@ export class Delivery<T> {
     const { api } = this.#source;
     try {
       if (!supports(api.kv, 'jobProgress')) throw tooOld('progress', since.jobControls);
-      const step = { action: 'progress', ...this.ids, value } as const;
-      const send = async (call?: ApplyOptions) => (await api.run('progress', step, call)).ok!;
-      // The end of the delivery waits for this write.
-      return await this.#hurryAtStop({ send, hasTakenEffect: (ok) => ok });
+      return (await api.run('progress', { action: 'progress', ...this.ids, value })).ok!;
     } catch (error) {
       if (!api.kv.holdings.hasEnded) this.#holder.report(error);
       return false;

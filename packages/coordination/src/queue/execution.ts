@@ -17,8 +17,6 @@ type AbortCause = 'shutdown' | 'lost' | 'removed' | 'timeout';
 
 export interface ExecutionOwner<T> {
   readonly handler: (job: RunningJob<T>) => unknown;
-  /** Aborts when no more handlers are to be started. */
-  readonly draining: AbortSignal;
   /** The number of jobs that the worker wants next, if the handler ends the delivery itself. */
   wants(): number;
   report(error: unknown, job: RunningJob<T>): void;
@@ -54,7 +52,6 @@ export class JobExecution<T> {
     this.#timeoutMs = claimed.runTimeoutMs;
     this.delivery = new Delivery(source, claimed, token, {
       wants: owner.wants,
-      stopping: owner.draining,
       deadline: () => this.#deadline,
       ended: () => this.end(),
       report: (error) => owner.report(error, this.job),

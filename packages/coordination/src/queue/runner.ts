@@ -11,6 +11,8 @@ import type { Isolation } from './isolation.js';
 import { Removals } from './removals.js';
 
 export interface RunnerOwner<T> extends Omit<ExecutionOwner<T>, 'ended'> {
+  /** Aborts when no more handlers are to be started. */
+  readonly draining: AbortSignal;
   /** Whether a claimed job may start. The worker may have been paused, or its concurrency lowered, since the claim. */
   mayStart(): boolean;
   /** An execution has freed its slot. `step` ends its delivery, unless the handler has done that. */

@@ -1,12 +1,11 @@
-import { type ApplyOptions, RaftError, type Timer } from '@raft/core';
+import { type ApplyOptions, RaftError } from '@raft/core';
 import type { Holding } from '@raft/core/internal';
 import type { KvQueueResult } from '@raft/kv';
 import { isOverload, RetryDelays } from '@raft/kv/internal';
 import { isTransient, Scope, sleep } from '../waiting.js';
-import { type Ending, leaveWithinMs } from './consumer.js';
+import type { Ending } from './consumer.js';
 import type { Source } from './delivery.js';
 import type { JobExecution } from './execution.js';
-import { hurryAfterMs } from './hurry.js';
 import { Isolation } from './isolation.js';
 import { Presence } from './presence.js';
 import { perWrite, sizeOf } from './push.js';
@@ -20,8 +19,6 @@ interface Finished<T> {
   readonly step: Ending;
   /** It was sent as an urgent command once. If that was rejected too, it is too large to be urgent. */
   wasUrgent?: boolean;
-  /** A stop has sent an urgent copy of it. */
-  wasHurried?: boolean;
 }
 
 /**
@@ -45,7 +42,6 @@ export class Worker<T> {
   readonly #done: Promise<unknown>;
   #onChange: (() => void) | undefined;
   #leaving: Promise<unknown> | undefined;
-  #hurryTimer: Timer | undefined;
   #watching: AbortController | undefined;
 
   constructor(
@@ -75,7 +71,6 @@ export class Worker<T> {
       wants: () => this.#freeSlots(1),
       finished: (execution, step) => {
         if (step !== undefined) this.#finished.push({ execution, step });
-        if (draining.aborted) this.#hurrySoon();
         this.#onChange?.();
       },
     });
@@ -85,7 +80,7 @@ export class Worker<T> {
       // Claims are not released, since their handlers may still run. The stop waits only until the map knows about the
       // shutdown, so that it treats the expiry of these claims as an interruption.
       isUnused: () => true,
-      release: () => this.#lastWrites(),
+      release: () => this.#runner.excuse(),
       abandon: (reason) => {
         if (!holdings.isGraceful && !draining.aborted) this.#report(reason);
         this.#abandon(reason);
@@ -115,36 +110,11 @@ export class Worker<T> {
     void this.#done.then(() => waiting.abort(null));
     await sleep(this.#source.api.kv.clock, timeoutMs, waiting.signal);
     if (waiting.signal.aborted) return;
-    const written = this.#lastWrites();
+    const excused = this.#runner.excuse();
     this.#abandon(
       new RaftError('RAFT_STOPPED', `the worker was stopped, and its job did not end within ${timeoutMs} ms`),
     );
-    await written;
-  }
-
-  /** What a stop still sends when its time is up. */
-  #lastWrites(): Promise<unknown> {
-    return Promise.all([this.#runner.excuse(), this.#hurry({ timeoutMs: leaveWithinMs })]);
-  }
-
-  #hurrySoon(): void {
-    const { clock, holdings } = this.#source.api.kv;
-    if (holdings.hasEnded) this.#cancelHurry();
-    else if (this.#finished.length > 0) this.#hurryTimer ??= clock.setTimer(() => void this.#hurry(), hurryAfterMs);
-  }
-
-  #cancelHurry(): void {
-    this.#hurryTimer?.cancel();
-    this.#hurryTimer = undefined;
-  }
-
-  /** Sends urgent copies of the unanswered endings, because the loop's command may stay queued until the node has stopped. */
-  #hurry(options?: ApplyOptions): Promise<unknown> {
-    this.#cancelHurry();
-    const late = this.#finished.filter(({ wasHurried }) => wasHurried !== true);
-    for (const finished of late) finished.wasHurried = true;
-    const call = { ...options, urgent: true };
-    return Promise.allSettled(late.map(({ execution, step }) => execution.delivery.send(step, call)));
+    await excused;
   }
 
   #freeSlots(more = 0): number {
@@ -160,7 +130,6 @@ export class Worker<T> {
   #drain(): void {
     void this.#runner.excuse();
     this.#draining.abort(null);
-    this.#hurrySoon();
     this.#onChange?.();
   }
 
@@ -180,7 +149,6 @@ export class Worker<T> {
       const wantsJobs = this.#freeSlots() > 0 && (!this.#source.consumer.isAsleep || this.#isolation.mustClaim);
       if (wantsJobs || this.#finished.length > 0) await this.#exchange().catch((error) => this.#pauseAfter(error));
       else await this.#idle();
-      if (this.#finished.length === 0) this.#cancelHurry();
     }
     await this.#leave();
   }
