@@ -315,7 +315,11 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     const answer = new Promise<ReadResult<T>>((resolve, reject) => {
       const settings = readSettingsOf(options);
       const runtime = this.lifecycle.running();
-      this.consistencies ??= new Consistencies(runtime, (call) => this.appendBarrier(this.deadlineOf(call, 0)));
+      this.consistencies ??= new Consistencies(runtime, async (call) => {
+        // Unlike `barrier`, a read need not wait for queued commands.
+        const left = this.deadlineOf(call, this.options.readTimeoutMs);
+        return this.waitFor(await this.callLeader('barrier', {}, { repeatable: true }, left()), left());
+      });
       const timeoutMs = timeoutOf(options, this.options.readTimeoutMs);
       this.consistencies.read(new ReadCall(this.consistencies, query, machine, settings, resolve, reject), timeoutMs);
     });
@@ -382,10 +386,6 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     const left = this.deadlineOf(options, this.options.applyTimeoutMs);
     const { proposals } = this.lifecycle.running();
     if (proposals.hasQueue) await proposals.queuePassed(left());
-    return this.appendBarrier(left);
-  }
-
-  private async appendBarrier(left: () => CallOptions): Promise<number> {
     const index = await this.callLeader('barrier', {}, { repeatable: true }, left());
     return this.waitFor(index, left());
   }
