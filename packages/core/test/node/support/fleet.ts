@@ -77,7 +77,8 @@ export class Fleet extends TestCluster {
 
   /** The latest configuration of any running instance. */
   get configuration() {
-    const all = [...this.live].map((id) => this.node(id).configuration());
+    const started = [...this.live].map((id) => this.node(id)).filter(({ state }) => state !== 'starting');
+    const all = started.map((node) => node.configuration());
     return all.sort((a, b) => b.index - a.index)[0]!.configuration;
   }
 
