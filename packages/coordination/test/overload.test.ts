@@ -187,6 +187,19 @@ describe('in an overload, a cron schedule', () => {
     expect((await kv.get('done')).value).toBe('tick');
   });
 
+  it("records the outcome of a run after its handler's writes", async () => {
+    const { kv, delays } = await setUp();
+    await toSecond(55);
+    cron(kv, 'job', everyMinute, () => {
+      delays.ordinaryMs = 10_000;
+      void kv.set('done', true);
+    });
+    await after(10_000);
+    expect((await kv.get('_coordination/cron/job/last')).value.state).toBe('running');
+    await after(10_000);
+    expect((await kv.get('_coordination/cron/job/last')).value.state).toBe('succeeded');
+  });
+
   it('records the outcome of a run', async () => {
     const { kv, spike } = await setUp();
     await toSecond(55);

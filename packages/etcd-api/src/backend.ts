@@ -26,8 +26,8 @@ export type MapNode = RaftNode<never, unknown, never, unknown>;
 /** How long a call waits for a node that is starting, and a read for one that has lost its leader. */
 const patienceMs = 5_000;
 const retryMs = 50;
-/** The node's default timeouts, which a client's deadline does not extend. */
-const maxTimeoutMs = { write: 30_000, read: 10_000 };
+/** For a core of 0.11.0 or older, which does not tell its timeouts. */
+const assumedTimeoutsMs = { write: 30_000, read: 10_000 };
 
 /** etcd's ids are 64-bit numbers. */
 export const numberOfId = (name: string): bigint => createHash('sha256').update(name).digest().readBigUInt64BE();
@@ -79,6 +79,11 @@ export class Backend {
     return node.read !== read || node.session !== session;
   }
 
+  /** A client's deadline does not extend the node's timeouts, so that the client has time to try another member. */
+  get #maxTimeoutsMs(): typeof assumedTimeoutsMs {
+    return this.node.defaultTimeoutsMs ?? assumedTimeoutsMs;
+  }
+
   header(revision: number): object {
     return { cluster_id: this.#clusterId, member_id: this.#memberId, revision, raft_term: this.node.term };
   }
@@ -86,7 +91,7 @@ export class Backend {
   write<W extends EtcdWrite>(request: W, principal?: KvPrincipal, limit?: CallLimit): Promise<EtcdResult<W['op']>> {
     // Once the node runs, its session repeats the write.
     const options = () =>
-      request.op === 'keepAlive' ? { urgent: true } : limit?.options(maxTimeoutMs.write, this.#isIntercepted);
+      request.op === 'keepAlive' ? { urgent: true } : limit?.options(this.#maxTimeoutsMs.write, this.#isIntercepted);
     const attempt = (): Promise<EtcdResult<W['op']> | EtcdFailed> =>
       writeEtcd(this.#map, request, options(), principal);
     return (this.node.state === 'running' ? attempt() : patiently(attempt, isStarting)).then(succeeded);
@@ -102,7 +107,7 @@ export class Backend {
       const next = 'upgrade all members; a state machine that wraps the map must pass on its `access`';
       throw new GrpcError(Status.failedPrecondition, `users need application version 3 of the map: ${next}`);
     }
-    const options = limit?.options(maxTimeoutMs.write, this.#isIntercepted);
+    const options = limit?.options(this.#maxTimeoutsMs.write, this.#isIntercepted);
     const result = await changeAccess(this.#map, changes, options, principal).catch((error: unknown) => {
       const isInvalid = error instanceof RaftError && error.code === 'RAFT_INVALID_COMMAND';
       throw isInvalid ? new GrpcError(Status.invalidArgument, error.message) : error;
@@ -148,7 +153,7 @@ export class Backend {
     const options = () => ({
       consistency,
       ...(gate && { gate }),
-      ...limit?.options(maxTimeoutMs.read, this.#isIntercepted),
+      ...limit?.options(this.#maxTimeoutsMs.read, this.#isIntercepted),
     });
     // A wrapper that hides the users may not know how a request names one either.
     const named = principal?.user === null && this.node.access === undefined ? undefined : principal;

@@ -97,6 +97,12 @@ it("a distant deadline leaves the node's timeout in force", () => {
   expect(new CallLimit(3_600_000).options(30_000)).not.toHaveProperty('timeoutMs');
 });
 
+it.each(['Put', 'Range'])("a deadline does not extend the node's configured timeout of a %s", async (method) => {
+  const { call, node } = await stalledMember();
+  node.updateConfig({ applyTimeoutMs: 100, readTimeoutMs: 100 });
+  expect(await statusOf(call(method, { 'grpc-timeout': '9S' }))).toBe('14');
+});
+
 it.each(['session', 'read'])("a node's own %s gets a real signal, which a success does not abort", async (method) => {
   const { members, stop } = await startCluster(1);
   onTestFinished(() => stop());

@@ -172,6 +172,13 @@ it.for(['a', 'b'])('a barrier on %s waits for the commands that are queued there
   expect(applied[id]).toHaveLength(100);
 });
 
+it('a barrier does not wait for a whole import of large commands', variant, async () => {
+  const { nodes } = await startWorld();
+  const padding = 'x'.repeat(200_000);
+  void atOnce(100, () => nodes.a.apply({ ms: 20, padding }));
+  expect((await outcomeOf(nodes.a.barrier({ timeoutMs: 1_000 }))).code).toBe('ok');
+});
+
 it('a member has no window beside one that has none', async () => {
   const { introduction } = NodeMonitor.prototype;
   using _older = vi.spyOn(NodeMonitor.prototype, 'introduction').mockImplementation(function () {

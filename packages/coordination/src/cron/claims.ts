@@ -1,5 +1,6 @@
 /** The transactions that claim a run and record its outcome. */
 
+import { once } from 'node:events';
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import type { KvCondition } from '@raft/kv';
@@ -7,6 +8,7 @@ import { withOwnValue } from '@raft/kv/internal';
 import { thisProcess } from '../keys.js';
 import { revokeQuietly } from '../locks/line.js';
 import { despiteOverload, type Patience, urgent } from '../overload.js';
+import { Scope } from '../waiting.js';
 import type { Claim } from './planner.js';
 import { messageOf } from './reporter.js';
 import { perform } from './run.js';
@@ -22,6 +24,9 @@ const lastingCodes: readonly string[] = [
   'RAFT_LIMIT_EXCEEDED',
   'RAFT_LEASE_EXPIRED',
 ];
+
+/** A distant tick would overflow a timer. The outcome's own timeout ends long before this. */
+const maxInOrderMs = 3_600_000;
 
 export async function claimAndRun(
   setup: Setup,
@@ -52,10 +57,28 @@ export async function claimAndRun(
       if: [{ key: `${prefix}last`, version: index }],
       then: [...end(stored, { ...run, ...outcome, finishedAt: iso(kv.clock.wallNow()) }), stored.delete('running')],
     };
-    await despiteOverload(kv, (call) => kv.txn(record, call), urgent, { until: stopping });
+    await recordOutcome(setup, (call) => kv.txn(record, call), stopping);
   } finally {
     await revokeQuietly(lease, urgent);
   }
+}
+
+/**
+ * The outcome keeps its place behind the handler's writes until the next tick is due, which would have to wait for it.
+ * Then it is also sent as an urgent command. Its condition lets only one of the two apply.
+ */
+async function recordOutcome(
+  { kv, schedule }: Setup,
+  send: (call: ApplyOptions | undefined) => Promise<unknown>,
+  stopping: AbortSignal,
+): Promise<void> {
+  const { clock } = kv;
+  const now = clock.wallNow();
+  using pending = new Scope();
+  const sent = despiteOverload(kv, send, undefined, { until: stopping });
+  pending.abortAfter(clock, Math.min(schedule.after(now) - now, maxInOrderMs), () => null);
+  const overtaken = once(pending.signal, 'abort').then(() => send(urgent));
+  await Promise.race([sent, overtaken.catch(() => sent)]);
 }
 
 /** One transaction claims the tick and applies the steps, so it needs no lease. */

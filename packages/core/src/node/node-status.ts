@@ -165,6 +165,16 @@ export abstract class ReportingNode {
     return this.health();
   }
 
+  /**
+   * The timeouts of calls that give none. `@raft/etcd-api` reads them by this name, with any version of the core.
+   *
+   * @internal
+   */
+  get defaultTimeoutsMs(): { readonly write: number; readonly read: number } {
+    const { applyTimeoutMs, readTimeoutMs } = this.parts.options;
+    return { write: applyTimeoutMs, read: readTimeoutMs };
+  }
+
   /** @internal Runs a health check ahead of its interval. */
   checkHealthSoon(name: string): void {
     this.parts.monitor.checkSoon(name);

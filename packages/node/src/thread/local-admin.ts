@@ -9,7 +9,8 @@ const lingerMs = 60_000;
 
 /** Loading the admin API opens about 18 files at once. The number varies with the order in which they are read. */
 const adminDescriptors = 24;
-const loadAdmin = lateLoad('import', () => import('@raft/admin-http'), adminDescriptors);
+const importAdmin = () => import('@raft/admin-http');
+const loadAdmin = lateLoad('import', importAdmin, adminDescriptors);
 
 /** The admin API for `raft --dir`. It needs no token: only the owner of the data can reach the directory's socket. */
 export class LocalAdmin {
@@ -33,7 +34,8 @@ export class LocalAdmin {
       }
     });
     try {
-      const { adminServer } = await loadAdmin();
+      // A node with an admin port has loaded the package at its start.
+      const { adminServer } = await (node.config.admin_api.enabled ? importAdmin() : loadAdmin());
       if (socket.destroyed) return;
       this.#server ??= adminServer(node, {
         // Only trusted clients reach this socket, and the default timeout could expire while this thread is busy.

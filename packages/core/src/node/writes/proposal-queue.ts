@@ -59,6 +59,18 @@ export class ProposalQueue<R> {
     return this.waiting.find((call) => !call.settled);
   }
 
+  /** The highest position among the calls that begin within the first `bytes` of the queue; 0 if there is none. */
+  lastPositionWithin(bytes: number): number {
+    let leftBytes = bytes;
+    let last = 0;
+    for (const call of this.waiting) {
+      if (leftBytes <= 0) break;
+      leftBytes -= call.bytes;
+      last = Math.max(last, call.position);
+    }
+    return last;
+  }
+
   /** Adds a new call, or puts one back at its place. */
   add(call: ApplyCall<R>): void {
     if (call.position < (this.waiting.at(-1)?.position ?? 0)) this.isOutOfOrder = true;

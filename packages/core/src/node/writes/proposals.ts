@@ -124,10 +124,10 @@ export class Proposals<R> {
     return this.ordinary.queue.first !== undefined;
   }
 
-  /** Resolves once the ordinary commands that are queued now have left the queue. */
+  /** Resolves once the ordinary commands have left the queue for whose bytes the log has room now. */
   queuePassed(options: CallOptions): Promise<void> {
     const { conditions, replica } = this.parts;
-    const { lastPosition } = this;
+    const lastPosition = this.ordinary.queue.lastPositionWithin(this.roomBytes);
     const hasPassed = (): boolean => (this.ordinary.queue.first?.position ?? Infinity) > lastPosition;
     return conditions.until(hasPassed, () => neverProposed(replica.leader !== null), options.timeoutMs!, options);
   }

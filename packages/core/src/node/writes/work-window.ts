@@ -41,7 +41,7 @@ export class WorkWindow {
   /** When an entry was last applied. */
   progressAt = Number.NEGATIVE_INFINITY;
   /** From the queue until the entry may be applied here. */
-  readonly #commit = new TripTimer(2);
+  readonly #commit = new TripTimer(8);
   /** From then until it is applied, for the entries of all members. */
   readonly #lag = new TripTimer(1);
   /** The mean of the entries of all members. */
