@@ -11,7 +11,6 @@ import type { AdmissionRequest, AdmissionResponse, AdmissionResult, Electorate }
 import type { ContextWith } from '../shared/shared-parts.js';
 import { electorateOf, originOf, placeOfConfiguration } from './admission-server.js';
 import type { OwnBoot } from './own-boot.js';
-import { ResponseTimes } from './response-times.js';
 
 /** How many rounds of requests the remaining members have to object after a majority has accepted. */
 const graceRounds = 2;
@@ -42,7 +41,6 @@ export class Admission {
   /** When each such sender was last sent an admission request. */
   private readonly askedAt = new Map<string, number>();
   private readonly retryAfterMs: number;
-  private readonly responseTimes: ResponseTimes;
   private rounds = 0;
   /** The peers that have accepted this boot directly: in the current round, and in the one before. */
   private readonly reaching = new Set<string>();
@@ -55,7 +53,6 @@ export class Admission {
 
   constructor(private readonly parts: AdmissionParts) {
     this.retryAfterMs = parts.options.heartbeatIntervalMs;
-    this.responseTimes = new ResponseTimes(parts.clock, this.retryAfterMs);
   }
 
   get granted(): boolean {
@@ -139,23 +136,11 @@ export class Admission {
     this.reached = [...this.reaching];
     this.reaching.clear();
     for (const id of allNodes) this.ask(id);
-    this.endRoundAfter(this.retryAfterMs);
-  }
-
-  /**
-   * A round lasts as long as the slowest peer takes to respond. Otherwise late peers would count as not reached, and the
-   * requests of all relays would make them later still.
-   */
-  private endRoundAfter(lengthMs: number, elapsedMs = 0): void {
-    this.timer = this.parts.clock.setTimer(() => {
-      const slowestMs = Math.max(...[...this.allNodes].map((id) => this.responseTimes.of(id)));
-      if (slowestMs > lengthMs) this.endRoundAfter(slowestMs, lengthMs);
-      else this.tick();
-    }, lengthMs - elapsedMs);
+    this.timer = this.parts.clock.setTimer(() => this.tick(), this.retryAfterMs);
   }
 
   private ask(id: string): void {
-    const { replica, peerRpc, life, formerly, clock } = this.parts;
+    const { replica, peerRpc, life, formerly } = this.parts;
     const { name, boot, previous } = life;
     const relay = this.rounds > 1 && !this.granted;
     const term = replica.hasCluster ? replica.term : null;
@@ -171,9 +156,7 @@ export class Admission {
       relay,
       ...(relay && { reached: this.reached }),
     };
-    const sentAt = clock.now();
     peerRpc.ask(id, 'admit', request, (response: AdmissionResponse) => {
-      if (!this.accepted) this.responseTimes.record(id, sentAt);
       // A response is valid for one boot epoch only: a peer that knows a newer epoch rejects the older.
       if (boot === life.boot) this.onResponse(id, response);
     });

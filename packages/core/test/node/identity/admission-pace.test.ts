@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { AdmissionRelay } from '../../../src/node/identity/admission-relay.js';
 import { fromB } from '../support/admission-server.js';
 import { after, clock } from '../support/clock.js';
@@ -7,29 +7,16 @@ import { startingNode } from '../support/starting-node.js';
 
 const gapsOf = (times: number[]) => times.slice(1).map((time, i) => Math.round(time - times[i]));
 
-describe('the rounds of a waiting node, with a heartbeat interval of 10 ms,', () => {
-  async function roundsWith(responseMs: () => number) {
+it.each([5, 45, 500])(
+  'a waiting node asks every member in each heartbeat interval, if responses take %i ms',
+  async (ms) => {
     const times = { b: [], c: [], d: [], e: [] };
     const onRequest = (peer: string) => times[peer].push(clock.now());
-    await startingNode({ b: 'accepted' }, {}, {}, { rounds: 150, onRequest, responseMs });
+    await startingNode({ b: 'accepted' }, {}, {}, { rounds: 150, onRequest, responseMs: () => ms });
     expect([times.c, times.d, times.e]).toEqual([times.b, times.b, times.b]);
-    return gapsOf(times.b);
-  }
-
-  it.each([
-    [10, 5],
-    [45, 45],
-    [200, 500],
-  ])('ask every member and last %i ms if responses take %i ms', async (length, responseMs) => {
-    expect((await roundsWith(() => responseMs)).at(-1)).toBe(length);
-  });
-
-  it('get short again when the responses are quick again', async () => {
-    let requests = 0;
-    const lengths = await roundsWith(() => (requests++ < 10 ? 45 : 1));
-    expect([Math.max(...lengths), lengths.at(-1)]).toEqual([45, 10]);
-  });
-});
+    expect(new Set(gapsOf(times.b))).toEqual(new Set([10]));
+  },
+);
 
 it.each([
   ['an older release', undefined],
