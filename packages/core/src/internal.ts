@@ -7,7 +7,7 @@
 
 export { type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
 export { guardCallback } from './contracts/guard-callback.js';
-export type { CommandNeeds, MachineCode, OwnCall, Trials } from './contracts/machine-hooks.js';
+export type { CallName, CommandNeeds, MachineCode, OwnCall, Trials } from './contracts/machine-hooks.js';
 // biome-ignore lint/performance/noReExportAll: that list never changes
 export * from './frozen.js';
 export { messageOverheadBytes } from './log/message-limit.js';

@@ -11,6 +11,11 @@ export interface MemberLink {
   /** As in `PeerTransportStats`; null if the transport collects no metrics. */
   readonly reconnects: number | null;
   readonly queuedBytes: number | null;
+  /**
+   * The shortest of the last three round trips, which are measured every 10 s and include both event loops. Null while the
+   * member is unreachable, and absent in a report of 0.11.0 or older.
+   */
+  readonly roundTripMs?: number | null;
   /** As in `PeerTransportStats`. */
   readonly addressProblem?: AddressProblem;
 }

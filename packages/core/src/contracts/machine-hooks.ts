@@ -66,6 +66,15 @@ export interface OwnCall {
   readonly checksum?: number | undefined;
 }
 
+/** @internal What a log line may say of a command or query. */
+export interface CallName {
+  /** The part that it is for: see `VersionedParts`. */
+  readonly machine?: string | undefined;
+  readonly type?: string | undefined;
+  /** Its encoded size. */
+  readonly bytes?: number | undefined;
+}
+
 /**
  * A part is a named state machine that runs within the node's state machine and has its own version, such as an
  * application's state machine beside the key-value map. Each version rises through the log to the lowest that the
@@ -174,6 +183,8 @@ export interface MachineHooks<C = unknown> {
   /** After a restore: the paths of the fields that the initial state of `part` has, and the restored one lacks. */
   missingFields?(part: string): readonly string[];
   readonly parts?: VersionedParts;
+  /** Names a slow command or query; undefined if its `type` does. */
+  nameOf?(request: unknown, kind: 'command' | 'query'): CallName | undefined;
   /**
    * Like `StateMachine.validate`, but without a round trip through the codec, and only a throw rejects. Returns the
    * `CommandNeeds` of a part's command.

@@ -16,6 +16,7 @@ import { NodeEnd, warnOfFailure } from './node-end.js';
 import { announceStop, concernsLeader, departureMsOf } from './runtime/announce-stop.js';
 import { loadRuntime, type Runtime } from './runtime/runtime.js';
 import { needsStopSnapshot, takeStopSnapshot } from './runtime/stop-snapshot.js';
+import { MachineCalls } from './telemetry/machine-calls.js';
 
 const stopTimeoutMs = 5_000;
 /** A storage that takes longer than this to finish its writes and close is considered stalled. */
@@ -61,6 +62,7 @@ export class Lifecycle<C, R, Q, A> {
   private shuttingDown: Promise<void> | null = null;
   /** Leader tasks registered before the node was running. */
   private readonly early = new Set<LeadershipTask>();
+  private readonly machineCalls: MachineCalls;
   private startedWall = 0;
   private startedNow = 0;
 
@@ -68,7 +70,9 @@ export class Lifecycle<C, R, Q, A> {
     private readonly options: ResolvedOptions<C, R, Q, A>,
     private readonly emitter: Emitter,
     private readonly health: HealthMonitor,
-  ) {}
+  ) {
+    this.machineCalls = new MachineCalls(options);
+  }
 
   /** `stopping` as soon as `stop` is called, so that clients go elsewhere while leadership is transferred. */
   get state(): NodeState {
@@ -144,14 +148,16 @@ export class Lifecycle<C, R, Q, A> {
   }
 
   /**
-   * Rejects if the storage does not close in time. All pending requests are settled by then, and only exiting the
-   * process can end a stalled storage.
+   * Rejects if the storage does not close in time, which also waits for the state machine. All pending requests are
+   * settled by then, and only exiting the process can end either.
    */
   private unlessItHangs(closed: Promise<void>): Promise<void> {
     return new Promise((resolve, reject) => {
       const timer = this.options.clock.setTimer(() => {
         this.loaded?.clock.end();
-        const what = `node ${this.nodeId} has left the protocol, but its storage has not closed within ${closeTimeoutMs} ms`;
+        const pending = this.machineCalls.oldest()?.describe(this.options.clock.now());
+        const cause = pending ?? `its storage has not closed within ${closeTimeoutMs} ms`;
+        const what = `node ${this.nodeId} has left the protocol, but ${cause}`;
         reject(new TimeoutError(`${what}. No acknowledged write is lost; terminate the process`));
       }, closeTimeoutMs);
       closed.then(resolve, reject).finally(() => timer.cancel());
@@ -178,12 +184,12 @@ export class Lifecycle<C, R, Q, A> {
         throw RaftError.from(error, 'RAFT_STORAGE_UNAVAILABLE');
       });
       isOpen = true;
-      const { options, emitter } = this;
+      const { options, emitter, machineCalls } = this;
       const onHealthChanged = (): void => {
         if (isStarted) this.health.checkSoon();
       };
       this.loaded = await loadRuntime(
-        { options, emitter, onHealthChanged, onFailed: (error) => this.fail(error) },
+        { options, emitter, machineCalls, onHealthChanged, onFailed: (error) => this.fail(error) },
         lostWrites,
         (progress) => {
           this.replay = progress;

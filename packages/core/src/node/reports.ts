@@ -21,8 +21,19 @@ interface Reported {
 
 const defaultTimeoutMs = 1_000;
 const maxConfigurations = 20;
-/** The checks that a report runs again. They do no I/O, and their results change as soon as another member fails. */
-const peerChecks = ['raft-node', 'quorum', 'state-hashes', 'transport', 'replication-lag', 'clock', 'quota'];
+/** The checks that a report runs again. They do no I/O, and their results change from one second to the next. */
+const peerChecks = [
+  'raft-node',
+  'quorum',
+  'state-hashes',
+  'transport',
+  'replication-lag',
+  'clock',
+  'quota',
+  'state-machine',
+  'snapshots',
+  'overload',
+];
 
 class ReportCall extends Call<MemberReport> {
   constructor(
@@ -97,7 +108,8 @@ export class Reports {
         addressProblem,
       } = connections?.find((peer) => peer.id === id) ?? {};
       const lost = loss && { reason: loss.reason, forMs: now - loss.since };
-      return { id, lost, reconnects, queuedBytes, ...(addressProblem && { addressProblem }) };
+      const roundTripMs = nodeMonitor.peers.roundTripOf(id);
+      return { id, lost, reconnects, queuedBytes, roundTripMs, ...(addressProblem && { addressProblem }) };
     });
     return {
       at: clock.wallNow(),
@@ -120,12 +132,14 @@ export class Reports {
     const probes = builtInChecks({ ...runtime, clusterInfo: () => node.clusterInfo(), why: () => node.why() });
     const { signal } = new AbortController();
     const checkedAt = runtime.clock.wallNow();
-    const current = peerChecks.map(async (name): Promise<HealthCheck[]> => {
+    // A program's own check replaces the built-in one of that name.
+    const names = peerChecks.filter((name) => !last.checks.some((check) => check.name === name && check.isCustom));
+    const current = names.map(async (name): Promise<HealthCheck[]> => {
       const found = await probes[name]!({ signal });
       if (found === null) return [];
       return [{ name, healthy: found.level !== 'unhealthy', nextStep: null, ...found, durationMs: 0, checkedAt }];
     });
-    const others = last.checks.filter(({ name }) => !peerChecks.includes(name));
+    const others = last.checks.filter(({ name }) => !names.includes(name));
     return { ...last, checks: [...(await Promise.all(current)).flat(), ...others] };
   }
 

@@ -13,6 +13,7 @@ import {
 } from '@raft/core';
 import {
   applicationVersionOf,
+  type CallName,
   type CommandNeeds,
   commandTypeOf,
   commandTypesOf,
@@ -99,6 +100,11 @@ export class HostedMachine {
     if (isMethod(machine.validate) && machine.validate(command) === false) throw new Error('validate() returned false');
     const type = this.commandTypes && commandTypeOf(command);
     return { part: this.name, version: versionOf(machine, command), type };
+  }
+
+  nameOf(data: Packed, kind: 'command' | 'query'): CallName {
+    const request = unpackRequest(data, kind === 'command' ? this.#codecs.commands : this.#codecs.values);
+    return { machine: this.name, type: commandTypeOf(request), bytes: Buffer.byteLength(data ?? '', 'base64') };
   }
 
   apply(data: Packed, entry: AppliedEntry<unknown>): MachineResult | Promise<MachineResult> {

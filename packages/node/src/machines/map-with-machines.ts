@@ -53,6 +53,7 @@ export class MapWithMachines implements StateMachine {
       ...hooks,
       decodeCommand: (bytes) => hooks.decodeCommand?.(bytes, this.map),
       check: (call) => this.#targetOf(call, this.#all)?.check((call as MachineCall).data),
+      nameOf: (call, kind) => this.#targetOf(call, this.#all)?.nameOf((call as MachineCall).data, kind),
       keepRejected: (index, error) => {
         for (const { machine } of this.#active) machine.raftHooks?.keepRejected?.(index, error);
       },

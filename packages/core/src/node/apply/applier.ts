@@ -12,6 +12,7 @@ import { having } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { slowCallMs } from '../telemetry/slow-calls.js';
 import type { Proposals } from '../writes/proposals.js';
 import { ApplyTimer } from './apply-timer.js';
 import { type Capture, Capturer, type Position } from './capturer.js';
@@ -25,6 +26,8 @@ const sliceMs = 10;
 const maxEntries = 4_096;
 const maxBytes = 4 * 1024 * 1024;
 
+const kindOf = ({ type }: LogEntry): 'entry' | 'command' => (type === EntryType.control ? 'entry' : 'command');
+
 interface CaptureRequest {
   readonly isCheckpoint: boolean;
   readonly isWanted: (index: number) => boolean;
@@ -32,7 +35,8 @@ interface CaptureRequest {
   readonly reject: (error: unknown) => void;
 }
 
-export interface ApplierParts<C, R, Q, A> extends ContextWith<'store' | 'applied' | 'instrumentation'> {
+export interface ApplierParts<C, R, Q, A>
+  extends ContextWith<'store' | 'applied' | 'instrumentation' | 'machineCalls'> {
   readonly stateMachine: StateMachine<C, R, Q, A>;
   readonly codec: Codec<C>;
   readonly durable: Pick<DurableLog, 'read'>;
@@ -238,7 +242,7 @@ export class Applier<C, R, Q, A> {
   private async runTask(task: () => Promise<void>): Promise<void> {
     const { applied } = this.parts;
     await applied.holdAfterQueries();
-    if (!this.stopped) await task();
+    if (!this.stopped) await this.parts.machineCalls.track('tryVersionChange', task());
     applied.advance(applied.current);
   }
 
@@ -346,6 +350,7 @@ export class Applier<C, R, Q, A> {
         applied.hold();
         results.push(await next);
         this.timer.entryEnded('asynchronous');
+        this.parts.runner.forgetCommand();
         notify();
         this.timer.resume();
       } else results.push(next);
@@ -382,11 +387,15 @@ export class Applier<C, R, Q, A> {
   }
 
   private applyEntry(entry: LogEntry): R | Rejection | Promise<R | Rejection> {
-    const { replayGuard, sessions } = this.parts;
+    const { replayGuard, sessions, runner, machineCalls } = this.parts;
     const result = this.runEntry(entry);
     if (!isPromiseLike(result)) {
       replayGuard?.applied(entry, sessions);
-      this.timer.entryEnded('synchronous');
+      const ms = this.timer.entryEnded('synchronous');
+      if (ms >= slowCallMs && runner.changedAt === entry.index) {
+        machineCalls.slow.add({ kind: kindOf(entry), ...runner.detailsOf(entry) }, ms, ms);
+      }
+      runner.forgetCommand();
       return result;
     }
     if (!replayGuard) return result;
@@ -401,15 +410,26 @@ export class Applier<C, R, Q, A> {
     if (entry.index <= this.machineApplied) return this.replayEntry(entry);
     const { runner } = this.parts;
     runner.outcomes.begin(entry.index);
-    if (entry.type === EntryType.normal) return runner.applyCommand(entry, entry.data);
-    if (entry.type === EntryType.control) return runner.applyControl(entry) as R | Promise<R>;
+    if (entry.type === EntryType.normal) return this.applyCommand(entry.data, entry);
+    if (entry.type === EntryType.control) return this.tracked(entry, runner.applyControl(entry)) as R | Promise<R>;
     if (entry.type !== EntryType.session) return undefined as R;
     // Returns a `DeduplicationResult` instead of an `R`; the session proposer unwraps it.
-    return this.parts.sessions.apply(entry, this.applyInSession) as R | Promise<R>;
+    return this.parts.sessions.apply(entry, this.applyCommand) as R | Promise<R>;
   }
 
-  private readonly applyInSession = (data: Uint8Array, entry: LogEntry): R | Rejection | Promise<R | Rejection> =>
-    this.parts.runner.applyCommand(entry, data);
+  private readonly applyCommand = (data: Uint8Array, entry: LogEntry): R | Rejection | Promise<R | Rejection> =>
+    this.tracked(entry, this.parts.runner.applyCommand(entry, data));
+
+  private tracked<T>(entry: LogEntry, result: T): T {
+    if (isPromiseLike(result)) this.track(entry, result);
+    return result;
+  }
+
+  private track(entry: LogEntry, result: PromiseLike<unknown>): void {
+    const { machineCalls, runner } = this.parts;
+    const end = machineCalls.begin(kindOf(entry), this.timer.now, () => runner.detailsOf(entry));
+    result.then(end, end);
+  }
 
   private replayEntry(entry: LogEntry): R | Promise<R> {
     const { sessions, stateMachine, runner } = this.parts;
@@ -427,7 +447,8 @@ export class Applier<C, R, Q, A> {
     await applied.holdAfterQueries();
     if (this.stopped) return;
     runner.setVersion(state.applicationVersion);
-    await stateMachine.restore(state.machine, restoreContext(snapshot.metadata, runner.version));
+    const context = restoreContext(snapshot.metadata, runner.version);
+    await this.parts.machineCalls.track('restore', stateMachine.restore(state.machine, context));
     runner.warnOfRestoredState();
     runner.changedAt = snapshot.metadata.index;
     runner.outcomes.startAfter(snapshot.metadata.index);

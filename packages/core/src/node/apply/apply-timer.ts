@@ -32,11 +32,14 @@ export class ApplyTimer {
     this.now = this.clock.now();
   }
 
-  entryEnded(kind: 'synchronous' | 'asynchronous'): void {
+  /** Returns how long it took. */
+  entryEnded(kind: 'synchronous' | 'asynchronous'): number {
     const startedAt = this.now;
     this.now = this.clock.now();
-    this.#durationsMs.push(this.now - startedAt);
-    if (kind === 'synchronous') this.busyMs += this.now - startedAt;
+    const ms = this.now - startedAt;
+    this.#durationsMs.push(ms);
+    if (kind === 'synchronous') this.busyMs += ms;
+    return ms;
   }
 
   /** How long each entry took since the last call. */

@@ -5,7 +5,7 @@ import { joinState, startStream } from '../../disk/snapshot-format.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import { isMethod } from '../../util/optional-methods.js';
 import { isPromiseLike } from '../../util/promise-like.js';
-import type { NodeContext } from '../context/context.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 /**
  * How long a restore waits for the state machine's snapshot streams to close. Without a limit, a stream that hangs
@@ -27,7 +27,7 @@ export interface Capture {
 
 export type Position = Pick<Capture, 'index' | 'term' | 'clusterTime'>;
 
-export interface CapturerParts extends Pick<NodeContext, 'clock' | 'logger'> {
+export interface CapturerParts extends Pick<ContextWith<'machineCalls'>, 'clock' | 'logger' | 'machineCalls'> {
   readonly stateMachine: Pick<StateMachine, 'snapshot' | 'lastApplied' | 'persistThrough'>;
   readonly sessions: Pick<Sessions<unknown>, 'pieces' | 'keepsEvicted'>;
   readonly runner: { readonly version: number };
@@ -45,14 +45,14 @@ export class Capturer {
   constructor(private readonly parts: CapturerParts) {}
 
   async snapshot(position: Position): Promise<Capture> {
-    const { stateMachine, runner } = this.parts;
+    const { stateMachine, runner, machineCalls } = this.parts;
     const { version } = runner;
     const isPersistent = isMethod(stateMachine.lastApplied);
     const context = isPersistent ? { version, index: position.index } : { version };
     const chunks = startStream(await this.unlessAbandoned(stateMachine.snapshot(context)))[Symbol.asyncIterator]();
     const close = async (): Promise<unknown> => chunks.return?.().finally(() => this.open.delete(close));
     const next = async (): Promise<IteratorResult<Uint8Array>> => {
-      const result = await chunks.next();
+      const result = await machineCalls.track('stream', chunks.next());
       if (result.done === true) this.open.delete(close);
       return result;
     };
@@ -65,10 +65,10 @@ export class Capturer {
    * the node, because after a failed sync a second one can succeed although the data are lost.
    */
   async checkpoint(position: Position): Promise<Capture> {
-    const { stateMachine } = this.parts;
+    const { stateMachine, machineCalls } = this.parts;
     const { index } = position;
     try {
-      const stateBytes = (await stateMachine.persistThrough!(index))?.bytes;
+      const stateBytes = (await machineCalls.track('persistThrough', stateMachine.persistThrough!(index)))?.bytes;
       const lastApplied = await stateMachine.lastApplied!();
       if (lastApplied !== index) throw new Error(`lastApplied is ${lastApplied} afterwards`);
       if (!Number.isFinite(stateBytes) || stateBytes < 0) {
@@ -114,7 +114,7 @@ export class Capturer {
     if (!isPromiseLike(value)) return value;
     return new Promise<T>((resolve, reject) => {
       this.abandon = () => reject(new RaftError('RAFT_STOPPED', 'the node is stopping'));
-      value.then(resolve, reject);
+      this.parts.machineCalls.track('snapshot', value).then(resolve, reject);
     });
   }
 }

@@ -11,6 +11,7 @@ import { checkApplicationVersion, checkPartVersions } from '../config/applicatio
 import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-code.js';
 import type { NodeOptions } from '../context/context.js';
 import { sharesMemory } from '../encoding/codecs.js';
+import { type MachineCall, nameOf } from '../telemetry/machine-call.js';
 import { diskAdvice } from './disk-advice.js';
 import { Outcomes } from './outcomes.js';
 import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from './own-calls.js';
@@ -52,6 +53,8 @@ export class MachineRunner<C, R> {
   private readonly tracksCalls: boolean;
   private lastCall: OwnCall | undefined;
   private lastRejection: CommandRejected | undefined;
+  /** The command that is being applied, in case it turns out to be slow. */
+  private command: unknown;
 
   constructor(
     private readonly options: NodeOptions<C, R>,
@@ -72,6 +75,16 @@ export class MachineRunner<C, R> {
     const { part, kind, type, checksum } = call;
     const succeeded = checksum === undefined ? this.outcomes.at(index) : checksum | (1 << 31);
     return { part, kind, type, rejection, outcome: rejection === undefined ? succeeded : rejectedOutcome };
+  }
+
+  /** Names the entry that is being applied, or just was. */
+  detailsOf({ index, data }: LogEntry): Omit<MachineCall, 'kind'> {
+    return { bytes: data.length, ...nameOf(this.command, 'command', this.options.hooks), index };
+  }
+
+  /** Call it after each entry, so that a large command is not kept. */
+  forgetCommand(): void {
+    this.command = undefined;
   }
 
   /** The digest of each of the application's state machines, by name. */
@@ -118,6 +131,7 @@ export class MachineRunner<C, R> {
     try {
       const decoded = sharesMemory(codec) ? undefined : (hooks.decodeCommand?.(data, stateMachine) as C | undefined);
       const command = decoded ?? codec.decode(data);
+      this.command = command;
       // Check the version again: a member with older code does not know which version the command needs, and may have
       // proposed it.
       const needed = isMethod(stateMachine.versionOf) ? (stateMachine.versionOf(command) ?? 1) : 1;

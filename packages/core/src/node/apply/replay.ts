@@ -9,6 +9,7 @@ import { OutcomeJournal } from '../../sessions/outcome-journal.js';
 import { Sessions } from '../../sessions/sessions.js';
 import { having, isMethod } from '../../util/optional-methods.js';
 import type { NodeOptions } from '../context/context.js';
+import type { MachineCalls } from '../telemetry/machine-calls.js';
 import type { MachineRunner } from './machine-runner.js';
 
 const maxEntries = 4_096;
@@ -17,6 +18,7 @@ const maxBytes = 4 * 1024 * 1024;
 export interface RecoverStateParts<R> {
   readonly options: NodeOptions<unknown, R>;
   readonly runner: Pick<MachineRunner<never, R>, 'setVersion' | 'replayControl' | 'warnOfRestoredState'>;
+  readonly machineCalls: MachineCalls;
   readonly durable: DurableLog;
   readonly store: SnapshotStore;
   readonly state: StoredState;
@@ -55,7 +57,10 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
     const { sessions: clients, machine, applicationVersion: version } = await splitState(streamEither(store, snapshot));
     await sessions.restore(clients);
     parts.runner.setVersion(version);
-    if (machineApplied < snapshotIndex) await stateMachine.restore(machine, restoreContext(snapshot.metadata, version));
+    if (machineApplied < snapshotIndex) {
+      const context = restoreContext(snapshot.metadata, version);
+      await parts.machineCalls.track('restore', stateMachine.restore(machine, context));
+    }
     parts.runner.warnOfRestoredState();
   }
   const applied = Math.max(snapshotIndex, Math.min(machineApplied, log.lastIndex));

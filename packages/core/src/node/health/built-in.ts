@@ -11,10 +11,15 @@ import { membershipCheck } from './checks/membership.js';
 import { memoryCheck } from './checks/memory.js';
 import { type QuorumCheckParts, quorumCheck } from './checks/quorum.js';
 import { replicationLagCheck } from './checks/replication-lag.js';
+import { overloadFinding, type SnapshotsFindingParts, slowCallsFinding, snapshotsFinding } from './checks/slowness.js';
 import { storageCheck } from './checks/storage.js';
 import { transportCheck } from './checks/transport.js';
 
-export interface BuiltInChecksParts extends ContextWith<'applied'>, QuorumCheckParts, DiskSpaceCheckParts {
+export interface BuiltInChecksParts
+  extends ContextWith<'applied' | 'machineCalls' | 'proposalMetrics'>,
+    QuorumCheckParts,
+    DiskSpaceCheckParts {
+  readonly snapshots: DiskSpaceCheckParts['snapshots'] & SnapshotsFindingParts['snapshots'];
   readonly nodeMonitor: NodeMonitor;
   readonly differingMembers: Pick<DifferingMembers, 'finding'>;
   readonly bootstrapper: Pick<Bootstrapper, 'agreement' | 'registryFailure'>;
@@ -23,20 +28,24 @@ export interface BuiltInChecksParts extends ContextWith<'applied'>, QuorumCheckP
 
 /** The checks that every node has, by their names. */
 export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string, HealthProbe>> {
-  const { clock, nodeMonitor, applied, bootstrapper, clusterInfo } = parts;
+  const { clock, nodeMonitor, applied, bootstrapper, clusterInfo, machineCalls } = parts;
   return {
     'raft-node': () => raftNode(parts),
     quorum: quorumCheck(parts),
     membership: membershipCheck(bootstrapper.agreement),
     'state-hashes': () => parts.differingMembers.finding(),
-    storage: storageCheck(parts),
+    storage: storageCheck(parts, nodeMonitor.recentSyncs),
     transport: transportCheck(parts, nodeMonitor.peers),
     'replication-lag': replicationLagCheck({
       clusterInfo,
       applyLagMs: () => nodeMonitor.commitTimes.since(applied.current, clock.now()),
+      stuckCall: () => machineCalls.stuck(clock.now())?.describe(clock.now()),
     }),
+    'state-machine': () => slowCallsFinding(parts),
+    snapshots: () => snapshotsFinding(parts),
+    overload: () => overloadFinding(parts),
     'disk-space': diskSpaceCheck(parts),
-    'event-loop': eventLoopCheck(parts, () => nodeMonitor.loopDelay.percentile(0.99)),
+    'event-loop': eventLoopCheck(parts, () => nodeMonitor.loopDelay.percentile(0.99), machineCalls.slow),
     clock: clockCheck(parts, nodeMonitor.peers),
     memory: memoryCheck(parts, nodeMonitor.memory),
     quota: () => nodeMonitor.quota.finding(),

@@ -139,11 +139,13 @@ export class HealthMonitor {
     const before = tracker.status;
     tracker.round(worstOf(checks.map(({ level }) => level)), options);
     const { status, successes } = tracker;
-    const failed = checks.filter(({ level }) => level !== 'healthy').map(({ name }) => name);
+    const findings = checks.filter(({ level }) => level !== 'healthy');
+    const failed = findings.map(({ name }) => name);
     if (status !== before) this.hasWarned = false;
     if (options.clock.now() >= this.settledAt && status !== 'healthy' && !this.hasWarned) {
       this.hasWarned = true;
-      options.logger.warn({ failed }, `the node is ${status}`);
+      const reason = findings.map(({ name, message }) => `${name}: ${message}`).join('; ');
+      options.logger.warn({ failed, reason }, `the node is ${status}`);
     }
     if (status === before) {
       if (status !== 'unhealthy' || successes !== 1) return;

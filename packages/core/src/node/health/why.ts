@@ -10,6 +10,7 @@ import { waitsForVacancy } from '../membership/changes.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ReadIndexes } from '../reads/read-index.js';
 import type { ContextWith } from '../shared/shared-parts.js';
+import { stuckAdvice } from '../telemetry/machine-call.js';
 import { addressAdvice, stallAdviceFor } from './address-problems.js';
 
 /** How far the replay before a start has come, in entries. */
@@ -23,7 +24,7 @@ export interface WhyParts {
   readonly runtime: RunningParts | null;
 }
 
-interface RunningParts extends ContextWith<'driver' | 'applied' | 'disk'> {
+interface RunningParts extends ContextWith<'driver' | 'applied' | 'disk' | 'machineCalls'> {
   readonly nodeMonitor: NodeMonitor;
   readonly reads: ReadIndexes;
   readonly bootstrapper: Bootstrapper;
@@ -141,9 +142,11 @@ const diskStalled: Explanation = ({ replica }, now) => {
   return `cannot write: a storage write has been pending for ${Math.round(sinceMs)} ms; check for a stalled disk`;
 };
 
-const installing: Explanation = ({ replica }) => {
+const installing: Explanation = ({ replica, machineCalls }, now) => {
   if (replica.installing === null) return null;
-  return `was far behind and is installing a snapshot up to entry ${replica.installing.index}: wait until it is restored`;
+  const stuck = machineCalls.stuck(now);
+  const cause = stuck === null ? '' : `, where ${stuck.describe(now)}`;
+  return `was far behind and is installing a snapshot up to entry ${replica.installing.index}${cause}: wait until it is restored`;
 };
 
 /**
@@ -233,6 +236,13 @@ const stalled: Explanation = (running, now) => {
   return `is the leader but cannot commit: entry ${replica.commit + 1} has not reached ${peers.join(', ')} for ${waited} ms; ${advice}`;
 };
 
+const stuck: Explanation = ({ replica, applied, machineCalls }, now) => {
+  const pending = applied.current < replica.commit ? machineCalls.stuck(now) : null;
+  if (pending === null) return null;
+  const role = replica.leadership === null ? `follows ${replica.leader}` : 'is the leader';
+  return `${role}, but applies no entries, because ${pending.describe(now)}: ${stuckAdvice}`;
+};
+
 const leading: Explanation = ({ replica }) => {
   const { leadership, commit, options } = replica;
   if (leadership === null) return null;
@@ -300,6 +310,7 @@ const explanations: readonly Explanation[] = [
   leaderless,
   cutOff,
   stalled,
+  stuck,
   diskLow,
   replaying,
   leading,

@@ -20,6 +20,11 @@ export class MemberEvents {
     if (this.parts.replica.leadership !== null) this.checkMembers(now);
   }
 
+  /** A pause of this node does not count towards the wait for a leader. */
+  paused(ms: number): void {
+    this.quorumSeenAt += ms;
+  }
+
   /**
    * Emits an event when the quorum is lost or regained. A leader reports a loss at once, because it knows which members
    * are unresponsive. Other nodes only notice a missing leader, which also happens in every election, so they first

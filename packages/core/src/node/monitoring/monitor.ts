@@ -11,6 +11,7 @@ import { ownVersions } from './machine-versions.js';
 import { MemberEvents } from './member-events.js';
 import { Peers } from './peer-monitor.js';
 import { QuotaMonitor } from './quota.js';
+import { RecentValues } from './recent-values.js';
 import { Stalls } from './stalls.js';
 import { Ticker } from './ticker.js';
 
@@ -27,6 +28,8 @@ export interface NodeMonitorParts
 export class NodeMonitor {
   /** How long log writes take, from handing a write to the storage until it completes. */
   readonly syncLatency = new Histogram();
+  /** The same for the last few, and for the writes of the health check. */
+  readonly recentSyncs = new RecentValues(5);
   /** Event-loop delay. */
   readonly loopDelay = new Histogram();
   /** How long the `apply` calls made on this node take to return their results. */
@@ -128,6 +131,7 @@ export class NodeMonitor {
     this.stalls.poll(now, lateMs);
     // After a pause of this node, a lack of contact says nothing about the peers.
     if (lateMs < this.parts.options.heartbeatIntervalMs) this.memberEvents.poll(now);
+    else this.memberEvents.paused(lateMs);
     this.peers.poll(now);
     this.parts.onTick(now);
   }

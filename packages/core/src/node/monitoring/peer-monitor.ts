@@ -3,10 +3,13 @@ import type { WallOffset } from '../apply/clock-proposer.js';
 import type { Introduction } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ClockSkew } from './clock-skew.js';
+import { RecentValues } from './recent-values.js';
 
 /** Polling intervals: for a new or unresponsive peer, and for a known one. */
 const askEveryMs = 1_000;
 const refreshEveryMs = 10_000;
+/** A round trip that is this much longer than the last ones is measured again soon, to tell a slow link from a pause. */
+const jitterMs = 50;
 
 interface Peer {
   introduction: Introduction | null;
@@ -16,6 +19,8 @@ interface Peer {
   respondedAt: number;
   /** The shortest round trip so far; Infinity before the first. */
   distanceMs: number;
+  readonly roundTripsMs: RecentValues;
+  seemsSlower: boolean;
   readonly skew: ClockSkew;
   wallOffset: WallOffset;
 }
@@ -75,6 +80,11 @@ export class Peers {
     return this.of(id).wallOffset;
   }
 
+  /** The shortest of the last round trips; null while the member is unreachable. */
+  roundTripOf(id: string): number | null {
+    return this.isReached(id) ? this.of(id).roundTripsMs.least : null;
+  }
+
   /** The round trip to the leader, or on the leader to the nearest majority of the voters; 0 if it is unknown. */
   get commitDistanceMs(): number {
     const { id: self, leader, configuration } = this.parts.replica;
@@ -107,7 +117,7 @@ export class Peers {
     for (const id of this.peers.keys()) if (!members.includes(id)) this.peers.delete(id);
     for (const id of members) {
       const peer = this.of(id);
-      const isFresh = peer.lost === null && now - peer.respondedAt < refreshEveryMs;
+      const isFresh = peer.lost === null && !peer.seemsSlower && now - peer.respondedAt < refreshEveryMs;
       if (!isFresh && now - peer.askedAt >= askEveryMs) this.ask(id, peer, now);
     }
   }
@@ -133,10 +143,13 @@ export class Peers {
     peerRpc.ask(id, 'introduce', self(), (introduction: Introduction) => {
       this.introduced(id, introduction);
       peer.respondedAt = clock.now();
-      peer.distanceMs = Math.min(peer.distanceMs, peer.respondedAt - askedAt);
+      const tripMs = peer.respondedAt - askedAt;
+      peer.distanceMs = Math.min(peer.distanceMs, tripMs);
+      peer.roundTripsMs.add(tripMs);
+      peer.seemsSlower = tripMs > 2 * peer.roundTripsMs.least! + jitterMs;
       peer.lost = null;
       peer.wallOffset = { low: introduction.wall - peer.respondedAt, high: introduction.wall - askedAt };
-      peer.skew.compare(introduction, self(), peer.respondedAt - askedAt);
+      peer.skew.compare(introduction, self(), tripMs);
     });
   }
 
@@ -150,6 +163,8 @@ export class Peers {
         askedAt: never,
         respondedAt: never,
         distanceMs: Number.POSITIVE_INFINITY,
+        roundTripsMs: new RecentValues(3),
+        seemsSlower: false,
         skew: new ClockSkew(),
         wallOffset: { low: never, high: Number.POSITIVE_INFINITY },
       };

@@ -34,12 +34,12 @@ export class QueryTurns {
     this.#waiting.push(read);
   }
 
-  /** A query that began at `startedAt` has returned. */
-  ran(startedAt: number): void {
+  /** A query has returned. */
+  ran(startedAt: number, endedAt: number): void {
     const { clock, applied } = this.parts;
     if (this.isUsedUp) return;
     if (startedAt - this.#endedAt > gapMs) this.#spentMs = 0;
-    this.#endedAt = clock.now();
+    this.#endedAt = endedAt;
     this.#spentMs += this.#endedAt - startedAt;
     if (!this.isUsedUp) return;
     this.#hold ??= { until: this.#endedAt + holdMs, release: applied.beginQuery() };

@@ -9,6 +9,9 @@ import type { AppliedIndex, IndexWaiter } from '../loop/applied-index.js';
 import { leaderElsewhere } from '../loop/error-factories.js';
 import type { Calls } from '../loop/pending-calls.js';
 import { Call } from '../loop/pending-calls.js';
+import { type MachineCall, nameOf } from '../telemetry/machine-call.js';
+import type { MachineCalls } from '../telemetry/machine-calls.js';
+import { slowCallMs } from '../telemetry/slow-calls.js';
 import { LongQueries } from './long-queries.js';
 import { noTurn, QueryTurns } from './query-turns.js';
 import type { ReadIndexes } from './read-index.js';
@@ -25,6 +28,7 @@ export interface ReadSource extends NodeContext {
   readonly calls: Calls;
   readonly reads: ReadIndexes;
   readonly applied: AppliedIndex;
+  readonly machineCalls: MachineCalls;
   leaseUntil(): number;
 }
 
@@ -141,12 +145,24 @@ export class Consistencies {
       this.turns.wait(call);
       return;
     }
-    const startedAt = this.source.clock.now();
-    this.query(call);
-    this.turns.ran(startedAt);
+    const { clock, machineCalls } = this.source;
+    const { query } = call;
+    const startedAt = clock.now();
+    this.query(call, startedAt);
+    const endedAt = clock.now();
+    const ms = endedAt - startedAt;
+    // An asynchronous query is reported when it ends.
+    if (ms >= slowCallMs && call.onAbandoned === null) {
+      machineCalls.slow.add({ kind: 'query', ...this.detailsOf(query) }, ms, ms);
+    }
+    this.turns.ran(startedAt, endedAt);
   }
 
-  private query<Q, A>(call: ReadCall<Q, A>): void {
+  private detailsOf(query: unknown): Omit<MachineCall, 'kind'> {
+    return nameOf(query, 'query', this.source.options.hooks);
+  }
+
+  private query<Q, A>(call: ReadCall<Q, A>, startedAt: number): void {
     const { calls, applied } = this.source;
     const index = applied.current;
     const { gate } = call.options;
@@ -161,7 +177,7 @@ export class Consistencies {
       if (slices !== undefined) return this.slice(call, slices, index);
       const value = call.machine.query(call.query);
       if (!isPromiseLike(value)) this.answered(call, value, index);
-      else this.awaitQuery(call, value, index);
+      else this.awaitQuery(call, value, index, startedAt);
     } catch (error) {
       calls.reject(call, error);
     }
@@ -195,14 +211,20 @@ export class Consistencies {
    * applying waits at most one more election timeout. The result is discarded anyway, and a query that hangs must not
    * block the node.
    */
-  private awaitQuery<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number): void {
-    const { applied, calls, clock, logger, options } = this.source;
-    const endQuery = applied.beginQuery();
+  private awaitQuery<Q, A>(call: ReadCall<Q, A>, answer: Promise<A>, index: number, startedAt: number): void {
+    const { applied, calls, clock, logger, options, machineCalls } = this.source;
+    const { query } = call;
+    const release = applied.beginQuery();
+    const endCall = machineCalls.begin('query', startedAt, () => this.detailsOf(query));
+    const endQuery = (): void => {
+      endCall();
+      release();
+    };
     let grace: Timer | null = null;
     call.onAbandoned = () => {
       grace = clock.setTimer(() => {
         logger.warn(
-          { index },
+          { index, ...this.detailsOf(query) },
           'a state machine query is still running after its read ended; applying continues concurrently',
         );
         endQuery();

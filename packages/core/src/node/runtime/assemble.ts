@@ -14,11 +14,11 @@ import { DifferingMembers } from '../apply/differing-members.js';
 import { OutcomeCheck } from '../apply/outcome-check.js';
 import { StateHashes } from '../apply/state-hashes.js';
 import { Bootstrapper } from '../bootstrap/bootstrapper.js';
-import type { ResolvedOptions } from '../config/options.js';
 import type { NodeContext } from '../context/context.js';
 import { PeerGate } from '../identity/peer-gate.js';
 import { LeaderService } from '../leadership/leader-service.js';
 import { PromisedStickiness } from '../leadership/lease-promise.js';
+import { StuckLeader } from '../leadership/stuck-leader.js';
 import { Capabilities } from '../limits/capabilities.js';
 import { DiskReserve } from '../limits/disk-reserve.js';
 import { MemberCodes } from '../limits/member-codes.js';
@@ -26,14 +26,13 @@ import { Memory } from '../limits/memory-budget.js';
 import { AppliedIndex } from '../loop/applied-index.js';
 import { Conditions } from '../loop/conditions.js';
 import { Driver } from '../loop/driver.js';
-import type { Emitter } from '../loop/emitter.js';
 import { PeerRpc } from '../loop/peer-rpc.js';
 import { Calls } from '../loop/pending-calls.js';
 import { RequestIds } from '../loop/request-ids.js';
 import { clusterInfo, quorumStatus } from '../monitoring/cluster-info.js';
 import { NodeMonitor } from '../monitoring/monitor.js';
 import { IndexCall, ReadIndexes } from '../reads/read-index.js';
-import { indexIsLate } from '../reads/reader.js';
+import { indexIsLate, ReadCall } from '../reads/reader.js';
 import { RepairManager } from '../repair/manager.js';
 import { compactLog } from '../snapshots/compact-log.js';
 import { IndexJump } from '../snapshots/index-jump.js';
@@ -47,16 +46,8 @@ import { Proposals } from '../writes/proposals.js';
 import { VersionGate } from '../writes/version-gate.js';
 import { EffectHandler } from './effects.js';
 import type { Loaded } from './load.js';
-import type { Loop, Parts, RequestParts, StateParts } from './parts.js';
+import type { Loop, Owner, Parts, RequestParts, StateParts } from './parts.js';
 import { ReplicaEvents } from './replica-events.js';
-
-/** What the node's lifecycle provides to its components. */
-export interface Owner<C, R, Q, A> {
-  readonly options: ResolvedOptions<C, R, Q, A>;
-  readonly emitter: Emitter;
-  onFailed(error: RaftError): void;
-  onHealthChanged(): void;
-}
 
 /** For callbacks into components that are created later. It must not be called before `assemble` has returned. */
 type Later<C, R, Q, A> = () => Parts<C, R, Q, A>;
@@ -103,6 +94,7 @@ function createLoop<C, R, Q, A>(
   const proposalMetrics = new ProposalMetrics(clock, observers, instrumentation.traced);
   const calls = new Calls(clock, (call, error) => {
     if (call instanceof ApplyCall) proposalMetrics.failed(error);
+    else if (call instanceof ReadCall) proposalMetrics.readFailed(error);
   });
   const ids = new RequestIds(options.random);
   const capabilities = new Capabilities({ ...context, onLevelInUse: () => later().nodeMonitor.peers.introduceAgain() });
@@ -113,6 +105,7 @@ function createLoop<C, R, Q, A>(
     durable,
     store,
     instrumentation,
+    machineCalls: owner.machineCalls,
     proposalMetrics,
     calls,
     ids,
@@ -246,6 +239,12 @@ function withState<C, R, Q, A>(
     below.versionGate,
     indexJump,
     new MemberCommands(below),
+    below.machineCalls,
+    new StuckLeader({
+      ...below,
+      isPeerDiskLow: (id) => later().nodeMonitor.peers.introductionOf(id)?.isDiskLow === true,
+      resign: (id) => later().leaderService.resign(id),
+    }),
     { poll: () => replayGuard?.poll(applier.isIdle) },
   ];
   return {

@@ -39,6 +39,7 @@ export class EffectHandler<C, R, Q, A> implements DriverHooks {
     const { instrumentation, nodeMonitor, disk, emitter, sessions, snapshots } = this.parts;
     instrumentation.written(write, durationMs);
     nodeMonitor.syncLatency.record(durationMs);
+    nodeMonitor.recentSyncs.add(durationMs);
     const { blocks, compactTo, install } = write;
     disk.wrote(blocks.reduce((bytes, block) => bytes + block.byteLength, 0));
     const first = blocks[0];

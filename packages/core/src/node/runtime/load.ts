@@ -15,8 +15,8 @@ import { type RecoveredState, recoverState } from '../apply/replay.js';
 import { ReplayGuard } from '../apply/replay-guard.js';
 import type { ResolvedOptions } from '../config/options.js';
 import { loadPromisedStickiness } from '../leadership/lease-promise.js';
-import type { Emitter } from '../loop/emitter.js';
 import { openData } from './open-storage.js';
+import type { Owner } from './parts.js';
 
 /** What a node has read from its storage. */
 export interface Loaded<C, R> {
@@ -34,9 +34,8 @@ export interface Loaded<C, R> {
 /** Loads the node's state from an open storage, and restores the state machine. */
 export async function load<C, R, Q, A>(
   options: ResolvedOptions<C, R, Q, A>,
-  emitter: Emitter,
+  { emitter, machineCalls, onFailed }: Pick<Owner<C, R, Q, A>, 'emitter' | 'machineCalls' | 'onFailed'>,
   lostWrites: boolean,
-  onFailed: (error: RaftError) => void,
 ): Promise<Loaded<C, R>> {
   const { storage, stateMachine, logCacheBytes, clock } = options;
   const durable = new DurableLog(storage, options.syncWrites);
@@ -64,6 +63,7 @@ export async function load<C, R, Q, A>(
   const replayGuard = await ReplayGuard.load({ options, runner, log, onFailure });
   const recovered = await recoverState({
     runner,
+    machineCalls,
     options,
     durable,
     store,

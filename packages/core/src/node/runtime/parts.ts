@@ -1,3 +1,4 @@
+import type { RaftError } from '../../contracts/errors.js';
 import type { Sessions } from '../../sessions/sessions.js';
 import type { ScopedClock } from '../../util/scoped-clock.js';
 import type { Applier } from '../apply/applier.js';
@@ -7,20 +8,32 @@ import type { DifferingMembers } from '../apply/differing-members.js';
 import type { MachineRunner } from '../apply/machine-runner.js';
 import type { ReplayGuard } from '../apply/replay-guard.js';
 import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
+import type { ResolvedOptions } from '../config/options.js';
 import type { NodeContext, NodeOptions } from '../context/context.js';
 import type { PeerGate } from '../identity/peer-gate.js';
 import type { LeaderService } from '../leadership/leader-service.js';
 import type { PromisedStickiness } from '../leadership/lease-promise.js';
+import type { Emitter } from '../loop/emitter.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
 import type { ReadIndexes } from '../reads/read-index.js';
 import type { RepairManager } from '../repair/manager.js';
 import type { SharedParts } from '../shared/shared-parts.js';
 import type { IndexJump } from '../snapshots/index-jump.js';
 import type { Snapshots } from '../snapshots/snapshots.js';
+import type { MachineCalls } from '../telemetry/machine-calls.js';
 import type { ForwardedProposals } from '../writes/forward-handler.js';
 import type { Proposals } from '../writes/proposals.js';
 import type { VersionGate } from '../writes/version-gate.js';
 import type { ElectionCounters, ReplicaEvents } from './replica-events.js';
+
+/** What the node's lifecycle provides to its components. */
+export interface Owner<C, R, Q, A> {
+  readonly options: ResolvedOptions<C, R, Q, A>;
+  readonly emitter: Emitter;
+  readonly machineCalls: MachineCalls;
+  onFailed(error: RaftError): void;
+  onHealthChanged(): void;
+}
 
 /** The context, and the components that any feature may use. */
 export interface Loop<C, R, Q, A> extends NodeContext<C, R, Q, A>, Omit<SharedParts, 'disk'> {

@@ -1,8 +1,8 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { ReplayProgress } from '../health/why.js';
-import { assemble, type Owner } from './assemble.js';
+import { assemble } from './assemble.js';
 import { load } from './load.js';
-import type { Parts } from './parts.js';
+import type { Owner, Parts } from './parts.js';
 import { routes } from './router.js';
 
 /** The components of a running node, and their start and stop. */
@@ -26,7 +26,7 @@ export async function loadRuntime<C, R, Q, A>(
   lostWrites: boolean,
   onReplay: (progress: ReplayProgress) => void,
 ): Promise<Runtime<C, R, Q, A>> {
-  const parts = assemble(owner, await load(owner.options, owner.emitter, lostWrites, owner.onFailed));
+  const parts = assemble(owner, await load(owner.options, owner, lostWrites));
   try {
     await parts.bootstrapper.formation.load();
     await parts.peerGate.knownBoots.load();

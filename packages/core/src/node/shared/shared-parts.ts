@@ -12,6 +12,7 @@ import type { PeerRpc } from '../loop/peer-rpc.js';
 import type { Calls } from '../loop/pending-calls.js';
 import type { RequestIds } from '../loop/request-ids.js';
 import type { Instrumentation } from '../telemetry/instrumentation.js';
+import type { MachineCalls } from '../telemetry/machine-calls.js';
 import type { ProposalMetrics } from '../telemetry/proposal-metrics.js';
 
 /** The components that many features use. */
@@ -29,6 +30,7 @@ export interface SharedParts {
   readonly memberCodes: MemberCodes;
   readonly disk: DiskReserve;
   readonly instrumentation: Instrumentation;
+  readonly machineCalls: MachineCalls;
   readonly proposalMetrics: ProposalMetrics;
 }
 

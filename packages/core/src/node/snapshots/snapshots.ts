@@ -27,6 +27,15 @@ export interface SnapshotsParts extends ContextWith<'driver' | 'store' | 'capabi
   onStale(): void;
 }
 
+interface SnapshotFailure {
+  readonly message: string;
+  readonly count: number;
+  readonly at: number;
+}
+
+/** How long a failure counts if no snapshot is due, as after a single request. */
+const failureCountsMs = 60_000;
+
 /** Tracks the latest snapshot, and coordinates taking, sending, receiving and replacing snapshots. */
 export class Snapshots {
   readonly snapshotter: Snapshotter;
@@ -47,6 +56,8 @@ export class Snapshots {
   private lastAt: number;
   /** After a failure, no automatic snapshot starts before this. */
   private retryAt = Number.NEGATIVE_INFINITY;
+  /** The last failure of a snapshot or copy, until a snapshot succeeds. */
+  private failure: SnapshotFailure | null = null;
   private removing: Promise<void> = Promise.resolve();
 
   constructor(private readonly parts: SnapshotsParts) {
@@ -98,6 +109,7 @@ export class Snapshots {
       onCompleted: (snapshot, durationMs) => this.taken(snapshot, durationMs),
       onFailed: (error, kind) => {
         logger.error({ err: error }, 'a snapshot failed');
+        this.failure = { message: error.message, count: (this.failure?.count ?? 0) + 1, at: clock.now() };
         // Copies that keep failing must not hold up the checkpoints.
         if (kind === 'snapshot') this.retryAt = clock.now() + retryAfterMs;
         emitter.emit('snapshot.failed', { error: error.message });
@@ -230,6 +242,7 @@ export class Snapshots {
   private renewed(): void {
     const waiting = this.renewing ?? [];
     this.renewing = null;
+    this.failure = null;
     for (const then of waiting) then();
   }
 
@@ -289,11 +302,21 @@ export class Snapshots {
 
   /** Takes a snapshot when the log has grown enough, or when the last one is old enough. */
   consider(applied: number): void {
+    if (this.isWanted(applied)) this.takeUnlessBusy();
+  }
+
+  /** The last failure, while it is recent or a snapshot is still needed. */
+  failureAt(applied: number): SnapshotFailure | null {
+    const { failure } = this;
+    if (failure === null || this.parts.clock.now() - failure.at < failureCountsMs) return failure;
+    return applied > (this.latest?.metadata.index ?? 0) && this.isWanted(applied) ? failure : null;
+  }
+
+  private isWanted(applied: number): boolean {
     const { options, replica, applier } = this.parts;
     // A persistent state machine replays nothing.
     const replayMs = isMethod(options.stateMachine.lastApplied) ? 0 : applier.replayMs;
-    if (!this.isDue && this.renewing === null && !wantsSnapshot(replica, applied, options, replayMs)) return;
-    this.takeUnlessBusy();
+    return this.isDue || this.renewing !== null || wantsSnapshot(replica, applied, options, replayMs);
   }
 
   private takeUnlessBusy(): void {

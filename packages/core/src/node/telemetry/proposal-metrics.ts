@@ -3,6 +3,7 @@ import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Observers } from '../loop/observers.js';
 import { Histogram } from './histogram.js';
+import { RecentSeconds } from './recent-seconds.js';
 import type { ForwardedBatch, TracedEntries } from './traced-entries.js';
 
 /** Reports the outcomes of this node's calls of `apply`, in batches. */
@@ -12,6 +13,8 @@ export class ProposalMetrics {
    * call.
    */
   readonly latency = new Histogram();
+  /** The writes and reads that were rejected with `RAFT_OVERLOADED`. */
+  readonly overloaded = new RecentSeconds();
   /** The number of calls that failed in this event-loop iteration, by reason. They are reported together at its end. */
   private failures = new Map<FailedCalls['reason'], number>();
 
@@ -41,10 +44,19 @@ export class ProposalMetrics {
   }
 
   failed(error: unknown): void {
+    this.count({ reason: error instanceof RaftError ? error.code : 'aborted', commands: 1 });
+  }
+
+  /** `ReadMetrics` reports the read to the observers. */
+  readFailed(error: unknown): void {
+    if (error instanceof RaftError && error.code === 'RAFT_OVERLOADED') this.overloaded.add(1, this.clock.now());
+  }
+
+  count({ reason, commands }: FailedCalls): void {
+    if (reason === 'RAFT_OVERLOADED') this.overloaded.add(commands, this.clock.now());
     if (this.observers.current?.callsFailed === undefined) return;
-    const reason = error instanceof RaftError ? error.code : 'aborted';
     if (this.failures.size === 0) this.clock.defer(() => this.reportFailures());
-    this.failures.set(reason, (this.failures.get(reason) ?? 0) + 1);
+    this.failures.set(reason, (this.failures.get(reason) ?? 0) + commands);
   }
 
   private reportFailures(): void {

@@ -1,6 +1,8 @@
 import { silentLogger } from '../../../src/index.js';
 import { MachineRunner } from '../../../src/node/apply/machine-runner.js';
 import { NodeCode } from '../../../src/node/config/machine-code.js';
+import { MachineCalls } from '../../../src/node/telemetry/machine-calls.js';
+import { clock } from './clock.js';
 
 /** The parts of an `Applier` that concern the state machine. */
 export function machineParts(stateMachine, codec) {
@@ -12,5 +14,5 @@ export function machineParts(stateMachine, codec) {
     code: new NodeCode(stateMachine, {}),
     logger: silentLogger,
   });
-  return { stateMachine, codec, runner };
+  return { stateMachine, codec, runner, machineCalls: new MachineCalls({ clock, logger: silentLogger }) };
 }

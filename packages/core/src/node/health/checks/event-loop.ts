@@ -1,19 +1,32 @@
 import type { HealthProbe } from '../../../api/health.js';
 import type { NodeContext } from '../../context/context.js';
+import { describe } from '../../telemetry/machine-call.js';
+import type { SlowCalls } from '../../telemetry/slow-calls.js';
 
-const nextStep = 'find the blocking code with `node --cpu-prof`, and move it to a worker thread';
+const searchAdvice =
+  'check whether the process lacks CPU time or its disk stalls; if not, find the blocking code with `node --cpu-prof`';
 
 /**
  * Checks the p99 event-loop delay. It is `degraded` from one heartbeat interval, and `unhealthy` from the minimum
  * election timeout, at which a leader can lose its leadership.
  */
-export function eventLoopCheck({ options }: NodeContext, delayP99Ms: () => number): HealthProbe {
+export function eventLoopCheck(
+  { options, clock }: NodeContext,
+  delayP99Ms: () => number,
+  slowCalls?: Pick<SlowCalls, 'slowestBlocking'>,
+): HealthProbe {
   return () => {
     const delay = delayP99Ms();
     const message = `event-loop delay p99: ${Math.ceil(delay)} ms`;
-    if (delay >= options.electionTimeoutMinMs) return { level: 'unhealthy', message, nextStep };
-    return delay >= options.heartbeatIntervalMs
-      ? { level: 'degraded', message, nextStep }
-      : { level: 'healthy', message };
+    if (delay < Math.min(options.heartbeatIntervalMs, options.electionTimeoutMinMs))
+      return { level: 'healthy', message };
+    const level = delay >= options.electionTimeoutMinMs ? 'unhealthy' : 'degraded';
+    const slow = slowCalls?.slowestBlocking;
+    // The delay is that of the last two periods.
+    if (!slow || slow.ms < delay / 2 || clock.now() - slow.endedAt > 2 * options.statsPeriodMs) {
+      return { level, message, nextStep: searchAdvice };
+    }
+    const cause = `${describe(slow.call)} blocked it for ${Math.round(slow.ms)} ms`;
+    return { level, message: `${message}; ${cause}`, nextStep: 'make that call faster, or split it' };
   };
 }

@@ -1,5 +1,6 @@
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
 import type { ClusterInfo } from '../../../api/types.js';
+import { stuckAdvice } from '../../telemetry/machine-call.js';
 
 /** Short delays are normal under load; only longer ones count as lag. */
 const maxLagMs = 5_000;
@@ -8,14 +9,16 @@ export interface ReplicationLagCheckParts {
   clusterInfo(): ClusterInfo;
   /** How long the oldest committed entry has been waiting to be applied here. */
   applyLagMs(): number;
+  /** Names the call of the state machine that the entries wait for, if one takes long. */
+  stuckCall?(): string | undefined;
 }
 
 /** Whether this node has applied what is committed, and on the leader whether the others have the log. */
-export function replicationLagCheck({ clusterInfo, applyLagMs }: ReplicationLagCheckParts): HealthProbe {
+export function replicationLagCheck({ clusterInfo, applyLagMs, stuckCall }: ReplicationLagCheckParts): HealthProbe {
   return () => {
     const { nodes, commitIndex, lastApplied } = clusterInfo();
     const ownLagMs = applyLagMs();
-    if (ownLagMs >= maxLagMs) return catchesUp(commitIndex - lastApplied, ownLagMs);
+    if (ownLagMs >= maxLagMs) return catchesUp(commitIndex - lastApplied, ownLagMs, stuckCall?.());
     const slow = nodes.filter(({ lagMs }) => lagMs !== null && lagMs >= maxLagMs);
     if (slow.length === 0) return { level: 'healthy', message: `all entries up to ${lastApplied} are applied` };
     const described = slow.map(({ id, lag, lagMs }) => `${id} by ${lag} entries, ${Math.round(lagMs! / 1_000)} s`);
@@ -24,8 +27,9 @@ export function replicationLagCheck({ clusterInfo, applyLagMs }: ReplicationLagC
   };
 }
 
-function catchesUp(entries: number, ms: number): HealthFinding {
+function catchesUp(entries: number, ms: number, stuckCall: string | undefined): HealthFinding {
   const message = `${entries} committed entries are not applied here, for ${Math.round(ms / 1_000)} s`;
+  if (stuckCall !== undefined) return { level: 'degraded', message: `${message}: ${stuckCall}`, nextStep: stuckAdvice };
   return {
     level: 'degraded',
     message,

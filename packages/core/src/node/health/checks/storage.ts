@@ -1,18 +1,29 @@
 import type { HealthFinding, HealthProbe } from '../../../api/health.js';
+import type { Clock } from '../../../contracts/clock.js';
 import { RaftError } from '../../../contracts/errors.js';
 import { healthCheckKey } from '../../../disk/keys.js';
 import { backupAdvice } from '../../../util/advice.js';
 import type { NodeContext } from '../../context/context.js';
+import type { RecentValues } from '../../monitoring/recent-values.js';
 
-/** Writes, reads and removes a scratch record, synced like a log write. */
-export function storageCheck({ storage, options, clock, replica, onFailure }: NodeContext): HealthProbe {
+/** The limit of the alert `RaftSlowSync`. */
+const slowSyncMs = 100;
+const stepMs = 10;
+
+/**
+ * Writes, reads and removes a scratch record, synced like a log write. The disk is slow if that write and most of the
+ * last ones are.
+ */
+export function storageCheck(context: NodeContext, recentSyncs: RecentValues): HealthProbe {
+  const { storage, options, clock, replica, onFailure } = context;
   let count = 0;
   return async ({ signal }) => {
     const stalledMs = clock.now() - replica.writes.writingSince;
     if (stalledMs >= options.diskStallTimeoutMs) return hangs(stalledMs);
     const value = Buffer.from(String(++count));
+    let writeMs: number;
     try {
-      await storage.set(healthCheckKey, value, { sync: options.syncWrites });
+      writeMs = await timeOnDisk(clock, () => storage.set(healthCheckKey, value, { sync: options.syncWrites }));
       if (signal.aborted) return null;
       const read = await storage.get(healthCheckKey);
       if (read === undefined || !value.equals(read)) return differs;
@@ -24,8 +35,36 @@ export function storageCheck({ storage, options, clock, replica, onFailure }: No
       if (!signal.aborted && error.code !== 'RAFT_STORAGE_UNAVAILABLE') onFailure(error);
       return { level: 'unhealthy', message: error.message, nextStep: 'check the disk and the log of this node' };
     }
-    return options.syncWrites ? works : unsynced;
+    if (!options.syncWrites) return unsynced;
+    recentSyncs.add(writeMs);
+    return Math.min(writeMs, recentSyncs.median) < slowSyncMs ? works : slow(recentSyncs.median);
   };
+}
+
+/**
+ * How long a write takes, without the time for which other code blocks the event loop meanwhile. A slow command or a
+ * lack of CPU time would otherwise be blamed on the disk.
+ */
+async function timeOnDisk(clock: Clock, write: () => Promise<void>): Promise<number> {
+  const startedAt = clock.now();
+  const written = write();
+  let ms = clock.now() - startedAt;
+  const step = (): void => {
+    ms += stepMs;
+    timer = clock.setTimer(step, stepMs);
+  };
+  let timer = clock.setTimer(step, stepMs);
+  try {
+    await written;
+    return ms;
+  } finally {
+    timer.cancel();
+  }
+}
+
+function slow(ms: number): HealthFinding {
+  const nextStep = "move other load off the store's disk or server, or give it a faster one";
+  return { level: 'degraded', message: `a synced write takes ${Math.round(ms)} ms`, nextStep };
 }
 
 const works: HealthFinding = { level: 'healthy', message: 'a record was written, read and removed' };
