@@ -119,6 +119,16 @@ export const soundLoads = {
       () => block(900),
     ),
   ],
+  'an import on disks of which every fifth sync stalls': [
+    { node: 15_003, client: 15_003 },
+    {},
+    'a',
+    (target, world) => {
+      const random = seededRandom(3);
+      Object.defineProperty(world, 'syncMs', { get: () => (random() < 0.2 ? 600 : 2) });
+      return importing(3_000, () => 5)(target);
+    },
+  ],
   'a disk that stalls for 2 s under load': [
     { node: 10_013, client: 10_013 },
     {},
