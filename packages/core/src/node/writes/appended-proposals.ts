@@ -91,9 +91,12 @@ export class AppendedProposals<R> {
     return false;
   }
 
-  /** Removes the batches past their `giveUpAt`, and returns their calls. */
-  giveUp(now: number): readonly ApplyCall<R>[] {
-    const isOver = ({ giveUpAt }: Batch<R>): boolean => giveUpAt <= now;
+  /**
+   * Removes the batches past their `giveUpAt`, and returns their calls. A committed batch stays, because it only waits for
+   * this node's state machine.
+   */
+  giveUp(now: number, isCommitted: (index: number, term: number) => boolean): readonly ApplyCall<R>[] {
+    const isOver = (batch: Batch<R>): boolean => batch.giveUpAt <= now && !isCommitted(lastIndexOf(batch), batch.term);
     const over = this.all.filter(isOver);
     if (over.length > 0) this.keep(this.all.filter((batch) => !isOver(batch)));
     for (const { calls } of over) uncount(calls);

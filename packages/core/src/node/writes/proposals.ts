@@ -432,7 +432,8 @@ export class Proposals<R> {
     for (const { forwarder } of this.lanes) {
       if (forwarder.pending !== null && forwarder.pending.giveUpAt <= now) forwarder.giveUp();
     }
-    const lost = this.logged.giveUp(now);
+    const { commit, log } = this.parts.replica;
+    const lost = this.logged.giveUp(now, (index, term) => index <= commit && log.termAt(index) === term);
     if (lost.length > 0) this.loseAll(lost);
   }
 

@@ -23,7 +23,7 @@ export function storageCheck(context: NodeContext, recentSyncs: RecentValues): H
     const value = Buffer.from(String(++count));
     let writeMs: number;
     try {
-      writeMs = await timeOnDisk(clock, () => storage.set(healthCheckKey, value, { sync: options.syncWrites }));
+      writeMs = await timeOnDisk(clock, signal, () => storage.set(healthCheckKey, value, { sync: options.syncWrites }));
       if (signal.aborted) return null;
       const read = await storage.get(healthCheckKey);
       if (read === undefined || !value.equals(read)) return differs;
@@ -45,13 +45,13 @@ export function storageCheck(context: NodeContext, recentSyncs: RecentValues): H
  * How long a write takes, without the time for which other code blocks the event loop meanwhile. A slow command or a
  * lack of CPU time would otherwise be blamed on the disk.
  */
-async function timeOnDisk(clock: Clock, write: () => Promise<void>): Promise<number> {
+async function timeOnDisk(clock: Clock, signal: AbortSignal, write: () => Promise<void>): Promise<number> {
   const startedAt = clock.now();
   const written = write();
   let ms = clock.now() - startedAt;
   const step = (): void => {
     ms += stepMs;
-    timer = clock.setTimer(step, stepMs);
+    if (!signal.aborted) timer = clock.setTimer(step, stepMs);
   };
   let timer = clock.setTimer(step, stepMs);
   try {
