@@ -1,3 +1,4 @@
+import { defaultSnapshotMinBytes } from '@raft/core/internal';
 import { isTree, valueAt } from './path.js';
 import type { ResolvedConfig } from './schema/config.js';
 import type { Layer } from './sources/layer.js';
@@ -19,6 +20,7 @@ export function listeningPort(config: ResolvedConfig): number {
 export function withDerived(config: ResolvedConfig) {
   const { discovery, raft, election, advanced, security } = config;
   const { election_timeout_min, election_timeout_max, leader_lease_timeout = 0.9 * election_timeout_min } = raft;
+  const { snapshot_min_bytes = defaultSnapshotMinBytes(raft.snapshot_threshold) } = raft;
   const { leader_stickiness = election_timeout_min } = election;
   const { disk_stall_timeout = election_timeout_max, loop_stall_timeout = election_timeout_max } = advanced;
   const { namespace = discovery.type === 'kubernetes' ? undefined : 'default' } = discovery;
@@ -26,7 +28,7 @@ export function withDerived(config: ResolvedConfig) {
     ...config,
     bind_port: listeningPort(config),
     discovery: { ...discovery, namespace },
-    raft: { ...raft, leader_lease_timeout },
+    raft: { ...raft, leader_lease_timeout, snapshot_min_bytes },
     election: { ...election, leader_stickiness },
     advanced: { ...advanced, disk_stall_timeout, loop_stall_timeout },
     security: { ...security, enable_tls: security.enable_tls || security.enable_mtls },

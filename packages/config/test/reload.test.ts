@@ -40,6 +40,23 @@ describe('a reload', () => {
     expect(lines).toContainEqual(expect.objectContaining({ level: 'warn', fields: { restart: result.restart } }));
   });
 
+  it('derives snapshot_min_bytes from the threshold, as updateConfig does, unless it is set', async () => {
+    const { node, write } = await running('peers: [{ id: a, address: memory, port: 7000 }]');
+    const reload = (raft: string) => {
+      write(`peers: [{ id: a, address: memory, port: 7000 }], raft: { ${raft} }`);
+      return node.reload();
+    };
+    const minBytes: number[] = [];
+    node.on('config.updated', ({ data }) => minBytes.push(data.changes.snapshotMinBytes?.to));
+    await node.updateConfig({ snapshotThreshold: 1_000 });
+    await reload('');
+    await reload('snapshot_threshold: 1000');
+    expect(node.config.raft.snapshot_min_bytes).toBe(0);
+    await reload('snapshot_threshold: 1000, snapshot_min_bytes: 64MiB');
+    expect(minBytes).toEqual([0, 2 ** 26, 0, 2 ** 26]);
+    expect(await node.updateConfig({ snapshotThreshold: 500 })).not.toHaveProperty('snapshotMinBytes');
+  });
+
   it('changes nothing when the file is gone, and says so', async () => {
     const { node, lines } = await running('raft: { apply_timeout: 5s }');
     rmSync(node.configFiles[0]!);

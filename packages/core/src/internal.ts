@@ -5,7 +5,7 @@
  * @module
  */
 
-export { type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
+export { defaultSnapshotMinBytes, type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
 export { guardCallback } from './contracts/guard-callback.js';
 export type { CallName, CommandNeeds, MachineCode, OwnCall, Trials } from './contracts/machine-hooks.js';
 // biome-ignore lint/performance/noReExportAll: that list never changes

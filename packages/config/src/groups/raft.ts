@@ -25,9 +25,12 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
   ...tuningKeys('raft', {
     snapshot_interval: 'The interval between snapshots, if there are new entries. 0 turns this off.',
     snapshot_threshold: 'Entries since the last snapshot that trigger a new one. 0 turns this off.',
-    snapshot_min_bytes:
-      'How much the log must grow before `snapshot_threshold` applies. Raise it for fewer snapshots. ' +
-      'See [When a snapshot is taken](stores.md#when-a-snapshot-is-taken).',
+    snapshot_min_bytes: {
+      about:
+        'How much the log must grow before `snapshot_threshold` applies. Raise it for fewer snapshots. ' +
+        'See [When a snapshot is taken](stores.md#when-a-snapshot-is-taken).',
+      otherwise: '64MiB, or 0 if `snapshot_threshold` is below its default',
+    },
     snapshot_chunk_size: { about: 'Bytes of a snapshot in one message and one record on disk.', min: 1_024 },
     snapshot_rate_limit: 'Bytes of snapshots sent per second to one node. 0 is no limit.',
     trailing_logs: 'Entries kept after a snapshot, so that a follower a little behind needs no snapshot.',

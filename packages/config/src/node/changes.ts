@@ -8,7 +8,7 @@ export function changedKeys(before: ResolvedConfig, after: ResolvedConfig): stri
   return paths.filter((path) => comparable(valueIn(before, path)) !== comparable(valueIn(after, path)));
 }
 
-let defaults: ResolvedConfig | undefined;
+let defaults: Tree | undefined;
 
 /** Whether the key differs from its default. */
 export function isSet(config: ResolvedConfig, key: string): boolean {
@@ -28,7 +28,7 @@ export function withValues(config: ResolvedConfig, values: ReadonlyMap<string, u
   return tree as ResolvedConfig;
 }
 
-export const valueIn = (config: ResolvedConfig, path: string): unknown => valueAt(config, path.split('.'));
+export const valueIn = (config: Tree, path: string): unknown => valueAt(config, path.split('.'));
 
 function withValue(tree: Tree, [name = '', ...rest]: readonly string[], value: unknown): Tree {
   const inner = tree[name];

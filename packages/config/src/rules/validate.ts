@@ -35,7 +35,8 @@ export function validate(given: Layer, earlier: readonly Finding[], hasOwnDiscov
   const faults = all.filter(
     ({ path }) => valueAt(given.values, path) !== undefined || !isAmong(earlierKeys, pathText(keyOf(path))),
   );
-  const config = result.data ?? configSchema.parse(repaired(given, all), once);
+  // Only derived defaults are still missing.
+  const config = (result.data ?? configSchema.parse(repaired(given, all), once)) as ResolvedConfig;
   const unreliable = new Set([...earlierKeys, ...all.map(({ path }) => pathText(keyOf(path)))]);
   const isReliable = (rule: Rule): boolean => ![rule.key, ...keysIn(rule)].some((key) => isAmong(unreliable, key));
   return {

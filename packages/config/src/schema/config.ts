@@ -45,4 +45,7 @@ export const configSchema = z.strictObject(
 export type Config = z.input<typeof configSchema>;
 
 /** A configuration with every default filled in: durations are milliseconds, sizes bytes. */
-export type ResolvedConfig = z.output<typeof configSchema>;
+export type ResolvedConfig = z.output<typeof configSchema> & {
+  // The schema leaves this default to `withDerived`, through which every configuration passes on its way to a user.
+  raft: { snapshot_min_bytes: number };
+};

@@ -31,7 +31,7 @@ async function patience(raft: RaftConfig, draw: number): Promise<number> {
 
 /** The index of the latest snapshot after ten writes and some time. */
 async function snapshotAfter(raft: RaftConfig): Promise<number> {
-  const cluster = await formed({ snapshot_min_bytes: 0, ...raft }, 1);
+  const cluster = await formed(raft, 1);
   const node = await cluster.leader();
   for (let i = 0; i < 10; i++) await node.apply(i);
   await after(1_000);

@@ -96,10 +96,12 @@ export const tuningOptions = {
   logCacheBytes: { key: 'raft.log_cache_size', type: 'size', default: 64 * MiB, min: 0 },
   /**
    * Entries since the last snapshot that trigger a new one; 0 turns off both this and the size trigger. Default 10 000.
+   * The log must also have grown: see `snapshotMinBytes`.
    */
   snapshotThreshold: { key: 'raft.snapshot_threshold', type: 'count', default: 10_000, min: 0, live: true },
   /**
-   * How much the log must grow before `snapshotThreshold` applies. Raise it for fewer snapshots. Default 64 MiB.
+   * How much the log must grow before `snapshotThreshold` applies. Raise it for fewer snapshots. Default 64 MiB, or 0
+   * if `snapshotThreshold` is below its default.
    *
    * The required growth is this value or the size of the last snapshot, whichever is larger. Once the log has 8,192 new
    * batches, each batch counts as at least 8 KiB, so that single writes do not make a restart slow. A snapshot is taken
@@ -147,7 +149,10 @@ export const tuningOptions = {
    * membership changes have room. At most a quarter of the disk; 0 turns it off. Default 128 MiB.
    */
   diskReserveBytes: { key: 'storage.disk_reserve', type: 'size', default: 128 * MiB, min: 0, live: true },
-  /** `false`: writes survive a crash of the process but not of the machine. Logs a warning. Default true. */
+  /**
+   * `false`: writes survive a crash of the process but not of the machine. Logs a warning. Only SQLite gets faster: the
+   * other stores sync every batch unless their own `sync` is false. Default true.
+   */
   syncWrites: { key: 'storage.sync_writes', type: 'flag', default: true },
   /**
    * Memory limit for the log, its queues and messages in flight. Proposals are rejected with `RAFT_OVERLOADED` at 90 %
@@ -216,6 +221,14 @@ export const tuningEntries = Object.entries(tuningOptions) as readonly (readonly
 
 /** The defaults of all tuning options. */
 export const defaultTuning = column((option) => option.default) as Required<RaftTuning>;
+
+/**
+ * The default of `snapshotMinBytes`. A lowered threshold asks for more snapshots, which the usual minimum would prevent.
+ * @internal
+ */
+export function defaultSnapshotMinBytes(threshold: number = defaultTuning.snapshotThreshold): number {
+  return threshold > 0 && threshold < defaultTuning.snapshotThreshold ? 0 : defaultTuning.snapshotMinBytes;
+}
 
 /**
  * Which options a running node can change. The others need a restart.

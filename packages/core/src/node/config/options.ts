@@ -1,6 +1,12 @@
 import type { RaftEventType } from '../../api/events.js';
 import type { Observer } from '../../api/observer.js';
-import { defaultTuning, type RaftTuning, rangeProblems, roundedAmounts } from '../../api/tuning.js';
+import {
+  defaultSnapshotMinBytes,
+  defaultTuning,
+  type RaftTuning,
+  rangeProblems,
+  roundedAmounts,
+} from '../../api/tuning.js';
 import type { Clock, Random } from '../../contracts/clock.js';
 import type { Discovery } from '../../contracts/discovery.js';
 import { RaftError } from '../../contracts/errors.js';
@@ -129,6 +135,7 @@ export function resolveOptions<C, R, Q, A>(
     leaderLeaseTimeoutMs: 0.9 * leaderStickinessMs,
     diskStallTimeoutMs: electionTimeoutMaxMs,
     loopStallTimeoutMs: electionTimeoutMaxMs,
+    snapshotMinBytes: defaultSnapshotMinBytes(given.snapshotThreshold),
     logCacheBytes: Math.min(defaultTuning.logCacheBytes, Math.floor((given.maxMemoryBytes ?? Infinity) / 4)),
     clusterId,
     peers: [],
