@@ -18,8 +18,8 @@ import { Normalizer } from './sources/normalize.js';
 import { withSecretFiles } from './sources/secret-files.js';
 import { readSections, type Sections, type SectionTypes } from './sources/sections.js';
 
-/** A file, or a configuration in code. */
-export type ConfigSource = string | URL | Config;
+/** A file, or keys in code. Any of the sources, or the environment, may supply the `node_id`. */
+export type ConfigSource = string | URL | Partial<Config>;
 
 export interface LoadOptions {
   /** The variables for `${NAME}` and `RAFT_…`. Default: `process.env`. */

@@ -46,7 +46,7 @@ export async function sourcesOf(settings: MemberSettings): Promise<ConfigSource[
   const sources = givenSources(settings);
   const { config: read } = await loadConfig(sources, { requireConfig: true, ...loadOptionsOf(settings) });
   const { node_id } = read;
-  if (settings.isContending && read.storage.type === 'postgres') sources.unshift(briefLockWait as ConfigSource);
+  if (settings.isContending && read.storage.type === 'postgres') sources.unshift(briefLockWait);
   if (
     peers === undefined &&
     read.peers.length === 0 &&
