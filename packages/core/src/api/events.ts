@@ -4,11 +4,16 @@ import type { OptionChanges } from './tuning.js';
 /** How a committed configuration change affected a member. */
 export type MembershipAction = 'added' | 'removed' | 'promoted' | 'demoted' | 'updated';
 
-/** Voter counts: total, reachable, and required for a quorum. */
+/** The quorum as one node sees it. */
 export interface QuorumStatus {
+  /** All members, including learners. */
   readonly totalNodes: number;
-  /** On the leader, the voters with recent contact; elsewhere, the voters that this node can reach. */
+  /**
+   * On the leader, the voters with recent contact. Elsewhere, the voters that this node can reach, and at least `required`
+   * while it has contact with a leader.
+   */
   readonly healthyNodes: number;
+  /** The majority of the voters. */
   readonly required: number;
 }
 

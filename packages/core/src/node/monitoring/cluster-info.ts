@@ -118,10 +118,12 @@ function reachedBy({ state, match, next }: Progress, lastIndex: number): number 
 
 /**
  * The quorum as this node sees it. Only the leader has contact with all members, so other nodes report `reached`, the
- * number of voters that they can reach.
+ * number of voters that they can reach. An active leader proves a majority, even before this node has reached it again.
  */
-export function quorumStatus({ totalNodes, healthyNodes, quorumSize }: ClusterInfo, reached: number): QuorumStatus {
-  return { totalNodes, healthyNodes: healthyNodes ?? reached, required: quorumSize };
+export function quorumStatus(info: ClusterInfo, reached: number): QuorumStatus {
+  const { totalNodes, healthyNodes, quorumSize: required } = info;
+  const proven = info.hasQuorum ? required : 0;
+  return { totalNodes, healthyNodes: healthyNodes ?? Math.max(reached, proven), required };
 }
 
 const unknownPeer = { version: null, adminUrl: null, appUrl: null };

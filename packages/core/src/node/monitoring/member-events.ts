@@ -32,6 +32,8 @@ export class MemberEvents {
    */
   private checkQuorum(now: number): void {
     const { replica, emitter, logger, quorumStatus } = this.parts;
+    // A new member receives from the leader before it has a configuration, and so before it can count voters.
+    if (replica.configuration.voters.length === 0) return;
     const has = hasQuorum(replica, now);
     if (has) this.quorumSeenAt = now;
     if (has === this.hadQuorum) return;
