@@ -1,4 +1,5 @@
 import { type Context, context, SpanStatusCode, type Tracer, trace } from '@opentelemetry/api';
+import { checkApi, checkCommandSpan } from './lost-spans.js';
 import { traceparent } from './traces.js';
 
 interface Traceable {
@@ -11,7 +12,9 @@ export class CommandTraces {
   constructor(
     private readonly tracer: Tracer,
     private readonly sampleRate: number,
-  ) {}
+  ) {
+    checkApi();
+  }
 
   /**
    * Wraps `apply` in a span: a child of the caller's active span, or else the root of a sampled trace. The command's
@@ -30,6 +33,7 @@ export class CommandTraces {
     apply: (options: O) => Promise<T>,
   ): Promise<T> {
     const span = this.tracer.startSpan('raft command', {}, within);
+    checkCommandSpan(span);
     try {
       return await apply({ ...options, trace: traceparent(trace.setSpan(within, span)) });
     } catch (error) {

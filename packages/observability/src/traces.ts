@@ -10,6 +10,7 @@ import {
   trace,
 } from '@opentelemetry/api';
 import type { Observer, SpanEnd, TracedStep } from '@raft/core';
+import { checkApi, checkSpan } from './lost-spans.js';
 
 // OpenTelemetry's W3C propagator is part of its SDK (`@opentelemetry/core`), and a library should need only the API.
 // The API's global propagator is the application's choice and may be B3, while log entries always carry W3C.
@@ -36,11 +37,13 @@ function spanContextOf(parent: string): SpanContext | undefined {
  * several traced commands share gets one more span, in its own trace, linked to each command's span.
  */
 export function tracingObserver(tracer: Tracer, nodeId: string, clusterId: string): Observer {
+  checkApi();
   const common = { 'raft.node': nodeId, 'raft.cluster': clusterId };
   return {
     traced: (steps) => traceSteps(tracer, steps, common),
     spanBegan: ({ name, attributes }) => {
       const span = tracer.startSpan(`raft ${name}`, { attributes: { ...common, ...attributes }, root: true });
+      checkSpan(span);
       return ({ attributes: outcome, error }: SpanEnd) => {
         span.setAttributes(outcome);
         if (error !== null) span.setStatus({ code: SpanStatusCode.ERROR, message: error });
