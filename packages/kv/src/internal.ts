@@ -15,6 +15,7 @@ export { errorOfRejection } from './client/node.js';
 export { isTooLarge } from './client/parts.js';
 export { withOwnValue, withOwnValues } from './client/plain-value.js';
 export { isOverload, RetryDelays } from './client/retry-delays.js';
+export { urgentByDefault } from './client/urgent.js';
 // biome-ignore lint/performance/noReExportAll: that list never changes
 export * from './frozen.js';
 export type { MapSizes, SizePart } from './native/sizes.js';

@@ -55,7 +55,7 @@ export function RaftCron(name: string, expression: string, options: CronOptions 
     throw new TypeError("@RaftCron needs a name first: @RaftCron('report', '0 7 * * *')");
   }
   return handler('RaftCron', `cron job '${name}'`, (kv, method, onError) => {
-    const job = cron(kv, name, expression, method, { onError, ...options });
+    const job = cron(kv, name, expression, method, { ...options, onError: options.onError ?? onError });
     return { stop: () => job.stop() };
   });
 }
@@ -68,6 +68,6 @@ export function RaftWorker(name: string, options: RaftWorkerOptions = {}): Metho
     ...(keepResultsMs !== undefined && { keepResultsMs }),
   };
   return handler('RaftWorker', `queue '${name}'`, (kv, method, onError) =>
-    queue(kv, name, ofQueue).work(method, { onError, ...working }),
+    queue(kv, name, ofQueue).work(method, { ...working, onError: working.onError ?? onError }),
   );
 }

@@ -19,7 +19,7 @@ export class RaftHealthIndicator {
       return { [key]: { status: 'down', message: 'the application is shutting down' } };
     }
     try {
-      await this.#connection.kv.revision({ timeoutMs: 2_000, ...options });
+      await this.#connection.kv.revision({ ...options, timeoutMs: options?.timeoutMs ?? 2_000 });
       return { [key]: { status: 'up' } };
     } catch (error) {
       return { [key]: { status: 'down', message: RaftError.from(error).message } };

@@ -1,7 +1,7 @@
 import { type ApplyOptions, RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
 import { type KvClaimedJob, type KvTransaction, type KvTransactOptions, plainValue } from '@raft/kv';
-import { progressProblem, type QueueTxnStep, since, supports, withOwnValue } from '@raft/kv/internal';
+import { progressProblem, type QueueTxnStep, since, supports, urgentByDefault, withOwnValue } from '@raft/kv/internal';
 import { errorText } from '../error-text.js';
 import { commandsWith } from '../options.js';
 import { despiteOverload, type Patience } from '../overload.js';
@@ -249,7 +249,7 @@ export class Delivery<T> {
   async #extend(options: ApplyOptions | undefined): Promise<boolean> {
     const isValid = await this.send(
       { action: 'extend', ...this.ids, ttlMs: this.#source.settings.ackWithinMs },
-      { urgent: true, ...options },
+      urgentByDefault(options),
     );
     if (isValid) this.#holder.extended?.();
     return isValid;

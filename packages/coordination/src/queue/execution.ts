@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { RaftError, type Timer } from '@raft/core';
 import type { KvClaimedJob } from '@raft/kv';
+import { urgentByDefault } from '@raft/kv/internal';
 import { inOwnContext } from '../background.js';
 import type { Claim, Ending } from './consumer.js';
 import { Delivery, type RunDeadline, type Source } from './delivery.js';
@@ -80,7 +81,7 @@ export class JobExecution<T> {
         ];
         const { ok, results } = await kv.txn(
           { if: isCurrent, then: [{ type: 'timeToLive', lease }] },
-          { urgent: true, ...call },
+          urgentByDefault(call),
         );
         return ok && results[0] !== null;
       },

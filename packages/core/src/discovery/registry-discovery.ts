@@ -87,7 +87,8 @@ class RegistryDiscovery implements Discovery {
 
   constructor(backend: RegistryBackend, options: RegistryOptions) {
     this.#backend = backend;
-    this.#options = { timeoutMs: 10_000, refreshIntervalMs: 30_000, ...options };
+    const { timeoutMs = 10_000, refreshIntervalMs = 30_000 } = options;
+    this.#options = { ...options, timeoutMs, refreshIntervalMs };
     const { bootstrapRecord: record } = backend;
     if (record === undefined) return;
     this.bootstrapRecord = {

@@ -32,6 +32,7 @@ import { plainTxn, plainValue } from './plain-value.js';
 import { allLeases, readAt } from './reads.js';
 import type { KvTransaction, KvTransactOptions } from './transact/types.js';
 import { update } from './transact/update.js';
+import { urgentByDefault } from './urgent.js';
 import { type KvWatchOptions, watchBatches, watchEvents } from './watch.js';
 import { applyWrite, done, expiryOf, isPlain, needsCondition, setMany, written } from './writes.js';
 
@@ -351,7 +352,7 @@ export class KvClient<V extends JsonValue | Uint8Array | JsonFields<V> = JsonVal
   async keepAlive(lease: string, options?: ApplyOptions): Promise<void> {
     const call = rules.keepAlive.check(options, arguments[2]);
     const command = { type: 'keepAlive', lease } as const;
-    const { value } = await applyOnce(this.#node, command, { urgent: true, ...call });
+    const { value } = await applyOnce(this.#node, command, urgentByDefault(call));
     if (!value.ok) throw leaseExpired(lease);
   }
 

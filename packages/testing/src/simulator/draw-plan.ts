@@ -1,3 +1,4 @@
+import { definedOnly } from '../kit/defined-only.js';
 import { drawMonitoring } from './draw-monitoring.js';
 import { drawSize } from './draw-size.js';
 import { drawTuningNumbers, type RaftTuningNumbers } from './draw-tuning.js';
@@ -44,6 +45,7 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
   const { tuningOf, tuning, leases } = drawTuning(rng.stream('tuning'), on, isLarge);
   const otherBlocks = drawOtherBlocks(rng.stream('blocks'));
   const care = drawMonitoring(rng.stream('care'), tuning.electionTimeoutMaxMs, on);
+  const givenTuning = definedOnly(overrides.tuning);
   return {
     seed,
     nodes,
@@ -64,10 +66,10 @@ export function planFor(seed: number, overrides: PlanOverrides = {}): Plan {
     sessionClients: sessions.int(0, 3),
     durableMachines: sessions.chance(0.3),
     sessionHolders: sessions.int(0, 2),
-    ...overrides.settings,
+    ...definedOnly(overrides.settings),
     leases,
-    tuning: { ...tuning, ...overrides.tuning },
-    tuningOf: (node) => ({ ...care, ...tuningOf(node), ...(node % 2 === 1 && otherBlocks), ...overrides.tuning }),
+    tuning: { ...tuning, ...givenTuning },
+    tuningOf: (node) => ({ ...care, ...tuningOf(node), ...(node % 2 === 1 && otherBlocks), ...givenTuning }),
   };
 }
 

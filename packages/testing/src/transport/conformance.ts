@@ -1,3 +1,4 @@
+import { definedOnly } from '../kit/defined-only.js';
 import { type LeftOut, reportLeftOut } from '../kit/left-out.js';
 import { checkRule } from '../kit/rule.js';
 import { defaultPatienceMs } from '../kit/waiting.js';
@@ -56,7 +57,7 @@ export function transportConformance(options: TransportConformance, runner: Test
   const timeoutMs = 60_000 + 2 * (options.patienceMs ?? defaultPatienceMs);
   const capabilities: Readonly<Record<Need, boolean>> = {
     ...everything,
-    ...options.capabilities,
+    ...definedOnly(options.capabilities),
     certificates: options.certificates !== undefined,
   };
   describe(`${options.name} conforms to the transport contract`, () => {

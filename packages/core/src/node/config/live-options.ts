@@ -21,16 +21,17 @@ export class LiveOptions<C, R, Q, A> {
    */
   change(partial: Partial<RaftTuning>): OptionChanges {
     const unknown = Object.keys(partial ?? {}).filter((name) => !Object.hasOwn(defaultTuning, name));
+    const given = { ...this.given, ...partial };
     // The cache size is derived from the memory limit only when the node is created.
-    const { logCacheBytes } = this.current;
-    const next = resolveOptions({ logCacheBytes, ...this.given, ...partial }, false);
+    const { logCacheBytes = this.current.logCacheBytes } = given;
+    const next = resolveOptions({ ...given, logCacheBytes }, false);
     const changed = tuningEntries.filter(([name]) => next[name] !== this.current[name]);
     const problems = [
       ...unknown.map((name) => `${name} is not an option that can be changed`),
       ...changed.filter(([, option]) => !option.live).map(([name]) => `${name} needs a restart`),
     ];
     if (problems.length > 0) throw invalidOptions(problems, false);
-    this.given = { ...this.given, ...partial };
+    this.given = given;
     const changes: { [name: string]: OptionChange } = {};
     for (const [name] of changed) {
       changes[name] = { from: this.current[name], to: next[name] };

@@ -1,0 +1,6 @@
+import type { ApplyOptions } from '@raft/core';
+
+/** Makes a renewal urgent, unless its caller has said otherwise. */
+export function urgentByDefault(options: ApplyOptions | undefined): ApplyOptions {
+  return Object.assign({}, options, { urgent: options?.urgent ?? true });
+}
