@@ -19,6 +19,11 @@ describe('a kit lists what it leaves out, and how to turn it on', () => {
     expect(leftOut(storageConformance, subject)).toMatch(/syncs.*lost writes/s);
   });
 
+  it('for a store that may be on a server', () => {
+    expect(leftOut(storageConformance, part)).toMatch(/lock after a reconnect.*outage.*\n.*loses its response.*outage/);
+    expect(leftOut(storageConformance, { ...part, capabilities: { outage: unused } })).not.toMatch(/outage/);
+  });
+
   it('for a transport', () => {
     expect(leftOut(transportConformance, part)).toMatch(/^TLS: .*set the option certificates/);
     expect(leftOut(transportConformance, { ...part, capabilities: { tcp: false } })).toMatch(

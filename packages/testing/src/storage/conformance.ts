@@ -6,12 +6,14 @@ import { censusCases } from './cases/census.js';
 import { concurrencyCases } from './cases/concurrency.js';
 import { corruptionCases } from './cases/corruption.js';
 import { diskCases } from './cases/disk.js';
+import { interruptedWriteCases } from './cases/interrupted-writes.js';
 import { lifecycleCases } from './cases/lifecycle.js';
 import { maintenanceCases } from './cases/maintenance.js';
 import { modelCases } from './cases/model.js';
 import { orderCases } from './cases/order.js';
 import { outageCases } from './cases/outage.js';
 import { ownershipCases } from './cases/ownership.js';
+import { placeCases } from './cases/places.js';
 import { processCases } from './cases/processes.js';
 import { rangeCases } from './cases/ranges.js';
 import { sizeCases } from './cases/sizes.js';
@@ -51,6 +53,7 @@ export function storageConformance<Place>(subject: StorageSubject<Place>, runner
   };
   runner.describe(`${subject.name} conforms to the storage contract`, () => {
     for (const [group, define] of Object.entries(groups)) runner.describe(group, () => define(test));
+    runner.describe('places', () => placeCases(runner, subject, timeoutMs));
     const { child, inDirectory, files, layout, tornWrites, outage } = capabilities;
     if (child !== undefined) runner.describe('other processes', () => processCases(test, child));
     if (child !== undefined && capabilities.threads === true) {
@@ -59,7 +62,12 @@ export function storageConformance<Place>(subject: StorageSubject<Place>, runner
     if (inDirectory !== undefined) runner.describe('the disk', () => diskCases(runner, inDirectory, timeoutMs));
     if (files !== undefined) runner.describe('damage', () => corruptionCases(runner, subject, files));
     if ((layout ?? tornWrites) !== undefined) runner.describe('census', () => censusCases(runner, subject));
-    if (outage !== undefined) runner.describe('an outage', () => outageCases(test, outage));
+    if (outage !== undefined) {
+      runner.describe('an outage', () => {
+        outageCases(test, outage);
+        interruptedWriteCases(runner, subject, outage, timeoutMs);
+      });
+    }
     reportLeftOut(runner, () => leftOutFor(subject));
   });
 }

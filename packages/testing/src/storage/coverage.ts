@@ -7,6 +7,8 @@ export const tracedSubjects: WeakSet<object> = new WeakSet();
 
 export function leftOutFor<Place>(subject: StorageSubject<Place>): LeftOut[] {
   const { child, threads, inDirectory, files, layout, tornWrites, outage } = subject.capabilities ?? {};
+  // A store in local files has no server.
+  const outageOrNoServer = outage ?? inDirectory ?? files ?? tornWrites ?? layout;
   const checks: readonly (readonly [coveredBy: unknown, check: string, remedy: string])[] = [
     [killedSubjects.has(subject), 'kills during a write', 'they run in storageKillTest, with capabilities.child'],
     [tracedSubjects.has(subject), 'syncs to disk', 'they are traced in storageSyncTest, with capabilities.child'],
@@ -16,8 +18,9 @@ export function leftOutFor<Place>(subject: StorageSubject<Place>): LeftOut[] {
     [inDirectory, 'a full or read-only disk', 'set capabilities.inDirectory'],
     [files, 'corrupt records', 'set capabilities.files'],
     [layout, 'the detection of lost writes', 'set capabilities.layout'],
-    // A store in local files has no server.
-    [outage ?? inDirectory ?? files ?? tornWrites ?? layout, 'an outage of the server', 'set capabilities.outage'],
+    [outageOrNoServer, 'an outage of the server', 'set capabilities.outage'],
+    [outageOrNoServer, 'the lock after a reconnect', 'set capabilities.outage'],
+    [outageOrNoServer, 'a write that loses its response', 'set capabilities.outage'],
   ];
   return checks.filter(([coveredBy]) => !coveredBy).map(([, check, remedy]) => ({ check, remedy }));
 }

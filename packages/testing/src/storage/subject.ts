@@ -36,7 +36,8 @@ export interface StorageCapabilities<Place> {
   tornWrites?(place: Place): StorageLayout;
   /**
    * Makes the store's server unavailable, and returns a function that brings it back with its data: tests that no
-   * failure passes for a missing record or a successful write.
+   * failure passes for a missing record or a successful write, and that a store does not write without its lock. Drop the
+   * connections, as a restart of the server does. Writes may be in flight.
    */
   outage?(place: Place): (() => unknown) | Promise<() => unknown>;
 }
@@ -45,7 +46,7 @@ export interface StorageCapabilities<Place> {
 export interface StorageSubject<Place> {
   /** Shown in the names of the tests. */
   readonly name: string;
-  /** A new and empty place for a store: a directory, a schema, an object. Called for each test. */
+  /** A new and empty place for a store: a directory, a schema, an object. Called for each test, and twice for one. */
   setup(): Place | Promise<Place>;
   /** A store over the place, not open; called again to reopen the place, and to open it twice. */
   storage(place: Place): Storage;

@@ -9,6 +9,7 @@ import {
   type Kit,
   listing,
   retryingHttp,
+  server,
   store,
   transport,
 } from './kits.js';
@@ -38,6 +39,24 @@ export const faultyParts: readonly FaultyPart[] = [
     })),
     test: 'over 16 MiB',
     says: /4 of 68 pairs/,
+  },
+  {
+    part: 'a store that reconnects without its lock (Redis, MySQL)',
+    kit: server('writes without its lock'),
+    test: 'lost its lock',
+    says: /two stores write to one place/,
+  },
+  {
+    part: 'a store that leaves its prefix out of the keys (Redis)',
+    kit: server('ignores its place'),
+    test: 'share no keys',
+    says: /a key of another place/,
+  },
+  {
+    part: 'a store that takes every connection error for a write that was not sent',
+    kit: server('calls a lost response unavailable'),
+    test: 'loses its response',
+    says: /RAFT_STORAGE_UNAVAILABLE, but is there/,
   },
   {
     part: 'a store that caps a limit at 1,000 (S3)',

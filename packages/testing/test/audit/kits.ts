@@ -17,6 +17,7 @@ import { transportConformance } from '@raft/testing/transport';
 import { type FileMistake, fileStore } from './file-store.js';
 import { httpTransport } from './http-transport.js';
 import { changedStore, type StoreChange } from './memory-store.js';
+import { type ServerMistake, serverSubject } from './server-store.js';
 
 interface Run {
   /** False: the same part without its mistake. */
@@ -45,6 +46,10 @@ export function store(change: StoreChange): Kit {
     const subject = { name: 'a store', setup, storage: (place) => place.store, teardown() {} };
     storageConformance({ ...subject, capabilities: { outage }, timeoutMs: patienceMs }, runner);
   };
+}
+
+export function server(mistake: ServerMistake): Kit {
+  return (runner, { isFaulty }) => storageConformance(serverSubject(isFaulty ? mistake : undefined), runner);
 }
 
 export function file(fault: FileMistake): Kit {
