@@ -53,6 +53,13 @@ describe('a member', () => {
     expect(recorder.since(0).samples).toEqual([{ at: 5_000, writes: 10, reads: 2, p50Ms: 2, p99Ms: 8, lag: 7 }]);
   });
 
+  it('does not count a replay as writes', async () => {
+    const { node, recorder } = record();
+    Object.assign(node.figures, { appliedOps: 650, replayedOps: 500 });
+    await pass(5_000);
+    expect(recorder.since(0).samples).toMatchObject([{ writes: 10 }]);
+  });
+
   it('has no latency without writes, and no lag unless it leads', async () => {
     const { recorder } = record();
     await pass(5_000);

@@ -50,7 +50,9 @@ function detailedObserver(histogram: (name: MetricName) => Count, counter: (name
       if (bytes > 0) batchBytes(bytes);
     },
     appendSent: ({ entries }) => batchEntries(entries),
-    applied: ({ durationMs }) => apply(durationMs / 1_000),
+    applied: ({ durationMs, isReplay }) => {
+      if (!isReplay) apply(durationMs / 1_000);
+    },
     callsFinished: ({ durationMs }) => operation(durationMs / 1_000),
     readFinished: (finished) => {
       plain.readFinished?.(finished);

@@ -10,6 +10,10 @@ type Read = (node: ObservedNode, stats: Stats) => readonly Reading[];
 const one = (value: number | null): readonly Reading[] => (value === null ? [] : [{ value }]);
 const flag = (value: boolean): readonly Reading[] => [{ value: value ? 1 : 0 }];
 
+// A replay would show as a burst of traffic after each restart.
+const applied: Read = (_, { appliedOps, replayedOps = 0 }) => one(appliedOps - replayedOps);
+const rejected: Read = (_, { failedOps, replayedFailedOps = 0 }) => one(failedOps - replayedFailedOps);
+
 const healthValue = { healthy: 0, degraded: 1, unhealthy: 2 } as const;
 const circuitValue = { closed: 0, 'half-open': 1, open: 2 } as const;
 
@@ -45,8 +49,8 @@ const readings = {
   last_applied: (_, { lastApplied }) => one(lastApplied),
   log_size: (_, { logSize }) => one(logSize),
   log_entries: (_, { logEntries }) => one(logEntries),
-  operations_total: (_, { appliedOps }) => one(appliedOps),
-  operations_failed_total: (_, { failedOps }) => one(failedOps),
+  operations_total: applied,
+  operations_failed_total: rejected,
   leader_elections_total: (_, { leaderElections }) => one(leaderElections),
   snapshots_total: (_, { snapshotsTotal }) => one(snapshotsTotal),
   snapshot_bytes: ({ latestSnapshot }) => one(latestSnapshot?.size ?? null),
@@ -85,7 +89,7 @@ const readings = {
 } as const satisfies Partial<Record<MetricName, Read>>;
 
 const aliasReadings: Readonly<Record<keyof typeof aliases, Read>> = {
-  operations_failed: (_, { failedOps }) => one(failedOps),
+  operations_failed: rejected,
   operations_per_sec: (_, { operationsPerSecond }) => one(operationsPerSecond),
 };
 

@@ -119,7 +119,7 @@ export class Recorder {
     this.#previous = report;
     if (previous === null || seconds < 0) return;
     const lags = cluster.nodes.flatMap(({ lag }) => lag ?? []);
-    const writes = (stats.appliedOps - previous.stats.appliedOps) / seconds;
+    const writes = (writesOf(stats) - writesOf(previous.stats)) / seconds;
     const latency = (ms: number): number | null => (writes > 0 && ms > 0 ? ms : null);
     const sample = {
       at,
@@ -131,4 +131,8 @@ export class Recorder {
     };
     if (this.#samples.push(sample) > maxSamples) this.#samples.shift();
   }
+}
+
+function writesOf({ appliedOps, replayedOps = 0 }: MemberReport['stats']): number {
+  return appliedOps - replayedOps;
 }

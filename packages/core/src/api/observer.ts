@@ -33,6 +33,8 @@ export interface AcknowledgedAppend {
 
 /** Applied entries that belong to one write of the leader. */
 export interface AppliedBatch extends EntryRange {
+  /** True if the entries were in this node's log before it started. Otherwise absent. */
+  readonly isReplay?: boolean;
   readonly durationMs: number;
 }
 

@@ -290,6 +290,12 @@ export interface Stats {
   /** Commands applied on this node since the start, and how many of them the state machine rejected. */
   readonly appliedOps: number;
   readonly failedOps: number;
+  /**
+   * The part of `appliedOps` and of `failedOps` that was replayed from this node's log after the start. Rates and metrics
+   * leave it out. Absent if nothing was replayed.
+   */
+  readonly replayedOps?: number;
+  readonly replayedFailedOps?: number;
   /** Commands applied on this node per second, over the last `statsPeriodMs`. */
   readonly operationsPerSecond: number;
   /** The fraction of the last minute's commands that were rejected, 0 to 1. */

@@ -63,7 +63,7 @@ export class Metrics {
       etcd_server_proposals_committed_total: stats.commitIndex,
       etcd_server_proposals_applied_total: stats.lastApplied,
       etcd_server_proposals_pending: stats.inflightProposals,
-      etcd_server_proposals_failed_total: stats.failedOps,
+      etcd_server_proposals_failed_total: stats.failedOps - (stats.replayedFailedOps ?? 0),
       etcd_server_quota_backend_bytes: quotaBytes ?? [],
       etcd_mvcc_db_total_size_in_bytes: stateBytes ?? [],
       etcd_mvcc_db_total_size_in_use_in_bytes: stateBytes ?? [],

@@ -32,6 +32,9 @@ export class MachineRunner<C, R> {
   /** Commands applied since the start, and those of them that were rejected. */
   appliedCommands = 0;
   rejectedCommands = 0;
+  /** The part of each count that comes from the log as it was at the start. */
+  replayedCommands = 0;
+  replayedRejections = 0;
   /** The cluster's application version at the applied index. Invariant: `version ≤ options.applicationVersion`. */
   version = 1;
   /** The state machine's `nextWakeTime` at the applied index. */
@@ -126,6 +129,7 @@ export class MachineRunner<C, R> {
     const { stateMachine, hooks, codec, skipEntries } = this.options;
     const { version } = this;
     this.appliedCommands++;
+    if (index <= this.log.replayedTo) this.replayedCommands++;
     this.changedAt = index;
     if (skipEntries?.includes(`${index}:${term}`) === true) return this.skip(entry);
     try {
@@ -227,6 +231,7 @@ export class MachineRunner<C, R> {
 
   private reject(index: number, error: RaftError): Rejection {
     this.rejectedCommands++;
+    if (index <= this.log.replayedTo) this.replayedRejections++;
     this.outcomes.rejection(index);
     return new Rejection(error);
   }

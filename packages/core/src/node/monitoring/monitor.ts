@@ -17,7 +17,7 @@ import { Ticker } from './ticker.js';
 
 export interface NodeMonitorParts
   extends ContextWith<'peerRpc' | 'capabilities' | 'disk' | 'memory' | 'proposalMetrics'> {
-  /** Commands applied since the start, and how many of them failed. */
+  /** Commands applied since the start without the replay, and how many of them failed. */
   applied(): Omit<Sample, 'at'>;
   quorumStatus(): QuorumStatus;
   /** Called on every tick. */

@@ -9,7 +9,13 @@ interface AnyRuntime extends Described {
   readonly snapshots: { readonly total: number };
   readonly proposals: { readonly pending: number };
   readonly sessions: { readonly size: number };
-  readonly runner: { readonly version: number; readonly appliedCommands: number; readonly rejectedCommands: number };
+  readonly runner: {
+    readonly version: number;
+    readonly appliedCommands: number;
+    readonly rejectedCommands: number;
+    readonly replayedCommands: number;
+    readonly replayedRejections: number;
+  };
 }
 
 type Lifecycle = Pick<Stats, 'nodeId' | 'clusterId' | 'state' | 'syncWrites' | 'startedAt' | 'uptimeMs'>;
@@ -71,9 +77,11 @@ function consensusStats(runtime: AnyRuntime | null) {
 }
 
 function operationStats(runtime: AnyRuntime | null) {
+  const { replayedCommands = 0, replayedRejections = 0 } = runtime?.runner ?? {};
   return {
     appliedOps: runtime?.runner.appliedCommands ?? 0,
     failedOps: runtime?.runner.rejectedCommands ?? 0,
+    ...(replayedCommands > 0 && { replayedOps: replayedCommands, replayedFailedOps: replayedRejections }),
     operationsPerSecond: runtime?.nodeMonitor.operationsPerSecond ?? 0,
     errorRate: runtime?.nodeMonitor.errorRate ?? 0,
     sessions: runtime?.sessions.size ?? 0,

@@ -275,7 +275,10 @@ function withCluster<C, R, Q, A>(
     replica.configuration.voters.filter((id) => nodeMonitor.peers.lossOf(id) === null).length;
   const nodeMonitor: NodeMonitor = new NodeMonitor({
     ...below,
-    applied: () => ({ applied: runner.appliedCommands, failed: runner.rejectedCommands }),
+    applied: () => ({
+      applied: runner.appliedCommands - runner.replayedCommands,
+      failed: runner.rejectedCommands - runner.replayedRejections,
+    }),
     onTick: (now) => {
       leaderService.autopilot.poll(now);
       bootstrapper.poll(now);

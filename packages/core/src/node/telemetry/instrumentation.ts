@@ -64,7 +64,8 @@ export class Instrumentation {
     if (!block.traced && observers.current === null) return;
     const durationMs = clock.now() - this.applyingSince;
     this.traced.applied(block, from, to, durationMs);
-    observers.current?.applied?.({ from, to, durationMs });
+    const isReplay = to <= this.context.replica.log.replayedTo;
+    observers.current?.applied?.(isReplay ? { from, to, durationMs, isReplay } : { from, to, durationMs });
   }
 
   private sent({ to: peer, message }: OutgoingMessage): void {

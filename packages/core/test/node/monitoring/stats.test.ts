@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { memoryStorage, type Storage, systemClock } from '../../../src/index.js';
+import { CommandRejected, memoryStorage, type Storage, systemClock } from '../../../src/index.js';
 import { after } from '../support/clock.js';
 import { TestCluster, until } from '../support/cluster.js';
 
@@ -79,6 +79,29 @@ describe('stats()', () => {
     await after(8_000);
     expect(node.stats().operationsPerSecond).toBe(0);
     expect(node.stats().storageSyncP99Ms).toBe(0);
+  });
+
+  it('leaves a replay out of the rates, and says how much of the counts it is', async () => {
+    await using cluster = new TestCluster(['a']);
+    const start = async () => {
+      const node = cluster.make('a');
+      cluster.machine('a').apply = ({ command }) => {
+        if (command.add === 0) throw new CommandRejected('nothing to add');
+        return command.add;
+      };
+      await node.start();
+      return node;
+    };
+    const before = await start();
+    await before.applyMany([{ add: 1 }, { add: 0 }, { add: 1 }]);
+    expect(before.stats()).not.toHaveProperty('replayedOps');
+    await before.stop({ graceful: false });
+    const node = await start();
+    await node.catchUp();
+    const replayed = { replayedOps: 3, replayedFailedOps: 1, failedOps: 1, errorRate: 0 };
+    expect(node.stats()).toMatchObject({ ...replayed, appliedOps: 3, operationsPerSecond: 0 });
+    await node.apply({ add: 1 });
+    expect(node.stats()).toMatchObject({ ...replayed, appliedOps: 4, operationsPerSecond: 1 });
   });
 
   it('reports the size of the log', async () => {
