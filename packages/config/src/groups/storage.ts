@@ -91,7 +91,9 @@ export const storage = group('Where the log, the votes and the snapshots of this
   ...tuningKeys('storage', {
     disk_reserve:
       'Writes are rejected while less than this is free on the disk. At most a quarter of the disk; 0 turns it off.',
-    sync_writes: '`false`: a power cut loses acknowledged writes, which Raft does not survive. For tests.',
+    sync_writes:
+      '`false`: a power cut loses acknowledged writes, which Raft does not survive. For tests. Only SQLite gets ' +
+      'faster: the other stores sync every batch anyway.',
   }),
   max_batch_size: key(
     'The maximum entries per write; the smaller of this and `raft.replication_batch_size` applies.',

@@ -11,7 +11,8 @@ export const transport = group('Communication between nodes.', {
     'grpc',
   ),
   max_message_size: key(
-    'The maximum message size. Snapshots are sent in chunks that fit.',
+    'The maximum message size. Snapshots are sent in chunks that fit. For larger commands, also raise ' +
+      '`raft.max_command_bytes`.',
     size({ min: 64 * KiB, max: 1_024 * MiB }),
     4 * MiB,
   ),
