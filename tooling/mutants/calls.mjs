@@ -81,8 +81,8 @@ export const calls = [
     name: 'timers outlive the node',
     fast: true,
     file: 'node/runtime/runtime.ts',
-    find: '    parts.clock.end();\n    },',
-    replace: '},',
+    find: '() => parts.clock.end(),',
+    replace: '',
     only: ['stops'],
   },
   {

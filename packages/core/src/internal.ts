@@ -8,12 +8,15 @@
 export { defaultSnapshotMinBytes, type TuningOption, tuningEntries, tuningOptions } from './api/tuning.js';
 export { guardCallback } from './contracts/guard-callback.js';
 export type { CallName, CommandNeeds, MachineCode, OwnCall, Trials } from './contracts/machine-hooks.js';
+export { plainCopy } from './contracts/plain-copy.js';
 // biome-ignore lint/performance/noReExportAll: that list never changes
 export * from './frozen.js';
 export { messageOverheadBytes } from './log/message-limit.js';
 export { UnknownCommand } from './node/apply/own-calls.js';
 export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/machine-code.js';
 export { methodTypeProblems } from './node/config/machine-methods.js';
+export { failStart } from './node/fail-start.js';
+export { stoppedDuringStart } from './node/lifecycle.js';
 export { within } from './node/loop/with-deadline.js';
 export { type Content, contentOf, restoreMarker } from './offline/content.js';
 export { queryFailure, quotesApplication } from './sessions/rejection.js';
@@ -26,6 +29,7 @@ export { parentMemoryLimitBytes } from './util/memory-limit.js';
 export { onAbort } from './util/on-abort.js';
 export { having, isMethod } from './util/optional-methods.js';
 export { reduceError, withoutCredentials } from './util/reduce-error.js';
+export { releaseAll } from './util/release.js';
 
 /** @deprecated Checks nothing. `@raft/node` and `@raft/coordination` of release 0.5.0 do not load without this name. */
 export function checkPackageVersions(): void {}

@@ -66,7 +66,8 @@ export interface Discovery {
   start(): Promise<void>;
   /**
    * Unregisters, and ends every watch. A second call does nothing. Afterwards, `register` and `getNodes` reject with an
-   * error whose `code` is `RAFT_DISCOVERY_UNAVAILABLE`.
+   * error whose `code` is `RAFT_DISCOVERY_UNAVAILABLE`. A node that stops waits up to 2 s for `unregister`, and as long
+   * for this call, and ignores their errors.
    */
   stop(): Promise<void>;
   /**

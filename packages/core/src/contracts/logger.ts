@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
 import { isNativeError } from 'node:util/types';
 import { guardCallback } from './guard-callback.js';
+import { plainCopy } from './plain-copy.js';
 
 /** Logs one line: structured fields first, then the message. */
 export type LogMethod = (fields: Readonly<Record<string, unknown>>, message: string) => void;
@@ -65,8 +66,8 @@ const methodNames: Readonly<Record<Level, readonly string[]>> = {
 const guardedLoggers = new WeakSet<AnyLogger>([silentLogger]);
 
 /**
- * Gives a user's logger pino's interface, and ignores what its methods throw or reject with. For `console`, only `info`,
- * `warn` and `error` are used.
+ * Gives a user's logger pino's interface, and ignores what its methods throw or reject with. They get copies of the
+ * fields, because a logger may redact them in place. For `console`, only `info`, `warn` and `error` are used.
  * @internal
  */
 export function toLogger(given: AnyLogger): Logger {
@@ -81,7 +82,7 @@ function guarded(logger: Logger): Logger {
     (level: Level): LogMethod =>
     (fields, message) => {
       // A failure of the logger cannot be logged, so it is dropped.
-      guardCallback(() => logger[level](fields, message));
+      guardCallback(() => logger[level](plainCopy(fields), message));
     };
   const made = loggerOf(at, (bindings) => guarded(logger.child(bindings)));
   guardedLoggers.add(made);

@@ -93,7 +93,7 @@ export interface StateMachine<C = unknown, R = unknown, Q = unknown, A = unknown
   /**
    * A hash of the entire state, such as a checksum that `apply` maintains: equal for equal states, and very likely
    * different otherwise. Members compare it periodically, and one that differs from a majority stops. Called between
-   * applies; must be cheap. To change how it is computed, first roll out a version without a digest. Default: only the
+   * applies; must be cheap and synchronous (a promise causes a warning). To change how it is computed, first roll out a version without a digest. Default: only the
    * log and some results are compared.
    *
    * A node with a digest also takes a snapshot when it stops gracefully, and after a crash refuses to start if the replay

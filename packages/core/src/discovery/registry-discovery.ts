@@ -9,8 +9,8 @@ import type {
 import { RaftError } from '../contracts/errors.js';
 import { type LoggerLike, toLogger } from '../contracts/logger.js';
 import { reduceError } from '../util/reduce-error.js';
+import { unlessAborted } from '../util/unless-aborted.js';
 import { isOwn } from './own-registration.js';
-import { unlessAborted } from './unless-aborted.js';
 
 /** The registered nodes at a position in the registry's history. Of several entries with one id, the last counts. */
 export interface RegistryView {
@@ -68,6 +68,8 @@ export interface RegistryOptions {
 /** Bounds of the exponential backoff, with jitter, after a failed watch. */
 const firstPauseMs = 200;
 const lastPauseMs = 10_000;
+/** The limit of the removal in `stop`, for which a process's exit waits. */
+const lastRemovalMs = 4_000;
 
 /** Implements `Discovery` on top of a registry backend. It adds timeouts and retries, and turns views into changes. */
 export function registryDiscovery(backend: RegistryBackend, options: RegistryOptions): Discovery {
@@ -80,6 +82,7 @@ class RegistryDiscovery implements Discovery {
   readonly #options: RegistryOptions & Required<Pick<RegistryOptions, 'timeoutMs' | 'refreshIntervalMs'>>;
   readonly #ending = new AbortController();
   #isStarted = false;
+  #isUnregistering = false;
   #self: DiscoveredNode | undefined;
   #advice: string | undefined;
   #incomplete: string | undefined;
@@ -119,7 +122,10 @@ class RegistryDiscovery implements Discovery {
 
   async stop(): Promise<void> {
     if (this.#ending.signal.aborted) return;
-    if (this.#self !== undefined) await this.unregister().catch(() => {});
+    // A removal that is still pending has had its time, and a second one would wait for the same registry.
+    if (this.#self !== undefined && !this.#isUnregistering) {
+      await this.#remove(Math.min(this.#options.timeoutMs, lastRemovalMs)).catch(() => {});
+    }
     this.#ending.abort();
     await this.#backend.close();
   }
@@ -130,7 +136,16 @@ class RegistryDiscovery implements Discovery {
   }
 
   async unregister(): Promise<void> {
-    await this.#call((signal) => this.#backend.remove(signal));
+    this.#isUnregistering = true;
+    try {
+      await this.#remove(this.#options.timeoutMs);
+    } finally {
+      this.#isUnregistering = false;
+    }
+  }
+
+  async #remove(limitMs: number): Promise<void> {
+    await this.#call((signal) => this.#backend.remove(signal), limitMs);
     this.#self = undefined;
   }
 
@@ -216,10 +231,10 @@ class RegistryDiscovery implements Discovery {
     if (!this.#isStarted || this.#ending.signal.aborted) throw this.#error('is not started; await start() first');
   }
 
-  async #call<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  async #call<T>(work: (signal: AbortSignal) => Promise<T>, limitMs = this.#options.timeoutMs): Promise<T> {
     if (this.#ending.signal.aborted) throw this.#error('was stopped');
     try {
-      return await within(this.#options.timeoutMs, this.#ending.signal, work);
+      return await within(limitMs, this.#ending.signal, work);
     } catch (cause) {
       throw this.#failed(cause);
     }

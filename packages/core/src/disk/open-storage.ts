@@ -1,5 +1,6 @@
 import type { Storage } from '../contracts/storage.js';
 import { isMethod } from '../util/optional-methods.js';
+import { ignoringFailure } from '../util/release.js';
 import { checkReadable } from './readable.js';
 import { isCorruption } from './record.js';
 
@@ -15,7 +16,7 @@ export async function openStorage(storage: Storage): Promise<OpenedStorage> {
     await checkReadable(storage);
     return { lostWrites };
   } catch (error) {
-    await storage.close().catch(() => {});
+    await ignoringFailure(() => storage.close());
     throw error;
   }
 }

@@ -4,6 +4,7 @@ import { RaftError, TimeoutError } from '../contracts/errors.js';
 import { silentLogger } from '../contracts/logger.js';
 import { openStorage } from '../disk/open-storage.js';
 import { toNumber } from '../util/invalid-argument.js';
+import { ignoringFailure, releaseAll, releaseWithinMs } from '../util/release.js';
 import type { ResolvedOptions } from './config/options.js';
 import { builtInChecks } from './health/built-in.js';
 import type { HealthMonitor } from './health/monitor.js';
@@ -44,6 +45,11 @@ function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs }: Stop
   };
 }
 
+/** @internal */
+export function stoppedDuringStart(nodeId: string): RaftError {
+  return new RaftError('RAFT_STOPPED', `node ${nodeId} was stopped during its start`);
+}
+
 /** Starts and stops a node: opens and closes its components, and keeps the reason for a failure. */
 export class Lifecycle<C, R, Q, A> {
   readonly ending = new NodeEnd();
@@ -57,12 +63,16 @@ export class Lifecycle<C, R, Q, A> {
   private loaded: Runtime<C, R, Q, A> | null = null;
   private replay: ReplayProgress | null = null;
   private starting: Promise<void> | null = null;
+  private isOpening = false;
+  /** Aborts when the start is to wait no longer for its transport. */
+  private readonly abandonment = new AbortController();
   private closing: Promise<void> | null = null;
   /** The shutdown after a failure. */
   private shuttingDown: Promise<void> | null = null;
   /** Leader tasks registered before the node was running. */
   private readonly early = new Set<LeadershipTask>();
   private readonly machineCalls: MachineCalls;
+  private isStorageClosed = false;
   private startedWall = 0;
   private startedNow = 0;
 
@@ -112,6 +122,11 @@ export class Lifecycle<C, R, Q, A> {
     throw this.stoppedError();
   }
 
+  /** Throws `RAFT_STOPPED` in place of the error that a storage gives because this node has closed it. */
+  throwIfClosed(error: unknown): void {
+    if (error instanceof RaftError && error.code === 'RAFT_STORAGE_UNAVAILABLE') this.running();
+  }
+
   /** See `RaftNode.onLeadership`. */
   onLeadership(task: LeadershipTask): () => void {
     if (this.current !== 'created' && this.current !== 'starting') return this.running().leaderService.tasks.add(task);
@@ -129,8 +144,19 @@ export class Lifecycle<C, R, Q, A> {
       return Promise.reject(new RaftError('RAFT_ALREADY_STARTED', message));
     }
     this.current = 'starting';
+    this.isOpening = true;
     this.starting = this.open();
     return this.starting;
+  }
+
+  /** Has no effect once `start` or `stop` was called. */
+  failStart(error: RaftError): void {
+    if (this.current !== 'created') return;
+    this.failureReason = error;
+    this.current = 'failed';
+    this.holdings.fail(this.stoppedError());
+    this.emitter.close();
+    this.ending.reached(error);
   }
 
   stop(options?: StopOptions): Promise<void> {
@@ -156,7 +182,10 @@ export class Lifecycle<C, R, Q, A> {
       const timer = this.options.clock.setTimer(() => {
         this.loaded?.clock.end();
         const pending = this.machineCalls.oldest()?.describe(this.options.clock.now());
-        const cause = pending ?? `its storage has not closed within ${closeTimeoutMs} ms`;
+        this.emitter.close();
+        const waitsForTransport = this.isStorageClosed && this.loaded?.transportUse.isStopping === true;
+        const part = waitsForTransport ? 'transport has not stopped' : 'storage has not closed';
+        const cause = pending ?? `its ${part} within ${closeTimeoutMs} ms`;
         const what = `node ${this.nodeId} has left the protocol, but ${cause}`;
         reject(new TimeoutError(`${what}. No acknowledged write is lost; terminate the process`));
       }, closeTimeoutMs);
@@ -194,29 +223,33 @@ export class Lifecycle<C, R, Q, A> {
         (progress) => {
           this.replay = progress;
         },
-      );
-      if (this.closing !== null) {
-        throw new RaftError('RAFT_STOPPED', `node ${this.nodeId} was stopped during its start`);
-      }
+      ).catch((error: unknown) => {
+        // The state machine's errors have their code by now, and a user's storage may throw plain ones.
+        throw RaftError.from(error, 'RAFT_STORAGE_FAILED');
+      });
+      if (this.failureReason !== null) throw this.failureReason;
+      if (this.closing !== null) throw stoppedDuringStart(this.nodeId);
       this.current = 'running';
       this.startedWall = clock.wallNow();
       this.startedNow = clock.now();
       for (const task of this.early) this.loaded.leaderService.tasks.add(task);
       this.onLoaded?.(this.loaded);
       if (!syncWrites) logger.warn({}, 'syncWrites is off: a power cut can lose acknowledged writes');
-      await this.loaded.start();
+      await this.loaded.start(this.abandonment.signal);
+      if (this.failureReason !== null) throw this.failureReason;
+      logger.info({ ...transport.address() }, 'started');
     } catch (error) {
       this.failureReason ??= RaftError.from(error);
       const why = this.failureReason;
       this.current = 'failed';
       this.holdings.fail(this.stoppedError());
-      await this.loaded?.stop(why).catch(() => {});
-      if (isOpen) await storage.close().catch(() => {});
+      if (isOpen) await (this.shuttingDown ?? this.unlessItHangs(this.shutDown(why))).catch(() => {});
       this.emitter.close();
       this.ending.reached(this.closing !== null && why.code === 'RAFT_STOPPED' ? null : why);
       throw why;
+    } finally {
+      this.isOpening = false;
     }
-    logger.info({ ...transport.address() }, 'started');
     this.emitter.emit('node.started', {});
     isStarted = true;
     this.health.start(this.checks(this.loaded));
@@ -241,15 +274,23 @@ export class Lifecycle<C, R, Q, A> {
    * Waits for a start in progress, and rejects if it hangs. If that start continues later, it finds the node stopped
    * and closes the storage itself.
    */
-  private startEnded(): Promise<void> {
-    return this.unlessItHangs(this.starting!.catch(() => {})).catch((error: unknown) => {
+  private async startEnded(): Promise<void> {
+    const abandon = (): void => this.abandonment.abort(stoppedDuringStart(this.nodeId));
+    const timer = this.options.clock.setTimer(abandon, releaseWithinMs);
+    const ended = this.starting!.catch(() => {});
+    try {
+      // Once the node runs, its start may wait for a snapshot, which takes as long as the state is large.
+      await (this.current === 'starting' ? this.unlessItHangs(ended) : ended);
+    } catch (error) {
       this.ending.reached(RaftError.from(error));
       throw error;
-    });
+    } finally {
+      timer.cancel();
+    }
   }
 
   private async close(times: StopTimes): Promise<void> {
-    await (this.current === 'starting' ? this.startEnded() : this.starting?.catch(() => {}));
+    await (this.isOpening ? this.startEnded() : this.starting?.catch(() => {}));
     if (this.current === 'created') {
       this.current = 'stopped';
       this.holdings.end(this.stoppedError());
@@ -317,11 +358,20 @@ export class Lifecycle<C, R, Q, A> {
   }
 
   private async end(runtime: Runtime<C, R, Q, A>): Promise<void> {
-    await runtime.stop(this.stoppedError());
-    await this.options.storage.close();
-    this.current = 'stopped';
-    this.emitter.emit('node.stopped', {});
-    this.emitter.close();
+    try {
+      await releaseAll([
+        () => runtime.stop(this.stoppedError()),
+        async () => {
+          await this.options.storage.close();
+          this.isStorageClosed = true;
+        },
+        () => runtime.transportUse.stopped,
+      ]);
+    } finally {
+      this.current = 'stopped';
+      this.emitter.emit('node.stopped', {});
+      this.emitter.close();
+    }
   }
 
   /** A graceful stop transfers leadership, so that the others need not wait for an election timeout. */
@@ -356,16 +406,16 @@ export class Lifecycle<C, R, Q, A> {
       this.options.logger !== silentLogger || this.emitter.listenerCount('node.failed') > 0 || this.ending.isAwaited;
     if (!isReported) warnOfFailure(this.nodeId, error);
     this.emitter.emit('node.failed', { nodeId: this.nodeId, error: error.message });
-    this.shuttingDown = this.unlessItHangs(this.shutDown());
+    this.shuttingDown = this.unlessItHangs(this.shutDown(this.stoppedError()));
+    this.abandonment.abort(error);
     // A shutdown that hangs rejects `stop`. The program may never call `stop`, so the rejection is also handled here.
     void this.shuttingDown.catch(() => {}).then(() => this.ending.reached(error));
     this.closing = this.shuttingDown;
   }
 
-  private async shutDown(): Promise<void> {
-    const { storage } = this.options;
-    await this.loaded?.stop(this.stoppedError()).catch(() => {});
-    await storage.close().catch(() => {});
+  private async shutDown(why: RaftError): Promise<void> {
+    await ignoringFailure(() => this.loaded?.stop(why));
+    await ignoringFailure(() => this.options.storage.close());
     this.emitter.close();
   }
 }

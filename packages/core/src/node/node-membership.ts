@@ -1,5 +1,6 @@
 import type { CallOptions, MembershipResult, NewMember, TransferResult } from '../api/types.js';
 import { RaftError } from '../contracts/errors.js';
+import { plainCopy } from '../contracts/plain-copy.js';
 import { shownNumber } from '../contracts/shown.js';
 import { invalidArgument } from '../util/invalid-argument.js';
 import { checkSignal } from '../util/on-abort.js';
@@ -105,11 +106,11 @@ export abstract class ManagingNode extends ReportingNode {
       throw new RaftError('RAFT_CONFIG_MISMATCH', message);
     }
     if (options?.dryRun === true) {
-      return await this.callLeader('checkChange', { method, args }, { repeatable: true }, options);
+      return plainCopy(await this.callLeader('checkChange', { method, args }, { repeatable: true }, options));
     }
     if (method === 'addNode') this.parts.lifecycle.running().bootstrapper.restoredStart.choose();
     const repeatable = expectedIndex === undefined;
-    return await this.callLeader(method, args, { repeatable }, options);
+    return plainCopy(await this.callLeader(method, args, { repeatable }, options));
   }
 
   /** @internal */

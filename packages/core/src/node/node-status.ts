@@ -8,6 +8,7 @@ import type { Configuration, Role } from '../contracts/configuration.js';
 import type { LogEntry } from '../contracts/entry-block.js';
 import type { RaftError } from '../contracts/errors.js';
 import type { JobFigures } from '../contracts/job-figures.js';
+import { plainCopy } from '../contracts/plain-copy.js';
 import { shown } from '../contracts/shown.js';
 import type { StateAccess } from '../contracts/state-access.js';
 import type { TransportStats } from '../contracts/transport.js';
@@ -84,7 +85,7 @@ export abstract class ReportingNode {
     const snapshot = replica?.log.snapshot ?? null;
     if (snapshot === null) return null;
     const stored = snapshots?.latest?.metadata === snapshot ? snapshots.latest : null;
-    return { id: `${snapshot.term}-${snapshot.index}`, ...snapshot, ...externalStateOf(stored) };
+    return plainCopy({ id: `${snapshot.term}-${snapshot.index}`, ...snapshot, ...externalStateOf(stored) });
   }
 
   /**
@@ -92,7 +93,12 @@ export abstract class ReportingNode {
    * last 100. Rejects with `RAFT_COMPACTED` for entries that a snapshot has replaced.
    */
   async readLog(options?: ReadLogOptions & CallOptions): Promise<readonly LogEntry[]> {
-    return within(readLog(this.parts.lifecycle.running(), options ?? {}), this.parts.options.clock, options);
+    const { lifecycle } = this.parts;
+    const entries = readLog(lifecycle.running(), options ?? {}).catch((error: unknown) => {
+      lifecycle.throwIfClosed(error);
+      throw error;
+    });
+    return within(entries, this.parts.options.clock, options);
   }
 
   /** The members and their status, as this node sees them. */
@@ -148,7 +154,7 @@ export abstract class ReportingNode {
 
   /** The transport's metrics since its start; null if it collects none. */
   transportStats(): TransportStats | null {
-    return having(this.parts.options.transport, 'stats')?.stats() ?? null;
+    return plainCopy(having(this.parts.options.transport, 'stats')?.stats() ?? null);
   }
 
   /** The results of the last round of health checks, which run every `healthCheckIntervalMs`. */
@@ -156,7 +162,8 @@ export abstract class ReportingNode {
     const { state } = this;
     const cluster = this.clusterInfo();
     const wallNow = this.parts.options.clock.wallNow();
-    return healthStatus({ state, results: this.parts.monitor.results, cluster, wallNow, why: () => this.why() });
+    const results = plainCopy(this.parts.monitor.results);
+    return healthStatus({ state, results, cluster, wallNow, why: () => this.why() });
   }
 
   /** Runs the health checks now. */
@@ -241,7 +248,7 @@ export abstract class ReportingNode {
   /** The configuration in effect and the index of its entry. */
   configuration(): { readonly index: number; readonly configuration: Configuration } {
     const { log } = this.parts.lifecycle.running().replica;
-    return { index: log.configurationIndex, configuration: log.configuration };
+    return { index: log.configurationIndex, configuration: plainCopy(log.configuration) };
   }
 
   /** Adds an observer, for metrics and traces. Returns a function that removes it. */

@@ -10,6 +10,7 @@ import type {
 } from '../api/types.js';
 import type { Replica } from '../consensus/replica.js';
 import { RaftError } from '../contracts/errors.js';
+import { plainCopy } from '../contracts/plain-copy.js';
 import { shown, shownNumber } from '../contracts/shown.js';
 import type { Codec } from '../contracts/state-machine.js';
 import type { Storage } from '../contracts/storage.js';
@@ -196,7 +197,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   /**
    * Opens the storage, restores the state machine and listens. Resolves when the node is running. It participates once
    * a majority has admitted it, and fails if they reject its data. A failed start closes what it opened and rejects
-   * with the reason; the node is then `failed`.
+   * with the reason; the node is then `failed`. The reason is `RAFT_STOPPED` if `stop` overtakes the start.
    */
   start(): Promise<void> {
     return this.lifecycle.start();
@@ -204,7 +205,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   /**
    * Settles all pending requests and closes. A graceful stop, the default, first waits up to `timeoutMs` for them
-   * and for the leader tasks. Idempotent; a node that was never started just becomes `stopped`.
+   * and for the leader tasks. Idempotent; a node that was never started just becomes `stopped`. If the transport
+   * or the storage fails to stop, everything else is released, and the call rejects with that error.
    */
   stop(options?: StopOptions): Promise<void> {
     return this.lifecycle.stop(options);
@@ -288,7 +290,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
   }
 
   /**
-   * Queries the state machine. Linearizable unless `consistency` says otherwise.
+   * Queries the state machine. Linearizable unless `consistency` says otherwise. Unlike a command, the query is not copied,
+   * so do not change it before the call has settled.
    *
    * @example
    * ```ts
@@ -375,7 +378,8 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   /**
    * Follows the events that the state machine's `openWatch` gives for `query`, in log order, on any node. The iteration throws
-   * what the state machine throws, and `RAFT_STOPPED` when the node stops. `return()` ends it at once.
+   * what the state machine throws, and `RAFT_STOPPED` when the node stops. `return()` ends it at once. The query is not
+   * copied, so do not change it while the watch is open.
    */
   watch<E = unknown>(query: unknown, options?: WatchOptions): AsyncGenerator<WatchBatch<E>> {
     return watchState(() => this.lifecycle.running(), query, options ?? {});
@@ -426,7 +430,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
       const call = new SnapshotCall(resolve, reject);
       if (!calls.open(call, timeoutOf(options, this.options.snapshotTimeoutMs), options?.signal)) return;
       snapshots.snapshotter.take().then(
-        (result) => calls.resolve(call, result),
+        (result) => calls.resolve(call, plainCopy(result)),
         (error: unknown) => calls.reject(call, error),
       );
     });
@@ -445,6 +449,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     try {
       await having(this.options.storage, 'compact')?.compact();
     } catch (cause) {
+      this.lifecycle.throwIfClosed(cause);
       const what = RaftError.from(cause).message;
       throw new RaftError('RAFT_COMPACTION_FAILED', `the storage could not be compacted: ${what}`, { cause });
     }
@@ -452,7 +457,7 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
 
   /**
    * Streams the entire state, ending with a checksum, for writing to a file. It contains every write acknowledged
-   * before the first byte is requested.
+   * before the first byte is requested. Throws `RAFT_STOPPED` if the node stops before the last byte is read.
    */
   async *backup(given?: BackupOptions): AsyncGenerator<Uint8Array> {
     const { consistency = 'linearizable', ...options } = given ?? {};
@@ -464,9 +469,14 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     const chunks = snapshots.export(Math.max(1, index), (snapshot, stream) =>
       encodeBackup({ clusterId, nodeId, snapshot }, stream),
     );
-    for await (const chunk of chunks) {
-      if (options.signal?.aborted) throw options.signal.reason;
-      yield chunk;
+    try {
+      for await (const chunk of chunks) {
+        if (options.signal?.aborted) throw options.signal.reason;
+        yield chunk;
+      }
+    } catch (error) {
+      this.lifecycle.throwIfClosed(error);
+      throw error;
     }
   }
 

@@ -2,6 +2,7 @@ import type { HealthCheck, HealthStatus } from '../api/health.js';
 import type { MemberReport, MemberReportOptions } from '../api/report.js';
 import type { Replica } from '../consensus/replica.js';
 import { RaftError } from '../contracts/errors.js';
+import { plainCopy } from '../contracts/plain-copy.js';
 import { shown } from '../contracts/shown.js';
 import { having } from '../util/optional-methods.js';
 import { builtInChecks } from './health/built-in.js';
@@ -116,9 +117,9 @@ export class Reports {
       stats: node.stats(),
       cluster: node.clusterInfo(),
       why: node.why(),
-      links,
-      configurations: configurationsOf(replica),
-      disk: runtime.disk.space,
+      links: plainCopy(links),
+      configurations: plainCopy(configurationsOf(replica)),
+      disk: plainCopy(runtime.disk.space),
       reads: observers.reads,
       leaderSilenceMs: replica.leadership === null ? Math.max(0, now - replica.leaderHeardAt) : 0,
       health: await this.health(runtime),

@@ -145,13 +145,20 @@ export class StoreErrors {
     });
   }
 
+  /** Only a store on a server has a URL as its place. */
+  get #checkAdvice(): string {
+    return this.#options.place.includes('://')
+      ? 'Check the server and the network'
+      : 'Check the disk and the system log';
+  }
+
   #unexpected(error: unknown, what: string): RaftError {
     const trouble = this.diagnose(error);
     if (trouble === 'damaged') return this.corrupt(`the data are corrupt (${reasonOf(error)})`, error);
     const reason = trouble === 'full' ? `the disk is full (${reasonOf(error)})` : reasonOf(error);
     const next = lacksDescriptors(error)
       ? 'The process has run out of file descriptors: raise its limit (ulimit -n), and start it again'
-      : 'Check the disk and the system log';
+      : this.#checkAdvice;
     return this.make('RAFT_STORAGE_FAILED', `${what}: ${reason}. ${next}`, { cause: error });
   }
 }

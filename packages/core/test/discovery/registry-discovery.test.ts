@@ -77,3 +77,17 @@ it('after a registry outage, missing nodes are not removed for a while', async (
   expect(seen).toEqual(['added a 1', 'added b 3', 'added c 1']);
   await discovery.stop();
 });
+
+it('a stop ends a removal that the registry does not answer, and requests no other', async () => {
+  const signals: AbortSignal[] = [];
+  const remove = (signal: AbortSignal): Promise<void> => {
+    signals.push(signal);
+    return never;
+  };
+  const backend = { put: nothing, remove, close: nothing, view: async () => nobody };
+  const discovery = registryDiscovery(backend, { name: 'The registry' });
+  await discovery.start();
+  await discovery.register({ id: 'a', address: '127.0.0.1', port: 1 });
+  await Promise.allSettled([discovery.unregister(), discovery.stop()]);
+  expect(signals.map(({ aborted }) => aborted)).toEqual([true]);
+});

@@ -31,3 +31,12 @@ export function withDiskAdvice(error: unknown): unknown {
   const message = `the state machine failed: ${RaftError.from(error).message}. The node has stopped; ${advice}`;
   return new RaftError('RAFT_STATE_MACHINE_FAILED', message, { cause: error });
 }
+
+/** Makes a call of the state machine during the start, where a plain error would be blamed on the storage. */
+export async function callAtStart<T>(call: () => T | Promise<T>): Promise<T> {
+  try {
+    return await call();
+  } catch (error) {
+    throw RaftError.from(withDiskAdvice(error), 'RAFT_STATE_MACHINE_FAILED');
+  }
+}

@@ -12,6 +12,7 @@ import { commandTypeOf, lacksCommand, wholeMachine } from '../config/machine-cod
 import type { NodeOptions } from '../context/context.js';
 import { sharesMemory } from '../encoding/codecs.js';
 import { type MachineCall, nameOf } from '../telemetry/machine-call.js';
+import { DigestWarning } from './digest-warning.js';
 import { diskAdvice } from './disk-advice.js';
 import { Outcomes } from './outcomes.js';
 import { type CallOutcome, keptRejection, rejectedOutcome, UnknownCommand } from './own-calls.js';
@@ -42,6 +43,7 @@ export class MachineRunner<C, R> {
   /** The state has not changed after this index. */
   changedAt = 0;
   readonly outcomes: Outcomes;
+  readonly digestWarning: DigestWarning;
   /**
    * Whether an earlier process may have applied the entry. `ReplayCheck` then decides whether an unknown command stops
    * the node.
@@ -65,6 +67,7 @@ export class MachineRunner<C, R> {
   ) {
     const { stateMachine, hooks, code } = options;
     this.outcomes = new Outcomes(hooks.digestCoversResults?.(stateMachine) !== true);
+    this.digestWarning = new DigestWarning(options);
     this.tracksCalls = code.isReplayed && hooks.parts?.takeCall === undefined;
   }
 
@@ -92,6 +95,12 @@ export class MachineRunner<C, R> {
 
   /** The digest of each of the application's state machines, by name. */
   digests(): Readonly<Record<string, string>> {
+    const digests = this.readDigests();
+    this.digestWarning.check(Object.values(digests));
+    return digests;
+  }
+
+  private readDigests(): Readonly<Record<string, string>> {
     const { stateMachine, hooks } = this.options;
     if (hooks.parts?.digests !== undefined) return hooks.parts.digests();
     const digest = String(having(stateMachine, 'digest')?.digest() ?? '');

@@ -10,6 +10,7 @@ import { Sessions } from '../../sessions/sessions.js';
 import { having, isMethod } from '../../util/optional-methods.js';
 import type { NodeOptions } from '../context/context.js';
 import type { MachineCalls } from '../telemetry/machine-calls.js';
+import { callAtStart } from './disk-advice.js';
 import type { MachineRunner } from './machine-runner.js';
 
 const maxEntries = 4_096;
@@ -59,7 +60,7 @@ export async function recoverState<R>(parts: RecoverStateParts<R>): Promise<Reco
     parts.runner.setVersion(version);
     if (machineApplied < snapshotIndex) {
       const context = restoreContext(snapshot.metadata, version);
-      await parts.machineCalls.track('restore', stateMachine.restore(machine, context));
+      await callAtStart(() => parts.machineCalls.track('restore', stateMachine.restore(machine, context)));
     }
     parts.runner.warnOfRestoredState();
   }
@@ -88,7 +89,7 @@ async function replaySessions<R>(
         sessions.expire(entry);
         if (entry.type === EntryType.control) runner.replayControl(entry);
         if (entry.type !== EntryType.session) continue;
-        await sessions.replay(entry, resultAt);
+        await callAtStart(() => sessions.replay(entry, resultAt));
       }
     }
     next = blocks.at(-1)!.lastIndex + 1;

@@ -6,6 +6,7 @@ import type { PeerAddress } from '../../contracts/transport.js';
 import { byId } from '../../log/configuration.js';
 import { isLoopback } from '../../util/loopback.js';
 import { having } from '../../util/optional-methods.js';
+import { endsInTime, ignoringFailure } from '../../util/release.js';
 import type { NodeContext } from '../context/context.js';
 import type { Place } from '../loop/peer-payloads.js';
 import { GuessedIds } from './guessed-ids.js';
@@ -107,15 +108,20 @@ export class DiscoveredPeers {
     );
   }
 
-  /** Unregisters and stops the discovery, ignoring registry errors. */
+  /** Unregisters and stops the discovery, ignoring registry errors. A silent registry is left to expire the entry. */
   async stop(): Promise<void> {
-    const { discovery } = this.parts;
+    const { discovery, logger, clock } = this.parts;
     this.ending.abort();
     this.timer?.cancel();
-    if (this.isRegistered) await discovery.unregister().catch(() => {});
+    const isUnregistered = !this.isRegistered || (await endsInTime(() => discovery.unregister(), clock));
     // Also stops a discovery that is still starting, which would otherwise be waited for.
-    await discovery.stop().catch(() => {});
-    await this.following;
+    const stopped = ignoringFailure(() => discovery.stop()).then(() => this.following);
+    const isStopped = await endsInTime(() => stopped, clock);
+    if (isUnregistered && isStopped) return;
+    logger.warn(
+      {},
+      'stopping without a response from the discovery: this node may stay registered until its entry expires',
+    );
   }
 
   private async follow(): Promise<void> {
@@ -145,6 +151,7 @@ export class DiscoveredPeers {
   }
 
   private apply({ type, node }: DiscoveryChange): void {
+    if (this.ending.signal.aborted) return;
     const { nodeId, transport, logger, isNonMember } = this.parts;
     if (node.id === nodeId && type !== 'removed' && isLoopback(transport.address())) {
       this.moveTo(node);

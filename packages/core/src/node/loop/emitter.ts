@@ -1,6 +1,7 @@
 import type { RaftEvent, RaftEvents, RaftEventType } from '../../api/events.js';
 import { guardCallback } from '../../contracts/guard-callback.js';
 import type { Logger } from '../../contracts/logger.js';
+import { plainCopy } from '../../contracts/plain-copy.js';
 import { isPromiseLike } from '../../util/promise-like.js';
 import type { Observers } from './observers.js';
 
@@ -56,7 +57,7 @@ export class Emitter {
     const { nodeId, clusterId } = this;
     // The cast is safe: the method's signature ensures that `data` matches `type`.
     const event = { type, nodeId, clusterId, timestamp: this.wallNow(), data } as RaftEvent;
-    observer?.happened?.(event);
+    observer?.happened?.(copyOf(event));
     this.deliver(event);
   }
 
@@ -64,7 +65,7 @@ export class Emitter {
   deliver(event: RaftEvent): void {
     const listeners = this.listeners.get(event.type);
     if (listeners !== undefined) this.callAll(listeners, event);
-    for (const stream of this.streams) stream.push(event);
+    for (const stream of this.streams) stream.push(copyOf(event));
   }
 
   /** Streams future events, except the types in `without`, until the iterator is returned or the node closes. */
@@ -93,8 +94,16 @@ export class Emitter {
     const failed = (error: unknown): void => {
       this.logger.error({ err: error, event: event.type }, 'an event listener failed');
     };
-    guardCallback(() => listener(event), failed, isPromiseLike);
+    guardCallback(() => listener(copyOf(event)), failed, isPromiseLike);
   }
+}
+
+/**
+ * Each recipient may change its event. Those of the log come with every write, and have only numbers that the node
+ * never reads back, so they are not copied.
+ */
+function copyOf(event: RaftEvent): RaftEvent {
+  return event.type === 'log.appended' || event.type === 'log.committed' ? event : plainCopy(event);
 }
 
 /** Events buffered for a slow reader; beyond this, the oldest are dropped. */

@@ -4,6 +4,7 @@ import type { Replica } from '../../consensus/replica.js';
 import type { Progress } from '../../consensus/state/progress.js';
 import { majority } from '../../consensus/state/quorum.js';
 import type { Member, Role } from '../../contracts/configuration.js';
+import { plainCopy } from '../../contracts/plain-copy.js';
 import { FeatureLevel } from '../../log/feature-level.js';
 import type { NodeContext } from '../context/context.js';
 import type { Capabilities } from '../limits/capabilities.js';
@@ -55,7 +56,7 @@ export function clusterInfo(id: string, runtime: Described | null): ClusterInfo 
     featureLevel: runtime?.capabilities.level ?? FeatureLevel.initial,
     applicationVersion: runtime?.runner.version ?? 1,
     ...(restoredIndex > 0 && { restoredIndex }),
-    ...(warnings.length > 0 && { warnings }),
+    ...(warnings.length > 0 && { warnings: plainCopy(warnings) }),
     inJointConfiguration: (configuration?.oldVoters ?? null) !== null,
   };
 }
@@ -71,7 +72,7 @@ function withMachines(
   const versions = members.map(({ id }) => nodeMonitor.machinesOf(id));
   const known = nodeMonitor.machinesAt(runner.version);
   if ([known.own, ...versions].every((one) => Object.keys(one ?? {}).length === 0)) return { nodes: members };
-  const nodes = members.map((member, i) => ({ ...member, machines: versions[i] ?? null }));
+  const nodes = members.map((member, i) => ({ ...member, machines: plainCopy(versions[i] ?? null) }));
   return { nodes, machines: machinesOf(nodes, known, memberCodes) };
 }
 
@@ -91,6 +92,7 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities, options 
   const known = replica.leadership !== null && !isUnmeasured ? reached : null;
   return {
     ...member,
+    ...(member.metadata && { metadata: plainCopy(member.metadata) }),
     role: roleOf(member, replica),
     suffrage: replica.isVoter(id) ? 'voter' : 'learner',
     ...(waitsForVacancy(id, replica.configuration, options) && { waitsForVacancy: true }),

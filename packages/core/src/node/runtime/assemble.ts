@@ -167,7 +167,10 @@ function withState<C, R, Q, A>(
   const repairManager = new RepairManager({ ...below, snapshots: (): Snapshots => snapshots });
   const stateHashes = new StateHashes(
     stateMachine,
-    (stateHash) => consistencyCheck.reached(stateHash),
+    (stateHash) => {
+      below.runner.digestWarning.check([stateHash.state, ...Object.values(stateHash.parts ?? {})]);
+      consistencyCheck.reached(stateHash);
+    },
     () => options.hooks.parts?.digests?.(),
   );
   const differingMembers = new DifferingMembers(below);

@@ -9,6 +9,7 @@ import { SnapshotStore } from '../../disk/snapshot-store.js';
 import { type HeldStart, holdStart } from '../../disk/unstarted.js';
 import { ChorePace } from '../../util/chore-pace.js';
 import { having } from '../../util/optional-methods.js';
+import { callAtStart } from '../apply/disk-advice.js';
 import { lastBeforeRecovery, validLastApplied } from '../apply/last-applied.js';
 import { MachineRunner } from '../apply/machine-runner.js';
 import { type RecoveredState, recoverState } from '../apply/replay.js';
@@ -40,7 +41,7 @@ export async function load<C, R, Q, A>(
   const { storage, stateMachine, logCacheBytes, clock } = options;
   const durable = new DurableLog(storage, options.syncWrites);
   const store = new SnapshotStore(storage, () => new Promise((resolve) => clock.defer(resolve)), new ChorePace(clock));
-  const kept = (await having(stateMachine, 'lastApplied')?.lastApplied()) ?? 0;
+  const kept = (await callAtStart(() => having(stateMachine, 'lastApplied')?.lastApplied())) ?? 0;
   await requireCheckpointedState(storage, kept);
   const last = await lastBeforeRecovery(storage);
   const reading = {

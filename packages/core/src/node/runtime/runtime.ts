@@ -1,9 +1,11 @@
 import { RaftError } from '../../contracts/errors.js';
+import { endsInTime, releaseAll } from '../../util/release.js';
 import type { ReplayProgress } from '../health/why.js';
 import { assemble } from './assemble.js';
 import { load } from './load.js';
 import type { Owner, Parts } from './parts.js';
 import { routes } from './router.js';
+import { TransportUse } from './transport-use.js';
 
 /** The components of a running node, and their start and stop. */
 export interface Runtime<C, R, Q, A> extends Parts<C, R, Q, A> {
@@ -12,9 +14,13 @@ export interface Runtime<C, R, Q, A> extends Parts<C, R, Q, A> {
    * was blocked too long steps down and reports no lease.
    */
   leaseUntil(): number;
-  /** Starts the transport and all features. */
-  start(): Promise<void>;
-  /** Stops all features, and rejects every pending request with `why`. */
+  readonly transportUse: Pick<TransportUse, 'stopped' | 'isStopping'>;
+  /** Starts the transport and all features. `abandoned` ends the wait for the transport. */
+  start(abandoned: AbortSignal): Promise<void>;
+  /**
+   * Stops all features, and rejects every pending request with `why`. The storage can be closed afterwards, even if the
+   * transport has failed to stop or is still stopping: see `transportUse` for that.
+   */
   stop(why: RaftError): Promise<void>;
   /** The timing options have changed. */
   retime(): void;
@@ -60,10 +66,10 @@ async function replayRecorded<C, R, Q, A>(
 
 function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
   const { driver, replica } = parts;
-  /** Only a transport that this node started may be stopped by it. */
-  let hasTransport = false;
+  const transportUse = new TransportUse(parts.options.transport);
   return {
     ...parts,
+    transportUse,
     leaseUntil() {
       driver.catchUp();
       return replica.leaseUntil;
@@ -72,11 +78,10 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
       driver.input(() => replica.retime(parts.options, driver.time()));
       parts.stickiness.update();
     },
-    async start() {
-      const { transport, clock, random, logger, electionTimeoutMinMs } = parts.options;
+    async start(abandoned) {
+      const { clock, random, logger, electionTimeoutMinMs } = parts.options;
       parts.bootstrapper.members.syncPeers();
-      hasTransport = true;
-      const listening = transport.start({
+      const context = {
         identity: parts.peerGate.stated,
         clock,
         random,
@@ -84,11 +89,8 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
         maxReconnectDelayMs: electionTimeoutMinMs / 4,
         maxCommandBytes: parts.options.maxLargeCommandBytes,
         ...routes(parts),
-      });
-      await listening.catch((error: unknown) => {
-        hasTransport = false;
-        throw RaftError.from(error, 'RAFT_TRANSPORT_UNAVAILABLE');
-      });
+      };
+      await transportUse.start(context, abandoned);
       parts.bootstrapper.start();
       if (parts.bootstrapper.restoredStart.report?.kind !== 'recovered') parts.peerGate.start();
       parts.disk.poll(clock.now());
@@ -115,13 +117,18 @@ function runtimeOf<C, R, Q, A>(parts: Parts<C, R, Q, A>): Runtime<C, R, Q, A> {
         parts.capabilities.stop(),
         parts.disk.stop(),
       ];
+      // Their errors are reported below, which may be too late for Node.
+      void Promise.allSettled(writes);
       parts.calls.rejectAll(why);
-      if (hasTransport) await parts.options.transport.stop();
-      await Promise.all([...writes, parts.applier.stop()]);
-      await parts.replayGuard?.stop();
-      await parts.sessions.written?.catch(() => {});
-      parts.calls.rejectAll(why);
-      parts.clock.end();
+      await endsInTime(() => transportUse.stop(), parts.options.clock);
+      await releaseAll([
+        () => parts.applier.stop(),
+        ...writes.map((write) => () => write),
+        () => parts.replayGuard?.stop(),
+        () => parts.sessions.written?.catch(() => {}),
+        () => parts.calls.rejectAll(why),
+        () => parts.clock.end(),
+      ]);
     },
   };
 }

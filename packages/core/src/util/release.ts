@@ -1,0 +1,43 @@
+import type { Clock } from '../contracts/clock.js';
+
+/**
+ * How long a stop waits for one call of the transport or the discovery before it releases the rest. A few such waits fit
+ * into the 10 s that supervisors commonly allow.
+ */
+export const releaseWithinMs = 2_000;
+
+/** Calls a method of a user's part, which may throw or return no promise, and ignores its failure. */
+export async function ignoringFailure(release: () => unknown): Promise<void> {
+  try {
+    await release();
+  } catch {
+    // The caller has a more important error, or nobody to report this one to.
+  }
+}
+
+/** Like `ignoringFailure`, but resolves with false if the call is still pending after `releaseWithinMs`. */
+export function endsInTime(release: () => unknown, clock: Clock): Promise<boolean> {
+  return new Promise((resolve) => {
+    const timer = clock.setTimer(() => resolve(false), releaseWithinMs);
+    void ignoringFailure(release).then(() => {
+      timer.cancel();
+      resolve(true);
+    });
+  });
+}
+
+/**
+ * Runs the steps of a stop in order, also after one has failed, and then throws the first error.
+ * @internal
+ */
+export async function releaseAll(steps: readonly (() => unknown)[]): Promise<void> {
+  const errors: unknown[] = [];
+  for (const step of steps) {
+    try {
+      await step();
+    } catch (error) {
+      errors.push(error);
+    }
+  }
+  if (errors.length > 0) throw errors[0];
+}
