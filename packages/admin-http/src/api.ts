@@ -151,8 +151,14 @@ async function serve(
 ): Promise<Response> {
   const { identities, options } = services;
   const role = route.path === '/metrics' && options.openMetrics === true ? null : route.role;
-  const perform = async (call: Call<never, never>): Promise<Response> =>
-    toResponse(route, request, await route.handle(call), services.bodies);
+  const perform = async (call: Call<never, never>): Promise<Response> => {
+    try {
+      return await toResponse(route, request, await route.handle(call), services.bodies);
+    } catch (error) {
+      // A caller that hangs up must not appear in the audit log as a bug.
+      throw request.signal.aborted && error === request.signal.reason ? RaftError.from(error, 'RAFT_TIMEOUT') : error;
+    }
+  };
   if (identities === undefined || role === null) return perform(await callOf(route, request, params, caller, services));
   const action = `${route.method} ${route.path}`;
   const credentials = credentialsOf(request.headers, caller);

@@ -4,7 +4,7 @@ import { createServer as createSecureServer, type ServerOptions } from 'node:htt
 import { type AddressInfo, isIP, type Socket } from 'node:net';
 import nodeTls from 'node:tls';
 import { boundedLogger, type Logger, RaftError, silentLogger, type TlsOptions, toLogger } from '@raft/core';
-import { ByteBudget } from '@raft/core/internal';
+import { ByteBudget, releaseAll } from '@raft/core/internal';
 import { nodeRequest, problemResponse, sendResponse } from '@raft/middleware';
 import { adminApi } from './api.js';
 import { ClientGateway } from './clients/gateway.js';
@@ -18,8 +18,8 @@ import type { AnyNode } from './node.js';
 import type { AdminServerOptions } from './options.js';
 import { reworded } from './reword.js';
 
-/** An HTTP server for the admin API of one node, and for the connections of `@raft/client`. */
-export interface AdminServer {
+/** An HTTP server for the admin API of one node, and for the connections of `@raft/client`. `await using` stops it. */
+export interface AdminServer extends AsyncDisposable {
   /** `http://host:port` and the prefix; known once it listens. */
   readonly url: string;
   /** Listens. Rejects with `RAFT_TRANSPORT_UNAVAILABLE` when it cannot. */
@@ -28,7 +28,7 @@ export interface AdminServer {
   accept?(socket: Socket): void;
   /**
    * Finishes pending requests and closes. After `timeoutMs` (default 5,000) it drops the remaining connections.
-   * Idempotent.
+   * Idempotent. It also closes the port of a start that is in progress.
    */
   stop(options?: { readonly timeoutMs?: number }): Promise<void>;
 }
@@ -72,6 +72,7 @@ class Server implements AdminServer {
   readonly #connections: Connections;
   readonly #server;
   readonly #logger: Logger;
+  #starting: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
   readonly #endTls: () => void;
   #unwatchCertificate: (() => void) | undefined;
@@ -143,6 +144,13 @@ class Server implements AdminServer {
   }
 
   start(): Promise<void> {
+    const listen = (): Promise<void> => this.#listen();
+    this.#starting = this.#stopping?.then(listen, listen) ?? listen();
+    this.#stopping = undefined;
+    return this.#starting;
+  }
+
+  #listen(): Promise<void> {
     const { host = '127.0.0.1', port = 8_080, tls } = this.#options;
     const prepared = this.#clients.prepare();
     return new Promise((resolve, reject) => {
@@ -174,11 +182,23 @@ class Server implements AdminServer {
     return this.#stopping;
   }
 
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.stop();
+  }
+
   async #close(timeoutMs: number): Promise<void> {
-    this.#endTls();
-    this.#unwatchCertificate?.();
-    this.#clients.close();
-    await this.#api.close();
+    // The port of a start in progress would open after this stop.
+    if (this.#starting !== undefined) await this.#starting.catch(() => {});
+    await releaseAll([
+      () => this.#clients.close(),
+      () => this.#api.close(),
+      () => this.#endTls(),
+      () => this.#unwatchCertificate?.(),
+      () => this.#closePort(timeoutMs),
+    ]);
+  }
+
+  async #closePort(timeoutMs: number): Promise<void> {
     if (!this.#server.listening) return;
     const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
     this.#server.closeIdleConnections();

@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { RaftNode, TlsSource } from '@raft/core';
+import { releaseAll } from '@raft/core/internal';
 import type { ResolvedConfig } from '../schema/config.js';
 
 /** The keys that a reload found changed. */
@@ -59,4 +60,9 @@ export interface Companion {
   adopt?(config: ResolvedConfig): void;
   /** @internal After a reload, gets all that was read, including the keys that are not live. Must not throw. */
   review?(wanted: ResolvedConfig): void;
+}
+
+/** Stops all of them, the last first, also after one has failed. Then it throws the first error. */
+export function stopCompanions(companions: readonly Companion[]): Promise<void> {
+  return releaseAll(companions.toReversed().map((companion) => () => companion.stop?.()));
 }

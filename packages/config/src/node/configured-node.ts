@@ -8,6 +8,7 @@ import {
   type RaftTuning,
   type StopOptions,
 } from '@raft/core';
+import { failStart, plainCopy, releaseAll, stoppedDuringStart } from '@raft/core/internal';
 import { withDerived } from '../derived.js';
 import { invalidConfig, type LoadedConfig, missingFile } from '../load.js';
 import { brokenIn, rulesFor } from '../rules/validate.js';
@@ -15,7 +16,7 @@ import { isLive } from '../schema/catalog.js';
 import type { ResolvedConfig } from '../schema/config.js';
 import type { Sections } from '../sources/sections.js';
 import { changedKeys, withValuesOf } from './changes.js';
-import type { Admission, Companion, MetricsPage, ReloadResult } from './companion.js';
+import { type Admission, type Companion, type MetricsPage, type ReloadResult, stopCompanions } from './companion.js';
 import { FileWatch } from './file-watch.js';
 import { areStartOnly, filedSecrets } from './filed-secrets.js';
 import type { Observation } from './observation.js';
@@ -51,6 +52,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   readonly configFiles: readonly string[];
   /** The values of the option `sections`, as read when the node was created. */
   readonly sections: Sections;
+  readonly #files: readonly string[];
   readonly #logger: Logger;
   readonly #hasRegistry: boolean;
   readonly #companions: readonly Companion[];
@@ -68,6 +70,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   /** Without the defaults that follow from other keys. */
   #config: ResolvedConfig;
   #starting: Promise<void> | undefined;
+  #companionsStarted: Promise<void> | undefined;
   #stopping: Promise<void> | undefined;
   #watch: FileWatch | undefined;
   /** True until the watch's call arrives in `reload`. It uses the public method, because applications may have wrapped that. */
@@ -78,7 +81,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
 
   constructor({ options, companions, observation, loaded, load }: Composition<C, R, Q, A>) {
     super(options);
-    this.configFiles = loaded.files;
+    this.configFiles = [...loaded.files];
+    this.#files = loaded.files;
     this.sections = loaded.sections ?? {};
     this.#logger = options.logger;
     this.#hasRegistry = options.discovery !== undefined;
@@ -93,9 +97,9 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     this.addHealthCheck(healthCheckName, () => this.#rejected.finding());
   }
 
-  /** The effective configuration. `describeConfig` formats it for display. */
+  /** A copy of the effective configuration. `describeConfig` formats it for display. */
   get config(): ResolvedConfig {
-    return withDerived(this.#config);
+    return plainCopy(withDerived(this.#config));
   }
 
   /** Authenticates requests to a port of your own. Undefined before the start, and without `admin_api.enable_auth`. */
@@ -181,7 +185,8 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
    */
   watchConfig({ intervalMs = pollIntervalMs }: { readonly intervalMs?: number } = {}): void {
     this.#watch?.stop();
-    this.#watch = new FileWatch(this.configFiles, intervalMs, () => {
+    if (this.#stopping !== undefined) return;
+    this.#watch = new FileWatch(this.#files, intervalMs, () => {
       this.#isWatchCalling = true;
       // The cause can lie in a file that is not watched, such as a token's that is still to come.
       this.reload()
@@ -239,7 +244,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
 
   async #reload(isAutomatic: boolean): Promise<ReloadResult> {
     const finding = this.#rejected.finding();
-    const digest = await digestOf(this.configFiles);
+    const digest = await digestOf(this.#files);
     let changes: Changes | undefined;
     try {
       changes = await this.#readChanges();
@@ -253,7 +258,7 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
       this.#rejected.isPending = changes === undefined ? !isHarmless : changes.applied.length > 0;
       if (this.#rejected.isPending && !isAutomatic) this.#watch?.repeat();
       // If the files were edited meanwhile, the error may belong to either text. The watch's next attempt logs it.
-      const isOutdated = isAutomatic && digest !== (await digestOf(this.configFiles));
+      const isOutdated = isAutomatic && digest !== (await digestOf(this.#files));
       if (!isOutdated) this.#rejected.reloadRejected(error, digest, isAutomatic);
       throw error;
     } finally {
@@ -297,11 +302,15 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
   async #startAll(): Promise<void> {
     if (this.#secretWatch === undefined) this.#watchSecrets(pollIntervalMs);
     try {
-      for (const companion of this.#companions) await companion.start?.(this);
+      this.#companionsStarted = this.#startCompanions();
+      await this.#companionsStarted;
+      if (this.#stopping !== undefined) throw stoppedDuringStart(this.nodeId);
       await super.start();
     } catch (error) {
+      this.#watch?.stop();
       this.#secretWatch?.stop();
-      await this.#stopCompanions();
+      await stopCompanions(this.#companions).catch(() => {});
+      failStart(this, error);
       throw error;
     }
     for (const companion of this.#companions) companion.started?.(this.#config);
@@ -309,17 +318,18 @@ export class ConfiguredNode<C = unknown, R = unknown, Q = unknown, A = unknown> 
     await this.#digest;
   }
 
+  async #startCompanions(): Promise<void> {
+    for (const companion of this.#companions) if (this.#stopping === undefined) await companion.start?.(this);
+  }
+
   async #stopAll(options: StopOptions | undefined): Promise<void> {
     this.#watch?.stop();
     this.#secretWatch?.stop();
-    try {
-      await super.stop(options);
-    } finally {
-      await this.#stopCompanions();
-    }
-  }
-
-  async #stopCompanions(): Promise<void> {
-    for (const companion of this.#companions.toReversed()) await companion.stop?.();
+    await releaseAll([
+      () => super.stop(options),
+      // A companion that is still starting would open its port after its stop.
+      () => this.#companionsStarted?.catch(() => {}),
+      () => stopCompanions(this.#companions),
+    ]);
   }
 }

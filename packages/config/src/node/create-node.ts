@@ -2,7 +2,7 @@ import { silentLogger, toLogger } from '@raft/core';
 import { type ConfigSource, type LoadOptions, readConfig } from '../load.js';
 import { openPeerPort } from '../rules/advice.js';
 import { brokenIn } from '../rules/validate.js';
-import type { Companion } from './companion.js';
+import { type Companion, stopCompanions } from './companion.js';
 import { ConfiguredNode } from './configured-node.js';
 import { clearingRestoreMarker, withOtherStoreCheck } from './given/other-store.js';
 import { UnusedSettings } from './given/unused-settings.js';
@@ -69,7 +69,7 @@ export async function createNode<C = unknown, R = unknown, Q = unknown, A = unkn
     const options = await nodeOptions(config, { ...fromCode, ...checked, logger }, companions);
     return new ConfiguredNode({ options, companions, observation, loaded, load });
   } catch (error) {
-    for (const companion of companions) await companion.stop?.();
+    await stopCompanions(companions).catch(() => {});
     throw error;
   }
 }
