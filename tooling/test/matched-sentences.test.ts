@@ -31,7 +31,7 @@ const peerAgreement = [
 ] as const;
 const notDeployed = [
   'node/src/machines/not-deployed.ts',
-  /a (?:command's type must be set|query's type must be get|watch has no field 'type')/,
+  /a (?:command's type must be set, cas|query's type must be get, range|watch has no field 'type')/,
 ] as const;
 const identityCases = [
   'testing/src/transport/cases/identity.ts',
@@ -104,8 +104,8 @@ const rows: readonly Row[] = [
   ['belongs to another cluster', 'core/src/memory/transport.ts', ...peerAgreement],
 
   // `joinCluster`.
-  ["a command's type must be set", 'kv/src/requests/command-checks.ts', ...notDeployed],
-  ["a query's type must be get", 'kv/src/requests/query-checks.ts', ...notDeployed],
+  ["a command's type must be set, cas", 'kv/src/requests/command-checks.ts', ...notDeployed],
+  ["a query's type must be get, range", 'kv/src/requests/query-checks.ts', ...notDeployed],
   ["<a watch> has no field '<type>'", 'kv/src/checks/fields.ts', ...notDeployed],
   ['raft recover -c FILE', operatorWords, 'node/src/member/advice.ts', ' -c FILE'],
 

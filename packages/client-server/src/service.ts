@@ -58,7 +58,7 @@ export class Service {
   cancel(id: number): void {
     const call = this.#open.get(id);
     this.#open.delete(id);
-    call?.abort.abort();
+    call?.abort.abort(new RaftError('RAFT_TIMEOUT', 'the client has stopped waiting for the call'));
     call?.chunks?.return(undefined).catch(() => {});
   }
 

@@ -28,9 +28,10 @@ class MethodCall extends Call<unknown> {
     return adminOperations[this.method].route.startsWith('POST');
   }
 
-  override errorFor(reason: unknown): unknown {
+  override errorFor(reason: unknown, isAbort: boolean): unknown {
     if (!this.isChange || this.sinceSentMs === null) return reason;
-    const error = RaftError.from(reason).toJSON();
+    // As for a write, the caller has stopped waiting, and nothing has failed.
+    const error = RaftError.from(reason, isAbort ? 'RAFT_TIMEOUT' : undefined).toJSON();
     const message = `${this.method} may still take effect, so check clusterInfo(): ${error.message}`;
     return RaftError.fromJSON({ ...error, message, retryable: false, indeterminate: true });
   }

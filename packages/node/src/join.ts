@@ -11,7 +11,14 @@ import { rejectInMemberThread } from './host/placement.js';
 import { checkJoinOptions, type JoinOptions, stopRules } from './join-options.js';
 import { type MachineSources, machineClients, type UntypedMachine, type WithMachines } from './machines/client.js';
 import { clusterAsker } from './machines/not-deployed.js';
-import { allOf, loadMachine, type MachineSource, mapMachines } from './machines/source.js';
+import {
+  allOf,
+  type LoadedMachine,
+  loadMachine,
+  type MachineSource,
+  type Machines,
+  mapMachines,
+} from './machines/source.js';
 import { type ClusterService, withService } from './service/api.js';
 import { remoteService } from './service/remote.js';
 
@@ -90,6 +97,20 @@ export async function joinCluster(given: JoinOptions): Promise<JoinedCluster | J
 async function join(options: ReturnType<typeof checkJoinOptions>): Promise<JoinedCluster | JoinedStateMachine> {
   const loaded = await untilLoaded(mapMachines(options, loadMachine), options, 'the state machines');
   const membership = await Membership.join(options, loaded);
+  try {
+    return await handleOf(membership, options, loaded);
+  } catch (error) {
+    // The caller gets no handle to stop the member with.
+    await membership.stop({ graceful: false }).catch(() => {});
+    throw error;
+  }
+}
+
+async function handleOf(
+  membership: Membership,
+  options: ReturnType<typeof checkJoinOptions>,
+  loaded: Machines<LoadedMachine>,
+): Promise<JoinedCluster | JoinedStateMachine> {
   const service = await remoteService(membership, options);
   const { client, renewer } = membership;
   // `stop` is often passed to `process.once`, which calls it with the name and number of a signal.

@@ -33,7 +33,7 @@ export async function startNode(options: StartOptions): Promise<StartedNode> {
   try {
     await member.current(signal);
   } catch (error) {
-    await node.stop({ graceful: false });
+    await node.stop({ graceful: false }).catch(() => {});
     throw error;
   }
   const ownListeners = node.listenerCount('node.failed') + 1;

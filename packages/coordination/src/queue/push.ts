@@ -154,7 +154,8 @@ export async function pushMany(
   } catch (cause) {
     if (pushed.length === 0) throw cause;
     const ids = pushed.map(({ id }) => id);
-    const { code, message, details, indeterminate } = RaftError.from(cause);
+    const fallback = call.signal?.aborted === true ? 'RAFT_TIMEOUT' : 'RAFT_INTERNAL';
+    const { code, message, details, indeterminate } = RaftError.from(cause, fallback);
     const text = `the first ${ids.length} of ${values.length} jobs were pushed, and then: ${message}`;
     throw new RaftError(code, text, {
       cause,

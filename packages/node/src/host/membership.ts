@@ -107,16 +107,18 @@ export class Membership {
     checkMachines(plan);
     const thread = await placeMember(options, loaded, { ...common, plan });
     this.#thread = thread;
-    await untilLoaded(thread.online(), options);
+    await untilLoaded(thread.online(), options, thread.name);
     if (this.#failure !== null) throw this.#failure;
     this.renewer = new ThreadRenewer(this.#thread);
-    const profile = await untilLoaded(Promise.race([profileFor(plan, thread), this.#ended]), options);
+    const profile = await untilLoaded(Promise.race([profileFor(plan, thread), this.#ended]), options, thread.name);
     if (profile === undefined) throw this.#failure;
     const { client, connected } = connectLocally(plan, profile, this.#thread, codec, logger);
     this.client = client;
     // The directory now holds another cluster, or a member with other options. No call could succeed again.
     client.observe({ onRejected: (error) => this.#threadEnded(error) });
-    return { promise: connected.then(() => untilLoaded(Promise.race([thread.prepare(), this.#ended]), options)) };
+    const prepared = (): Promise<void> =>
+      untilLoaded(Promise.race([thread.prepare(), this.#ended]), options, thread.name);
+    return { promise: connected.then(prepared) };
   }
 
   async #stop(options: StopOptions): Promise<void> {

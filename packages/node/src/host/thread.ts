@@ -70,6 +70,11 @@ export class Thread extends EventEmitter<Events> {
     if (!('dir' in plan)) this.#heartbeat.unref();
   }
 
+  /** What a message calls it. */
+  get name(): string {
+    return typeof this.#options.runs === 'string' ? 'its thread' : 'its member';
+  }
+
   send(message: ToThread, port?: MessagePort): void {
     if (this.#isStopping) return port?.close();
     const worker = this.#worker ?? this.#start();

@@ -66,12 +66,12 @@ export function machineClients(
 export function machineNode(node: MachineNode, name: string, loaded: LoadedMachine, ask?: AskCluster): MachineNode {
   const { commands, values } = codecsOf(codecOf(loaded));
   const callOf = (data: Packed): MachineCall => ({ type: 'machine', name, data });
-  const fail = async (error: unknown): Promise<never> => {
-    throw await explained(error, name, ask);
+  const fail = async (error: unknown, kind: 'command' | 'query' = 'command'): Promise<never> => {
+    throw await explained(error, kind, name, ask);
   };
   // Convert a query's error as a server would. A test cluster has no server between this client and its node.
   const failQuery = (options?: { readonly signal?: AbortSignal }) => (error: unknown) =>
-    fail(queryFailure(error, options?.signal));
+    fail(queryFailure(error, options?.signal), 'query');
   return {
     async apply(command, options) {
       sendHeldWrites();

@@ -33,15 +33,29 @@ export function clusterAsker(clusterInfo: (options: { readonly timeoutMs: number
 /**
  * A call for an unknown state machine reaches the map. Every release of the map rejects it with one of these messages.
  */
-const unknownToMap = /a (?:command's type must be set|query's type must be get|watch has no field 'type')/;
+const unknownToMap = /a (?:command's type must be set, cas|query's type must be get, range|watch has no field 'type')/;
+
+type CallKind = 'command' | 'query';
+
+/**
+ * The map's rejection is the result of a logged command, so it cannot get a code of its own. Its codes rule out the
+ * errors of a state machine that uses the same words: only `validate` gives a command `RAFT_INVALID_COMMAND`, and what a
+ * query throws is `RAFT_COMMAND_REJECTED`.
+ */
+function hasReachedMap({ code, message, details }: RaftError, kind: CallKind): boolean {
+  if (kind === 'query') return code === 'RAFT_INVALID_COMMAND' && unknownToMap.test(message);
+  const reason: { readonly code?: unknown; readonly problem?: unknown } = Object(details.reason);
+  const isInvalid = code === 'RAFT_COMMAND_REJECTED' && reason.code === 'INVALID_COMMAND';
+  return isInvalid && typeof reason.problem === 'string' && unknownToMap.test(reason.problem);
+}
 
 /**
  * Turns the rejection of a call for an undeployed state machine into an error that names the members to upgrade. Any
  * other error is returned unchanged.
  */
-export async function explained(error: unknown, name: string, ask?: AskCluster): Promise<unknown> {
+export async function explained(error: unknown, kind: CallKind, name: string, ask?: AskCluster): Promise<unknown> {
   if (!(error instanceof RaftError)) return error;
-  const isUnknown = unknownToMap.test(error.message);
+  const isUnknown = hasReachedMap(error, kind);
   if (!isUnknown && Object(error.details.reason).code !== notDeployed) return error;
   const cluster = await ask?.();
   const machine = cluster?.machines?.find((one) => one.name === name);

@@ -1,6 +1,8 @@
 /** The one way to assemble a member: for `joinCluster`, `startNode`, `raft start`, `raft dev` and `createGuardedNode`. */
+
 import { type ConfigSource, type CreateNodeOptions, createNode } from '@raft/config';
-import { toLogger } from '@raft/core';
+import { type RaftNode, toLogger } from '@raft/core';
+import { failStart } from '@raft/core/internal';
 import { DirectoryGuard } from '../directory/guard.js';
 import type { GuardedNode } from './guarded.js';
 import { checkParentLimit } from './parent-limit.js';
@@ -30,16 +32,26 @@ export async function createMember<C = unknown, R = unknown, Q = unknown, A = un
       // A closed or full pipe must not stop the member.
     }
   }
-  const guard = new DirectoryGuard(node, settings, warn);
-  if (guard.profile.module !== null) node.machineCode.declare(guard.profile.module);
-  async function start(): Promise<void> {
-    try {
+  const guard = await orFail(node, () => {
+    const made = new DirectoryGuard(node, settings, warn);
+    if (made.profile.module !== null) node.machineCode.declare(made.profile.module);
+    return made;
+  });
+  const start = (): Promise<void> =>
+    orFail(node, () => {
       checkParentLimit(options.stateMachine, warn);
-      await guard.start();
-    } catch (error) {
-      await node.stop({ graceful: false });
-      throw error;
-    }
-  }
+      return guard.start();
+    });
   return { node, guard, warn, start };
+}
+
+/** Runs a step of a start. If it fails, so does the node, and no error of the stop hides the reason. */
+export async function orFail<T>(node: Pick<RaftNode, 'failure' | 'stop'>, step: () => T | Promise<T>): Promise<T> {
+  try {
+    return await step();
+  } catch (error) {
+    failStart(node, error);
+    await node.stop({ graceful: false }).catch(() => {});
+    throw error;
+  }
 }

@@ -4,7 +4,7 @@ import type { Profile } from '../directory/profile.js';
 import { createMachine } from '../machines/code.js';
 import { MapWithMachines } from '../machines/map-with-machines.js';
 import type { LoadedMachine, Machines } from '../machines/source.js';
-import { createMember } from './create.js';
+import { createMember, orFail } from './create.js';
 import { type MemberSettings, presetsOf, sourcesOf } from './sources.js';
 import { untilCurrent } from './until-current.js';
 
@@ -43,7 +43,7 @@ export async function startMember(
   const presets = parts.storage || parts.transport ? await presetsOf(settings) : {};
   const options = { presets, ...others, ...machine, ...founding };
   const { node, guard, warn, start } = await createMember(sources, options, settings);
-  beforeStart(node);
+  await orFail(node, () => beforeStart(node));
   await start();
   const record = (): void => guard.record(Object.keys(combined?.versions ?? {}));
   async function current(signal: AbortSignal | undefined, reword = (advice: string) => advice): Promise<void> {

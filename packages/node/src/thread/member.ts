@@ -125,8 +125,8 @@ export class Member implements OwnMember {
     if (options.graceful !== false && performance.now() < this.#takeOverBy) await this.#takeOverToLeave(options);
     this.#stopping.abort();
     await this.#startEnded();
-    await this.#yielding;
-    await this.#preloaded;
+    // Their callers report their errors, which must not keep the node from stopping.
+    await Promise.allSettled([this.#yielding, this.#preloaded]);
     const node = this.#node;
     if (node?.state === 'running' && options.graceful !== false && (await this.#server?.findSuccessor())) {
       node.stayMember();

@@ -28,6 +28,22 @@ const bankWithBonus = defineStateMachine({
 });
 
 describe('in a test cluster', () => {
+  it.each([
+    "a command's type must be set",
+    "a command's type must be set, cas or delete",
+    "a query's type must be get, range or count",
+    "a watch has no field 'type'",
+  ])('a rejection with the words of the map is not taken for a missing deploy: %s', async (message) => {
+    const reject = (): never => {
+      throw new Error(message);
+    };
+    const strict = defineStateMachine({ initial: {}, commands: { reject }, queries: { reject } });
+    await using cluster = await createTestCluster({ machines: { strict } });
+    const rejection = { code: 'RAFT_COMMAND_REJECTED', message };
+    await expect(cluster.machines.strict.apply('reject')).rejects.toMatchObject(rejection);
+    await expect(cluster.machines.strict.read('reject')).rejects.toMatchObject(rejection);
+  });
+
   it('commands of state machines keep value types, report rejections, and stay in order with map writes', async () => {
     await using cluster = await createTestCluster({ machines: { bank, other: bankWithBonus } });
     const { kv, machines } = cluster;
