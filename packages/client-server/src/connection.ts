@@ -10,6 +10,7 @@ import { IncomingFrame } from './incoming-frame.js';
 import { Outbox } from './outbox.js';
 import { Responses, smallLength } from './responses.js';
 import { Service } from './service.js';
+import { countUnsentWrites } from './unsent-writes.js';
 import { Watches } from './watches.js';
 
 /** The most pending calls per connection. It exceeds the client's windows, which do not count abandoned attempts. */
@@ -212,6 +213,8 @@ export class Connection {
     for (const batch of batches) {
       if (this.#admit(batch.id, batch.count, hasRoom ? batch.bytesEach : 0)) {
         (batch.options.urgent ? urgent : others).push(batch);
+      } else {
+        this.#host.node.countFailedCalls({ reason: 'RAFT_OVERLOADED', commands: batch.count });
       }
     }
     if (urgent.length > 0) this.#applyAll(urgent);
@@ -254,6 +257,7 @@ export class Connection {
         return this.#send(() => text);
       }
       case 'ping':
+        countUnsentWrites(this.#host.node, message[1]);
         return this.sendStatus();
       default:
         return;

@@ -79,3 +79,16 @@ it.each([
   using _ = vi.spyOn(node, 'state', 'get').mockReturnValue(state);
   expect(() => accept()).toThrow(expect.objectContaining({ code }));
 });
+
+it.each([
+  [{ RAFT_OVERLOADED: 3, RAFT_OWN_LABEL: 1 }, [{ reason: 'RAFT_OVERLOADED', commands: 3 }]],
+  [{ RAFT_OVERLOADED: -1, RAFT_TIMEOUT: '1', RAFT_ELECTION_TIMEOUT: 0.5, aborted: 1e300 }, []],
+  [null, []],
+])('of the unsent writes %j in a ping, the node counts %j', (unsent, counted) => {
+  using count = vi.spyOn(node, 'countFailedCalls');
+  const { connection, messages } = accept();
+  connection.receive(JSON.stringify([['ping', unsent]]));
+  expect(count.mock.calls.flat()).toEqual(counted);
+  expect(messages).toEqual([]);
+  connection.ended();
+});

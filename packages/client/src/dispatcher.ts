@@ -9,6 +9,7 @@ import { type Call, PendingCalls } from './pending.js';
 import { ReadCall, Reads } from './reads.js';
 import { Router, type RouterListener } from './router.js';
 import { Service } from './service.js';
+import { UnsentWrites } from './unsent-writes.js';
 import { Watches } from './watches.js';
 import { WriteCall } from './write-call.js';
 import { Writes } from './writes.js';
@@ -21,6 +22,7 @@ export class Dispatcher implements RequestChannel, RouterListener {
   readonly #writes = new Writes(this);
   /** Urgent writes overtake other writes, so they need their own session. */
   readonly #urgentWrites = new Writes(this);
+  readonly #unsent = new UnsentWrites(() => this.router.link);
   readonly reads = new Reads(this);
   readonly watches = new Watches(this);
   readonly service: Service = new Service(this);
@@ -40,6 +42,9 @@ export class Dispatcher implements RequestChannel, RouterListener {
     dial: Dial,
   ) {
     this.pending = new PendingCalls(settings, this.keepAlive, (call) => this.#late(call));
+    this.pending.onFailed = (call, error) => {
+      if (call instanceof WriteCall && !call.wasSent) this.#unsent.failed(error);
+    };
     this.router = new Router(settings, dial, this);
   }
 
@@ -72,6 +77,7 @@ export class Dispatcher implements RequestChannel, RouterListener {
     this.router.close();
     this.watches.close(reason);
     this.pending.rejectAll(reason);
+    this.#unsent.close();
     this.service.rewind();
     this.keepAlive.close();
     this.onClosed?.();
@@ -90,6 +96,7 @@ export class Dispatcher implements RequestChannel, RouterListener {
     const { link } = this.router;
     if (link !== null) for (const writes of [this.#writes, this.#urgentWrites]) writes.status(link, status);
     this.wake();
+    this.#unsent.reportSoon();
     this.service.received(status);
     this.onProgress?.(false);
     this.onStatus?.();

@@ -77,6 +77,8 @@ export class PendingCalls {
   readonly #check = new Deadline();
   /** Called when the last call has settled. */
   onIdle: (() => void) | undefined;
+  /** Called when a call is rejected, or finds no room. */
+  onFailed: ((call: Call, error: unknown) => void) | undefined;
   readonly #limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>;
   readonly #keepAlive: KeepAlive;
   /** Builds the error for a call that has missed its deadline. */
@@ -122,6 +124,7 @@ export class PendingCalls {
     if (call.isSettled) return;
     const error = call.errorFor(reason, isAbort);
     this.#settle(call, false);
+    this.onFailed?.(call, error);
     call.reject(error);
   }
 
@@ -136,7 +139,9 @@ export class PendingCalls {
     if (!isFull && (this.#bytes + call.bytes <= maxPendingBytes || this.#calls.size === 0 || call.isUrgent)) return;
     const limit = isFull ? `maxPendingCalls (${maxPendingCalls})` : `maxPendingBytes (${maxPendingBytes})`;
     const message = `the client has reached ${limit}; nothing happened, try again when earlier calls have settled`;
-    throw new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
+    const error = new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
+    this.onFailed?.(call, error);
+    throw error;
   }
 
   #settle(call: Call, isResolved: boolean): boolean {

@@ -15,6 +15,8 @@ export class WriteCall extends Call<ApplyResult<unknown>> {
   position = 0;
   /** An attempt awaits its response. */
   isInFlight = false;
+  /** At least one attempt was made. */
+  wasSent = false;
   /** See `SessionCommand.inOrder`. Only a retry can be overtaken by a later command. */
   inOrder = false;
   /** The caller's own restrictions, whose errors are not retried. */

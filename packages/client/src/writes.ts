@@ -112,6 +112,7 @@ export class Writes {
   #begin(call: WriteCall): number {
     const id = this.#channel.nextId();
     call.isInFlight = true;
+    call.wasSent = true;
     this.#queue.dropFirst();
     this.#inFlight.set(id, call);
     this.#bytesInFlight += call.bytes;

@@ -10,6 +10,8 @@ export class ScriptedNode {
   url = '';
   status = {};
   pings = 0;
+  /** The counts of unsent writes that pings have carried. */
+  readonly unsent: unknown[] = [];
   answersPings = true;
 
   static async start(status = {}): Promise<ScriptedNode> {
@@ -22,6 +24,7 @@ export class ScriptedNode {
       ws.send(JSON.stringify([['status', node.status]]));
       ws.on('message', (data) => {
         const frame = JSON.parse(String(data));
+        if (frame[0][0] === 'ping' && frame[0].length > 1) node.unsent.push(frame[0][1]);
         if (frame[0][0] !== 'ping') node.frames.push(frame);
         else if (++node.pings && node.answersPings) ws.send(JSON.stringify([['status', node.status]]));
       });

@@ -54,7 +54,8 @@ export type ClientMessage =
   | readonly [type: 'cancel', id: number]
   /** Requests the applied index. The response precedes those to all later messages. */
   | readonly [type: 'index', id: number]
-  | readonly [type: 'ping'];
+  /** `unsent` counts, by error code, the writes that have failed in the client without an attempt since its last report. */
+  | readonly [type: 'ping', unsent?: Readonly<Record<string, number>>];
 
 export type NodeMessage =
   | readonly [type: 'return', id: number, value: unknown]
