@@ -1,7 +1,7 @@
 import { open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import type { AdminClient } from '@raft/admin-http';
+import type { AdminClient, ClusterView } from '@raft/admin-http';
 import { RaftError } from '@raft/core';
 import type { Command } from 'commander';
 import { checkAcceptsWrites } from '../dry-run.js';
@@ -9,7 +9,10 @@ import { ExitCode } from '../exit-codes.js';
 import { checkWritable } from '../files.js';
 import { Invocation } from '../invocation.js';
 import type { CheckResult } from '../output/printer.js';
+import { nullIfForbidden } from '../recipe-names.js';
+import { linkNotes, linkResults, loopExplanation, slowResponseMs } from '../round-trips.js';
 import type { Shell } from '../shell.js';
+import { viewFrom } from '../survey.js';
 
 function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
@@ -35,8 +38,6 @@ async function liveness(client: AdminClient): Promise<Response> {
 
 /** A slower disk limits a cluster to fewer than a hundred sequential writes per second. */
 const slowSyncMs = 10;
-/** A response must fit within the default heartbeat interval of 150 ms. */
-const slowResponseMs = 100;
 const largeSkewMs = 1_000;
 
 const clients = 16;
@@ -48,6 +49,37 @@ const slowWriteMs = 500;
 
 const report = ({ print }: Invocation, results: readonly CheckResult[]): ExitCode =>
   print.checks(results) ? ExitCode.healthy : ExitCode.degraded;
+
+async function responseOf(id: string, client: AdminClient, view: ClusterView | null): Promise<CheckResult> {
+  const times = await timed(10, () => liveness(client)).catch(() => null);
+  if (times === null) return { pass: false, text: `${id} does not respond at ${client.url}` };
+  const ms = median(times);
+  const text = `${id} responds in ${ms.toFixed(1)} ms (up to ${slowResponseMs} is good)`;
+  const explanation = loopExplanation(ms, view?.members.filter((member) => member.id === id) ?? []);
+  return { pass: ms <= slowResponseMs, text: explanation === undefined ? text : `${text}; ${explanation}` };
+}
+
+/** First the admin APIs, as this machine reaches them, and then the links between the members. */
+async function networkResults(invocation: Invocation): Promise<CheckResult[]> {
+  const { status, client } = await invocation.anyNode();
+  const view = await viewFrom(client).catch(nullIfForbidden);
+  const links = view === null ? [] : linkResults(view);
+  const responses = status.cluster.nodes.map(async ({ id, adminUrl }): Promise<CheckResult | null> => {
+    if (adminUrl === null) {
+      if (id === status.node.nodeId) return responseOf(id, client, view);
+      const isChecked = links.some(({ between }) => between.includes(id));
+      return isChecked ? null : { pass: false, text: `${id}: its URL is not known` };
+    }
+    if ((await invocation.statusOf({ id, adminUrl })) === null) {
+      return { pass: false, text: `${id} does not respond at ${adminUrl}` };
+    }
+    return responseOf(id, await invocation.client(adminUrl), view);
+  });
+  const results = (await Promise.all(responses)).filter((result) => result !== null);
+  const ids = (view?.members ?? status.cluster.nodes).map(({ id }) => id);
+  for (const note of linkNotes(links, ids)) invocation.io.noteLine(note);
+  return [...results, ...links];
+}
 
 /** Commands that test the environment, and print PASS or FAIL for each check. */
 export function addCheckCommands(program: Command, { io, act }: Shell): void {
@@ -80,26 +112,11 @@ export function addCheckCommands(program: Command, { io, act }: Shell): void {
     );
   check
     .command('network')
-    .description('measure the response time of each member')
+    .description('measure the response time of each member, and the round trips between them')
     .action(
       act(async (_, command: Command) => {
         const invocation = Invocation.of(command, io);
-        const { status } = await invocation.anyNode();
-        const results = status.cluster.nodes.map(async ({ id, adminUrl }) => {
-          if (adminUrl === null) return { pass: false, text: `${id}: its URL is not known` };
-          if ((await invocation.statusOf({ id, adminUrl })) === null) {
-            return { pass: false, text: `${id} does not respond at ${adminUrl}` };
-          }
-          const client = await invocation.client(adminUrl);
-          const times = await timed(10, () => liveness(client)).catch(() => null);
-          if (times === null) return { pass: false, text: `${id} does not respond at ${adminUrl}` };
-          const ms = median(times);
-          return {
-            pass: ms <= slowResponseMs,
-            text: `${id} responds in ${ms.toFixed(1)} ms (up to ${slowResponseMs} is good)`,
-          };
-        });
-        return report(invocation, await Promise.all(results));
+        return report(invocation, await networkResults(invocation));
       }),
     );
   check

@@ -2,6 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Held as Lock } from '@raft/coordination';
 import { RaftError } from '@raft/core';
 import { invalidArgument } from '@raft/core/internal';
+import { recipePrefix } from '@raft/kv/internal';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { wholeMilliseconds } from '../arguments.js';
 import { ExitCode } from '../exit-codes.js';
@@ -20,6 +21,7 @@ interface LockFlags {
 type Held = Pick<Lock, 'signal' | 'token' | 'release'>;
 
 const noteAfterMs = 1_000;
+const holderTimeoutMs = 2_000;
 
 function ttlOf(text: string): number {
   const ms = wholeMilliseconds(text);
@@ -29,7 +31,20 @@ function ttlOf(text: string): number {
 
 const waitOf = (text: string): number => (/^0+(\.0+)?(ms|s|m|h)?$/.test(text) ? 0 : wholeMilliseconds(text));
 
-async function acquire({ kv, call, invocation: { io } }: MapUse, name: string, flags: LockFlags): Promise<Held> {
+/** A clause that names the holder, or nothing if that cannot be read soon: the wait may have ended for lack of a leader. */
+async function holderClause({ kv, call }: MapUse, name: string): Promise<string> {
+  const first = kv.range({ prefix: recipePrefix('lock', name), limit: 1 }, { ...call, timeoutMs: holderTimeoutMs });
+  const holder = (await first.catch(() => null))?.entries[0];
+  if (holder === undefined) return '';
+  // Anyone may write under the prefix, so no shape is assumed.
+  const { value = null } = Object(holder.value);
+  const who = (typeof value === 'string' ? value : JSON.stringify(value)).slice(0, 200);
+  return `; its holder is ${who}, with the key ${kv.prefix}${holder.key} (docs/guides/operations.md#a-lock-is-stuck)`;
+}
+
+async function acquire(use: MapUse, name: string, flags: LockFlags): Promise<Held> {
+  const { kv, call } = use;
+  const { io } = use.invocation;
   // Loaded on demand, so that other commands start sooner.
   const { lock, tryLock } = await import('@raft/coordination');
   const timer = setTimeout(() => io.noteLine(`waiting for the lock '${name}'`), noteAfterMs);
@@ -37,7 +52,8 @@ async function acquire({ kv, call, invocation: { io } }: MapUse, name: string, f
     if (flags.wait === 0) {
       const held = await tryLock(kv, name, { ...call, ttlMs: flags.ttl });
       if (held !== null) return held;
-      throw new RaftError('RAFT_COMMAND_REJECTED', `the lock '${name}' was not acquired: somebody else has it`);
+      const message = `the lock '${name}' was not acquired: somebody else has it${await holderClause(use, name)}`;
+      throw new RaftError('RAFT_COMMAND_REJECTED', message);
     }
     return await lock(kv, name, {
       ...call,
@@ -45,8 +61,13 @@ async function acquire({ kv, call, invocation: { io } }: MapUse, name: string, f
       ...(flags.wait !== undefined && { timeoutMs: flags.wait }),
     });
   } catch (cause) {
-    if (!call.signal.aborted) throw cause;
-    throw new RaftError('RAFT_STOPPED', `interrupted while waiting for the lock '${name}'`, { cause });
+    if (call.signal.aborted) {
+      throw new RaftError('RAFT_STOPPED', `interrupted while waiting for the lock '${name}'`, { cause });
+    }
+    const error = RaftError.from(cause).toJSON();
+    if (error.code !== 'RAFT_TIMEOUT') throw cause;
+    clearTimeout(timer);
+    throw RaftError.fromJSON({ ...error, message: `${error.message}${await holderClause(use, name)}` });
   } finally {
     clearTimeout(timer);
   }

@@ -11,6 +11,12 @@ import type { Shell } from '../shell.js';
 import { type MemberRow, type Survey, survey, viewFrom } from '../survey.js';
 import { repeated } from '../watch.js';
 
+/** The entries that a member has not stored, or the committed ones that it has not applied. The two overlap. */
+function lagOf({ lag, own }: MemberRow): number | null {
+  const unapplied = own === null ? 0 : own.stats.commitIndex - own.stats.lastApplied;
+  return unapplied > 0 ? Math.max(lag ?? 0, unapplied) : lag;
+}
+
 const memberView = {
   columns: {
     id: ({ id }: MemberRow) => id,
@@ -19,7 +25,7 @@ const memberView = {
     term: ({ own }: MemberRow) => own?.stats.term,
     commit: ({ own }: MemberRow) => own?.stats.commitIndex,
     applied: ({ own }: MemberRow) => own?.stats.lastApplied,
-    lag: ({ lag }: MemberRow) => lag,
+    lag: lagOf,
   },
   wide: {
     address: ({ address, port }: MemberRow) => `${address}:${port}`,
