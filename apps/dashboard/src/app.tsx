@@ -3,6 +3,7 @@ import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { type Access, get, hasToken, messageOf, Rejection, setToken } from './api.js';
 import { ConsoleContext, type Session } from './context.js';
+import { Locks } from './data/coordination.js';
 import { DataPage, MapPage } from './data/page.js';
 import { Headline } from './headline.js';
 import { QueuePage } from './jobs/queue.js';
@@ -87,7 +88,7 @@ interface ConsoleProps {
 
 function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
   const [asked = '', ...rest] = useRoute();
-  const isShown = !access.isUser || ['data', 'queues', 'schedules'].includes(asked);
+  const isShown = !access.isUser || ['data', 'locks', 'queues', 'schedules'].includes(asked);
   const [page, part = '', detail = '', namespace = ''] = isShown ? [asked, ...rest] : (['data'] as const);
   const [notice, setNotice] = useState<{ readonly text: string } | null>(null);
   const polled = usePoll(() => viewFor(access), 750, '', notice);
@@ -114,6 +115,7 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
   const pages = new Map([
     ['members', <MemberPage key={part} id={part} />],
     ['data', ofMap(<DataPage key="data" prefix={part} opened={detail} />)],
+    ['locks', ofMap(<Locks key="locks" />)],
     [
       'queues',
       ofMap(
@@ -136,6 +138,7 @@ function Console({ access, onRejected, onSignOut }: ConsoleProps): VNode {
         <nav aria-label="Pages">
           {cluster && link('', 'Overview')}
           {hasMap && link('data', 'Data')}
+          {hasMap && link('locks', 'Locks')}
           {hasMap && link('queues', 'Queues')}
           {hasMap && link('schedules', 'Schedules')}
           {cluster && link('runbook', 'Runbook')}

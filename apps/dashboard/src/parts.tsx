@@ -1,6 +1,7 @@
 import type { ClusterView, MemberView } from '@raft/admin-http';
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { ownFindingsOf } from './member/measures.js';
 
 export type Tone = 'good' | 'warn' | 'bad' | 'plain';
 
@@ -24,10 +25,11 @@ export function Badge({ tone, children }: Parent & { readonly tone: Tone }): VNo
   return <span class={`badge ${tone}`}>{children}</span>;
 }
 
-/** Green only for a member that can serve: running is not enough. */
-export function toneOf({ state, isAvailable }: MemberView, { hasQuorum }: ClusterView): Tone {
+/** Green only for a member that can serve and has no finding: running is not enough. */
+export function toneOf(member: MemberView, { hasQuorum }: ClusterView): Tone {
+  const { state, isAvailable } = member;
   if (state === 'unreachable') return 'bad';
-  return state === 'up' && isAvailable && hasQuorum ? 'good' : 'warn';
+  return state === 'up' && isAvailable && hasQuorum && ownFindingsOf(member).length === 0 ? 'good' : 'warn';
 }
 
 interface TableProps {

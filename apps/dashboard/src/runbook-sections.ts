@@ -39,8 +39,31 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
       title: 'Frequent elections',
       steps: [
         'Compare loop delay and sync time in the table of members. A pause of a second causes an election.',
-        "`raft check network` measures the members' response times.",
+        '`raft check network` shows the round trips between the members.',
         'If the delays cannot be removed, raise `raft.election_timeout_min` and `raft.election_timeout_max`.',
+      ],
+    },
+    'writes-are-slow': {
+      title: 'Writes are slow',
+      steps: [
+        'Run `raft health`, then `raft check network`. They name the member and the cause.',
+        'For `storage`, give that member a faster disk. For a slow round trip, repair that link.',
+        'If a command or query is named, make it faster or split it. If it does not return, restart that member.',
+        'Otherwise, for `overload`, send fewer calls. For `event-loop` alone, give the process more CPU time.',
+      ],
+    },
+    'snapshots-fail': {
+      title: 'Snapshots fail',
+      steps: [
+        'The check `snapshots` has the error, usually from a full disk or the state machine. Remove its cause.',
+        'Run `raft snapshot` against the node. The log grows until a snapshot succeeds.',
+      ],
+    },
+    'a-lock-is-stuck': {
+      title: 'A lock is stuck',
+      steps: [
+        "The page Locks names the holder's process. Stop that process: the lock then ends within its TTL.",
+        "If you cannot, choose Release. The holder's work may still be running.",
       ],
     },
     'disk-full': {
@@ -63,6 +86,21 @@ export const sections: ReadonlyMap<string, { readonly title: string; readonly st
         'Make a backup, then delete keys. Reads and deletes go on, and writes resume as soon as there is room.',
         'Or give every member more heap, and restart one at a time. The default quota is a quarter of the smallest heap.',
         '`raft kv limits` shows the size and the quota, and changes a quota that was set for the cluster.',
+      ],
+    },
+    'a-certificate-expires': {
+      title: 'A certificate expires',
+      steps: [
+        "The check `certificates` on the member's page names the certificate or its authority.",
+        'Renew it, as with `raft certs renew`. The node loads the new files without a restart.',
+        "If the files are new already, the node's log says why it has rejected them.",
+      ],
+    },
+    'a-change-is-rejected': {
+      title: 'A change is rejected',
+      steps: [
+        "The node's log has the reason. A token that the edit removes is still valid.",
+        'Correct the edit, and run `raft config reload` on that node.',
       ],
     },
     'writes-are-not-synced': {

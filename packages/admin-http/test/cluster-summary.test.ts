@@ -100,7 +100,7 @@ describe('a missing member', () => {
       'has never responded',
       (c) => [c.silence('c'), Object.assign(c.info('a', 'c'), { status: 'inactive', matchIndex: 0 })],
       'c has been unreachable: no response within a second',
-      'start it',
+      'may only be slow: run raft check network',
     ],
     [
       'is older',
@@ -120,6 +120,22 @@ describe('a missing member', () => {
     expect(cluster.view().problems).toEqual([
       { message: expect.stringContaining(message), nextStep: expect.stringContaining(nextStep), runbook: memberDown },
     ]);
+  });
+
+  it('is not dated from the last time that somebody asked', () => {
+    const cluster = reportsOf();
+    for (const id of 'ac') cluster.silence(id);
+    Object.assign(cluster.answers.get('c'), { report: cluster.reports.c, ageMs: 20_000 });
+    expect(messagesOf(cluster)).toContainEqual(expect.stringMatching(/^c has been unreachable for at most 20 s/));
+  });
+
+  it('does not hide that the leader applies no entries', () => {
+    const cluster = reportsOf();
+    cluster.kill('c');
+    cluster.info('a', 'c').lag = 500;
+    Object.assign(cluster.reports.a.stats, { commitIndex: 9, lastApplied: 3 });
+    cluster.check('a', 'replication-lag');
+    expect(cluster.view().problems[1]).toMatchObject({ runbook: 'writes-are-slow' });
   });
 
   it('is not listed again as a broken link or as lag', () => {
@@ -160,13 +176,27 @@ describe('a missing member', () => {
 
 describe('a finding', () => {
   it.each([
+    ['storage', 'degraded', ['on a and c, storage: 350 ms (as a reports it)']],
+    ['storage', 'unhealthy', ['on a, storage: 350 ms', 'on c, storage: 360 ms']],
+    ['certificates', 'degraded', ['on a, certificates: 350 ms', 'on c, certificates: 360 ms']],
+  ])('of %s that is %s with other words on two members is listed as %j', (name, level, messages) => {
+    const cluster = reportsOf();
+    cluster.check('a', name, level, '350 ms');
+    cluster.check('c', name, level, '360 ms');
+    expect(messagesOf(cluster)).toEqual(messages);
+  });
+
+  it.each([
     ['disk-space', 'disk-full'],
     ['quota', 'the-map-is-full'],
     ['state-hashes', 'members-differ'],
     ['storage', 'slow-disk'],
-    ['event-loop', 'frequent-elections'],
+    ['event-loop', 'writes-are-slow'],
     ['certificates', 'a-certificate-expires'],
     ['config-reload', 'a-change-is-rejected'],
+    ['state-machine', 'writes-are-slow'],
+    ['overload', 'writes-are-slow'],
+    ['snapshots', 'snapshots-fail'],
     ['raft-node', null],
     ['own-check', null],
   ])('of the check %s has the runbook %s', (name, runbook) => {

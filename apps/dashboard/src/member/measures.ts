@@ -1,7 +1,45 @@
 import type { MemberView } from '@raft/admin-http';
 import { bytes, counted, duration, number, unknown } from '../format.js';
 
-export function lagOf({ lag, lagMs, role }: MemberView): string {
+type Check = MemberView['checks'][number];
+
+/** These checks fail on a member that is well when another one is down. */
+const checksOfOthers = ['quorum', 'raft-node', 'transport'];
+
+/** The check that judges each figure. */
+const checkOfFigure: Readonly<Record<string, string>> = {
+  Lag: 'replication-lag',
+  Snapshot: 'snapshots',
+  'Disk free': 'disk-space',
+  'State size': 'quota',
+  'Sync p99': 'storage',
+  'Loop p99': 'event-loop',
+};
+
+function unappliedOf({ state, report }: MemberView): number {
+  return state === 'up' && report !== null ? Math.max(0, report.stats.commitIndex - report.stats.lastApplied) : 0;
+}
+
+/** The failed checks that are about the member itself, the worst first. */
+export function ownFindingsOf(member: MemberView): readonly Check[] {
+  // A leader's `replication-lag` also fails for the lag of its followers.
+  const isOwn = (name: string): boolean =>
+    name === 'replication-lag' ? unappliedOf(member) > 0 : !checksOfOthers.includes(name);
+  return member.checks.filter(({ name, level }) => level !== 'healthy' && isOwn(name));
+}
+
+export function findingOn(member: MemberView, figure: string): Check | undefined {
+  return ownFindingsOf(member).find(({ name }) => name === checkOfFigure[figure]);
+}
+
+export function lagOf(member: MemberView): string {
+  const missing = missingOf(member);
+  const unapplied = unappliedOf(member);
+  if (unapplied === 0) return missing;
+  return `${missing === 'none' ? '' : `${missing}; `}${number(unapplied)} not applied`;
+}
+
+function missingOf({ lag, lagMs, role }: MemberView): string {
   if (role === 'leader') return 'none';
   if (lag === null) return 'unknown';
   const entries = counted(lag, 'entry', 'entries');

@@ -5,6 +5,7 @@ import { memberActions } from '../actions/catalog.js';
 import { useConsole } from '../context.js';
 import { bytes, consoleUrl, duration, memberLink, number, unknown } from '../format.js';
 import { Badge, Card, Figures, Prose, Table, toneOf } from '../parts.js';
+import { Figure } from './figure.js';
 import { LogTail } from './log-tail.js';
 import { contactOf, lagOf, reportedBy, versionsOf } from './measures.js';
 
@@ -29,10 +30,14 @@ export function MemberPage({ id }: { readonly id: string }): VNode {
     State: <Badge tone={toneOf(member, view)}>{isStale ? `was ${state}` : state}</Badge>,
     Role: member.role ?? 'unknown',
     Suffrage: member.waitsForVacancy ? 'learner, waiting at the limit of voters' : member.suffrage,
-    Lag: lagOf(member),
+    Lag: <Figure member={member} name="Lag" value={lagOf(member)} />,
     'Last contact': isStale ? 'unknown' : contactOf(member),
     Versions: versionsOf(member),
   };
+  const reported = Object.entries(reportedBy(member)).map(([name, value]) => [
+    name,
+    <Figure key={name} member={member} name={name} value={value} />,
+  ]);
   return (
     <>
       <Card title={id} note={`${member.address}:${member.port}`}>
@@ -41,7 +46,7 @@ export function MemberPage({ id }: { readonly id: string }): VNode {
         {report && state !== 'up' && <p class="muted">Its last report, {duration(reportAgeMs)} old:</p>}
         {report && (
           <div class={state === 'up' ? undefined : 'old'}>
-            <Figures values={{ ...progressOf(report), ...reportedBy(member) }} />
+            <Figures values={{ ...progressOf(report), ...Object.fromEntries(reported) }} />
           </div>
         )}
         {Object.entries(metadata).map(([name, value]) => (
@@ -110,10 +115,10 @@ function Connections({ report }: { readonly report: Report }): VNode {
     <Card title="Connections">
       <Table
         label="Table of connections"
-        head={['To', 'State', 'Reconnects', 'Queued']}
+        head={['To', 'State', 'Round trip', 'Reconnects', 'Queued']}
         empty="There are no other members."
       >
-        {report.links.map(({ id, lost, reconnects, queuedBytes }) => {
+        {report.links.map(({ id, lost, roundTripMs, reconnects, queuedBytes }) => {
           const isSilent = members.some((one) => one.id === id && one.state === 'unreachable');
           return (
             <tr key={id}>
@@ -130,6 +135,7 @@ function Connections({ report }: { readonly report: Report }): VNode {
                   </small>
                 )}
               </td>
+              <td>{duration(roundTripMs)}</td>
               <td>{reconnects ?? unknown}</td>
               <td>{queuedBytes === null ? unknown : bytes(queuedBytes)}</td>
             </tr>

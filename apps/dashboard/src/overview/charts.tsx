@@ -29,6 +29,8 @@ const kinds: readonly Kind[] = [
 const stepMs = 5_000;
 const height = 140;
 const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumFractionDigits: 2 });
+const latencyTick = (ms: number): string =>
+  ms < 1_000 ? `${compact.format(ms)} ms` : `${compact.format(ms / 1_000)} s`;
 const colour = (name: string) => (): string => getComputedStyle(document.body).getPropertyValue(`--${name}`);
 
 export function Charts({ history }: { readonly history: ClusterHistory }): VNode {
@@ -92,7 +94,7 @@ function optionsOf(kind: Kind, width: number, hooks: uPlot.Hooks.Arrays): uPlot.
         size: isLatency ? 54 : 40,
         space: 24,
         grid: { stroke: colour('line'), width: 1 },
-        values: (_, ticks) => ticks.map((value) => `${compact.format(value)}${isLatency ? ' ms' : ''}`),
+        values: (_, ticks) => ticks.map((value) => (isLatency ? latencyTick(value) : compact.format(value))),
       },
     ],
     series: [

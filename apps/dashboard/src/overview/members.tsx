@@ -2,7 +2,8 @@ import type { MemberView } from '@raft/admin-http';
 import type { VNode } from 'preact';
 import { useConsole } from '../context.js';
 import { duration, memberLink } from '../format.js';
-import { contactOf, lagOf, reportedBy, versionsOf } from '../member/measures.js';
+import { Figure } from '../member/figure.js';
+import { contactOf, lagOf, ownFindingsOf, reportedBy, versionsOf } from '../member/measures.js';
 import { Badge, Table, toneOf } from '../parts.js';
 
 const known = ['Member', 'State', 'Role', 'Suffrage', 'Lag', 'Last contact', 'Versions'];
@@ -22,6 +23,7 @@ function Row({ member }: { readonly member: MemberView }): VNode {
   const { id, state, role, suffrage, address, port, reportAgeMs, metadata = {} } = member;
   const { isStale, view } = useConsole();
   const values = reportedBy(member);
+  const findings = ownFindingsOf(member);
   return (
     <tr>
       <th scope="row">
@@ -37,16 +39,23 @@ function Row({ member }: { readonly member: MemberView }): VNode {
       </th>
       <td>
         <Badge tone={toneOf(member, view)}>{isStale ? `was ${state}` : state}</Badge>
+        {findings.length > 0 && (
+          <small>
+            {findings[0]!.level}: {findings.map(({ name }) => name).join(', ')}
+          </small>
+        )}
         {state !== 'up' && <small>{reportAgeMs === null ? 'no report' : `report ${duration(reportAgeMs)} old`}</small>}
       </td>
       <td>{role === 'leader' ? <strong>leader</strong> : (role ?? 'unknown')}</td>
       <td>{suffrage}</td>
-      <td>{lagOf(member)}</td>
+      <td>
+        <Figure member={member} name="Lag" value={lagOf(member)} />
+      </td>
       <td>{isStale ? 'unknown' : contactOf(member)}</td>
       <td>{versionsOf(member)}</td>
       {reported.map((name) => (
         <td key={name} class={state === 'up' ? undefined : 'old'}>
-          {values[name]}
+          <Figure member={member} name={name} value={values[name]} />
         </td>
       ))}
     </tr>

@@ -1,21 +1,9 @@
+import { findings, memberDown, runbookOfCheck } from './findings.js';
 import type { ClusterProblem, ClusterView, MemberView } from './types.js';
 import { duration, listed } from './words.js';
 
 type Summary = Pick<ClusterView, 'level' | 'headline' | 'problems'>;
 type Facts = Omit<ClusterView, keyof Summary>;
-
-const memberDown = 'a-member-is-down-or-lags';
-const runbookOfCheck: Readonly<Record<string, string>> = {
-  'disk-space': 'disk-full',
-  quota: 'the-map-is-full',
-  'state-hashes': 'members-differ',
-  storage: 'slow-disk',
-  'event-loop': 'frequent-elections',
-  'replication-lag': memberDown,
-  transport: 'addresses',
-  certificates: 'a-certificate-expires',
-  'config-reload': 'a-change-is-rejected',
-};
 
 /** The headline, and the problems behind it. `why` is that of the node that makes the view. */
 export function summaryOf(facts: Facts, why: string): Summary {
@@ -73,13 +61,16 @@ function noQuorum({ members, nodeId, availableVoters, voters, quorumSize }: Fact
 }
 
 function absence(member: MemberView, { leader, members, nodeId }: Facts): ClusterProblem[] {
-  const { id, state, reason, lastContactMs, isAvailable } = member;
+  const { id, state, reason, lastContactMs, reportAgeMs, isAvailable } = member;
   const problem = (message: string, nextStep: string, runbook = memberDown) => [{ message, nextStep, runbook }];
   if (state === 'unreachable') {
-    const since = lastContactMs === null ? '' : ` for ${duration(lastContactMs)}`;
+    // The age of the last report only says when somebody last asked.
+    const bound = lastContactMs === reportAgeMs ? 'at most ' : '';
+    const since = lastContactMs === null ? '' : ` for ${bound}${duration(lastContactMs)}`;
     const message = `${id} has been unreachable${since}: ${reason}`;
     const links = members.find((one) => one.id === nodeId)?.report?.links;
-    const cause = links?.find((link) => link.id === id)?.addressProblem;
+    const link = links?.find((one) => one.id === id);
+    const cause = link?.addressProblem;
     if (cause !== undefined) {
       // A member that is gone for good may also have no name, or a proxy that breaks off.
       const next = leader === null ? cause.nextStep : `${cause.nextStep}; if it is gone for good, follow the runbook`;
@@ -87,48 +78,16 @@ function absence(member: MemberView, { leader, members, nodeId }: Facts): Cluste
     }
     // Without a leader nothing can be replaced, and the first problem has the next step.
     if (leader === null) return [{ message, nextStep: null, runbook: null }];
-    return problem(message, 'start it, or replace it if its data are lost');
+    // The connection to a process that has ended breaks at once.
+    if (link?.lost === null) {
+      return problem(message, 'it or its link may only be slow: run raft check network. If it is down, start it');
+    }
+    return problem(message, 'start it, or replace it if its data are lost; if it runs, check the network to it');
   }
-  if (state === 'unknown') return problem(`the state of ${id} is unknown: ${reason}`, `run raft health against ${id}`);
+  if (state === 'unknown') {
+    const network = member.makesNoReports ? '' : ', and raft check network';
+    return problem(`the state of ${id} is unknown: ${reason}`, `run raft health against ${id}${network}`);
+  }
   if (isAvailable) return [];
   return problem(`${id} runs, but the leader ${leader} has no contact with it`, `run raft why against ${id}`);
 }
-
-/** Failed checks, without those that only repeat a missing member or quorum. Members with one finding share a line. */
-function findings({ members, hasQuorum }: Facts): ClusterProblem[] {
-  const isAbsent = (id: string): boolean => members.some((member) => member.id === id && member.state !== 'up');
-  const found = new Map<string, ClusterProblem & { readonly ids: string[] }>();
-  const add = (id: string, problem: ClusterProblem): void => {
-    found.set(problem.message, { ...problem, ids: [...(found.get(problem.message)?.ids ?? []), id] });
-  };
-  for (const { id, checks, report, state } of members) {
-    if (report === null || state !== 'up') continue;
-    const repeats: Readonly<Record<string, boolean>> = {
-      quorum: true,
-      'raft-node': !hasQuorum,
-      transport: report.links.every((link) => link.lost === null || isAbsent(link.id)),
-      'replication-lag': report.cluster.nodes.some((one) => isAbsent(one.id) && (one.lag ?? 0) > 0),
-    };
-    for (const { name, level, message, nextStep, isCustom } of checks) {
-      if (level !== 'healthy' && repeats[name] !== true) {
-        add(id, {
-          message: message.startsWith(`${name} delay`) ? message : `${name}: ${message}`,
-          nextStep,
-          runbook: runbookOfCheck[name] ?? null,
-          ...(isCustom && { isCustom }),
-        });
-      }
-    }
-    if (!report.stats.syncWrites) add(id, unsynced);
-  }
-  return [...found.values()].map(({ ids, message, ...rest }) => ({
-    message: `on ${listed(ids)}, ${message}`,
-    ...rest,
-  }));
-}
-
-const unsynced: ClusterProblem = {
-  message: 'writes do not wait for the disk: a power cut can lose acknowledged ones',
-  nextStep: 'turn synced writes on',
-  runbook: 'writes-are-not-synced',
-};
