@@ -120,6 +120,42 @@ tests:
               runbook_url: "docs/guides/operations.md#slow-disk"
               summary: "The disk of a takes 0.991 s to make a write durable"
               next: "Check for other writers on that disk. Each write waits for the disks of a majority"
+  - name: RaftSlowWrites fires, but not for a minute of slow writes
+    interval: 15s
+    input_series:
+      - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="a",le="0.25"}', values: "0+50x60" }
+      - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="a",le="0.5"}', values: "0+100x60" }
+      - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="a",le="+Inf"}', values: "0+100x60" }
+      - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="b",le="0.25"}', values: "0+100x32 3200x3 3300+100x23" }
+      - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="b",le="0.5"}', values: "0+100x60" }
+      - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="b",le="+Inf"}', values: "0+100x60" }
+    alert_rule_test:
+      - eval_time: 13m45s
+        alertname: RaftSlowWrites
+        exp_alerts:
+          - exp_labels: { cluster: c, node: a, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/guides/operations.md#writes-are-slow"
+              summary: "More than one write in ten through a takes over 250 ms"
+              next: "Run raft health and raft check network: they name the member and the cause"
+  - name: RaftEntriesNotApplied fires, but not for a busy or an idle member
+    interval: 15s
+    input_series:
+      - { series: 'raft_commit_index{cluster="c",node="a"}', values: "8x60" }
+      - { series: 'raft_last_applied{cluster="c",node="a"}', values: "7x60" }
+      - { series: 'raft_commit_index{cluster="c",node="busy"}', values: "5000+100000x60" }
+      - { series: 'raft_last_applied{cluster="c",node="busy"}', values: "0+100000x60" }
+      - { series: 'raft_commit_index{cluster="c",node="idle"}', values: "8x60" }
+      - { series: 'raft_last_applied{cluster="c",node="idle"}', values: "8x60" }
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: RaftEntriesNotApplied
+        exp_alerts:
+          - exp_labels: { cluster: c, node: a, severity: warning }
+            exp_annotations:
+              runbook_url: "docs/guides/operations.md#writes-are-slow"
+              summary: "a has not applied entries that were committed more than a minute ago"
+              next: "Run raft health: it names the call of the state machine that is slow or has not returned"
   - name: RaftSnapshotFailing fires
     interval: 15s
     input_series:

@@ -88,6 +88,26 @@ groups:
           runbook_url: "docs/guides/operations.md#slow-disk"
           summary: "The disk of {{ $labels.node }} takes {{ $value }} s to make a write durable"
           next: "Check for other writers on that disk. Each write waits for the disks of a majority"
+      # The window is shorter than the wait, so that one election or one slow sync has left it before the alert can fire.
+      - alert: RaftSlowWrites
+        expr: histogram_quantile(0.9, max without (instance, pod) (rate(raft_operation_duration_seconds_bucket[2m]))) > 0.25
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/guides/operations.md#writes-are-slow"
+          summary: "More than one write in ten through {{ $labels.node }} takes over 250 ms"
+          next: "Run raft health and raft check network: they name the member and the cause"
+      # Under load some entries always wait, so this looks for those that were committed a minute ago.
+      - alert: RaftEntriesNotApplied
+        expr: |-
+          max without (instance, pod) (raft_last_applied) < max without (instance, pod) (raft_commit_index offset 1m)
+          and max without (instance, pod) (raft_last_applied) < max without (instance, pod) (raft_commit_index)
+        for: 1m
+        labels: { severity: warning }
+        annotations:
+          runbook_url: "docs/guides/operations.md#writes-are-slow"
+          summary: "{{ $labels.node }} has not applied entries that were committed more than a minute ago"
+          next: "Run raft health: it names the call of the state machine that is slow or has not returned"
       - alert: RaftSnapshotFailing
         expr: increase(raft_snapshots_failed_total[1h]) > 0
         labels: { severity: warning }
@@ -96,6 +116,7 @@ groups:
           summary: "{{ $labels.node }} cannot take snapshots: its log grows"
           next: "The node's log says why"
       # Each member counts its own rejections, but applies all writes. The second part adds up members whose labels differ.
+      # Clients report the writes that fail before they are sent, unless they are of 0.11.0 or older, or never connect again.
       - alert: RaftHighErrorRate
         expr: |-
           19 * sum without (node, reason) (max without (instance, pod) (rate(raft_proposals_rejected_total[5m])))
