@@ -46,7 +46,7 @@ const rows: readonly Row[] = [
   [
     'event-loop delay',
     'core/src/node/health/checks/event-loop.ts',
-    'admin-http/src/cluster/summary.ts',
+    'admin-http/src/cluster/findings.ts',
     '<event-loop> delay',
   ],
   ['asked by the leader', 'core/src/consensus/rules/election.ts', 'admin-http/src/cluster/timeline.ts'],
