@@ -161,6 +161,9 @@ it('the procedures of the runbook work as they are printed', async () => {
 
   await run('raft member update n2 10.0.1.2:7000');
   for (const command of ['raft health', 'raft check network', 'raft check disk']) await run(command, 'n1', anyVerdict);
+  await run('raft lock NAME --wait 0 -- true');
+  expect((await raft(['kv', 'put', 'KEY', '1'], envOf('n1'))).code).toBe(0);
+  await run('raft kv del KEY');
 
   await stop(...three);
   for (const id of three) nodes.get(id).port = await freePort();

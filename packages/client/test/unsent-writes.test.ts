@@ -1,6 +1,6 @@
 import { RaftError } from '@raft/core';
-import { expect, it } from 'vitest';
-import { until } from './support/cluster.js';
+import { expect, it, vi } from 'vitest';
+import { Cluster, until } from './support/cluster.js';
 import { connectTo, ScriptedNode } from './support/scripted-node.js';
 
 const totalsOf = ({ unsent }) => {
@@ -30,4 +30,12 @@ it('a write that was sent is left to the node, which has counted it', async () =
   caller.abort();
   await unsent;
   await until(() => expect(totalsOf(node)).toEqual({ aborted: 1 }));
+});
+
+it('a real node counts a write that its client has rejected', async () => {
+  await using cluster = await Cluster.start(1);
+  const count = vi.spyOn(cluster.leader.node, 'countFailedCalls');
+  const remote = await cluster.connect({ maxPendingCalls: 1 });
+  await remote.applyMany(['sent', 'no room']);
+  await until(() => expect(count.mock.calls).toEqual([[{ reason: 'RAFT_OVERLOADED', commands: 1 }]]));
 });
