@@ -20,7 +20,7 @@ export const snapshots = [
   {
     name: 'the log is compacted before the state of a checkpoint is durable',
     file: 'node/apply/capturer.ts',
-    find: '(await stateMachine.persistThrough!(index))?.bytes;',
+    find: "(await machineCalls.track('persistThrough', stateMachine.persistThrough!(index)))?.bytes;",
     replace: '0;\n      Promise.resolve(stateMachine.persistThrough!(index)).catch(() => {});',
     only: ['checkpoints', 'crashes', 'snapshot-calls'],
   },
@@ -41,8 +41,8 @@ export const snapshots = [
   {
     name: 'an installed snapshot does not reach the state machine',
     file: 'node/apply/applier.ts',
-    find: 'await stateMachine.restore(state.machine, restoreContext(snapshot.metadata, runner.version));',
-    replace: 'void stateMachine;',
+    find: "await this.parts.machineCalls.track('restore', stateMachine.restore(state.machine, context));",
+    replace: 'void [stateMachine, context];',
     only: ['crashes', 'partitions'],
   },
   {

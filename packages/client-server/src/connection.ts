@@ -1,5 +1,5 @@
 import { type Codec, heapSizeOf, RaftError, type WatchBatch } from '@raft/core';
-import { type ByteAccount, queryFailure } from '@raft/core/internal';
+import { type ByteAccount, countFailedCalls, queryFailure } from '@raft/core/internal';
 import { type ClientMessage, clientWindows, decodeValue, encodeValue } from '@raft/wire/client';
 import { type Batch, batchesOf } from './batch.js';
 import { type CallContext, callOverheadBytes, type Message, read } from './calls.js';
@@ -214,7 +214,7 @@ export class Connection {
       if (this.#admit(batch.id, batch.count, hasRoom ? batch.bytesEach : 0)) {
         (batch.options.urgent ? urgent : others).push(batch);
       } else {
-        this.#host.node.countFailedCalls({ reason: 'RAFT_OVERLOADED', commands: batch.count });
+        countFailedCalls(this.#host.node, { reason: 'RAFT_OVERLOADED', commands: batch.count });
       }
     }
     if (urgent.length > 0) this.#applyAll(urgent);

@@ -1,3 +1,4 @@
+import { countFailedCalls } from '@raft/core/internal';
 import type { AnyNode } from './contracts.js';
 
 /** Each reason becomes a series of a metric, so a client cannot add its own. */
@@ -14,10 +15,10 @@ const reasons = [
 const maxCount = 2 ** 31;
 
 /** Counts the writes that a client reports in a ping. Anything else is ignored, because a later release may send more. */
-export function countUnsentWrites(node: Pick<AnyNode, 'countFailedCalls'>, counts: unknown): void {
+export function countUnsentWrites(node: AnyNode, counts: unknown): void {
   for (const reason of reasons) {
     const commands: unknown = Object(counts)[reason];
     if (typeof commands !== 'number' || !Number.isInteger(commands)) continue;
-    if (commands > 0 && commands <= maxCount) node.countFailedCalls({ reason, commands });
+    if (commands > 0 && commands <= maxCount) countFailedCalls(node, { reason, commands });
   }
 }

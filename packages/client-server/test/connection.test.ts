@@ -85,7 +85,7 @@ it.each([
   [{ RAFT_OVERLOADED: -1, RAFT_TIMEOUT: '1', RAFT_ELECTION_TIMEOUT: 0.5, aborted: 1e300 }, []],
   [null, []],
 ])('of the unsent writes %j in a ping, the node counts %j', (unsent, counted) => {
-  using count = vi.spyOn(node, 'countFailedCalls');
+  using count = vi.spyOn(node.parts.lifecycle.live.proposalMetrics, 'count');
   const { connection, messages } = accept();
   connection.receive(JSON.stringify([['ping', unsent]]));
   expect(count.mock.calls.flat()).toEqual(counted);

@@ -34,7 +34,8 @@ it('a write that was sent is left to the node, which has counted it', async () =
 
 it('a real node counts a write that its client has rejected', async () => {
   await using cluster = await Cluster.start(1);
-  const count = vi.spyOn(cluster.leader.node, 'countFailedCalls');
+  const count = vi.fn();
+  cluster.leader.node.observe({ callsFailed: count });
   const remote = await cluster.connect({ maxPendingCalls: 1 });
   await remote.applyMany(['sent', 'no room']);
   await until(() => expect(count.mock.calls).toEqual([[{ reason: 'RAFT_OVERLOADED', commands: 1 }]]));

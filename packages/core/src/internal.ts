@@ -15,7 +15,7 @@ export { messageOverheadBytes } from './log/message-limit.js';
 export { UnknownCommand } from './node/apply/own-calls.js';
 export { commandTypeOf, commandTypesOf, machineCodeOf } from './node/config/machine-code.js';
 export { methodTypeProblems } from './node/config/machine-methods.js';
-export { failStart } from './node/fail-start.js';
+export { countFailedCalls, failStart } from './node/internal-calls.js';
 export { stoppedDuringStart } from './node/lifecycle.js';
 export { within } from './node/loop/with-deadline.js';
 export { type Content, contentOf, restoreMarker } from './offline/content.js';

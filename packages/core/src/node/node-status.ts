@@ -1,6 +1,6 @@
 import type { RaftEvent, RaftEventType } from '../api/events.js';
 import type { HealthProbe, HealthStatus } from '../api/health.js';
-import type { FailedCalls, Observer } from '../api/observer.js';
+import type { Observer } from '../api/observer.js';
 import type { MemberReport, MemberReportOptions } from '../api/report.js';
 import type { OptionChanges, RaftTuning } from '../api/tuning.js';
 import type { CallOptions, ClusterInfo, NodeState, SnapshotInfo, Stats } from '../api/types.js';
@@ -180,11 +180,6 @@ export abstract class ReportingNode {
   get defaultTimeoutsMs(): { readonly write: number; readonly read: number } {
     const { applyTimeoutMs, readTimeoutMs } = this.parts.options;
     return { write: applyTimeoutMs, read: readTimeoutMs };
-  }
-
-  /** @internal Counts writes that have failed in a client of this node, without reaching it. */
-  countFailedCalls(calls: FailedCalls): void {
-    this.parts.lifecycle.live?.proposalMetrics.count(calls);
   }
 
   /** @internal Runs a health check ahead of its interval. */

@@ -57,7 +57,7 @@ it('every method with an argument is among the valid calls', () => {
   const testedBelow = ['constructor', 'stop'];
   const notForUsers = [
     ...['applyFrame', 'readFrom', 'deadlineOf', 'indexCall', 'change', 'callLeader', 'checkHealthSoon'],
-    ...['watchCertificate', 'changeOptions', 'tellOfConfig', 'listen', 'listenerCount', 'countFailedCalls'],
+    ...['watchCertificate', 'changeOptions', 'tellOfConfig', 'listen', 'listenerCount'],
   ];
   const tested = Object.keys(validCalls).map((name) => name.split(' ')[0]);
   expect(new Set(methods)).toEqual(new Set([...tested, ...testedBelow, ...notForUsers]));

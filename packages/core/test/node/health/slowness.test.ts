@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
 import { block } from '../../../../../tooling/vitest/virtual-clock.ts';
+import { countFailedCalls } from '../../../src/internal.js';
 import { after, clock } from '../support/clock.js';
 import { never, repeatFor, slowCluster } from '../support/slow-cluster.js';
 
@@ -88,7 +89,7 @@ describe('overload', () => {
 
   it('is not named for one burst, or for an import that fits', async () => {
     const { a, findings } = await slowCluster('a');
-    a.countFailedCalls({ reason: 'RAFT_OVERLOADED', commands: 10_000 });
+    countFailedCalls(a, { reason: 'RAFT_OVERLOADED', commands: 10_000 });
     const writes = Promise.all(Array.from({ length: 300 }, () => a.apply({ ms: 50 })));
     await after(8_000);
     expect(await findings()).toEqual({});

@@ -33,7 +33,11 @@ export function storageCheck(context: NodeContext, recentSyncs: RecentValues): H
       // `RAFT_STORAGE_UNAVAILABLE` means that nothing was written. Any other error leaves the disk in an unknown state,
       // and stops the node.
       if (!signal.aborted && error.code !== 'RAFT_STORAGE_UNAVAILABLE') onFailure(error);
-      return { level: 'unhealthy', message: error.message, nextStep: 'check the disk and the log of this node' };
+      return {
+        level: 'unhealthy',
+        message: error.message,
+        nextStep: "check the log of this node, and the store's disk or server",
+      };
     }
     if (!options.syncWrites) return unsynced;
     recentSyncs.add(writeMs);

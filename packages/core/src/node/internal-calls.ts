@@ -1,0 +1,23 @@
+/** What other packages do to a node. These are no methods, because a user's subclass may have one of any name. */
+import type { FailedCalls } from '../api/observer.js';
+import { RaftError } from '../contracts/errors.js';
+import type { NodeParts } from './node-parts.js';
+import type { ReportingNode } from './node-status.js';
+
+type AnyNode = Pick<ReportingNode, 'failure'>;
+
+function partsOf(node: AnyNode): NodeParts {
+  // The cast is safe: every node has these parts, which are only protected.
+  return (node as AnyNode & { readonly parts: NodeParts }).parts;
+}
+
+/** @internal Fails a node that was not started, because a step before its `start` has failed. */
+export function failStart(node: AnyNode, error: unknown): void {
+  partsOf(node).lifecycle.failStart(RaftError.from(error, 'RAFT_INVALID_CONFIG'));
+}
+
+/** @internal Counts writes that have failed in a client or a server of this node, without reaching it. */
+export function countFailedCalls(node: AnyNode, calls: FailedCalls): void {
+  // A node of an older copy of this package cannot count them.
+  partsOf(node).lifecycle.live?.proposalMetrics.count?.(calls);
+}
