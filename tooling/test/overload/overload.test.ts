@@ -179,6 +179,17 @@ it('a barrier does not wait for a whole import of large commands', variant, asyn
   expect((await outcomeOf(nodes.a.barrier({ timeoutMs: 1_000 }))).code).toBe('ok');
 });
 
+it('stalls that are over do not make reads wait in a later spike', variant, async () => {
+  const world = await startWorld();
+  const { a, b } = world.nodes;
+  for (const syncMs of [900, 900, 2]) {
+    world.syncMs = syncMs;
+    await a.apply({ ms: 20 });
+  }
+  const spike = steady(5, 250, () => a.apply({ ms: 20 }));
+  await Promise.all([expectBystandersServed(b, 5), spike]);
+});
+
 it('a member has no window beside one that has none', async () => {
   const { introduction } = NodeMonitor.prototype;
   using _older = vi.spyOn(NodeMonitor.prototype, 'introduction').mockImplementation(function () {

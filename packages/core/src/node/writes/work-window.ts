@@ -13,6 +13,8 @@ const leastCommits = 4;
 const firstCommands = 40;
 /** If a commit takes longer, a first burst does not wait for that measurement, which would delay it noticeably. */
 const fastCommitMs = 50;
+/** Stalls that are over count as at most this, so that reads still wait about a second at most. */
+const maxPastCommitMs = 350;
 /** How long a full window may leave the state machine idle: a share of the work before, up to a limit. */
 const idle = { share: 0.05, maxMs: 200 };
 
@@ -41,7 +43,9 @@ export class WorkWindow {
   /** When an entry was last applied. */
   progressAt = Number.NEGATIVE_INFINITY;
   /** From the queue until the entry may be applied here. */
-  readonly #commit = new TripTimer(8);
+  readonly #commit = new TripTimer(2);
+  /** The same over a longer time, for a disk that stalls now and then. */
+  readonly #slowCommit = new TripTimer(8);
   /** From then until it is applied, for the entries of all members. */
   readonly #lag = new TripTimer(1);
   /** The mean of the entries of all members. */
@@ -62,7 +66,8 @@ export class WorkWindow {
   /** How much work this node may add for a caller with this timeout; null if it has to wait. */
   room(timeoutMs: number): Room | null {
     if (this.#parts.hasUnboundedWriter()) return unlimited;
-    const commitMs = this.#commit.ms ?? this.#parts.expectedCommitMs();
+    const pastMs = Math.min(this.#slowCommit.ms ?? 0, maxPastCommitMs);
+    const commitMs = Math.max(pastMs, this.#commit.ms ?? this.#parts.expectedCommitMs());
     const fullMs = Math.max(Math.min(windowMs, timeoutShare * timeoutMs), leastCommits * commitMs);
     this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
     let entries = 0;
@@ -117,6 +122,7 @@ export class WorkWindow {
   appended(index: number, takenAt: number): void {
     if (index <= this.#parts.replica.commit) return;
     this.#commit.start(index, takenAt);
+    this.#slowCommit.start(index, takenAt);
     this.trip.start(index, takenAt);
   }
 
@@ -124,6 +130,7 @@ export class WorkWindow {
   committed(index: number): void {
     const now = this.#parts.clock.now();
     this.#commit.reached(index, now);
+    this.#slowCommit.reached(index, now);
     this.#lag.start(index, now);
   }
 
@@ -140,6 +147,7 @@ export class WorkWindow {
   /** The timed entries may never commit. */
   leaderChanged(): void {
     this.#commit.cancel();
+    this.#slowCommit.cancel();
     this.trip.cancel();
   }
 }
