@@ -33,6 +33,12 @@ function linksOf(from: MemberView, to: MemberView) {
   return links.filter(({ id }) => id === to.id).map((link) => ({ ...link, from: from.id }));
 }
 
+/** Members that are far apart have a longer heartbeat interval, of which a round trip may take the same share. */
+function limitMsOf(members: readonly MemberView[]): number {
+  const intervals = members.map(({ report }) => report?.heartbeatIntervalMs ?? 0);
+  return Math.max(slowResponseMs, Math.round((Math.max(...intervals) * 2) / 3));
+}
+
 /** Undefined if neither member has measured the link. */
 function resultOf(a: MemberView, b: MemberView, viewer: string): LinkResult | undefined {
   const between = [a.id, b.id] as const;
@@ -46,17 +52,18 @@ function resultOf(a: MemberView, b: MemberView, viewer: string): LinkResult | un
   const ms = trips.length === 0 ? 0 : Math.min(...trips);
   // A link that has just stalled still has its old round trip.
   const silent = [a, b].find(
-    ({ state, makesNoReports }) =>
-      state === 'unreachable' || (state === 'unknown' && !makesNoReports && between.includes(viewer)),
+    ({ state, makesNoReports }) => state === 'unreachable' || (state === 'unknown' && !makesNoReports),
   );
-  if (silent !== undefined && links.length > 0 && ms <= slowResponseMs) {
+  const limitMs = limitMsOf([a, b]);
+  // Only the viewer's own link is known to have failed.
+  if (silent !== undefined && between.includes(viewer) && links.length > 0 && ms <= limitMs) {
     return broken(`${silent.id} does not respond to ${links[0]!.from}`);
   }
   if (trips.length === 0) return undefined;
-  const explanation = loopExplanation(ms, [a, b]);
+  const explanation = ms <= limitMs ? undefined : loopExplanation(ms, [a, b]);
   const trip = `a round trip between ${a.id} and ${b.id} takes ${ms.toFixed(1)} ms`;
-  const text = explanation === undefined ? `${trip} (up to ${slowResponseMs} is good)` : `${trip}; ${explanation}`;
-  return { pass: ms <= slowResponseMs || explanation !== undefined, text, between, roundTripMs: ms };
+  const text = explanation === undefined ? `${trip} (up to ${limitMs} is good)` : `${trip}; ${explanation}`;
+  return { pass: ms <= limitMs || explanation !== undefined, text, between, roundTripMs: ms };
 }
 
 /** Judges the link of each pair of members by their own measurements. One member of a pair is enough for that. */

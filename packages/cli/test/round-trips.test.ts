@@ -44,6 +44,12 @@ it('links between older members have no result, but a note', () => {
   expect(notesOf(reportsOf())).toEqual([expect.stringContaining('3 links have no round trip')]);
 });
 
+it('members with a longer heartbeat interval may be further apart', () => {
+  const cluster = measured({ ab: 135, ac: 400 });
+  for (const report of Object.values(cluster.reports)) report.heartbeatIntervalMs = 500;
+  expect(failuresOf(cluster)).toEqual(['a round trip between a and c takes 400.0 ms (up to 333 is good)']);
+});
+
 it('a link that is broken in one direction fails', () => {
   const cluster = measured();
   cluster.cut('c', 'b');

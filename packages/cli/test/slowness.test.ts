@@ -40,7 +40,7 @@ it('check network shows the round trips of members without an admin port', async
 
 it('the column LAG includes the entries that are not applied', async () => {
   changeReports((report) => ({ ...report, stats: { ...report.stats, commitIndex: 130, lastApplied: 2 } }));
-  expect((await run('status')).out).toMatch(/ 130 +2 +128\n/);
+  expect((await run('status')).out).toMatch(/ 130 +2 +128\b/);
 });
 
 it('findings of slowness change no probe, and do not hold up a restart', async () => {

@@ -12,8 +12,8 @@ export interface MemberLink {
   readonly reconnects: number | null;
   readonly queuedBytes: number | null;
   /**
-   * The shortest of the last three round trips, which are measured every 10 s and include both event loops. Null while the
-   * member is unreachable, and absent in a report of 0.11.0 or older.
+   * The shortest of the last three round trips, which are measured every 10 s and include both event loops. For a link that
+   * has turned silent, the time without a response. Null while the member is unreachable, and absent in a report of 0.11.0 or older.
    */
   readonly roundTripMs?: number | null;
   /** As in `PeerTransportStats`. */
@@ -47,6 +47,8 @@ export interface MemberReport {
   readonly reads: number;
   /** Milliseconds since the last message from a leader, or since the start; 0 on the leader. */
   readonly leaderSilenceMs: number;
+  /** The member's own setting. Absent in a report of 0.11.0 or older. */
+  readonly heartbeatIntervalMs?: number;
   /** The requested report sections that the member provides, by name. */
   readonly sections: Readonly<Record<string, unknown>>;
 }

@@ -122,6 +122,7 @@ export class Reports {
       disk: plainCopy(runtime.disk.space),
       reads: observers.reads,
       leaderSilenceMs: replica.leadership === null ? Math.max(0, now - replica.leaderHeardAt) : 0,
+      heartbeatIntervalMs: runtime.options.heartbeatIntervalMs,
       health: await this.health(runtime),
       sections: await this.provide(requested, isForPeer),
     };

@@ -21,6 +21,8 @@ interface Peer {
   distanceMs: number;
   readonly roundTripsMs: RecentValues;
   seemsSlower: boolean;
+  /** When the first request since the last response was sent; Infinity if there is none. */
+  unansweredSince: number;
   readonly skew: ClockSkew;
   wallOffset: WallOffset;
 }
@@ -80,9 +82,12 @@ export class Peers {
     return this.of(id).wallOffset;
   }
 
-  /** The shortest of the last round trips; null while the member is unreachable. */
+  /** The shortest of the last round trips, or the age of three unanswered requests; null while the member is unreachable. */
   roundTripOf(id: string): number | null {
-    return this.isReached(id) ? this.of(id).roundTripsMs.least : null;
+    if (!this.isReached(id)) return null;
+    const { roundTripsMs, unansweredSince } = this.of(id);
+    const silentMs = this.parts.clock.now() - unansweredSince;
+    return Math.max(roundTripsMs.least!, silentMs >= 3 * askEveryMs ? silentMs : 0);
   }
 
   /** The round trip to the leader, or on the leader to the nearest majority of the voters; 0 if it is unknown. */
@@ -140,6 +145,7 @@ export class Peers {
   private ask(id: string, peer: Peer, askedAt: number): void {
     const { peerRpc, clock, self } = this.parts;
     peer.askedAt = askedAt;
+    peer.unansweredSince = Math.min(peer.unansweredSince, askedAt);
     peerRpc.ask(id, 'introduce', self(), (introduction: Introduction) => {
       this.introduced(id, introduction);
       peer.respondedAt = clock.now();
@@ -147,6 +153,7 @@ export class Peers {
       peer.distanceMs = Math.min(peer.distanceMs, tripMs);
       peer.roundTripsMs.add(tripMs);
       peer.seemsSlower = tripMs > 2 * peer.roundTripsMs.least! + jitterMs;
+      peer.unansweredSince = Number.POSITIVE_INFINITY;
       peer.lost = null;
       peer.wallOffset = { low: introduction.wall - peer.respondedAt, high: introduction.wall - askedAt };
       peer.skew.compare(introduction, self(), tripMs);
@@ -165,6 +172,7 @@ export class Peers {
         distanceMs: Number.POSITIVE_INFINITY,
         roundTripsMs: new RecentValues(3),
         seemsSlower: false,
+        unansweredSince: Number.POSITIVE_INFINITY,
         skew: new ClockSkew(),
         wallOffset: { low: never, high: Number.POSITIVE_INFINITY },
       };
