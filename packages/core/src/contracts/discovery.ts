@@ -66,8 +66,8 @@ export interface Discovery {
   start(): Promise<void>;
   /**
    * Unregisters, and ends every watch. A second call does nothing. Afterwards, `register` and `getNodes` reject with an
-   * error whose `code` is `RAFT_DISCOVERY_UNAVAILABLE`. A node that stops waits up to 2 s for `unregister`, and as long
-   * for this call, and ignores their errors.
+   * error whose `code` is `RAFT_DISCOVERY_UNAVAILABLE`. A node that stops waits about 4 s in all for `unregister` and
+   * this call, and ignores their errors.
    */
   stop(): Promise<void>;
   /**

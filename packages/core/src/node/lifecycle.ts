@@ -281,6 +281,8 @@ export class Lifecycle<C, R, Q, A> {
     try {
       // Once the node runs, its start may wait for a snapshot, which takes as long as the state is large.
       await (this.current === 'starting' ? this.unlessItHangs(ended) : ended);
+      const isAbandoned = this.abandonment.signal.aborted && this.failureReason?.code === 'RAFT_STOPPED';
+      if (isAbandoned && this.loaded !== null) await this.unlessItHangs(this.loaded.transportUse.stopped);
     } catch (error) {
       this.ending.reached(RaftError.from(error));
       throw error;
@@ -358,15 +360,18 @@ export class Lifecycle<C, R, Q, A> {
   }
 
   private async end(runtime: Runtime<C, R, Q, A>): Promise<void> {
+    const closed = releaseAll([
+      () => runtime.stop(this.stoppedError()),
+      async () => {
+        await this.options.storage.close();
+        this.isStorageClosed = true;
+      },
+    ]);
     try {
-      await releaseAll([
-        () => runtime.stop(this.stoppedError()),
-        async () => {
-          await this.options.storage.close();
-          this.isStorageClosed = true;
-        },
-        () => runtime.transportUse.stopped,
-      ]);
+      await closed.catch(() => {});
+      // The transport is stopped first, so its error comes first too.
+      await runtime.transportUse.stopped;
+      await closed;
     } finally {
       this.current = 'stopped';
       this.emitter.emit('node.stopped', {});

@@ -1,7 +1,7 @@
 import type { Clock } from '../contracts/clock.js';
 
 /**
- * How long a stop waits for one call of the transport or the discovery before it releases the rest. A few such waits fit
+ * How long a stop waits for a call of the transport before it releases the rest. A few such waits fit
  * into the 10 s that supervisors commonly allow.
  */
 export const releaseWithinMs = 2_000;
@@ -15,10 +15,10 @@ export async function ignoringFailure(release: () => unknown): Promise<void> {
   }
 }
 
-/** Like `ignoringFailure`, but resolves with false if the call is still pending after `releaseWithinMs`. */
-export function endsInTime(release: () => unknown, clock: Clock): Promise<boolean> {
+/** Like `ignoringFailure`, but resolves with false if the call is still pending after `limitMs`. */
+export function endsInTime(release: () => unknown, clock: Clock, limitMs = releaseWithinMs): Promise<boolean> {
   return new Promise((resolve) => {
-    const timer = clock.setTimer(() => resolve(false), releaseWithinMs);
+    const timer = clock.setTimer(() => resolve(false), limitMs);
     void ignoringFailure(release).then(() => {
       timer.cancel();
       resolve(true);

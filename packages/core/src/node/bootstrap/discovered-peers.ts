@@ -11,6 +11,10 @@ import type { NodeContext } from '../context/context.js';
 import type { Place } from '../loop/peer-payloads.js';
 import { GuessedIds } from './guessed-ids.js';
 
+/** How long a stop waits for the registry, and how long the discovery then still has to close. */
+const stopWithinMs = 4_000;
+const closeWithinMs = 250;
+
 /** Bounds of the exponential backoff after a registry failure. */
 const firstRetryMs = 250;
 const longestRetryMs = 15_000;
@@ -113,10 +117,11 @@ export class DiscoveredPeers {
     const { discovery, logger, clock } = this.parts;
     this.ending.abort();
     this.timer?.cancel();
-    const isUnregistered = !this.isRegistered || (await endsInTime(() => discovery.unregister(), clock));
+    const deadline = clock.now() + stopWithinMs;
+    const isUnregistered = !this.isRegistered || (await endsInTime(() => discovery.unregister(), clock, stopWithinMs));
     // Also stops a discovery that is still starting, which would otherwise be waited for.
     const stopped = ignoringFailure(() => discovery.stop()).then(() => this.following);
-    const isStopped = await endsInTime(() => stopped, clock);
+    const isStopped = await endsInTime(() => stopped, clock, Math.max(closeWithinMs, deadline - clock.now()));
     if (isUnregistered && isStopped) return;
     logger.warn(
       {},

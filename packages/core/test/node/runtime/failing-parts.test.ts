@@ -35,7 +35,7 @@ describe('a stop closes the storage', () => {
       await node.barrier();
       const began = clock.now();
       await node.stop();
-      expect(clock.now() - began).toBeLessThan(2_500);
+      expect(clock.now() - began).toBeLessThan(4_500);
       await storage.open();
     });
   });
@@ -73,6 +73,36 @@ describe('a stop closes the storage', () => {
     stop.mockClear();
     await after(60_000);
     expect(stop).toHaveBeenCalledOnce();
+  });
+});
+
+it('a stop waits for a registry that is slow, before it stops the discovery', async () => {
+  const steps = [];
+  const unregister = () => after(3_000).then(() => void steps.push('unregistered'));
+  const idle = { start() {}, register() {}, getNodes: () => [], watch: () => [] };
+  const { node } = member({ discovery: { ...idle, unregister, stop: () => steps.push('stopped') } });
+  await node.start();
+  await node.barrier();
+  await node.stop();
+  expect(steps).toEqual(['unregistered', 'stopped']);
+});
+
+describe("the error of a transport's stop reaches the caller", () => {
+  it('if the stop overtakes a slow start', async () => {
+    const { node, transport } = member();
+    vi.spyOn(transport, 'start').mockImplementation(() => after(3_000));
+    vi.spyOn(transport, 'stop').mockImplementation(faults.rejects);
+    node.start().catch(() => {});
+    await after(100);
+    await expect(node.stop()).rejects.toBe(broken);
+  });
+
+  it('if the storage fails too', async () => {
+    const { node, storage, transport } = member();
+    await node.start();
+    vi.spyOn(transport, 'stop').mockImplementation(faults.rejects);
+    vi.spyOn(storage, 'close').mockRejectedValue(new Error('also broken'));
+    await expect(node.stop()).rejects.toBe(broken);
   });
 });
 
