@@ -5,17 +5,23 @@
  */
 export function plainCopy<T>(value: T): T {
   // The cast is safe: the copy has the shape of the original.
-  return copyOf(value, []) as T;
+  return copyOf(value, new Map()) as T;
 }
 
-/** `ancestors` ends the descent at a cycle, which a user's own object may have. */
-function copyOf(value: unknown, ancestors: readonly object[]): unknown {
-  if (typeof value !== 'object' || value === null || ancestors.includes(value)) return value;
-  const path = [...ancestors, value];
-  if (Array.isArray(value)) return value.map((item) => copyOf(item, path));
+/** With `copies`, each object is copied once, even if a user's objects refer to each other. */
+function copyOf(value: unknown, copies: Map<object, unknown>): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (copies.has(value)) return copies.get(value);
+  if (Array.isArray(value)) {
+    const items: unknown[] = [];
+    copies.set(value, items);
+    for (const item of value) items.push(copyOf(item, copies));
+    return items;
+  }
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) return value;
   const copy: Record<string, unknown> = { ...value };
-  for (const key of Object.keys(copy)) copy[key] = copyOf(copy[key], path);
+  copies.set(value, copy);
+  for (const key of Object.keys(copy)) copy[key] = copyOf(copy[key], copies);
   return prototype === null ? Object.setPrototypeOf(copy, null) : copy;
 }

@@ -72,3 +72,11 @@ it('a copy keeps instances, a key named __proto__, and ends at a cycle', () => {
   expect(copy.error).toBe(original.error);
   expect(copy.a).toBeUndefined();
 });
+
+it('objects that refer to each other are copied once each', () => {
+  const peers = Array.from({ length: 30 }, () => ({ others: [] }));
+  for (const peer of peers) peer.others.push(...peers);
+  const copies = plainCopy(peers);
+  // A matcher would compare the objects deeply, along every path.
+  expect([copies[0].others[1] === copies[1], copies[1] === peers[1]]).toEqual([true, false]);
+});
