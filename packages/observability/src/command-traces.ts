@@ -33,7 +33,7 @@ export class CommandTraces {
     apply: (options: O) => Promise<T>,
   ): Promise<T> {
     const span = this.tracer.startSpan('raft command', {}, within);
-    checkCommandSpan(span);
+    checkCommandSpan(span, this.tracer);
     try {
       return await apply({ ...options, trace: traceparent(trace.setSpan(within, span)) });
     } catch (error) {

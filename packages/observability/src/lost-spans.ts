@@ -1,6 +1,6 @@
 /** `@opentelemetry/api` silently drops all spans if it finds no SDK. These checks say so. */
 import { isMainThread } from 'node:worker_threads';
-import { INVALID_TRACEID, type Span, trace } from '@opentelemetry/api';
+import { INVALID_TRACEID, ROOT_CONTEXT, type Span, type Tracer, trace } from '@opentelemetry/api';
 
 /** What all copies of the API share. A copy ignores it if an older minor version has registered it. */
 interface Registration {
@@ -25,8 +25,17 @@ function warnOfVersion({ version }: Registration): void {
   warnOnce(`Raft's spans are not recorded: ${cause}. ${next}`, 'RaftVersionWarning');
 }
 
-/** Only a tracer without an SDK makes such a span. One that is not sampled has a valid id. */
-const isLost = (span: Span): boolean => span.spanContext().traceId === INVALID_TRACEID;
+/** A span that is not sampled has a valid id. */
+const hasNoId = (span: Span): boolean => span.spanContext().traceId === INVALID_TRACEID;
+const working = new WeakSet<Tracer>();
+
+/** An SDK also gives no id where tracing is suppressed, so a span outside that context decides. It is never exported. */
+function isLost(span: Span, tracer: Tracer): boolean {
+  if (!hasNoId(span) || working.has(tracer)) return false;
+  if (hasNoId(tracer.startSpan('raft tracing check', {}, ROOT_CONTEXT))) return true;
+  working.add(tracer);
+  return false;
+}
 
 /** Warns if this package's copy of the API ignores the registered SDK. */
 export function checkApi(): void {
@@ -35,14 +44,14 @@ export function checkApi(): void {
 }
 
 /** Warns if the span's tracer ignores the registered SDK. It may come from yet another copy of the API. */
-export function checkSpan(span: Span): void {
+export function checkSpan(span: Span, tracer: Tracer): void {
   const registered = registration();
-  if (registered.trace !== undefined && isLost(span)) warnOfVersion(registered);
+  if (registered.trace !== undefined && isLost(span, tracer)) warnOfVersion(registered);
 }
 
 /** Also warns if there is no SDK. Earlier spans, such as that of the first election, may just precede its registration. */
-export function checkCommandSpan(span: Span): void {
-  if (!isLost(span)) return;
+export function checkCommandSpan(span: Span, tracer: Tracer): void {
+  if (!isLost(span, tracer)) return;
   const registered = registration();
   if (registered.trace !== undefined) warnOfVersion(registered);
   // A member's own thread has no SDK, and sends its spans to the application's thread.

@@ -43,7 +43,7 @@ export function tracingObserver(tracer: Tracer, nodeId: string, clusterId: strin
     traced: (steps) => traceSteps(tracer, steps, common),
     spanBegan: ({ name, attributes }) => {
       const span = tracer.startSpan(`raft ${name}`, { attributes: { ...common, ...attributes }, root: true });
-      checkSpan(span);
+      checkSpan(span, tracer);
       return ({ attributes: outcome, error }: SpanEnd) => {
         span.setAttributes(outcome);
         if (error !== null) span.setStatus({ code: SpanStatusCode.ERROR, message: error });

@@ -48,6 +48,14 @@ it('a command that is traced without an SDK causes a warning', async () => {
   expect(warnings).toEqual([expect.stringContaining('no SDK is registered')]);
 });
 
+it('a span that the application has suppressed causes none', async () => {
+  registerSdk();
+  const tracer = trace.getTracer('test');
+  vi.spyOn(tracer, 'startSpan').mockReturnValueOnce(new ProxyTracerProvider().getTracer('none').startSpan('lost'));
+  await traceCommand(tracer);
+  expect(warnings).toEqual([]);
+});
+
 it('an SDK that comes after the first election, and samples nothing, causes none', async () => {
   const tracer = trace.getTracer('test');
   traceElection(tracer);
