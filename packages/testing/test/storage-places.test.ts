@@ -21,6 +21,13 @@ it.each([
   expect(warnings).toEqual([expect.stringContaining('is not covered')]);
 });
 
+it('each setup gets its teardown, also if it returns the same place', async () => {
+  collectWarnings();
+  const [store, teardown] = [memoryStorage(), vi.fn()];
+  await compareTwoPlaces({ name: 'one place', setup: () => 'the database', storage: () => store, teardown });
+  expect(teardown).toHaveBeenCalledTimes(2);
+});
+
 it('a store fails if places with different names share their lock and their keys', async () => {
   const names = ['one', 'other'];
   const store = memoryStorage();

@@ -1,11 +1,14 @@
 import assert from 'node:assert/strict';
 import type { Storage } from '@raft/core';
 import { checkRule } from '../../kit/rule.js';
+import { settlesWithin } from '../../kit/waiting.js';
 import { bytes, caseTimeoutMs, contents, everything, set, whileOpen } from '../fixture.js';
 import type { TestRunner } from '../runner.js';
 import type { StorageSubject } from '../subject.js';
 
 const rule = 'two places share no keys';
+/** A `setup` may wait for the last `teardown`, so the second one gets this long, plus three times what the first took. */
+const setupWaitMs = 3_000;
 
 /**
  * No other case needs two places at once, so the subject of a sound store may have only one, which `setup` empties. Then
@@ -34,9 +37,16 @@ async function useSecond(store: Storage): Promise<void> {
   await store.batch([set(bytes('a'), bytes('2')), set(bytes('c'), bytes('2'))], { sync: true });
 }
 
-async function compare<Place>(subject: StorageSubject<Place>, one: Place, other: Place): Promise<void> {
+/** A place and two stores over it, which are made before another place is set up. */
+interface FirstPlace<Place> {
+  readonly place: Place;
+  readonly store: Storage;
+  readonly reopened: Storage;
+}
+
+async function compare<Place>(subject: StorageSubject<Place>, one: FirstPlace<Place>, other: Place): Promise<void> {
   const second = subject.storage(other);
-  const openedBeside = await whileOpen(subject.storage(one), async (first) => {
+  const openedBeside = await whileOpen(one.store, async (first) => {
     await fill(first);
     try {
       if (!(await opens(second))) return false;
@@ -48,24 +58,28 @@ async function compare<Place>(subject: StorageSubject<Place>, one: Place, other:
   });
   if (!openedBeside) {
     // Two objects may describe one location, but two different names do not.
-    if (Object(one) === one) return leaveOut('the second place cannot be opened beside the first');
+    if (Object(one.place) === one.place) return leaveOut('the second place cannot be opened beside the first');
     await whileOpen(subject.storage(other), useSecond);
   }
-  const found = await whileOpen(subject.storage(one), contents);
+  const found = await whileOpen(one.reopened, contents);
   assert.deepEqual(found, ['a=1', 'b=1'], 'a write to another place has changed this one');
 }
 
 async function withTwoPlaces<Place>(subject: StorageSubject<Place>): Promise<void> {
-  const one = await subject.setup();
-  const [other] = await Promise.allSettled([(async () => subject.setup())()]);
-  const hasTwo = other.status === 'fulfilled' && other.value !== one;
+  const startedAt = performance.now();
+  const place = await subject.setup();
+  const waitMs = setupWaitMs + 3 * (performance.now() - startedAt);
+  const one = { place, store: subject.storage(place), reopened: subject.storage(place) };
+  const second = (async () => subject.setup())();
+  const settled = Promise.allSettled([second]);
   try {
-    if (hasTwo) await compare(subject, one, other.value);
+    const [other] = (await settlesWithin(waitMs, settled)) ? await settled : [];
+    if (other?.status === 'fulfilled' && other.value !== place) await compare(subject, one, other.value);
     else leaveOut('setup gave no second place');
   } finally {
-    await subject.teardown(one);
+    await subject.teardown(place);
     // If both are one location, it is gone already.
-    if (hasTwo) await Promise.allSettled([(async () => subject.teardown(other.value))()]);
+    await Promise.allSettled([second.then((other) => subject.teardown(other))]);
   }
 }
 
