@@ -126,7 +126,10 @@ tests:
       - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="a",le="0.25"}', values: "0+50x60" }
       - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="a",le="0.5"}', values: "0+100x60" }
       - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="a",le="+Inf"}', values: "0+100x60" }
-      - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="b",le="0.25"}', values: "0+100x32 3200x3 3300+100x23" }
+      - {
+          series: 'raft_operation_duration_seconds_bucket{cluster="c",node="b",le="0.25"}',
+          values: "0+100x32 3200x3 3300+100x23",
+        }
       - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="b",le="0.5"}', values: "0+100x60" }
       - { series: 'raft_operation_duration_seconds_bucket{cluster="c",node="b",le="+Inf"}', values: "0+100x60" }
     alert_rule_test:
