@@ -9,6 +9,7 @@ const reasons = [
   'RAFT_CONNECTION_FAILED',
   'RAFT_COMMAND_TOO_LARGE',
   'aborted',
+  'throttled',
 ] as const;
 
 /** Far more than a client can reject between two reports, and too little to spoil the precision of a counter. */
@@ -19,6 +20,8 @@ export function countUnsentWrites(node: AnyNode, counts: unknown): void {
   for (const reason of reasons) {
     const commands: unknown = Object(counts)[reason];
     if (typeof commands !== 'number' || !Number.isInteger(commands)) continue;
-    if (commands > 0 && commands <= maxCount) countFailedCalls(node, { reason, commands });
+    if (commands <= 0 || commands > maxCount) continue;
+    if (reason === 'throttled') countFailedCalls(node, { reason: 'RAFT_OVERLOADED', commands }, { isThrottled: true });
+    else countFailedCalls(node, { reason, commands });
   }
 }

@@ -88,7 +88,7 @@ it.each([
   using count = vi.spyOn(node.parts.lifecycle.live.proposalMetrics, 'count');
   const { connection, messages } = accept();
   connection.receive(JSON.stringify([['ping', unsent]]));
-  expect(count.mock.calls.flat()).toEqual(counted);
+  expect(count.mock.calls.map(([calls]) => calls)).toEqual(counted);
   expect(messages).toEqual([]);
   connection.ended();
 });

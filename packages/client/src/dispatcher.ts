@@ -42,8 +42,8 @@ export class Dispatcher implements RequestChannel, RouterListener {
     dial: Dial,
   ) {
     this.pending = new PendingCalls(settings, this.keepAlive, (call) => this.#late(call));
-    this.pending.onFailed = (call, error) => {
-      if (call instanceof WriteCall && !call.wasSent) this.#unsent.failed(error);
+    this.pending.onFailed = (call, error, isThrottled) => {
+      if (call instanceof WriteCall && !call.wasSent) this.#unsent.failed(error, isThrottled);
     };
     this.router = new Router(settings, dial, this);
   }

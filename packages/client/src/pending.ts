@@ -65,6 +65,8 @@ const stallMs = 50;
 const afterStallMs = 1_000;
 /** Urgent calls may exceed `maxPendingCalls` by this many. They are too small to count towards `maxPendingBytes`. */
 const urgentReserve = 10_000;
+/** So many calls can be in flight at once. A limit that is met below this is no sign of an overloaded cluster. */
+const fewCalls = 1_024;
 export const longestTimerMs = 2 ** 31 - 1;
 
 /** The pending calls: their limits, deadlines and signals. They share one timer, and one listener per signal. */
@@ -77,8 +79,8 @@ export class PendingCalls {
   readonly #check = new Deadline();
   /** Called when the last call has settled. */
   onIdle: (() => void) | undefined;
-  /** Called when a call is rejected, or finds no room. */
-  onFailed: ((call: Call, error: unknown) => void) | undefined;
+  /** Called when a call is rejected, or finds no room. `isThrottled`: only the caller's own low limit has rejected it. */
+  onFailed: ((call: Call, error: unknown, isThrottled?: boolean) => void) | undefined;
   readonly #limits: Pick<Settings, 'maxPendingCalls' | 'maxPendingBytes'>;
   readonly #keepAlive: KeepAlive;
   /** Builds the error for a call that has missed its deadline. */
@@ -140,7 +142,7 @@ export class PendingCalls {
     const limit = isFull ? `maxPendingCalls (${maxPendingCalls})` : `maxPendingBytes (${maxPendingBytes})`;
     const message = `the client has reached ${limit}; nothing happened, try again when earlier calls have settled`;
     const error = new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
-    this.onFailed?.(call, error);
+    this.onFailed?.(call, error, this.#calls.size < fewCalls);
     throw error;
   }
 

@@ -18,8 +18,9 @@ export class UnsentWrites {
     this.#currentLink = currentLink;
   }
 
-  failed(error: unknown): void {
-    const reason = error instanceof RaftError ? error.code : 'aborted';
+  failed(error: unknown, isThrottled = false): void {
+    const code = error instanceof RaftError ? error.code : 'aborted';
+    const reason = isThrottled ? 'throttled' : code;
     this.#counts.set(reason, (this.#counts.get(reason) ?? 0) + 1);
     this.reportSoon();
   }

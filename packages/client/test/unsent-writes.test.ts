@@ -14,7 +14,7 @@ it('writes that fail without an attempt are reported to the node by their codes,
   const remote = await connectTo([node], { maxPendingCalls: 2 });
   const writes = ['a', 'b', 'no room'].map((command) => remote.apply(command, { timeoutMs: 1 }));
   await Promise.allSettled([...writes, remote.read('no room')]);
-  await until(() => expect(totalsOf(node)).toEqual({ RAFT_ELECTION_TIMEOUT: 2, RAFT_OVERLOADED: 1 }));
+  await until(() => expect(totalsOf(node)).toEqual({ RAFT_ELECTION_TIMEOUT: 2, throttled: 1 }));
 });
 
 it('a write that was sent is left to the node, which has counted it', async () => {

@@ -16,8 +16,12 @@ export function failStart(node: AnyNode, error: unknown): void {
   partsOf(node).lifecycle.failStart(RaftError.from(error, 'RAFT_INVALID_CONFIG'));
 }
 
-/** @internal Counts writes that have failed in a client or a server of this node, without reaching it. */
-export function countFailedCalls(node: AnyNode, calls: FailedCalls): void {
+/**
+ * Counts writes that have failed in a client or a server of this node, without reaching it. `isThrottled`: a client's own
+ * low limit has rejected them, which says nothing about the cluster.
+ * @internal
+ */
+export function countFailedCalls(node: AnyNode, calls: FailedCalls, { isThrottled = false } = {}): void {
   // A node of an older copy of this package cannot count them.
-  partsOf(node).lifecycle.live?.proposalMetrics.count?.(calls);
+  partsOf(node).lifecycle.live?.proposalMetrics.count?.(calls, isThrottled);
 }

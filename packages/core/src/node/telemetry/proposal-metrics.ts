@@ -52,8 +52,8 @@ export class ProposalMetrics {
     if (error instanceof RaftError && error.code === 'RAFT_OVERLOADED') this.overloaded.add(1, this.clock.now());
   }
 
-  count({ reason, commands }: FailedCalls): void {
-    if (reason === 'RAFT_OVERLOADED') this.overloaded.add(commands, this.clock.now());
+  count({ reason, commands }: FailedCalls, isThrottled = false): void {
+    if (reason === 'RAFT_OVERLOADED' && !isThrottled) this.overloaded.add(commands, this.clock.now());
     if (this.observers.current?.callsFailed === undefined) return;
     if (this.failures.size === 0) this.clock.defer(() => this.reportFailures());
     this.failures.set(reason, (this.failures.get(reason) ?? 0) + commands);

@@ -9,6 +9,8 @@ const lines = { max: 5, periodMs: 30_000 };
 export interface SlowCall {
   readonly call: MachineCall;
   readonly ms: number;
+  /** The part of `ms` for which it is known to have blocked the event loop. */
+  readonly blockedMs: number;
   readonly endedAt: number;
 }
 
@@ -36,7 +38,7 @@ export class SlowCalls {
   /** A call has just returned after `ms`, of which it has blocked the event loop for `blockedMs`. */
   add(call: MachineCall, ms: number, blockedMs: number): void {
     const endedAt = this.context.clock.now();
-    const slow = { call, ms, endedAt };
+    const slow = { call, ms, blockedMs, endedAt };
     this.busyMs.add(Math.min(ms, endedAt - this.#countedUntil), endedAt);
     this.#countedUntil = endedAt;
     this.slowest = slower(this.slowest, slow);

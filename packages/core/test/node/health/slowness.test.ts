@@ -87,6 +87,13 @@ describe('overload', () => {
     expect(await findings()).toEqual({});
   });
 
+  it("is not named for a client's own low limit", async () => {
+    const { a, findings } = await slowCluster('a');
+    const reject = () => countFailedCalls(a, { reason: 'RAFT_OVERLOADED', commands: 1 }, { isThrottled: true });
+    await repeatFor(8_000, () => after(500).then(reject));
+    expect(await findings()).toEqual({});
+  });
+
   it('is not named for one burst, or for an import that fits', async () => {
     const { a, findings } = await slowCluster('a');
     countFailedCalls(a, { reason: 'RAFT_OVERLOADED', commands: 10_000 });
@@ -153,6 +160,9 @@ it('a report has the round trip of a link that has turned slow, and not that of 
   delay(() => 500);
   await after(14_000);
   expect(await roundTrips()).toEqual([500, 0]);
+  delay(() => never);
+  await after(15_000);
+  expect((await roundTrips())[0]).toBeGreaterThan(3_000);
 });
 
 it('a pause that costs an election is not logged as a lost quorum', async () => {

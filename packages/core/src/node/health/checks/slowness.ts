@@ -14,7 +14,11 @@ export function slowCallsFinding({ machineCalls: { slow }, clock }: ContextWith<
   return {
     level: 'degraded',
     message: `slow commands or queries ran for ${Math.round(seconds)} of the last ${recentSeconds} s: ${slowest}`,
-    nextStep: 'make that call faster or split it, because writes and reads wait for it',
+    // The time of an asynchronous call includes that of other code, which it has to wait for.
+    nextStep:
+      slow.slowest.blockedMs >= slow.slowest.ms / 2
+        ? 'make that call faster or split it, because writes and reads wait for it'
+        : 'find out what that call awaits, which may also be an event loop that other code keeps busy',
   };
 }
 
