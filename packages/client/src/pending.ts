@@ -65,8 +65,8 @@ const stallMs = 50;
 const afterStallMs = 1_000;
 /** Urgent calls may exceed `maxPendingCalls` by this many. They are too small to count towards `maxPendingBytes`. */
 const urgentReserve = 10_000;
-/** So many calls can be in flight at once. A limit that is met below this is no sign of an overloaded cluster. */
-const fewCalls = 1_024;
+/** A limit that is met with less than this pending is no sign of an overloaded cluster. */
+const few = { calls: 1_024, bytes: 64 * 1024 * 1024 };
 export const longestTimerMs = 2 ** 31 - 1;
 
 /** The pending calls: their limits, deadlines and signals. They share one timer, and one listener per signal. */
@@ -142,7 +142,7 @@ export class PendingCalls {
     const limit = isFull ? `maxPendingCalls (${maxPendingCalls})` : `maxPendingBytes (${maxPendingBytes})`;
     const message = `the client has reached ${limit}; nothing happened, try again when earlier calls have settled`;
     const error = new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
-    this.onFailed?.(call, error, this.#calls.size < fewCalls);
+    this.onFailed?.(call, error, this.#calls.size < few.calls && this.#bytes < few.bytes);
     throw error;
   }
 

@@ -200,20 +200,6 @@ describe('in an overload, a cron schedule', () => {
     expect((await kv.get('_coordination/cron/job/last')).value.state).toBe('succeeded');
   });
 
-  it.each([500, 2_000])('records the outcome of a run of 1 s at once, if it is stopped after %i ms', async (ms) => {
-    const { kv, delays } = await setUp();
-    await toSecond(55);
-    const job = cron(kv, 'job', everyMinute, () => {
-      delays.ordinaryMs = 20_000;
-      return after(1_000);
-    });
-    await after(5_000 + ms);
-    const stoppingAt = clock.now();
-    await job.stop();
-    expect(clock.now() - stoppingAt).toBeLessThan(1_000);
-    expect((await kv.get('_coordination/cron/job/last')).value.state).toBe('succeeded');
-  });
-
   it('records the outcome of a run', async () => {
     const { kv, spike } = await setUp();
     await toSecond(55);

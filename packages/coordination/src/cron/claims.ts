@@ -64,8 +64,8 @@ export async function claimAndRun(
 }
 
 /**
- * The outcome keeps its place behind the handler's writes until the next tick is due, or a stop begins, which would
- * have to wait for it. Then it is also sent as an urgent command. Its condition lets only one of the two apply.
+ * The outcome keeps its place behind the handler's writes until the next tick is due, which would have to wait for it.
+ * Then it is also sent as an urgent command. Its condition lets only one of the two apply.
  */
 async function recordOutcome(
   { kv, schedule }: Setup,
@@ -74,8 +74,7 @@ async function recordOutcome(
 ): Promise<void> {
   const { clock } = kv;
   const now = clock.wallNow();
-  if (stopping.aborted) return void (await despiteOverload(kv, send, urgent, { until: stopping }));
-  using pending = new Scope(stopping);
+  using pending = new Scope();
   const sent = despiteOverload(kv, send, undefined, { until: stopping });
   pending.abortAfter(clock, Math.min(schedule.after(now) - now, maxInOrderMs), () => null);
   const overtaken = once(pending.signal, 'abort').then(() => send(urgent));

@@ -13,9 +13,12 @@ function copyOf(value: unknown, copies: Map<object, unknown>): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (copies.has(value)) return copies.get(value);
   if (Array.isArray(value)) {
-    const items: unknown[] = [];
+    // This keeps a subclass and holes.
+    const items: unknown[] = value.slice();
     copies.set(value, items);
-    for (const item of value) items.push(copyOf(item, copies));
+    value.forEach((item, i) => {
+      items[i] = copyOf(item, copies);
+    });
     return items;
   }
   const prototype: unknown = Object.getPrototypeOf(value);

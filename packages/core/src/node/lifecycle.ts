@@ -4,7 +4,7 @@ import { RaftError, TimeoutError } from '../contracts/errors.js';
 import { silentLogger } from '../contracts/logger.js';
 import { openStorage } from '../disk/open-storage.js';
 import { toNumber } from '../util/invalid-argument.js';
-import { ignoringFailure, releaseAll, releaseWithinMs } from '../util/release.js';
+import { ignoringFailure, releaseAll } from '../util/release.js';
 import type { ResolvedOptions } from './config/options.js';
 import { builtInChecks } from './health/built-in.js';
 import type { HealthMonitor } from './health/monitor.js';
@@ -20,6 +20,8 @@ import { needsStopSnapshot, takeStopSnapshot } from './runtime/stop-snapshot.js'
 import { MachineCalls } from './telemetry/machine-calls.js';
 
 const stopTimeoutMs = 5_000;
+/** How long a stop waits for a transport that is still starting. */
+const transportStartMs = 5_000;
 /** A storage that takes longer than this to finish its writes and close is considered stalled. */
 const closeTimeoutMs = 30_000;
 
@@ -276,13 +278,11 @@ export class Lifecycle<C, R, Q, A> {
    */
   private async startEnded(): Promise<void> {
     const abandon = (): void => this.abandonment.abort(stoppedDuringStart(this.nodeId));
-    const timer = this.options.clock.setTimer(abandon, releaseWithinMs);
+    const timer = this.options.clock.setTimer(abandon, transportStartMs);
     const ended = this.starting!.catch(() => {});
     try {
       // Once the node runs, its start may wait for a snapshot, which takes as long as the state is large.
       await (this.current === 'starting' ? this.unlessItHangs(ended) : ended);
-      const isAbandoned = this.abandonment.signal.aborted && this.failureReason?.code === 'RAFT_STOPPED';
-      if (isAbandoned && this.loaded !== null) await this.unlessItHangs(this.loaded.transportUse.stopped);
     } catch (error) {
       this.ending.reached(RaftError.from(error));
       throw error;

@@ -4,7 +4,7 @@ import type { Clock } from '../contracts/clock.js';
  * How long a stop waits for a call of the transport before it releases the rest. A few such waits fit
  * into the 10 s that supervisors commonly allow.
  */
-export const releaseWithinMs = 2_000;
+const releaseWithinMs = 2_000;
 
 /** Calls a method of a user's part, which may throw or return no promise, and ignores its failure. */
 export async function ignoringFailure(release: () => unknown): Promise<void> {

@@ -108,7 +108,10 @@ export class Peers {
   }
 
   reachable(id: string): void {
-    this.of(id).lost = null;
+    const peer = this.of(id);
+    // The requests of an outage were lost, and are not late.
+    if (peer.lost !== null) peer.unansweredSince = Number.POSITIVE_INFINITY;
+    peer.lost = null;
   }
 
   unreachable(id: string, reason: string): void {

@@ -163,6 +163,11 @@ it('a report has the round trip of a link that has turned slow, and not that of 
   delay(() => never);
   await after(15_000);
   expect((await roundTrips())[0]).toBeGreaterThan(3_000);
+  // A new connection does not inherit the requests that the old one has lost.
+  const { peers } = a.parts.lifecycle.live.nodeMonitor;
+  peers.unreachable('b', 'closed');
+  peers.reachable('b');
+  expect(await roundTrips()).toEqual([500, 0]);
 });
 
 it('a pause that costs an election is not logged as a lost quorum', async () => {
