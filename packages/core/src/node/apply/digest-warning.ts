@@ -7,7 +7,7 @@ import { type Logger, silentLogger } from '../../contracts/logger.js';
 const objectText = /\[object \w+\]/;
 
 const message =
-  'digest() of a state machine returns a promise or another object, so a member whose state differs goes unnoticed. Make it synchronous, and return a string or a number';
+  'the digest of a state machine is a promise or another object, so a member whose state differs goes unnoticed. Make it synchronous, and return a string or a number';
 
 /** Warns once of a digest that is the same for every state. */
 export class DigestWarning {
