@@ -33,6 +33,8 @@ export class LogImage {
   /** The position before the first entry. */
   start = { index: 0, term: 0 };
   snapshot: SnapshotRecord | null = null;
+  /** The snapshot has lost a record, and no other has replaced it. */
+  hasLostSnapshot = false;
   /** The key prefix of the snapshot's chunks. */
   private chunks = '';
   private blocks: BlockRecord[] = [];
@@ -44,6 +46,7 @@ export class LogImage {
     image.hardState = this.hardState;
     image.start = this.start;
     image.snapshot = this.snapshot;
+    image.hasLostSnapshot = this.hasLostSnapshot;
     image.chunks = this.chunks;
     image.blocks = [...this.blocks];
     for (const [index, term] of this.terms) image.terms.set(index, term);
@@ -79,7 +82,9 @@ export class LogImage {
   /** Marks a record, and its content, as corrupt or missing. */
   lose(key: string): void {
     if (key[0] === logPrefix) this.removeBlocks(indexOf(key), indexOf(key) + 1, []);
-    if (key === 's' || key.startsWith(this.chunks)) this.snapshot = null;
+    if (key !== 's' && !key.startsWith(this.chunks)) return;
+    this.hasLostSnapshot ||= this.snapshot !== null;
+    this.snapshot = null;
   }
 
   /** Takes one whole batch. */
@@ -101,7 +106,10 @@ export class LogImage {
     }
     if (op.type === 'delete') {
       if (op.key === 'b') this.start = { index: 0, term: 0 };
-      if (op.key === 's') this.snapshot = null;
+      if (op.key === 's') {
+        this.snapshot = null;
+        this.hasLostSnapshot = false;
+      }
       return;
     }
     switch (op.key[0]) {
@@ -116,6 +124,7 @@ export class LogImage {
         return;
       case 's':
         this.snapshot = snapshotOf(op.value);
+        this.hasLostSnapshot = false;
         this.chunks = chunksOf(op.value);
         watcher?.snapshot(this.snapshot);
         return;

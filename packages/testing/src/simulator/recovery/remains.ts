@@ -44,7 +44,7 @@ export function remainsOf(world: World): Remains | null {
 
 /** With a persistent state machine, a start reads only a part of the snapshot. So a host can heal and still have a corrupt one. */
 function isIntact({ harm, disk: { durableLog } }: Host): boolean {
-  const hasLostSnapshot = durableLog.snapshot === null && durableLog.start.index > 0;
+  const hasLostSnapshot = durableLog.hasLostSnapshot || (durableLog.snapshot === null && durableLog.start.index > 0);
   return harm === null && durableLog.lastIndex > 0 && !hasLostSnapshot;
 }
 
