@@ -26,6 +26,7 @@ export type MapNode = RaftNode<never, unknown, never, unknown>;
 /** How long a call waits for a node that is starting, and a read for one that has lost its leader. */
 const patienceMs = 5_000;
 const retryMs = 50;
+const timeoutsKey = Symbol.for('@raft/core/default-timeouts');
 /** For a core of 0.11.0 or older, which does not tell its timeouts. */
 const assumedTimeoutsMs = { write: 30_000, read: 10_000 };
 
@@ -81,7 +82,7 @@ export class Backend {
 
   /** A client's deadline does not extend the node's timeouts, so that the client has time to try another member. */
   get #maxTimeoutsMs(): typeof assumedTimeoutsMs {
-    return this.node.defaultTimeoutsMs ?? assumedTimeoutsMs;
+    return Reflect.get(this.node, timeoutsKey) ?? assumedTimeoutsMs;
   }
 
   header(revision: number): object {

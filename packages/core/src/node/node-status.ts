@@ -25,6 +25,12 @@ import { statsOf } from './monitoring/stats.js';
 import type { NodeParts } from './node-parts.js';
 import { Reports } from './reports.js';
 
+/**
+ * The key of the timeouts of calls that give none. `@raft/etcd-api` reads it with any version of the core. It is a symbol,
+ * because a user's subclass may have a member of any name.
+ */
+const timeoutsKey = Symbol.for('@raft/core/default-timeouts');
+
 /** The part of `RaftNode` that reports status, events and health, and changes options. */
 export abstract class ReportingNode {
   private readonly reports: Reports;
@@ -35,6 +41,8 @@ export abstract class ReportingNode {
   ) {
     this.reports = new Reports(this, parts);
     parts.lifecycle.onLoaded = (runtime) => this.reports.serve(runtime);
+    const timeoutsMs = () => ({ write: parts.options.applyTimeoutMs, read: parts.options.readTimeoutMs });
+    Object.defineProperty(this, timeoutsKey, { get: timeoutsMs });
   }
 
   get nodeId(): string {
@@ -170,16 +178,6 @@ export abstract class ReportingNode {
   async healthCheck(options?: CallOptions): Promise<HealthStatus> {
     await within(this.parts.monitor.check(), this.parts.options.clock, options);
     return this.health();
-  }
-
-  /**
-   * The timeouts of calls that give none. `@raft/etcd-api` reads them by this name, with any version of the core.
-   *
-   * @internal
-   */
-  get defaultTimeoutsMs(): { readonly write: number; readonly read: number } {
-    const { applyTimeoutMs, readTimeoutMs } = this.parts.options;
-    return { write: applyTimeoutMs, read: readTimeoutMs };
   }
 
   /** @internal Runs a health check ahead of its interval. */

@@ -16,7 +16,7 @@ const leftOut = {
   'the version of a state machine guards its commands': 'requireFeatureLevel',
   'not public': `constructor holdings applyFrame interceptsApply readFrom compactStorage deadlineOf change callLeader
     indexCall machineCode confirmState hurry jobFigures access checkHealthSoon watchCertificate changeOptions tellOfConfig
-    listen listenerCount stayMember defaultTimeoutsMs`,
+    listen listenerCount stayMember`,
 };
 
 function membersOf(prototype: object): string[] {
