@@ -235,6 +235,16 @@ describe('a running node', () => {
     await eventually(async () => expect([await accepts(second), await check()]).toEqual([false, undefined]));
   });
 
+  it('logs a rejected edit again if it returns after a valid one', async () => {
+    const { file, setTokens, errors, check } = await running({});
+    for (const count of [1, 2]) {
+      replace(file, 'node_id: [');
+      await eventually(() => expect(errors()).toHaveLength(count));
+      setTokens([]);
+      await eventually(async () => expect(await check()).toBeUndefined());
+    }
+  });
+
   it('logs a rejected secret while the configuration file has an error of its own', async () => {
     const token_file = fileWith(first);
     const { file, errors, polls } = await running({ tokens: [{ role: 'read', token_file }] });

@@ -141,6 +141,19 @@ describe('in an overload, a job', () => {
     expect((await kv.get('done')).value).toBe('later');
   });
 
+  it('does not repeat its acknowledgement once its node has stopped', async () => {
+    const { kv, jobs, rejected, spike } = await withJob();
+    const job = await jobs.take();
+    void spike();
+    const outcome = outcomeOf(job.ack({ then: write(large) }));
+    await after(1_000);
+    const attempts = rejected.length;
+    kv.holdings.end(failure('RAFT_STOPPED'));
+    await after(5_000);
+    expect(rejected).toHaveLength(attempts);
+    expect(await outcome).toMatchObject({ code: 'RAFT_OVERLOADED' });
+  });
+
   it('gives up its acknowledgement at the timeout or the signal of that call', async () => {
     const { jobs, spike } = await withJob();
     const job = await jobs.take();

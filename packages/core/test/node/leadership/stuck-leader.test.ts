@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { after } from '../support/clock.js';
+import { placeOf } from '../support/cluster.js';
 import { never, repeatFor, slowCluster } from '../support/slow-cluster.js';
 
 const variant = { tags: ['variant'] };
@@ -23,6 +24,18 @@ describe('a leader whose apply does not return', () => {
     ]);
     expect(JSON.stringify(lines)).not.toContain('secret');
     await expect(a.stop()).rejects.toThrow(/the command 'charge' .* has not returned/);
+  });
+
+  it('transfers leadership to a voter, even if a learner is further ahead', async () => {
+    const { a, b, start } = await slowCluster();
+    await a.removeNode('c');
+    await start('d', { peers: [] });
+    await a.addNode(...placeOf('d'), { learner: true });
+    ignore(a.apply({ ms: { a: never } }));
+    await after(100);
+    ignore(a.apply({ ms: { b: never } }));
+    await after(12_000);
+    expect(b.isLeader).toBe(true);
   });
 
   it('still gives its caller the result if the call returns after the transfer', async () => {

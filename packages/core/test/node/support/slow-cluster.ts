@@ -21,7 +21,7 @@ export async function slowCluster(ids = 'abc', options = {}) {
   const lines = [];
   const hooks = { snapshot: null, stream: null, restore: null };
   const syncMs = {};
-  const start = (id: string) => {
+  const start = (id: string, overrides = {}) => {
     const spend = ({ ms = 0, leaderMs = 0, blocksMs = 0 }) => {
       block(blocksMs);
       const own = cluster.node(id).isLeader && leaderMs > 0 ? leaderMs : typeof ms === 'object' ? ms[id] : ms;
@@ -46,14 +46,14 @@ export async function slowCluster(ids = 'abc', options = {}) {
         id,
         slowed(memoryStorage(), () => syncMs[id] ?? 0),
       );
-    return cluster.start(id, { stateMachine, logger });
+    return cluster.start(id, { stateMachine, logger, ...overrides });
   };
   onTestFinished(async () => {
     // The stop of a stuck node ends only at its deadline.
     await Promise.allSettled([...cluster.nodes.values()].map((node) => node.stop({ graceful: false })));
     dropTimers();
   });
-  await Promise.all([...ids].map(start));
+  await Promise.all([...ids].map((id) => start(id)));
   await cluster.leader();
   await after(500);
   await cluster.node('a').transferLeadership('a');
