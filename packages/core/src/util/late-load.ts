@@ -2,8 +2,16 @@ import { closeSync, openSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { RaftError } from '../contracts/errors.js';
 
-/** `require` reads one file at a time, and `import()` all that it knows of: up to ten for metrics and traces. */
-const neededDescriptors = { require: 2, import: 11 };
+/** For a loader that reads one file at a time, as `require` does. */
+const leastDescriptors = 2;
+/** The `import()` of older versions of Node opens all files that it knows of: up to ten for metrics and traces. */
+const importDescriptors = 11;
+
+/** Whether `import()` reads one file at a time. These are the oldest versions in which that was measured. */
+function importsInTurn(): boolean {
+  const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number);
+  return major >= 26 || (major === 24 && minor >= 16) || (major === 22 && minor * 100 + patch >= 2_203);
+}
 
 /**
  * Wraps the loading of a module that is first needed after the start. Node remembers a failed `import()`, and a
@@ -11,10 +19,11 @@ const neededDescriptors = { require: 2, import: 11 };
  * function throws `RAFT_OVERLOADED` without calling `load`. Give `descriptors` for a package that opens more files.
  * @internal
  */
-export function lateLoad<T>(how: keyof typeof neededDescriptors, load: () => T, descriptors?: number): () => T {
+export function lateLoad<T>(how: 'require' | 'import', load: () => T, descriptors = importDescriptors): () => T {
+  const needed = how === 'require' || importsInTurn() ? leastDescriptors : descriptors;
   let loaded: T | undefined;
   return () => {
-    if (loaded === undefined) checkDescriptors(descriptors ?? neededDescriptors[how]);
+    if (loaded === undefined) checkDescriptors(needed);
     loaded ??= load();
     return loaded;
   };

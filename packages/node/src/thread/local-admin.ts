@@ -7,7 +7,7 @@ import type { FramedSocket } from '../local/socket.js';
 /** The admin API records events and samples, so it is closed when nobody has used it for this long. */
 const lingerMs = 60_000;
 
-/** Loading the admin API opens about 18 files at once. The number varies with the order in which they are read. */
+/** On Node 20, loading the admin API opens about 18 files at once. The number varies with the order of the reads. */
 const adminDescriptors = 24;
 const importAdmin = () => import('@raft/admin-http');
 const loadAdmin = lateLoad('import', importAdmin, adminDescriptors);
