@@ -10,6 +10,10 @@ const rememberedMs = 3_600_000;
 
 export class PendingCall {
   isLogged = false;
+  hasEnded = false;
+  /** The links of the list of pending calls. A `Set` would make every asynchronous query several times as costly. */
+  older: PendingCall | null = null;
+  newer: PendingCall | null = null;
 
   constructor(
     readonly kind: CallKind,
@@ -35,8 +39,8 @@ export class PendingCall {
 /** Tracks the asynchronous calls of the state machine that have not returned, so that the node can say what it waits for. */
 export class MachineCalls {
   readonly slow: SlowCalls;
-  /** The oldest is first. */
-  readonly #pending = new Set<PendingCall>();
+  #oldest: PendingCall | null = null;
+  #newest: PendingCall | null = null;
   readonly #longest = new Map<CallKind, { readonly ms: number; readonly until: number }>();
 
   constructor(private readonly context: Pick<NodeContext, 'clock' | 'logger'>) {
@@ -48,15 +52,33 @@ export class MachineCalls {
     const { clock } = this.context;
     const pending = new PendingCall(kind, startedAt, details);
     const blockedMs = clock.now() - startedAt;
-    this.#pending.add(pending);
+    this.#link(pending);
     return () => {
-      if (!this.#pending.delete(pending)) return;
+      if (pending.hasEnded) return;
+      this.#unlink(pending);
       const now = clock.now();
       const ms = now - startedAt;
       if (ms < slowCallMs) return;
       if (ms >= this.longestMs(kind, now)) this.#longest.set(kind, { ms, until: now + rememberedMs });
       if (pending.isRequest) this.slow.add(pending.call, ms, blockedMs);
     };
+  }
+
+  #link(pending: PendingCall): void {
+    pending.older = this.#newest;
+    if (this.#newest === null) this.#oldest = pending;
+    else this.#newest.newer = pending;
+    this.#newest = pending;
+  }
+
+  #unlink(pending: PendingCall): void {
+    const { older, newer } = pending;
+    if (older === null) this.#oldest = newer;
+    else older.newer = newer;
+    if (newer === null) this.#newest = older;
+    else newer.older = older;
+    pending.older = pending.newer = null;
+    pending.hasEnded = true;
   }
 
   /** Waits for a call that handles the whole state. */
@@ -70,8 +92,9 @@ export class MachineCalls {
   }
 
   oldest(isWanted: (kind: CallKind) => boolean = () => true): PendingCall | null {
-    for (const pending of this.#pending) if (isWanted(pending.kind)) return pending;
-    return null;
+    let pending = this.#oldest;
+    while (pending !== null && !isWanted(pending.kind)) pending = pending.newer;
+    return pending;
   }
 
   /** The call that has kept entries from being applied for `stuckMs`, or would. */
@@ -89,7 +112,7 @@ export class MachineCalls {
   /** Logs each stuck call once. Queries are left to their reads, which end at a deadline. */
   poll(now: number): void {
     this.slow.poll(now);
-    for (const pending of this.#pending) {
+    for (let pending = this.#oldest; pending !== null; pending = pending.newer) {
       const ms = Math.round(now - pending.startedAt);
       if (pending.kind === 'query' || pending.isLogged || ms < (pending.isRequest ? stuckMs : hangsMs)) continue;
       pending.isLogged = true;
