@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { cron, elect, queue, withLock } from '@raft/coordination';
 import { KvClient } from '@raft/kv';
 import { describe, expect, it, vi } from 'vitest';
@@ -165,6 +166,45 @@ function expectTruthful(outcomes, applied, senders) {
   expect(ofFirst).toEqual([...new Set(ofFirst)].sort((a, b) => a - b));
 }
 
+describe('a graceful stop', () => {
+  async function stopBehindImport(count) {
+    const { nodes, applied } = await startWorld({ hasMap: true });
+    await nodes.b.apply(besideMap({ ms: 20 }));
+    const onSnapshot = vi.fn();
+    nodes.b.on('snapshot.completed', onSnapshot);
+    const importing = atOnce(count, (n) => nodes.b.apply(besideMap({ ms: 20, n })));
+    const { ms } = await outcomeOf(nodes.b.stop());
+    await elapse(3_000);
+    expect(onSnapshot).toHaveBeenCalledOnce();
+    expectTruthful(await importing, applied.a, 1);
+    return { ms, ...counted(await importing) };
+  }
+
+  it('finishes an import that fits into its timeout', variant, async () => {
+    expect(await stopBehindImport(245)).toMatchObject({ ok: 245 });
+  });
+
+  it('keeps the time for its last snapshot if the import does not fit', variant, async () => {
+    expect((await stopBehindImport(300)).ms).toBeLessThan(4_600);
+  });
+
+  it.for(['term', 'forward'])('of the leader appends the queued commands with `%s` first', variant, async (option) => {
+    const { nodes } = await startWorld();
+    const options = option === 'term' ? { term: nodes.a.term } : { forward: false };
+    const [outcomes] = await Promise.all([atOnce(400, () => nodes.a.apply({ ms: 5 }, options)), nodes.a.stop()]);
+    expect(counted(outcomes)).toEqual({ ok: 400 });
+  });
+
+  it('waits its full time for a release that an import holds up', variant, async () => {
+    const client = await (await startWorld({ hasMap: true })).connect('b');
+    const held = withLock(new KvClient(client), 'lock', ({ signal }) => once(signal, 'abort'));
+    await elapse(500);
+    const importing = atOnce(590, () => client.apply(besideMap({ ms: 20 })));
+    await Promise.all([client.close(), held]);
+    expect(counted(await importing)).toEqual({ ok: 590 });
+  });
+});
+
 it.for(['a', 'b'])('a barrier on %s waits for the commands that are queued there', async (id) => {
   const { nodes, applied } = await startWorld();
   void atOnce(100, (n) => nodes[id].apply({ ms: 20, n }));
@@ -215,6 +255,15 @@ it('a cheap burst after costly commands takes only one more commit', variant, as
   await atOnce(2, () => nodes.b.apply({ ms: 2_000 }));
   const commit = await outcomeOf(nodes.b.apply({}));
   expect(slowestMs(await atOnce(3_000, () => nodes.b.apply({})))).toBeLessThan(2.6 * commit.ms);
+});
+
+it('retries of a kind that the node has not measured take only one more commit', variant, async () => {
+  const { nodes } = await startWorld({ delayMs: 10 });
+  const commit = await outcomeOf(nodes.b.barrier());
+  const session = (i) => ({ id: `~${String(i).padStart(16, '0')}`, sequence: 1, inOrder: true });
+  const outcomes = await atOnce(2_000, (i) => nodes.b.apply({}, { session: session(i) }));
+  expect(counted(outcomes)).toEqual({ ok: 2_000 });
+  expect(slowestMs(outcomes)).toBeLessThan(4 * commit.ms);
 });
 
 it('a spike in which few commands are costly is bounded too', variant, async () => {

@@ -31,6 +31,10 @@ export interface WindDownOptions {
  */
 const releaseTimeoutMs = 2_000;
 
+function isOverloaded(outcome: PromiseSettledResult<unknown>): boolean {
+  return outcome.status === 'rejected' && Object(outcome.reason).code === 'RAFT_OVERLOADED';
+}
+
 /**
  * Tracks the leases, jobs and tasks that a process has through one node or connection, so that a graceful stop can wait
  * for them.
@@ -129,8 +133,9 @@ export class Holdings {
       holding.isUnused?.() === true || (typeof releaseAfterMs === 'number' && !inUse.has(holding));
     const unused = [...this.#holdings].filter(mayRelease);
     let isReleased = false;
-    void Promise.allSettled(unused.map((holding) => holding.release(releaseTimeoutMs))).then(() => {
-      isReleased = true;
+    void Promise.allSettled(unused.map((holding) => holding.release(releaseTimeoutMs))).then((outcomes) => {
+      // After such a rejection, the holder's own release may still be in the queue.
+      isReleased = !outcomes.some(isOverloaded);
       this.#onChange?.();
     });
     await this.#until(() => isReleased || this.#hasEnded, clock, releaseTimeoutMs);

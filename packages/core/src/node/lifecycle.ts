@@ -15,6 +15,7 @@ import type { Emitter } from './loop/emitter.js';
 import { clusterInfo } from './monitoring/cluster-info.js';
 import { NodeEnd, warnOfFailure } from './node-end.js';
 import { announceStop, concernsLeader, departureMsOf } from './runtime/announce-stop.js';
+import { drain } from './runtime/drain.js';
 import { loadRuntime, type Runtime } from './runtime/runtime.js';
 import { needsStopSnapshot, takeStopSnapshot } from './runtime/stop-snapshot.js';
 import { MachineCalls } from './telemetry/machine-calls.js';
@@ -335,11 +336,12 @@ export class Lifecycle<C, R, Q, A> {
     const deadline = clock.now() + timeoutMs - reservedMs;
     // The promise rejects only if the node fails meanwhile, which `close` handles.
     await this.loaded!.leaderService.taskDrain.beforeStop(timeoutMs - reservedMs).catch(() => {});
+    const passed = this.live?.proposals.leaderBoundPassed(Math.max(0, deadline - clock.now()));
+    if (passed !== undefined) await passed.catch(() => {});
     const leftMs = deadline - clock.now();
     if (this.current === 'running') await this.transferLeadership(timeoutMs);
-    const until = clock.now() + leftMs;
-    await this.drain(leftMs);
-    const snapshotMs = reservedMs + Math.max(0, until - clock.now());
+    const isRunning = (): boolean => this.current === 'running';
+    const snapshotMs = await drain(this.loaded!.calls, clock, { timeoutMs: leftMs, reservedMs }, isRunning);
     await this.depart(timeoutMs, leaveMs);
     return snapshotMs;
   }
@@ -386,16 +388,6 @@ export class Lifecycle<C, R, Q, A> {
     await this.loaded!.leaderService.transfers.transferNow(null, limit).catch((error: unknown) => {
       this.options.logger.info({ reason: RaftError.from(error).message }, 'stopping without transferring leadership');
     });
-  }
-
-  /** Waits for the pending requests. */
-  private async drain(timeoutMs: number): Promise<void> {
-    const { clock } = this.options;
-    const until = clock.now() + timeoutMs;
-    this.loaded!.calls.awaitNoMore();
-    while (this.current === 'running' && this.loaded!.calls.awaited > 0 && clock.now() < until) {
-      await new Promise<void>((resolve) => clock.setTimer(resolve, 10));
-    }
   }
 
   /** Fail-stop: logs the reason, rejects all pending requests and closes. */

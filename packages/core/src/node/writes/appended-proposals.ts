@@ -52,6 +52,8 @@ export class AppendedProposals<R> {
     private readonly proposalMetrics: ProposalMetrics,
     /** The call's command was not applied, or its outcome is unknown. */
     private readonly lose: (call: ApplyCall<R>, error: RaftError) => void,
+    /** How long an entry of any member takes to apply. */
+    private readonly usualMs: () => number,
   ) {}
 
   get batches(): readonly Batch<R>[] {
@@ -144,8 +146,8 @@ export class AppendedProposals<R> {
       const call = calls[index - firstIndex]!;
       const result = results[index - first]!;
       call.setUnapplied(false);
-      // A duplicate costs nothing, whatever its kind does.
-      if (!call.isInDoubt) call.cost?.add(durationsMs[index - first] ?? 0);
+      // A retry may be a duplicate, which costs nothing whatever its kind does. So it counts as at least a usual entry.
+      call.cost?.add(Math.max(durationsMs[index - first] ?? 0, call.isInDoubt ? this.usualMs() : 0));
       if (result instanceof Rejection) this.calls.reject(call, result.error);
       else this.calls.resolve(call, { value: result, index, term });
     }

@@ -59,6 +59,11 @@ export class ProposalQueue<R> {
     return this.waiting.find((call) => !call.settled);
   }
 
+  /** Whether the calls up to this position have left. */
+  hasPassed(position: number): boolean {
+    return (this.first?.position ?? Number.POSITIVE_INFINITY) > position;
+  }
+
   /** The highest position among the calls that begin within the first `bytes` of the queue; 0 if there is none. */
   lastPositionWithin(bytes: number): number {
     let leftBytes = bytes;

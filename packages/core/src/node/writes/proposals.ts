@@ -89,8 +89,9 @@ export class Proposals<R> {
     this.ordinary = lane();
     this.urgent = lane();
     this.lanes = [this.urgent, this.ordinary];
-    this.logged = new AppendedProposals(calls, proposalMetrics, (call, error) => this.lose(call, error));
     this.window = new WorkWindow(parts);
+    const lose = (call: ApplyCall<R>, error: RaftError): void => this.lose(call, error);
+    this.logged = new AppendedProposals(calls, proposalMetrics, lose, this.window.usualMs);
     this.shedder = new LoadShedder(calls, this.ordinary.queue, this.window);
   }
 
@@ -126,9 +127,24 @@ export class Proposals<R> {
 
   /** Resolves once the ordinary commands have left the queue for whose bytes the log has room now. */
   queuePassed(options: CallOptions): Promise<void> {
-    const { conditions, replica } = this.parts;
     const lastPosition = this.ordinary.queue.lastPositionWithin(this.roomBytes);
-    const hasPassed = (): boolean => (this.ordinary.queue.first?.position ?? Infinity) > lastPosition;
+    return this.until(() => this.ordinary.queue.hasPassed(lastPosition), options);
+  }
+
+  /**
+   * Resolves once the queued commands that would fail at a change of leader have left the queue, or this node is not the
+   * leader. Returns nothing if there is no such command.
+   */
+  leaderBoundPassed(timeoutMs: number): Promise<void> | undefined {
+    const { replica } = this.parts;
+    const { queue } = this.ordinary;
+    const last = queue.all.findLast((call) => !call.settled && (call.fence !== undefined || !call.mayForward));
+    if (last === undefined) return undefined;
+    return this.until(() => replica.leadership === null || queue.hasPassed(last.position), { timeoutMs });
+  }
+
+  private until(hasPassed: () => boolean, options: CallOptions): Promise<void> {
+    const { conditions, replica } = this.parts;
     return conditions.until(hasPassed, () => neverProposed(replica.leader !== null), options.timeoutMs!, options);
   }
 

@@ -63,6 +63,9 @@ export class WorkWindow {
 
   readonly #msOf = ({ isKnown, ms }: ApplyCost): number => (isKnown ? ms : Math.max(ms, this.#assumedMs));
 
+  /** How long an entry of any member takes. */
+  readonly usualMs = (): number => this.#anyEntry.ms;
+
   /** How much work this node may add for a caller with this timeout; null if it has to wait. */
   room(timeoutMs: number): Room | null {
     if (this.#parts.hasUnboundedWriter()) return unlimited;
