@@ -167,13 +167,13 @@ function expectTruthful(outcomes, applied, senders) {
 }
 
 describe('a graceful stop', () => {
-  async function stopBehindImport(count) {
+  async function stopBehindImport(count, options = {}) {
     const { nodes, applied } = await startWorld({ hasMap: true });
     await nodes.b.apply(besideMap({ ms: 20 }));
     const onSnapshot = vi.fn();
     nodes.b.on('snapshot.completed', onSnapshot);
     const importing = atOnce(count, (n) => nodes.b.apply(besideMap({ ms: 20, n })));
-    const { ms } = await outcomeOf(nodes.b.stop());
+    const { ms } = await outcomeOf(nodes.b.stop(options));
     await elapse(3_000);
     expect(onSnapshot).toHaveBeenCalledOnce();
     expectTruthful(await importing, applied.a, 1);
@@ -184,6 +184,18 @@ describe('a graceful stop', () => {
     expect(await stopBehindImport(245)).toMatchObject({ ok: 245 });
   });
 
+  it('finishes any import if it has no timeout', variant, async () => {
+    expect(await stopBehindImport(400, { timeoutMs: Number.POSITIVE_INFINITY })).toMatchObject({ ok: 400 });
+  });
+
+  it('keeps the time for its last snapshot if calls only time out', variant, async () => {
+    const { nodes } = await startWorld({ hasMap: true });
+    await nodes.b.apply(besideMap({}));
+    await Promise.all([nodes.a, nodes.c].map((node) => node.stop({ graceful: false })));
+    void atOnce(90, (i) => nodes.b.apply(besideMap({}), { timeoutMs: 3_000 + 20 * i }));
+    expect((await outcomeOf(nodes.b.stop())).ms).toBeLessThan(4_200);
+  });
+
   it('keeps the time for its last snapshot if the import does not fit', variant, async () => {
     expect((await stopBehindImport(300)).ms).toBeLessThan(4_600);
   });
@@ -191,8 +203,17 @@ describe('a graceful stop', () => {
   it.for(['term', 'forward'])('of the leader appends the queued commands with `%s` first', variant, async (option) => {
     const { nodes } = await startWorld();
     const options = option === 'term' ? { term: nodes.a.term } : { forward: false };
-    const [outcomes] = await Promise.all([atOnce(400, () => nodes.a.apply({ ms: 5 }, options)), nodes.a.stop()]);
-    expect(counted(outcomes)).toEqual({ ok: 400 });
+    const [outcomes] = await Promise.all([atOnce(120, () => nodes.a.apply({ ms: 5 }, options)), nodes.a.stop()]);
+    expect(counted(outcomes)).toEqual({ ok: 120 });
+  });
+
+  it('of the leader does not put off its transfer for a long queue', variant, async () => {
+    const { nodes } = await startWorld();
+    void atOnce(1_000, () => nodes.a.apply({ ms: 20 }, { forward: false }));
+    const stopped = nodes.a.stop();
+    await elapse(700);
+    expect(nodes.b.leader).toMatch(/^[bc]$/);
+    await stopped;
   });
 
   it('waits its full time for a release that an import holds up', variant, async () => {
@@ -241,6 +262,21 @@ it('a member has no window beside one that has none', async () => {
   expect(nodes.a.clusterInfo().commitIndex).toBeGreaterThan(200);
 });
 
+it('a member that gets most of a spike serves all of it, if it fits into the timeout', variant, async () => {
+  const { nodes } = await startWorld();
+  const write = (i) => nodes['aaabc'[i % 5]].apply({ ms: 20 }, { timeoutMs: 10_000 });
+  const [spike] = await Promise.all([steady(4, 140, write), expectBystandersServed(nodes.c, 10)]);
+  expect(counted(spike)).toEqual({ ok: 560 });
+});
+
+it('a burst is served before a later import with a longer timeout on another member', variant, async () => {
+  const { nodes } = await startWorld();
+  const burst = atOnce(200, () => nodes.b.apply({ ms: 20 }, { timeoutMs: 6_000 }));
+  await elapse(50);
+  const importing = atOnce(400, () => nodes.a.apply({ ms: 20 }, { timeoutMs: 60_000 }));
+  expect(counted([...(await burst), ...(await importing)])).toEqual({ ok: 600 });
+});
+
 it('a small burst on a member that lags waits for that lag only once', variant, async () => {
   const { nodes, slowness } = await startWorld();
   slowness.b = 2;
@@ -264,6 +300,7 @@ it('retries of a kind that the node has not measured take only one more commit',
   const outcomes = await atOnce(2_000, (i) => nodes.b.apply({}, { session: session(i) }));
   expect(counted(outcomes)).toEqual({ ok: 2_000 });
   expect(slowestMs(outcomes)).toBeLessThan(4 * commit.ms);
+  await Promise.all([atOnce(300, () => nodes.b.apply({ ms: 20 })), expectBystandersServed(nodes.c, 3)]);
 });
 
 it('a spike in which few commands are costly is bounded too', variant, async () => {

@@ -21,6 +21,10 @@ import { needsStopSnapshot, takeStopSnapshot } from './runtime/stop-snapshot.js'
 import { MachineCalls } from './telemetry/machine-calls.js';
 
 const stopTimeoutMs = 5_000;
+/** A longer timeout, such as Infinity, could not be divided between the steps of a stop. */
+const longestStopMs = 2 ** 31 - 1;
+/** How long a leader delays its transfer for queued commands that only it may append. No leader task runs meanwhile. */
+const leaderBoundMs = 500;
 /** How long a stop waits for a transport that is still starting. */
 const transportStartMs = 5_000;
 /** A storage that takes longer than this to finish its writes and close is considered stalled. */
@@ -38,7 +42,8 @@ interface StopTimes {
 }
 
 function stopTimesOf({ graceful = true, timeoutMs: given, releaseAfterMs }: StopOptions): StopTimes {
-  const timeoutMs = graceful ? toNumber('timeoutMs', given === undefined ? stopTimeoutMs : given) : 0;
+  const wantedMs = graceful ? toNumber('timeoutMs', given === undefined ? stopTimeoutMs : given) : 0;
+  const timeoutMs = Math.min(wantedMs, longestStopMs);
   return {
     timeoutMs,
     // Only a number counts. Converting `false` or an empty environment variable would give 0, and the stop would then
@@ -336,12 +341,14 @@ export class Lifecycle<C, R, Q, A> {
     const deadline = clock.now() + timeoutMs - reservedMs;
     // The promise rejects only if the node fails meanwhile, which `close` handles.
     await this.loaded!.leaderService.taskDrain.beforeStop(timeoutMs - reservedMs).catch(() => {});
-    const passed = this.live?.proposals.leaderBoundPassed(Math.max(0, deadline - clock.now()));
+    const passed = this.live?.proposals.leaderBoundPassed(
+      Math.min(leaderBoundMs, Math.max(0, deadline - clock.now()) / 2),
+    );
     if (passed !== undefined) await passed.catch(() => {});
     const leftMs = deadline - clock.now();
     if (this.current === 'running') await this.transferLeadership(timeoutMs);
     const isRunning = (): boolean => this.current === 'running';
-    const snapshotMs = await drain(this.loaded!.calls, clock, { timeoutMs: leftMs, reservedMs }, isRunning);
+    const snapshotMs = await drain(this.loaded!, clock, { timeoutMs: leftMs, reservedMs }, isRunning);
     await this.depart(timeoutMs, leaveMs);
     return snapshotMs;
   }

@@ -1,5 +1,5 @@
 import type { Clock } from '../../contracts/clock.js';
-import type { Calls } from '../loop/pending-calls.js';
+import type { ContextWith } from '../shared/shared-parts.js';
 
 const pollMs = 10;
 
@@ -14,7 +14,7 @@ export interface DrainTimes {
  * with their node, so the requests also get the reserved time if, at their present rate, all of them finish within it.
  */
 export async function drain(
-  calls: Calls,
+  { calls, applied }: Pick<ContextWith<'calls' | 'applied'>, 'calls' | 'applied'>,
   clock: Clock,
   { timeoutMs, reservedMs }: DrainTimes,
   isRunning: () => boolean,
@@ -22,12 +22,13 @@ export async function drain(
   /** Returns how long the remaining requests would take at the rate of this wait. */
   const waitUntil = async (time: number): Promise<number> => {
     const startedAt = clock.now();
-    const before = calls.awaited;
+    const before = { awaited: calls.awaited, index: applied.current };
     while (isRunning() && calls.awaited > 0 && clock.now() < time) {
       await new Promise<void>((resolve) => clock.setTimer(resolve, pollMs));
     }
-    const finished = before - calls.awaited;
-    return finished === 0 ? Number.POSITIVE_INFINITY : (calls.awaited * (clock.now() - startedAt)) / finished;
+    // Requests that time out in an outage are no progress.
+    const finished = Math.min(before.awaited - calls.awaited, applied.current - before.index);
+    return finished <= 0 ? Number.POSITIVE_INFINITY : (calls.awaited * (clock.now() - startedAt)) / finished;
   };
   const until = clock.now() + timeoutMs;
   const limit = until + reservedMs;

@@ -146,8 +146,10 @@ export class AppendedProposals<R> {
       const call = calls[index - firstIndex]!;
       const result = results[index - first]!;
       call.setUnapplied(false);
-      // A retry may be a duplicate, which costs nothing whatever its kind does. So it counts as at least a usual entry.
-      call.cost?.add(Math.max(durationsMs[index - first] ?? 0, call.isInDoubt ? this.usualMs() : 0));
+      // A retry may be a duplicate, which costs nothing whatever its kind does.
+      const ms = durationsMs[index - first] ?? 0;
+      if (!call.isInDoubt) call.cost?.add(ms);
+      else if (call.cost?.isOfRetries === true) call.cost.add(Math.max(ms, this.usualMs()));
       if (result instanceof Rejection) this.calls.reject(call, result.error);
       else this.calls.resolve(call, { value: result, index, term });
     }

@@ -36,6 +36,8 @@ export class ApplyCost {
   #long = new Sample();
   #sinceMark = new Sample();
 
+  constructor(readonly isOfRetries = false) {}
+
   get ms(): number {
     return Math.max(leastMs, this.#short.meanMs, this.#long.meanMs);
   }
@@ -70,18 +72,31 @@ export class ApplyCost {
 export class ApplyCosts {
   readonly #undeclared = new ApplyCost();
   readonly #byPart = new Map<string, Map<string | undefined, ApplyCost>>();
+  readonly #ofRetries = new Map<ApplyCost, ApplyCost>();
   readonly all: ApplyCost[] = [this.#undeclared];
 
-  of(needs: number | CommandNeeds): ApplyCost {
+  /**
+   * After a failover, all commands of a kind may be clients' retries. They get an estimate of their own until the kind is
+   * measured, so that duplicates cannot make new commands seem cheap.
+   */
+  of(needs: number | CommandNeeds, isRetry: boolean): ApplyCost {
+    const kind = this.#ofKind(needs);
+    if (!isRetry || kind.isKnown) return kind;
+    if (!this.#ofRetries.has(kind)) this.#ofRetries.set(kind, this.#added(new ApplyCost(true)));
+    return this.#ofRetries.get(kind)!;
+  }
+
+  #added(cost: ApplyCost): ApplyCost {
+    this.all.push(cost);
+    return cost;
+  }
+
+  #ofKind(needs: number | CommandNeeds): ApplyCost {
     if (typeof needs === 'number') return this.#undeclared;
     const { part, type } = needs;
     if (!this.#byPart.has(part)) this.#byPart.set(part, new Map());
     const byType = this.#byPart.get(part)!;
-    if (!byType.has(type)) {
-      const cost = new ApplyCost();
-      byType.set(type, cost);
-      this.all.push(cost);
-    }
+    if (!byType.has(type)) byType.set(type, this.#added(new ApplyCost()));
     return byType.get(type)!;
   }
 }

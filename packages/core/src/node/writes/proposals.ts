@@ -169,7 +169,7 @@ export class Proposals<R> {
     }
     if (!calls.open(call, timeoutMs, options?.signal)) return;
     call.position = ++this.lastPosition;
-    if (!call.isUrgent) call.cost = this.window.costs.of(call.needs);
+    if (!call.isUrgent) call.cost = this.window.costs.of(call.needs, call.isRetry);
     if (gate?.holds(call) === true) this.staging.pin();
     else this.enqueue(call);
   }
@@ -268,7 +268,7 @@ export class Proposals<R> {
     const { leader, leadership, term } = this.parts.replica;
     const { queue, forwarder } = this.ordinary;
     const { first } = queue;
-    const room = this.window.room(first?.timeoutMs ?? 0);
+    const room = this.window.room(first?.timeoutMs ?? 0, first?.usedShareAt(this.parts.clock.now()) ?? 0);
     if (room?.hasWaited !== true || leadership !== null || first?.isRepeatableIn(term) !== false) return room;
     // The leader may have died while the commands waited. Sent to it, those without a session would have an unknown outcome.
     forwarder.checkLeader(leader!, term);

@@ -3,8 +3,12 @@ import { ApplyCost, ApplyCosts } from './apply-cost.js';
 import type { WorkLimit } from './proposal-queue.js';
 import { TripTimer } from './trip-timer.js';
 
-/** The work that one node keeps in the log. All nodes together keep less than twice as much. */
+/** The work that a node keeps in the log if no other member writes. */
 const windowMs = 400;
+/** Beside other writers, the multiples of the window up to which a node fills the log: for a new call, and at its deadline. */
+const level = { first: 0.5, last: 2.5 };
+/** The part of the window that is divided equally between the members, so that none is shut out. */
+const equalShare = 1 / 4;
 /** For a caller with a short timeout the window is smaller, because its command waits behind all of it. */
 const timeoutShare = 1 / 5;
 /** On a slow network or disk the window lasts for this many commits, so that the state machine is never idle. */
@@ -21,6 +25,15 @@ const idle = { share: 0.05, maxMs: 200 };
 export interface Room extends WorkLimit {
   /** The commands have waited for the state machine, and not only for a commit. */
   readonly hasWaited: boolean;
+}
+
+interface Sizes {
+  /** The window of a single writer. */
+  readonly fullMs: number;
+  /** What keeps the state machine busy. */
+  readonly leastMs: number;
+  /** The work of all members up to which this node may fill the log. */
+  readonly levelMs: number;
 }
 
 const unlimited: Room = { maxMs: Number.POSITIVE_INFINITY, msOf: () => 0, hasWaited: false };
@@ -66,12 +79,14 @@ export class WorkWindow {
   /** How long an entry of any member takes. */
   readonly usualMs = (): number => this.#anyEntry.ms;
 
-  /** How much work this node may add for a caller with this timeout; null if it has to wait. */
-  room(timeoutMs: number): Room | null {
+  /** How much work this node may add for a call that has used this share of its timeout; null if it has to wait. */
+  room(timeoutMs: number, usedShare: number): Room | null {
     if (this.#parts.hasUnboundedWriter()) return unlimited;
     const pastMs = Math.min(this.#slowCommit.ms ?? 0, maxPastCommitMs);
     const commitMs = Math.max(pastMs, this.#commit.ms ?? this.#parts.expectedCommitMs());
-    const fullMs = Math.max(Math.min(windowMs, timeoutShare * timeoutMs), leastCommits * commitMs);
+    const usualMs = Math.min(windowMs, timeoutShare * timeoutMs);
+    const leastMs = leastCommits * commitMs;
+    const fullMs = Math.max(usualMs, leastMs);
     this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
     let entries = 0;
     let ownMs = 0;
@@ -79,7 +94,8 @@ export class WorkWindow {
       entries += cost.unapplied;
       ownMs += cost.unapplied * this.#msOf(cost);
     }
-    const limitMs = this.#shareOf(fullMs, entries);
+    const levelMs = usualMs * (level.first + (level.last - level.first) * usedShare);
+    const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, entries);
     const wasFull = this.#isFull;
     // Waiting until half is free keeps the batches large, and each costs a sync. However slow the commands are, one more is
     // committed while the last is applied.
@@ -105,15 +121,20 @@ export class WorkWindow {
     for (const cost of this.costs.all) cost.restartAtMark();
   }
 
-  /** This node's window shrinks by half of the work that the other members have in the log. */
-  #shareOf(fullMs: number, ownEntries: number): number {
+  /**
+   * This node gets what the other members leave below its level. That level rises as its first call waits, so the calls
+   * that have used most of their timeouts go first, whichever member has them.
+   */
+  #shareOf({ fullMs, leastMs, levelMs }: Sizes, ownEntries: number): number {
     const { replica, clock } = this.#parts;
     const othersMs = Math.max(0, replica.log.lastIndex - this.#appliedIndex - ownEntries) * this.#anyEntry.ms;
     if (othersMs === 0) return fullMs;
     // The windows explain no such lag, so this member is behind the others. Each of its windows waits for that whole lag.
     const isBehind = this.#lag.latestMs(clock.now()) > 2 * Math.max(windowMs, fullMs);
-    const sharedMs = isBehind ? Math.max(fullMs, othersMs) : fullMs;
-    return Math.max(fullMs - othersMs / 2, sharedMs / Math.max(1, replica.configuration.members.length));
+    const sharedMs = isBehind ? Math.max(fullMs, othersMs) : Math.max(equalShare * fullMs, leastMs);
+    // The second limit keeps the window small if the other entries are only a few renewals of leases.
+    const leftMs = Math.min(Math.max(leastMs, levelMs) - othersMs, fullMs + othersMs);
+    return Math.max(leftMs, sharedMs / Math.max(1, replica.configuration.members.length));
   }
 
   queueEmptied(): void {
