@@ -118,7 +118,9 @@ it("the member's promises and timers do not grow with the commands of a frame", 
     hook.disable();
     return resources;
   }
-  // The applier reports every 128 entries, and a busy machine adds ticks of the node.
+  // Time stands still, because a busy machine would add time slices.
+  vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+  // The applier reports every 128 entries, and the node's timers still fire.
   expect(Math.min(await resourcesFor(1_000), await resourcesFor(1_000))).toBeLessThan(500);
 });
 
