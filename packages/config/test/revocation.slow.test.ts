@@ -128,6 +128,8 @@ it.each(['the start', 'a change of the files'])(
       expect(second.isSessionReused()).toBe(false);
       const renegotiation = new Promise((resolve) => {
         first.on('error', () => {}).on('close', () => resolve('refused'));
+        // On Node 26 the write stays pending when the server ends the connection, so the socket does not close.
+        first.on('end', () => resolve('refused'));
         first.renegotiate({}, () => resolve('done'));
         // The handshake starts with the next write.
         first.write('G');

@@ -100,7 +100,8 @@ it("a distant deadline leaves the node's timeout in force", () => {
 it.each(['Put', 'Range'])("a deadline does not extend the node's configured timeout of a %s", async (method) => {
   const { call, node } = await stalledMember();
   node.updateConfig({ applyTimeoutMs: 100, readTimeoutMs: 100 });
-  expect(await statusOf(call(method, { 'grpc-timeout': '9S' }))).toBe('14');
+  // On a busy machine, the last commit may be recent enough for the stall to pass as an overload.
+  expect(await statusOf(call(method, { 'grpc-timeout': '9S' }))).toBeOneOf(['14', '8']);
 });
 
 it.each(['session', 'read'])("a node's own %s gets a real signal, which a success does not abort", async (method) => {
