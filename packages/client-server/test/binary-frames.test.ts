@@ -109,21 +109,6 @@ it.each([
   expect(parse.mock.calls.filter(([text]) => text.includes(long))).toHaveLength(1);
 });
 
-it("the member's promises and timers do not grow with the commands of a frame", async () => {
-  async function resourcesFor(count: number) {
-    const frame = frameOf(Array(count).fill(logFormOf(set('k'))));
-    let resources = 0;
-    const hook = createHook({ init: () => void resources++ }).enable();
-    await responsesTo(frame, count);
-    hook.disable();
-    return resources;
-  }
-  // Time stands still, because a busy machine would add time slices.
-  vi.spyOn(performance, 'now').mockReturnValue(performance.now());
-  // The applier reports every 128 entries, and the node's timers still fire.
-  expect(Math.min(await resourcesFor(1_000), await resourcesFor(1_000))).toBeLessThan(500);
-});
-
 it.each([
   ['a second value', `\x01"type":"set","key":"forged","value":1,"value":"${long}"}`],
   ['another type behind the value', `\x01"type":"set","key":"forged","value":"${long}","type":"access"}`],
@@ -158,4 +143,20 @@ it.each([1, 2, 3])('corrupt frames get a result or a typed error, and stop no me
   }
   expect(types).toEqual(new Set(['result', 'error', 'closing']));
   expect(node.state).toBe('running');
+});
+
+// It is the last test, because the node takes the jump of time afterwards for a stall.
+it("the member's promises and timers do not grow with the commands of a frame", async () => {
+  async function resourcesFor(count: number) {
+    const frame = frameOf(Array(count).fill(logFormOf(set('k'))));
+    let resources = 0;
+    const hook = createHook({ init: () => void resources++ }).enable();
+    await responsesTo(frame, count);
+    hook.disable();
+    return resources;
+  }
+  // Time stands still, because a busy machine would add time slices.
+  vi.spyOn(performance, 'now').mockReturnValue(performance.now());
+  // The applier reports every 128 entries, and the node's timers still fire.
+  expect(Math.min(await resourcesFor(1_000), await resourcesFor(1_000))).toBeLessThan(500);
 });
