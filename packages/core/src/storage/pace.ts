@@ -47,8 +47,10 @@ export class Pace {
    * node only a synchronous trial can show that the disk is fast again.
    */
   #trialAt = Number.POSITIVE_INFINITY;
-  /** The distrust after a stall whose wait in the pool was not measured. It ends early if the pool proves to be busy. */
+  /** The distrust after a stall that may have been a wait in the pool. It ends early if the pool proves to be busy. */
   #suspectedUntil = 0;
+  /** Whether the last operation in the background has stalled. */
+  #hasStalled = false;
 
   /** @param limitMs the average time from which the operation counts as slow */
   constructor(limitMs: number = quickMs, probePool: () => Promise<void> = emptyPoolTask) {
@@ -92,13 +94,18 @@ export class Pace {
     const reachedAt = this.#isDistrusted ? this.#probePool().then(() => performance.now()) : undefined;
     await background();
     const durationMs = performance.now() - queuedAt;
+    const isRepeated = this.#hasStalled;
+    this.#hasStalled = durationMs >= stallMs;
     if (durationMs < stallMs) return this.record(durationMs);
     if (reachedAt === undefined) {
       this.#suspectedUntil = endOfDistrust(durationMs);
       return;
     }
     const poolMs = (await reachedAt) - queuedAt;
-    if (poolMs >= stallMs) this.#suspectedUntil = 0;
+    // A stalled disk can fill the pool too, with the application's file operations. So one wait proves nothing.
+    if (poolMs >= stallMs) {
+      this.#suspectedUntil = isRepeated ? 0 : Math.max(this.#suspectedUntil, endOfDistrust(durationMs));
+    }
     this.record(Math.max(0, durationMs - poolMs));
   }
 }

@@ -34,3 +34,16 @@ it.each([
   await sync(poolMs + 2);
   expect(pace.isQuick).toBe(isQuick);
 });
+
+it('keeps syncs off the event loop while a disk stalls now and then, and fills the pool each time', async () => {
+  vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] });
+  let poolMs = 0;
+  const pace = new Pace(Pace.quickMs, () => after(poolMs));
+  const blocking = vi.fn();
+  pace.record(300);
+  for (let n = 0; n < 200; n++) {
+    poolMs = n % 2 === 0 ? 300 : 0;
+    await Promise.all([pace.run(blocking, () => after(poolMs)), vi.runAllTimersAsync()]);
+  }
+  expect(blocking).not.toHaveBeenCalled();
+});
