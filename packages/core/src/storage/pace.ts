@@ -18,6 +18,9 @@ const stallMs = 100;
 const distrustFactor = 50;
 const maxDistrustMs = 60_000;
 
+/** A stalled disk fills Node's thread pool too, with the application's file operations. That backlog ends within this time. */
+const backlogMs = 5_000;
+
 /** The share of the time for which a slow disk may block the event loop, to test whether it is fast again. */
 const trialShare = 0.005;
 
@@ -49,8 +52,9 @@ export class Pace {
   #trialAt = Number.POSITIVE_INFINITY;
   /** The distrust after a stall that may have been a wait in the pool. It ends early if the pool proves to be busy. */
   #suspectedUntil = 0;
-  /** Whether the last operation in the background has stalled. */
-  #hasStalled = false;
+  /** When the pool last proved to be busy. */
+  #poolBusyAt = Number.NEGATIVE_INFINITY;
+  #isWatchingPool = false;
 
   /** @param limitMs the average time from which the operation counts as slow */
   constructor(limitMs: number = quickMs, probePool: () => Promise<void> = emptyPoolTask) {
@@ -94,18 +98,25 @@ export class Pace {
     const reachedAt = this.#isDistrusted ? this.#probePool().then(() => performance.now()) : undefined;
     await background();
     const durationMs = performance.now() - queuedAt;
-    const isRepeated = this.#hasStalled;
-    this.#hasStalled = durationMs >= stallMs;
     if (durationMs < stallMs) return this.record(durationMs);
-    if (reachedAt === undefined) {
-      this.#suspectedUntil = endOfDistrust(durationMs);
-      return;
+    if (reachedAt !== undefined) this.record(Math.max(0, queuedAt + durationMs - (await reachedAt)));
+    if (queuedAt < this.#poolBusyAt) return;
+    this.#suspectedUntil = Math.max(this.#suspectedUntil, endOfDistrust(durationMs));
+    if (!this.#isWatchingPool) void this.#watchPool();
+  }
+
+  /** The pool proves to be busy if every task has to wait, for longer than a stall's backlog would last. */
+  async #watchPool(): Promise<void> {
+    this.#isWatchingPool = true;
+    const backlogEndsAt = performance.now() + backlogMs;
+    while (this.#isDistrusted) {
+      const queuedAt = performance.now();
+      await this.#probePool();
+      if (performance.now() - queuedAt < stallMs) break;
+      if (queuedAt < backlogEndsAt) continue;
+      this.#poolBusyAt = performance.now();
+      this.#suspectedUntil = 0;
     }
-    const poolMs = (await reachedAt) - queuedAt;
-    // A stalled disk can fill the pool too, with the application's file operations. So one wait proves nothing.
-    if (poolMs >= stallMs) {
-      this.#suspectedUntil = isRepeated ? 0 : Math.max(this.#suspectedUntil, endOfDistrust(durationMs));
-    }
-    this.record(Math.max(0, durationMs - poolMs));
+    this.#isWatchingPool = false;
   }
 }

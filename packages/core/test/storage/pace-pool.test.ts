@@ -1,22 +1,33 @@
-import { afterEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { Pace } from '../../src/storage/pace.js';
 
 const after = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
+beforeEach(() => void vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] }));
 afterEach(() => void vi.useRealTimers());
+
+/** A task that is queued now waits for `poolMs()`. */
+function paceWith(poolMs: () => number) {
+  const probe = vi.fn(() => after(poolMs()));
+  const pace = new Pace(Pace.quickMs, probe);
+  const blocking = vi.fn();
+  async function sync(diskMs = 0) {
+    const waitMs = poolMs() + diskMs;
+    const done = pace.run(blocking, () => after(waitMs));
+    if (done !== undefined) await vi.advanceTimersByTimeAsync(waitMs);
+    await done;
+  }
+  return { pace, probe, blocking, sync };
+}
 
 it.each([
   ['returns to the event loop if it only waits for a busy pool', 3_000, 0, true],
   ['stays in the pool if the disk keeps stalling', 0, 3_000, false],
   ['stays in a busy pool if the disk keeps stalling', 3_000, 500, false],
 ])('after a stall, a sync %s', async (_, poolMs, diskMs, returns) => {
-  vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] });
-  const pace = new Pace(Pace.quickMs, () => after(poolMs));
-  const blocking = vi.fn();
+  const { pace, blocking, sync } = paceWith(() => poolMs);
   pace.record(120);
-  for (let n = 0; n < 5; n++) {
-    await Promise.all([pace.run(blocking, () => after(poolMs + diskMs)), vi.runAllTimersAsync()]);
-  }
+  for (let n = 0; n < 6; n++) await sync(diskMs);
   expect(blocking.mock.calls.length > 0).toBe(returns);
 });
 
@@ -24,26 +35,36 @@ it.each([
   ['keeps the next syncs off the event loop', 0, false],
   ['is forgotten if the pool proves to be busy', 2_000, true],
 ])('a first stall in the background %s', async (_, poolMs, isQuick) => {
-  vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] });
-  const pace = new Pace(Pace.quickMs, () => after(poolMs));
-  const blocking = () => void vi.advanceTimersByTime(2);
-  const sync = (ms: number) => Promise.all([pace.run(blocking, () => after(ms)), vi.runAllTimersAsync()]);
+  const { pace, blocking, sync } = paceWith(() => poolMs);
+  blocking.mockImplementation(() => void vi.advanceTimersByTime(2));
   while (pace.isQuick) await sync(2);
-  await sync(2_000);
+  await sync(2_000 - poolMs);
   expect(pace.isQuick).toBe(false);
-  await sync(poolMs + 2);
+  for (let n = 0; n < 4; n++) await sync(2);
   expect(pace.isQuick).toBe(isQuick);
 });
 
-it('keeps syncs off the event loop while a disk stalls now and then, and fills the pool each time', async () => {
-  vi.useFakeTimers({ toFake: ['performance', 'setTimeout'] });
-  let poolMs = 0;
-  const pace = new Pace(Pace.quickMs, () => after(poolMs));
-  const blocking = vi.fn();
-  pace.record(300);
-  for (let n = 0; n < 200; n++) {
-    poolMs = n % 2 === 0 ? 300 : 0;
-    await Promise.all([pace.run(blocking, () => after(poolMs)), vi.runAllTimersAsync()]);
+it.each([
+  ['each write meets a stall', 1],
+  ['the backlog delays the next writes too', 4],
+])('keeps syncs off the event loop while a stalling disk fills the pool, and %s', async (_, writes) => {
+  let freeAt = 0;
+  const { pace, blocking, sync } = paceWith(() => Math.max(0, Math.min(1_000, freeAt - performance.now())));
+  pace.record(1_000);
+  for (let stall = 0; stall < 20; stall++) {
+    freeAt = performance.now() + writes * 1_000;
+    for (let n = 0; n < writes; n++) await sync();
+    await vi.advanceTimersByTimeAsync(10_000);
   }
   expect(blocking).not.toHaveBeenCalled();
+});
+
+it('stops probing a pool that stays busy', async () => {
+  const { pace, probe, sync } = paceWith(() => 1_000);
+  pace.record(120);
+  await sync();
+  await vi.advanceTimersByTimeAsync(10_000);
+  probe.mockClear();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(probe).not.toHaveBeenCalled();
 });
