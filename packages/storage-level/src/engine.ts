@@ -158,6 +158,8 @@ export class LevelEngine implements StorageEngine {
   }
 
   async close(): Promise<void> {
+    // An older `@raft/core` has no such method.
+    this.#pace.close?.();
     try {
       await this.#sweeper?.stop();
       if (!this.#isMarked) await this.#writeFormat();

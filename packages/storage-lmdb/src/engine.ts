@@ -178,6 +178,8 @@ export class LmdbEngine implements StorageEngine {
   }
 
   async close(): Promise<void> {
+    // An older `@raft/core` has no such method.
+    this.#pace.close?.();
     try {
       await this.#environment.close();
     } finally {

@@ -55,6 +55,8 @@ export class WriteAheadLog {
   }
 
   close(): void {
+    // An older `@raft/core` has no such method.
+    this.#pace.close?.();
     closeSync(this.descriptor);
   }
 }

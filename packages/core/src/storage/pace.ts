@@ -55,6 +55,8 @@ export class Pace {
   /** When the pool last proved to be busy. */
   #poolBusyAt = Number.NEGATIVE_INFINITY;
   #isWatchingPool = false;
+  #hasJustStalled = false;
+  #isClosed = false;
 
   /** @param limitMs the average time from which the operation counts as slow */
   constructor(limitMs: number = quickMs, probePool: () => Promise<void> = emptyPoolTask) {
@@ -73,7 +75,8 @@ export class Pace {
   }
 
   record(durationMs: number): void {
-    if (durationMs >= stallMs) this.#distrustedUntil = Math.max(this.#distrustedUntil, endOfDistrust(durationMs));
+    this.#hasJustStalled = durationMs >= stallMs;
+    if (this.#hasJustStalled) this.#distrustedUntil = Math.max(this.#distrustedUntil, endOfDistrust(durationMs));
     this.#averageMs += weight * (Math.min(durationMs, maxCountedLimits * this.#limitMs) - this.#averageMs);
   }
 
@@ -89,17 +92,23 @@ export class Pace {
     return result;
   }
 
+  /** Ends the probes of the thread pool, which would keep the process alive. */
+  close(): void {
+    this.#isClosed = true;
+  }
+
   /**
    * A wait behind the application's tasks in the thread pool must not count as a stall, which would keep the operation
-   * in that pool. Measuring the wait costs a task, so it begins only after a sign of a stall.
+   * in that pool. Measuring the wait costs a task, so it is done only if the last operation has stalled.
    */
   async #inBackground(background: () => Promise<void>): Promise<void> {
     const queuedAt = performance.now();
-    const reachedAt = this.#isDistrusted ? this.#probePool().then(() => performance.now()) : undefined;
+    const reachedAt = this.#hasJustStalled ? this.#probePool().then(() => performance.now()) : undefined;
     await background();
     const durationMs = performance.now() - queuedAt;
     if (durationMs < stallMs) return this.record(durationMs);
     if (reachedAt !== undefined) this.record(Math.max(0, queuedAt + durationMs - (await reachedAt)));
+    this.#hasJustStalled = true;
     if (queuedAt < this.#poolBusyAt) return;
     this.#suspectedUntil = Math.max(this.#suspectedUntil, endOfDistrust(durationMs));
     if (!this.#isWatchingPool) void this.#watchPool();
@@ -109,7 +118,7 @@ export class Pace {
   async #watchPool(): Promise<void> {
     this.#isWatchingPool = true;
     const backlogEndsAt = performance.now() + backlogMs;
-    while (this.#isDistrusted) {
+    while (this.#isDistrusted && !this.#isClosed) {
       const queuedAt = performance.now();
       await this.#probePool();
       if (performance.now() - queuedAt < stallMs) break;

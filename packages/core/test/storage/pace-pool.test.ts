@@ -68,3 +68,21 @@ it('stops probing a pool that stays busy', async () => {
   await vi.advanceTimersByTimeAsync(10_000);
   expect(probe).not.toHaveBeenCalled();
 });
+
+it('stops probing once it is closed', async () => {
+  const { pace, probe, sync } = paceWith(() => 1_000);
+  pace.record(1_000);
+  await sync();
+  pace.close();
+  probe.mockClear();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(probe).not.toHaveBeenCalled();
+});
+
+it('does not probe the pool for the quick syncs after a stall', async () => {
+  const { pace, probe, blocking, sync } = paceWith(() => 0);
+  pace.record(1_000);
+  for (let n = 0; n < 100; n++) await sync(1);
+  expect(blocking).not.toHaveBeenCalled();
+  expect(probe).toHaveBeenCalledOnce();
+});
