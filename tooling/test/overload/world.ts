@@ -30,8 +30,7 @@ function machineOf(applied: number[], spend: (ms: number) => Promise<void> | voi
 export const besideMap = (command) => ({ type: 'machine', name: 'slow', data: btoa(JSON.stringify(command)) });
 
 /**
- * Nodes with default settings, of which `a` is the leader. They share an event loop, so a synchronous state machine takes its
- * time only on `a`.
+ * Nodes of which `a` is the leader. They share an event loop, so a synchronous state machine takes its time only on `a`.
  */
 export async function startWorld({
   ids = 'abc',
@@ -39,6 +38,7 @@ export async function startWorld({
   syncMs = 2,
   isSynchronous = false,
   hasMap = false,
+  ...tuning
 } = {}) {
   const contexts = {};
   const clients = [];
@@ -71,7 +71,7 @@ export async function startWorld({
     );
     const stateMachine = hasMap ? new MapWithMachines({ slow: { stateMachine: machine } }) : machine;
     const random = seededRandom(id.charCodeAt(0));
-    world.nodes[id] = new RaftNode({ nodeId: id, peers, stateMachine, storage, transport, clock, random });
+    world.nodes[id] = new RaftNode({ nodeId: id, peers, stateMachine, storage, transport, clock, random, ...tuning });
     return world.nodes[id].start();
   }
 

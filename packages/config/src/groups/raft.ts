@@ -47,6 +47,9 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
       "A larger command is rejected with `RAFT_COMMAND_TOO_LARGE`. While it has its default, a write through etcd's protocol may have twice as much.",
     max_pending_proposals:
       'Above this many pending requests, proposals are rejected with `RAFT_OVERLOADED`, which is retryable.',
+    limit_apply_backlog:
+      'Keeps at most about a second of work in the log at all times, so that reads and locks outlast a burst of slow commands. ' +
+      'See [Overload](limits.md#overload).',
     apply_timeout: 'The default timeout of `apply`.',
     read_timeout: 'The default timeout of reads.',
     membership_timeout: 'The default timeout of membership changes and leadership transfers.',

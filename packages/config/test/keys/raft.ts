@@ -310,6 +310,11 @@ export const raft: Observations<RaftConfig> = {
       expect(await outcomeOf(leader.apply('x'.repeat(9)))).toBe('RAFT_COMMAND_TOO_LARGE');
     },
   ],
+  limit_apply_backlog: handedOn(
+    { raft: { limit_apply_backlog: true } },
+    ['node.limitApplyBacklog', true],
+    ['../tooling/test/overload/limited-backlog.test.ts', 'a burst into a new process holds up no read'],
+  ),
   max_pending_proposals: [
     'more calls at a time are refused',
     async () => {

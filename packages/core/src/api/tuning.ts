@@ -88,6 +88,12 @@ export const tuningOptions = {
   maxCommandBytes: { key: 'raft.max_command_bytes', type: 'size', default: MiB },
   /** Maximum pending calls of `apply`; more are rejected with `RAFT_OVERLOADED`. Default 100 000. */
   maxPendingProposals: { key: 'raft.max_pending_proposals', type: 'count', default: 100_000 },
+  /**
+   * Keeps at most about a second of work for the state machine in the log at all times, so that reads and renewals of leases
+   * never wait longer. The rest of a burst waits in its node's queue, and ends with that node. Default false: the limit
+   * applies only while the node rejects calls.
+   */
+  limitApplyBacklog: { key: 'raft.limit_apply_backlog', type: 'flag', default: false, live: true },
   /** Maximum proposals batched into one write. Default 4096. */
   replicationBatchSize: { key: 'raft.replication_batch_size', type: 'count', default: 4_096 },
   /** Maximum time that the leader delays a proposal to batch it with later ones. Default 0: no delay. */
@@ -199,7 +205,7 @@ type Table = typeof tuningOptions;
 type Values = { readonly [Name in keyof Table]: Table[Name]['type'] extends 'flag' ? boolean : number };
 
 /** These are optional, because programs of earlier releases may make a whole `RaftTuning`. */
-type AddedLater = 'diskReserveBytes' | 'maxVoters';
+type AddedLater = 'diskReserveBytes' | 'limitApplyBacklog' | 'maxVoters';
 
 /** Tuning options of a node. Each has a default. Durations are in milliseconds, sizes in bytes. Sizes and counts are rounded up. */
 export interface RaftTuning extends Omit<Values, AddedLater>, Partial<Pick<Values, AddedLater>> {}

@@ -113,6 +113,7 @@ function drawTuning(
   const readIndex = rng.chance(0.85);
   // Leases depend on clocks, so they are off when clock faults are on. Hints have an effect only without them.
   const leases = sticky && !faults.includes('clocks') && !(faults.includes('hints') && rng.chance(0.5));
+  const limitApplyBacklog = rng.pick(['on', 'off', 'mixed'] as const);
   return {
     tuning,
     leases,
@@ -122,6 +123,7 @@ function drawTuning(
       ...tuning,
       preVote: isOn(preVote, node),
       checkQuorum: isOn(checkQuorum, node),
+      limitApplyBacklog: isOn(limitApplyBacklog, node),
       leaderStickinessMs: sticky ? tuning.electionTimeoutMinMs : 0,
     }),
   };

@@ -61,11 +61,6 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
     return this.uncertain || this.isRetry;
   }
 
-  /** The share of its timeout that a pending call has used. */
-  usedShareAt(now: number): number {
-    return Math.min(1, 1 - (this.deadline - now) / this.timeoutMs);
-  }
-
   /** Sets whether the command counts as work in the log. It does until it is applied or lost, even if its caller leaves. */
   setUnapplied(isUnapplied: boolean): void {
     if (this.cost === null || isUnapplied === this.isCounted) return;

@@ -34,7 +34,7 @@ export class LoadShedder<R> {
     const { queue, window } = this;
     const needsMs = neededMs(window.trip.ms ?? 0);
     // A cluster that applies nothing is stalled and not overloaded. Its calls wait until their deadlines.
-    const isServing = window.trip.ms !== null && now - window.progressAt <= needsMs;
+    const isServing = (window.trip.ms !== null || window.isFull) && now - window.progressAt <= needsMs;
     const checksAll = now >= this.#checkAt;
     let bytesAhead = -roomBytes;
     let hasSettled = false;
@@ -44,6 +44,7 @@ export class LoadShedder<R> {
         const waitMs = this.backlog.waitMs(bytesAhead);
         if ((waitMs > 0 && now + waitMs > call.deadline) || (isServing && isTooLate(call, now, needsMs))) {
           error ??= tooLate(now - call.openedAt! + Math.max(waitMs, needsMs));
+          window.rejected(call.timeoutMs);
           this.calls.reject(call, error);
         }
       }

@@ -10,10 +10,14 @@ export interface QueueLimits {
   readonly maxBatchDelayMs: number;
 }
 
+export type TimedCall = Pick<ApplyCall<unknown>, 'deadline' | 'timeoutMs'>;
+
 /** A limit of the time that the state machine needs for a batch. */
 export interface WorkLimit {
   readonly maxMs: number;
   msOf(cost: ApplyCost): number;
+  /** Beyond `maxMs`, a call still joins a batch that has less work than this before it. */
+  spareMsOf(call: TimedCall): number;
 }
 
 /** The most commands in one batch: the limit of the wire protocol for a forwarded one. */
@@ -145,13 +149,14 @@ export class ProposalQueue<R> {
     const most = Math.min(waiting.length, this.limits.replicationBatchSize, maxCommands);
     const fence = waiting[0]?.fence ?? term;
     let bytes = 0;
-    let roomMs = work?.maxMs ?? Number.POSITIVE_INFINITY;
+    let workMs = 0;
     for (let end = 0; end < most; end++) {
       const call = waiting[end]!;
       bytes += carriedBytes(call);
       if (end > 0 && (bytes > maxBytes || (call.fence ?? term) !== fence)) return end;
-      if (work !== undefined && call.cost !== null && !call.settled) roomMs -= work.msOf(call.cost);
-      if (roomMs <= 0) return end + 1;
+      if (work === undefined || call.cost === null || call.settled) continue;
+      if (workMs > 0 && workMs >= work.maxMs && workMs >= work.spareMsOf(call)) return end;
+      workMs += work.msOf(call.cost);
     }
     return most;
   }

@@ -268,7 +268,7 @@ export class Proposals<R> {
     const { leader, leadership, term } = this.parts.replica;
     const { queue, forwarder } = this.ordinary;
     const { first } = queue;
-    const room = this.window.room(first?.timeoutMs ?? 0, first?.usedShareAt(this.parts.clock.now()) ?? 0);
+    const room = this.window.room(first, this.parts.clock.now());
     if (room?.hasWaited !== true || leadership !== null || first?.isRepeatableIn(term) !== false) return room;
     // The leader may have died while the commands waited. Sent to it, those without a session would have an unknown outcome.
     forwarder.checkLeader(leader!, term);

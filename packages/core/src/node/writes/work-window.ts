@@ -1,8 +1,10 @@
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ApplyCost, ApplyCosts } from './apply-cost.js';
-import type { WorkLimit } from './proposal-queue.js';
+import type { TimedCall, WorkLimit } from './proposal-queue.js';
 import { TripTimer } from './trip-timer.js';
 
+/** Without a window, a call enters the log if the work there takes at most this share of its remaining time. */
+const timelyShare = 0.9;
 /** The work that a node keeps in the log if no other member writes. */
 const windowMs = 400;
 /** Beside other writers, the multiples of the window up to which a node fills the log: for a new call, and at its deadline. */
@@ -36,7 +38,7 @@ interface Sizes {
   readonly levelMs: number;
 }
 
-const unlimited: Room = { maxMs: Number.POSITIVE_INFINITY, msOf: () => 0, hasWaited: false };
+const unlimited: Room = { maxMs: Number.POSITIVE_INFINITY, msOf: () => 0, spareMsOf: () => 0, hasWaited: false };
 
 export interface WorkWindowParts extends ContextWith<'driver'> {
   /** How long a commit takes by the network and the disk, for a node that has yet to time its own. */
@@ -48,6 +50,9 @@ export interface WorkWindowParts extends ContextWith<'driver'> {
 /**
  * Bounds the time that the state machine needs for the commands in the log, because reads, urgent commands and
  * membership changes wait behind them. Further commands stay in the queue, where they can still be rejected.
+ *
+ * A queued command is more exposed to a stop or a failover than a logged one. So, unless `limitApplyBacklog` is set, the window
+ * applies only after a rejection, and until then a call waits only if it could not finish in time.
  */
 export class WorkWindow {
   readonly costs = new ApplyCosts();
@@ -68,6 +73,8 @@ export class WorkWindow {
   /** Whether the last request for room had to wait. */
   #isFull = false;
   #idleBudgetMs = 0;
+  /** The longest timeout of a call that was rejected since the queue was last empty. Calls with a longer one may still fit. */
+  #rejectedTimeoutMs = 0;
   readonly #parts: WorkWindowParts;
 
   constructor(parts: WorkWindowParts) {
@@ -79,34 +86,49 @@ export class WorkWindow {
   /** How long an entry of any member takes. */
   readonly usualMs = (): number => this.#anyEntry.ms;
 
-  /** How much work this node may add for a call that has used this share of its timeout; null if it has to wait. */
-  room(timeoutMs: number, usedShare: number): Room | null {
-    if (this.#parts.hasUnboundedWriter()) return unlimited;
+  get isFull(): boolean {
+    return this.#isFull;
+  }
+
+  /** How much work this node may add for a batch that begins with this call; null if it has to wait. */
+  room(first: TimedCall | undefined, now: number): Room | null {
+    if (first === undefined || this.#parts.hasUnboundedWriter()) return unlimited;
+    const { timeoutMs, deadline } = first;
     const pastMs = Math.min(this.#slowCommit.ms ?? 0, maxPastCommitMs);
     const commitMs = Math.max(pastMs, this.#commit.ms ?? this.#parts.expectedCommitMs());
     const usualMs = Math.min(windowMs, timeoutShare * timeoutMs);
     const leastMs = leastCommits * commitMs;
     const fullMs = Math.max(usualMs, leastMs);
-    this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
+    if (!this.#appliesTo(first)) this.#assumedMs = 0;
+    else this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
     let entries = 0;
     let ownMs = 0;
     for (const cost of this.costs.all) {
       entries += cost.unapplied;
       ownMs += cost.unapplied * this.#msOf(cost);
     }
+    const usedShare = Math.min(1, 1 - (deadline - now) / timeoutMs);
     const levelMs = usualMs * (level.first + (level.last - level.first) * usedShare);
-    const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, entries);
+    const othersMs = Math.max(0, this.#parts.replica.log.lastIndex - this.#appliedIndex - entries) * this.#anyEntry.ms;
+    const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, othersMs);
+    const maxMs = limitMs - ownMs;
+    const spareMsOf = (call: TimedCall): number =>
+      (this.#appliesTo(call) ? 0 : timelyShare * (call.deadline - now)) - ownMs - othersMs;
     const wasFull = this.#isFull;
     // Waiting until half is free keeps the batches large, and each costs a sync. However slow the commands are, one more is
     // committed while the last is applied.
-    this.#isFull = ownMs > limitMs / 2 && entries > 1;
+    this.#isFull = Math.max(maxMs, spareMsOf(first)) < limitMs / 2 && entries > 1;
     if (this.#isFull) {
       if (!wasFull) for (const cost of this.costs.all) cost.mark();
       return null;
     }
     const workedMs = wasFull ? this.costs.all.reduce((sum, cost) => sum + cost.msSinceMark, 0) : 0;
     if (wasFull) this.#correctCosts(workedMs, commitMs);
-    return { maxMs: limitMs - ownMs, msOf: this.#msOf, hasWaited: workedMs > commitMs };
+    return { maxMs, msOf: this.#msOf, spareMsOf, hasWaited: workedMs > commitMs };
+  }
+
+  #appliesTo({ timeoutMs }: TimedCall): boolean {
+    return this.#parts.options.limitApplyBacklog === true || timeoutMs <= this.#rejectedTimeoutMs;
   }
 
   /**
@@ -125,9 +147,8 @@ export class WorkWindow {
    * This node gets what the other members leave below its level. That level rises as its first call waits, so the calls
    * that have used most of their timeouts go first, whichever member has them.
    */
-  #shareOf({ fullMs, leastMs, levelMs }: Sizes, ownEntries: number): number {
+  #shareOf({ fullMs, leastMs, levelMs }: Sizes, othersMs: number): number {
     const { replica, clock } = this.#parts;
-    const othersMs = Math.max(0, replica.log.lastIndex - this.#appliedIndex - ownEntries) * this.#anyEntry.ms;
     if (othersMs === 0) return fullMs;
     // The windows explain no such lag, so this member is behind the others. Each of its windows waits for that whole lag.
     const isBehind = this.#lag.latestMs(clock.now()) > 2 * Math.max(windowMs, fullMs);
@@ -137,7 +158,13 @@ export class WorkWindow {
     return Math.max(leftMs, sharedMs / Math.max(1, replica.configuration.members.length));
   }
 
+  /** A queued call with this timeout could not finish in time. */
+  rejected(timeoutMs: number): void {
+    this.#rejectedTimeoutMs = Math.max(this.#rejectedTimeoutMs, timeoutMs);
+  }
+
   queueEmptied(): void {
+    this.#rejectedTimeoutMs = 0;
     this.#isFull = false;
     this.#idleBudgetMs = 0;
   }

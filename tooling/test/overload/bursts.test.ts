@@ -1,0 +1,91 @@
+import { KvClient } from '@raft/kv';
+import { describe, expect, it, vi } from 'vitest';
+import { after as elapse } from '../../vitest/virtual-clock.ts';
+import { expectBystandersServed } from './expectations.ts';
+import { clock } from './time.ts';
+import { atOnce, besideMap, counted, outcomeOf, startWorld, steady } from './world.ts';
+
+vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
+vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
+  ...(await original()),
+  systemClock: (await import('./time.ts')).clock,
+}));
+// The server's time slices.
+vi.stubGlobal('performance', { now: clock.now });
+
+describe.each([false, true])('by default, a burst that fits into its timeout (measured before: %s)', (isMeasured) => {
+  async function startWith(how = {}, command = { ms: 20 }) {
+    const world = await startWorld(how);
+    if (isMeasured) await Promise.all([world.nodes.a.apply(command), world.nodes.b.apply(command)]);
+    return world;
+  }
+
+  it('is served without a quorum once it has been committed', async () => {
+    const { nodes } = await startWith();
+    const burst = atOnce(500, () => nodes.b.apply({ ms: 20 }));
+    await elapse(1_000);
+    await Promise.all([nodes.a, nodes.c].map((node) => node.stop({ graceful: false })));
+    expect(counted(await burst)).toEqual({ ok: 500 });
+  });
+
+  it('is applied although its node stops first', async () => {
+    const { nodes, applied } = await startWith();
+    void atOnce(500, (n) => nodes.b.apply({ ms: 20, n }));
+    await nodes.b.stop({ timeoutMs: 500 });
+    await elapse(11_000);
+    expect(applied.a).toHaveLength(500);
+  });
+
+  it('outlasts a transfer, even with `term`', async () => {
+    const { nodes } = await startWith();
+    const burst = atOnce(500, () => nodes.a.apply({ ms: 20 }, { term: nodes.a.term }));
+    await elapse(100);
+    await nodes.a.transferLeadership('b');
+    expect(counted(await burst)).toEqual({ ok: 500 });
+  });
+
+  it('lets no lease expire whose refresh follows it', async () => {
+    const { nodes } = await startWith({ hasMap: true }, besideMap({ ms: 20 }));
+    const kv = new KvClient(nodes.b);
+    const { id } = await kv.grant({ ttlMs: 3_000 });
+    const burst = atOnce(250, () => nodes.b.apply(besideMap({ ms: 20 })));
+    const refreshes = await steady(6, 1, () => kv.keepAlive(id, { urgent: false }));
+    expect(counted([...refreshes, ...(await burst)])).toEqual({ ok: 256 });
+  });
+});
+
+it('an import is not held back because calls with a shorter timeout were rejected', async () => {
+  const { nodes, applied } = await startWorld();
+  await nodes.a.apply({ ms: 20 });
+  void atOnce(200, () => nodes.a.apply({ ms: 20 }));
+  const short = outcomeOf(nodes.a.apply({}, { timeoutMs: 500 }));
+  void atOnce(200, (n) => nodes.a.apply({ ms: 20, n }));
+  expect((await short).code).toBe('RAFT_OVERLOADED');
+  await elapse(100);
+  await nodes.a.stop({ graceful: false });
+  await elapse(9_000);
+  expect(applied.b).toHaveLength(200);
+});
+
+it('a burst after a spike has ended enters the log at once', async () => {
+  const { nodes } = await startWorld();
+  const write = () => nodes.a.apply({ ms: 20 }, { timeoutMs: 3_000 });
+  expect(counted(await steady(4, 250, write)).RAFT_OVERLOADED).toBeGreaterThan(0);
+  const { commitIndex } = nodes.a.clusterInfo();
+  void atOnce(100, write);
+  await elapse(50);
+  expect(nodes.a.clusterInfo().commitIndex).toBeGreaterThanOrEqual(commitIndex + 100);
+});
+
+it('a call with a long timeout takes no late calls with it into the log', async () => {
+  const { nodes } = await startWorld();
+  const write = (i) => nodes.a.apply({ ms: 20 }, { timeoutMs: i % 100 === 0 ? 30_000 : 2_000 });
+  const [spike] = await Promise.all([steady(6, 250, write), expectBystandersServed(nodes.b, 6, 2_000)]);
+  expect(counted(spike).unknown ?? 0).toBeLessThan(0.02 * spike.length);
+});
+
+it('limitApplyBacklog takes effect on a running node', async () => {
+  const { nodes } = await startWorld();
+  await nodes.a.updateConfig({ limitApplyBacklog: true });
+  await Promise.all([atOnce(200, () => nodes.a.apply({ ms: 20 })), expectBystandersServed(nodes.b, 3)]);
+});
