@@ -99,7 +99,7 @@ describe('overload', () => {
     countFailedCalls(a, { reason: 'RAFT_OVERLOADED', commands: 10_000 });
     const writes = Promise.all(Array.from({ length: 300 }, () => a.apply({ ms: 50 })));
     await after(8_000);
-    expect(await findings()).toEqual({});
+    expect(await findings()).toEqual({ 'replication-lag': degraded('are not applied here') });
     await writes;
   });
 });
