@@ -54,6 +54,8 @@ export class Pace {
   #suspectedUntil = 0;
   /** When the pool last proved to be busy. */
   #poolBusyAt = Number.NEGATIVE_INFINITY;
+  /** The length of the last stall that was certainly the disk's. */
+  #lastStallMs = stallMs;
   #isWatchingPool = false;
   #hasJustStalled = false;
   #isClosed = false;
@@ -76,7 +78,10 @@ export class Pace {
 
   record(durationMs: number): void {
     this.#hasJustStalled = durationMs >= stallMs;
-    if (this.#hasJustStalled) this.#distrustedUntil = Math.max(this.#distrustedUntil, endOfDistrust(durationMs));
+    if (this.#hasJustStalled) {
+      this.#lastStallMs = durationMs;
+      this.#distrustedUntil = Math.max(this.#distrustedUntil, endOfDistrust(durationMs));
+    }
     this.#averageMs += weight * (Math.min(durationMs, maxCountedLimits * this.#limitMs) - this.#averageMs);
   }
 
@@ -114,14 +119,20 @@ export class Pace {
     if (!this.#isWatchingPool) void this.#watchPool();
   }
 
-  /** The pool proves to be busy if every task has to wait, for longer than a stall's backlog would last. */
+  /**
+   * The pool proves to be busy if every task has to wait, for longer than a stall's backlog would last. Only a wait that is
+   * longer than the disk's last stall is worth the risk that the next one blocks the event loop.
+   */
   async #watchPool(): Promise<void> {
     this.#isWatchingPool = true;
     const backlogEndsAt = performance.now() + backlogMs;
-    while (this.#isDistrusted && !this.#isClosed) {
+    for (let isFirst = true; this.#isDistrusted && !this.#isClosed; isFirst = false) {
       const queuedAt = performance.now();
       await this.#probePool();
-      if (performance.now() - queuedAt < stallMs) break;
+      const waitedMs = performance.now() - queuedAt;
+      // With a free pool, the stall was the disk's.
+      if (isFirst && waitedMs < stallMs) this.#distrustedUntil = Math.max(this.#distrustedUntil, this.#suspectedUntil);
+      if (waitedMs < this.#lastStallMs) break;
       if (queuedAt < backlogEndsAt) continue;
       this.#poolBusyAt = performance.now();
       this.#suspectedUntil = 0;

@@ -86,3 +86,20 @@ it('does not probe the pool for the quick syncs after a stall', async () => {
   expect(blocking).not.toHaveBeenCalled();
   expect(probe).toHaveBeenCalledOnce();
 });
+
+it("keeps syncs in a busy pool whose wait is shorter than the disk's last stall", async () => {
+  const { pace, blocking, sync } = paceWith(() => 300);
+  pace.record(1_000);
+  for (let n = 0; n < 300; n++) await sync();
+  expect(blocking).not.toHaveBeenCalled();
+});
+
+it('remembers a stall beside a free pool through a later rush', async () => {
+  let poolMs = 0;
+  const { pace, sync } = paceWith(() => poolMs);
+  pace.record(120);
+  for (const diskMs of [1, 1_500, 1]) await sync(diskMs);
+  poolMs = 1_000;
+  for (let n = 0; n < 10; n++) await sync();
+  expect(pace.isQuick).toBe(false);
+});
