@@ -13,10 +13,10 @@ vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => (
 // The server's time slices.
 vi.stubGlobal('performance', { now: clock.now });
 
-describe.each([false, true])('by default, a burst that fits into its timeout (measured before: %s)', (isMeasured) => {
-  async function startWith(how = {}, command = { ms: 20 }) {
+describe.each([0, 20, 1_000])('by default, after a command of %i ms, a burst that fits into its timeout', (ms) => {
+  async function startWith(how = {}, command = { ms }) {
     const world = await startWorld(how);
-    if (isMeasured) await Promise.all([world.nodes.a.apply(command), world.nodes.b.apply(command)]);
+    if (ms > 0) await Promise.all([world.nodes.a.apply(command), world.nodes.b.apply(command)]);
     return world;
   }
 
@@ -45,7 +45,7 @@ describe.each([false, true])('by default, a burst that fits into its timeout (me
   });
 
   it('lets no lease expire whose refresh follows it', async () => {
-    const { nodes } = await startWith({ hasMap: true }, besideMap({ ms: 20 }));
+    const { nodes } = await startWith({ hasMap: true }, besideMap({ ms }));
     const kv = new KvClient(nodes.b);
     const { id } = await kv.grant({ ttlMs: 3_000 });
     const burst = atOnce(250, () => nodes.b.apply(besideMap({ ms: 20 })));
@@ -54,10 +54,19 @@ describe.each([false, true])('by default, a burst that fits into its timeout (me
   });
 });
 
+it('a burst of costly and then cheap commands is not overtaken by a later import on another member', async () => {
+  const { nodes } = await startWorld();
+  await nodes.b.apply({ ms: 200 });
+  const burst = atOnce(1_020, (i) => nodes.b.apply({ ms: i < 20 ? 200 : 0 }));
+  await elapse(1_000);
+  void atOnce(1_000, () => nodes.a.apply({ ms: 40 }, { timeoutMs: 60_000 }));
+  expect(counted(await burst)).toEqual({ ok: 1_020 });
+});
+
 it('an import is not held back because calls with a shorter timeout were rejected', async () => {
   const { nodes, applied } = await startWorld();
-  await nodes.a.apply({ ms: 20 });
   void atOnce(200, () => nodes.a.apply({ ms: 20 }));
+  await elapse(200);
   const short = outcomeOf(nodes.a.apply({}, { timeoutMs: 500 }));
   void atOnce(200, (n) => nodes.a.apply({ ms: 20, n }));
   expect((await short).code).toBe('RAFT_OVERLOADED');
@@ -72,9 +81,9 @@ it('a burst after a spike has ended enters the log at once', async () => {
   const write = () => nodes.a.apply({ ms: 20 }, { timeoutMs: 3_000 });
   expect(counted(await steady(4, 250, write)).RAFT_OVERLOADED).toBeGreaterThan(0);
   const { commitIndex } = nodes.a.clusterInfo();
-  void atOnce(100, write);
+  void atOnce(145, write);
   await elapse(50);
-  expect(nodes.a.clusterInfo().commitIndex).toBeGreaterThanOrEqual(commitIndex + 100);
+  expect(nodes.a.clusterInfo().commitIndex).toBeGreaterThanOrEqual(commitIndex + 145);
 });
 
 it('a call with a long timeout takes no late calls with it into the log', async () => {

@@ -57,7 +57,7 @@ describe.each([
     { via: 'abc' },
     { isSynchronous: true },
     { timeoutMs: 500 },
-    { times: 25 },
+    { times: limitApplyBacklog ? 25 : 8 },
     { ms: 2, times: 2.5, timeoutMs: 2_000 },
     { ms: 200, timeoutMs: 5_000 },
     { ids: 'abcdefghi', via: 'abcdefghi', timeoutMs: 5_000, withinMs: 1_500, known: limitApplyBacklog ? 0.98 : 0.9 },

@@ -1,10 +1,9 @@
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ApplyCost, ApplyCosts } from './apply-cost.js';
+import { OverloadSigns } from './overload-signs.js';
 import type { TimedCall, WorkLimit } from './proposal-queue.js';
 import { TripTimer } from './trip-timer.js';
 
-/** Without a window, a call enters the log if the work there takes at most this share of its remaining time. */
-const timelyShare = 0.9;
 /** The work that a node keeps in the log if no other member writes. */
 const windowMs = 400;
 /** Beside other writers, the multiples of the window up to which a node fills the log: for a new call, and at its deadline. */
@@ -50,12 +49,11 @@ export interface WorkWindowParts extends ContextWith<'driver'> {
 /**
  * Bounds the time that the state machine needs for the commands in the log, because reads, urgent commands and
  * membership changes wait behind them. Further commands stay in the queue, where they can still be rejected.
- *
- * A queued command is more exposed to a stop or a failover than a logged one. So, unless `limitApplyBacklog` is set, the window
- * applies only after a rejection, and until then a call waits only if it could not finish in time.
+ * Unless `limitApplyBacklog` is set, `OverloadSigns` lets most calls pass.
  */
 export class WorkWindow {
   readonly costs = new ApplyCosts();
+  readonly signs = new OverloadSigns();
   /** From the queue to the result. */
   readonly trip = new TripTimer(8);
   /** When an entry was last applied. */
@@ -73,8 +71,6 @@ export class WorkWindow {
   /** Whether the last request for room had to wait. */
   #isFull = false;
   #idleBudgetMs = 0;
-  /** The longest timeout of a call that was rejected since the queue was last empty. Calls with a longer one may still fit. */
-  #rejectedTimeoutMs = 0;
   readonly #parts: WorkWindowParts;
 
   constructor(parts: WorkWindowParts) {
@@ -99,7 +95,7 @@ export class WorkWindow {
     const usualMs = Math.min(windowMs, timeoutShare * timeoutMs);
     const leastMs = leastCommits * commitMs;
     const fullMs = Math.max(usualMs, leastMs);
-    if (!this.#appliesTo(first)) this.#assumedMs = 0;
+    if (this.#allowedMs(first, now) > 0) this.#assumedMs = 0;
     else this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
     let entries = 0;
     let ownMs = 0;
@@ -112,8 +108,7 @@ export class WorkWindow {
     const othersMs = Math.max(0, this.#parts.replica.log.lastIndex - this.#appliedIndex - entries) * this.#anyEntry.ms;
     const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, othersMs);
     const maxMs = limitMs - ownMs;
-    const spareMsOf = (call: TimedCall): number =>
-      (this.#appliesTo(call) ? 0 : timelyShare * (call.deadline - now)) - ownMs - othersMs;
+    const spareMsOf = (call: TimedCall): number => this.#allowedMs(call, now) - ownMs - othersMs;
     const wasFull = this.#isFull;
     // Waiting until half is free keeps the batches large, and each costs a sync. However slow the commands are, one more is
     // committed while the last is applied.
@@ -127,8 +122,8 @@ export class WorkWindow {
     return { maxMs, msOf: this.#msOf, spareMsOf, hasWaited: workedMs > commitMs };
   }
 
-  #appliesTo({ timeoutMs }: TimedCall): boolean {
-    return this.#parts.options.limitApplyBacklog === true || timeoutMs <= this.#rejectedTimeoutMs;
+  #allowedMs(call: TimedCall, now: number): number {
+    return this.#parts.options.limitApplyBacklog === true ? 0 : this.signs.allowedMs(call, now);
   }
 
   /**
@@ -158,13 +153,8 @@ export class WorkWindow {
     return Math.max(leftMs, sharedMs / Math.max(1, replica.configuration.members.length));
   }
 
-  /** A queued call with this timeout could not finish in time. */
-  rejected(timeoutMs: number): void {
-    this.#rejectedTimeoutMs = Math.max(this.#rejectedTimeoutMs, timeoutMs);
-  }
-
   queueEmptied(): void {
-    this.#rejectedTimeoutMs = 0;
+    this.signs.queueEmptied();
     this.#isFull = false;
     this.#idleBudgetMs = 0;
   }
@@ -183,6 +173,7 @@ export class WorkWindow {
     this.#commit.reached(index, now);
     this.#slowCommit.reached(index, now);
     this.#lag.start(index, now);
+    this.signs.committed(index, now);
   }
 
   /** The entries up to `index` are applied, and took these times. */
@@ -192,6 +183,7 @@ export class WorkWindow {
     this.progressAt = now;
     this.trip.reached(index, now);
     this.#lag.reached(index, now);
+    this.signs.applied(index);
     if (this.#isFull) this.#parts.driver.wake();
   }
 
