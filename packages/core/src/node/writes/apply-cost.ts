@@ -16,9 +16,9 @@ class Sample {
     return this.count === 0 ? 0 : this.totalMs / this.count;
   }
 
-  add(ms: number): void {
+  add(ms: number, count: number): void {
     this.totalMs += ms;
-    this.count++;
+    this.count += count;
   }
 
   scale(factor: number): void {
@@ -46,12 +46,13 @@ export class ApplyCost {
     return this.#sinceMark.totalMs;
   }
 
-  add(ms: number): void {
+  /** These commands have together taken `ms`. */
+  add(ms: number, count = 1): void {
     if (this.#short.totalMs >= shortMs || this.#short.count >= long.count) this.#short.scale(0);
     if (this.#long.totalMs >= long.ms || this.#long.count >= long.count) this.#long.scale(0.5);
-    this.#short.add(ms);
-    this.#long.add(ms);
-    this.#sinceMark.add(ms);
+    this.#short.add(ms, count);
+    this.#long.add(ms, count);
+    this.#sinceMark.add(ms, count);
     this.isKnown ||= this.unapplied === 0 || this.#long.count >= leastCount || this.#long.totalMs >= shortMs;
   }
 

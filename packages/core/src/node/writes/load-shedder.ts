@@ -32,10 +32,11 @@ export class LoadShedder<R> {
   /** Checks the calls that leave the queue next, and now and then all of them. */
   shed(now: number, roomBytes: number): void {
     const { queue, window } = this;
+    const checksAll = now >= this.#checkAt;
+    if (!checksAll && this.#isFarFromLate(now, roomBytes)) return;
     const needsMs = neededMs(window.trip.ms ?? 0);
     // A cluster that applies nothing is stalled and not overloaded. Its calls wait until their deadlines.
     const isServing = (window.trip.ms !== null || window.isFull) && now - window.progressAt <= needsMs;
-    const checksAll = now >= this.#checkAt;
     let bytesAhead = -roomBytes;
     let hasSettled = false;
     let error: RaftError | undefined;
@@ -55,6 +56,12 @@ export class LoadShedder<R> {
     if (!checksAll) return;
     this.#checkAt = now + lateCheckMs;
     if (hasSettled) queue.sweep();
+  }
+
+  /** The usual case, in which the next call needs no estimate. */
+  #isFarFromLate(now: number, roomBytes: number): boolean {
+    const { first } = this.queue;
+    return first === undefined || (roomBytes > 0 && !isTooLate(first, now, Number.POSITIVE_INFINITY));
   }
 }
 

@@ -16,6 +16,11 @@ export class OverloadSigns {
   /** The longest timeout of a call that was rejected since the queue was last empty. Calls with a longer one may still fit. */
   #rejectedTimeoutMs = 0;
 
+  /** Whether no call may be held back. */
+  get areAbsent(): boolean {
+    return this.#rejectedTimeoutMs === 0 && this.#behindSince === Number.POSITIVE_INFINITY;
+  }
+
   /** How much work the log may have before this call; 0 if only the window counts. */
   allowedMs({ timeoutMs, deadline }: TimedCall, now: number): number {
     if (timeoutMs <= this.#rejectedTimeoutMs) return 0;

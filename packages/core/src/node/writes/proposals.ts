@@ -252,7 +252,7 @@ export class Proposals<R> {
     if (queue.all.length === 0 || forwarder.pending !== null) return none;
     const room = lane === this.urgent ? maxBytes : this.roomBytes;
     if (room <= 0 || (lane === this.ordinary && this.logged.mayRepeatIn(term))) return none;
-    const work = lane === this.urgent ? undefined : this.workRoom();
+    const work = lane === this.ordinary && this.window.isInUse ? this.workRoom() : undefined;
     if (work === null) return none;
     let calls: readonly ApplyCall<R>[];
     // If every call of a batch was dropped, take the next batch. An empty batch causes no further flush, so the
@@ -264,12 +264,13 @@ export class Proposals<R> {
   }
 
   /** How much work the next ordinary batch may hold; null while it has to wait. */
-  private workRoom(): WorkLimit | null {
+  private workRoom(): WorkLimit | null | undefined {
     const { leader, leadership, term } = this.parts.replica;
     const { queue, forwarder } = this.ordinary;
     const { first } = queue;
+    if (first === undefined) return undefined;
     const room = this.window.room(first, this.parts.clock.now());
-    if (room?.hasWaited !== true || leadership !== null || first?.isRepeatableIn(term) !== false) return room;
+    if (room?.hasWaited !== true || leadership !== null || first.isRepeatableIn(term)) return room;
     // The leader may have died while the commands waited. Sent to it, those without a session would have an unknown outcome.
     forwarder.checkLeader(leader!, term);
     return null;

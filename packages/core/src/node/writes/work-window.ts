@@ -37,8 +37,6 @@ interface Sizes {
   readonly levelMs: number;
 }
 
-const unlimited: Room = { maxMs: Number.POSITIVE_INFINITY, msOf: () => 0, spareMsOf: () => 0, hasWaited: false };
-
 export interface WorkWindowParts extends ContextWith<'driver'> {
   /** How long a commit takes by the network and the disk, for a node that has yet to time its own. */
   expectedCommitMs(): number;
@@ -86,9 +84,14 @@ export class WorkWindow {
     return this.#isFull;
   }
 
+  /** Whether any call may have to wait for `room`. */
+  get isInUse(): boolean {
+    const isWanted = this.#isFull || this.#parts.options.limitApplyBacklog === true || !this.signs.areAbsent;
+    return isWanted && !this.#parts.hasUnboundedWriter();
+  }
+
   /** How much work this node may add for a batch that begins with this call; null if it has to wait. */
-  room(first: TimedCall | undefined, now: number): Room | null {
-    if (first === undefined || this.#parts.hasUnboundedWriter()) return unlimited;
+  room(first: TimedCall, now: number): Room | null {
     const { timeoutMs, deadline } = first;
     const pastMs = Math.min(this.#slowCommit.ms ?? 0, maxPastCommitMs);
     const commitMs = Math.max(pastMs, this.#commit.ms ?? this.#parts.expectedCommitMs());
@@ -178,7 +181,9 @@ export class WorkWindow {
 
   /** The entries up to `index` are applied, and took these times. */
   applied(index: number, durationsMs: readonly number[], now: number): void {
-    for (const ms of durationsMs) this.#anyEntry.add(ms);
+    let totalMs = 0;
+    for (const ms of durationsMs) totalMs += ms;
+    if (durationsMs.length > 0) this.#anyEntry.add(totalMs, durationsMs.length);
     this.#appliedIndex = index;
     this.progressAt = now;
     this.trip.reached(index, now);
