@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
 import { expectBystandersServed } from './expectations.ts';
 import { clock } from './time.ts';
-import { atOnce, besideMap, counted, outcomeOf, startWorld, steady } from './world.ts';
+import { atOnce, besideMap, closedLoop, counted, outcomeOf, startWorld, steady } from './world.ts';
 
 vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
 vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
@@ -61,6 +61,34 @@ it('a burst of costly and then cheap commands is not overtaken by a later import
   await elapse(1_000);
   void atOnce(1_000, () => nodes.a.apply({ ms: 40 }, { timeoutMs: 60_000 }));
   expect(counted(await burst)).toEqual({ ok: 1_020 });
+});
+
+it('a cheap burst beside busy callers of costly commands enters the log at once', async () => {
+  const { nodes } = await startWorld();
+  const callers = closedLoop(4, 5, () => nodes.a.apply({ ms: 50 }));
+  await elapse(4_000);
+  const burst = atOnce(2_000, () => nodes.a.apply({}, { term: nodes.a.term }));
+  await elapse(20);
+  await nodes.a.transferLeadership('b');
+  expect(counted(await burst)).toEqual({ ok: 2_000 });
+  await callers;
+});
+
+it('a cheap burst behind a long run of costly commands enters the log at once', async () => {
+  const { nodes, applied } = await startWorld();
+  void atOnce(20, () => nodes.b.apply({ ms: 500 }));
+  await elapse(4_000);
+  void atOnce(2_000, (n) => nodes.b.apply({ n }));
+  await elapse(100);
+  await nodes.b.stop({ graceful: false });
+  await elapse(7_000);
+  expect(applied.a).toHaveLength(2_000);
+});
+
+it('callers on three members are served while they wait for nine tenths of their timeout', async () => {
+  const { nodes } = await startWorld();
+  const outcomes = await closedLoop(225, 15, (i) => nodes['abc'[i % 3]].apply({ ms: 20 }, { timeoutMs: 5_000 }));
+  expect(counted(outcomes)).toEqual({ ok: outcomes.length });
 });
 
 it('an import is not held back because calls with a shorter timeout were rejected', async () => {

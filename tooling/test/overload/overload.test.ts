@@ -26,7 +26,7 @@ describe.each([
   const startWorld = (how = {}) => startAnyWorld({ ...how, limitApplyBacklog });
   const targetOf = (world, id) => (form === 'node' ? world.nodes[id] : world.connect(id));
 
-  async function survivesSpike({ via = 'a', ms = 20, timeoutMs = 3_000, times = 5, withinMs, known = 0.98, ...how }) {
+  async function survivesSpike({ via = 'a', ms = 20, timeoutMs = 3_000, times = 5, withinMs, ...how }) {
     const world = await startWorld(how);
     const targets = await Promise.all([...via].map((id) => targetOf(world, id)));
     const capacity = 1_000 / ms;
@@ -44,6 +44,8 @@ describe.each([
 
     const { ok, RAFT_OVERLOADED: rejected } = counted(spike);
     expect(ok).toBeGreaterThan(0.9 * 8 * capacity);
+    // By default, some calls at the start of the spike enter the log just too late.
+    const known = limitApplyBacklog ? 0.98 : 0.97;
     expect(ok + rejected, JSON.stringify(counted(spike))).toBeGreaterThan(known * spike.length);
     expect(spike.find(({ code }) => code === 'RAFT_OVERLOADED').error.details.retryAfterMs).toBeGreaterThan(0);
     expect(counted(later)).toEqual({ ok: later.length });
@@ -60,7 +62,7 @@ describe.each([
     { times: limitApplyBacklog ? 25 : 8 },
     { ms: 2, times: 2.5, timeoutMs: 2_000 },
     { ms: 200, timeoutMs: 5_000 },
-    { ids: 'abcdefghi', via: 'abcdefghi', timeoutMs: 5_000, withinMs: 1_500, known: limitApplyBacklog ? 0.98 : 0.9 },
+    { ids: 'abcdefghi', via: 'abcdefghi', timeoutMs: 5_000, withinMs: 1_500 },
     { via: 'b', delayMs: 100, timeoutMs: 5_000, withinMs: 2_500 },
   ])('so is a spike with %j', variant, survivesSpike);
 

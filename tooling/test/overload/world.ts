@@ -135,6 +135,17 @@ export const steady = async (...load: Parameters<typeof send>) => Promise.all(aw
 
 export const atOnce = (count: number, call) => Promise.all(range(count).map((i) => outcomeOf(call(i))));
 
+/** Callers that each wait for a result before their next call. */
+export async function closedLoop(callers: number, seconds: number, call: (caller: number) => Promise<unknown>) {
+  const endsAt = clock.now() + 1_000 * seconds;
+  const outcomes = [];
+  const run = async (caller) => {
+    while (clock.now() < endsAt) outcomes.push(await outcomeOf(call(caller)));
+  };
+  await Promise.all(range(callers).map(run));
+  return outcomes;
+}
+
 export function counted(outcomes) {
   const counts = {};
   for (const { code } of outcomes) counts[code] = (counts[code] ?? 0) + 1;

@@ -91,7 +91,7 @@ export const tuningOptions = {
   /**
    * Keeps at most about a second of work for the state machine in the log at all times, so that reads and renewals of leases
    * never wait longer. The rest of a burst waits in its node's queue, and ends with that node. Default false: the limit
-   * applies only while the node rejects calls.
+   * applies only once calls are no longer expected to finish in time.
    */
   limitApplyBacklog: { key: 'raft.limit_apply_backlog', type: 'flag', default: false, live: true },
   /** Maximum proposals batched into one write. Default 4096. */

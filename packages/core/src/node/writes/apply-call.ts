@@ -24,6 +24,8 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   isRetry = false;
   /** What commands of its kind cost; null for an urgent one, which no window holds back. */
   cost: ApplyCost | null = null;
+  /** The state machine lagged when the call was made: see `OverloadSigns`. */
+  hasMetLag = false;
   private isCounted = false;
   /** See `ApplyOptions.urgent`. */
   isUrgent = false;

@@ -1,48 +1,58 @@
+import { IndexTimes } from '../telemetry/index-times.js';
 import type { TimedCall } from './proposal-queue.js';
 
-/** A call may be held back only if the state machine had been behind for this share of its timeout when it was made. */
-const behindShare = 0.1;
-/** Such a call enters the log if the work there takes at most this share of its remaining time. */
-const timelyShare = 0.9;
+/** Estimates count for a call only if the state machine lagged by this share of its timeout when it was made. */
+const lagShare = 0.1;
+/** Such a call is late if the work in the log takes this share of its remaining time. */
+const lateShare = 0.95;
 
 /**
- * Decides which calls the window may hold back on a node without `limitApplyBacklog`. A queued command is more exposed to a stop
- * or a failover than a logged one, and nobody knows what a burst will cost. So an estimate alone holds back nothing.
+ * Decides which calls the window applies to on a node without `limitApplyBacklog`: none, until one is late. A queued command is
+ * more exposed to a stop or a failover than a logged one, and nobody knows what a burst will cost.
  */
 export class OverloadSigns {
-  /** Since when committed entries have been waiting for the state machine without a break. */
-  #behindSince = Number.POSITIVE_INFINITY;
+  /** When the entries that wait for the state machine were committed; null if there is none. */
+  #commitTimes: IndexTimes | null = null;
+  /** When the oldest of them was. */
+  #lagsSince = Number.POSITIVE_INFINITY;
   #committedIndex = 0;
-  /** The longest timeout of a call that was rejected since the queue was last empty. Calls with a longer one may still fit. */
-  #rejectedTimeoutMs = 0;
+  /** The longest timeout of a late call since the queue was last empty. Calls with a longer one may still fit. */
+  #lateTimeoutMs = 0;
 
   /** Whether no call may be held back. */
   get areAbsent(): boolean {
-    return this.#rejectedTimeoutMs === 0 && this.#behindSince === Number.POSITIVE_INFINITY;
+    return this.#lateTimeoutMs === 0 && this.#commitTimes === null;
   }
 
-  /** How much work the log may have before this call; 0 if only the window counts. */
-  allowedMs({ timeoutMs, deadline }: TimedCall, now: number): number {
-    if (timeoutMs <= this.#rejectedTimeoutMs) return 0;
-    const wasBehindMs = deadline - timeoutMs - this.#behindSince;
-    return wasBehindMs < behindShare * timeoutMs ? Number.POSITIVE_INFINITY : timelyShare * (deadline - now);
+  /** Whether the state machine lags noticeably, for a call that is made at this time. */
+  lagsFor(timeoutMs: number, openedAt: number): boolean {
+    return openedAt - this.#lagsSince >= lagShare * timeoutMs;
+  }
+
+  /** Notes whether the call is late behind `loggedMs` of work, and returns whether the window applies to it. */
+  check({ timeoutMs, deadline, hasMetLag }: TimedCall, loggedMs: number, now: number): boolean {
+    if (hasMetLag && loggedMs >= lateShare * (deadline - now)) this.late(timeoutMs);
+    return timeoutMs <= this.#lateTimeoutMs;
+  }
+
+  /** A queued call with this timeout is not expected to finish in time. */
+  late(timeoutMs: number): void {
+    this.#lateTimeoutMs = Math.max(this.#lateTimeoutMs, timeoutMs);
+  }
+
+  queueEmptied(): void {
+    this.#lateTimeoutMs = 0;
   }
 
   committed(index: number, now: number): void {
     this.#committedIndex = index;
-    this.#behindSince = Math.min(this.#behindSince, now);
+    this.#commitTimes ??= new IndexTimes();
+    this.#commitTimes.poll(index, now);
+    this.#lagsSince = Math.min(this.#lagsSince, now);
   }
 
-  applied(index: number): void {
-    if (index >= this.#committedIndex) this.#behindSince = Number.POSITIVE_INFINITY;
-  }
-
-  /** A queued call with this timeout could not finish in time. */
-  rejected(timeoutMs: number): void {
-    this.#rejectedTimeoutMs = Math.max(this.#rejectedTimeoutMs, timeoutMs);
-  }
-
-  queueEmptied(): void {
-    this.#rejectedTimeoutMs = 0;
+  applied(index: number, now: number): void {
+    if (index >= this.#committedIndex) this.#commitTimes = null;
+    this.#lagsSince = this.#commitTimes === null ? Number.POSITIVE_INFINITY : now - this.#commitTimes.since(index, now);
   }
 }

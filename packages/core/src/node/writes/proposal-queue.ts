@@ -10,14 +10,14 @@ export interface QueueLimits {
   readonly maxBatchDelayMs: number;
 }
 
-export type TimedCall = Pick<ApplyCall<unknown>, 'deadline' | 'timeoutMs'>;
+export type TimedCall = Pick<ApplyCall<unknown>, 'deadline' | 'timeoutMs' | 'hasMetLag'>;
 
 /** A limit of the time that the state machine needs for a batch. */
 export interface WorkLimit {
   readonly maxMs: number;
   msOf(cost: ApplyCost): number;
-  /** Beyond `maxMs`, a call still joins a batch that has less work than this before it. */
-  spareMsOf(call: TimedCall): number;
+  /** Other calls may exceed `maxMs`. */
+  appliesTo(call: TimedCall): boolean;
 }
 
 /** The most commands in one batch: the limit of the wire protocol for a forwarded one. */
@@ -155,7 +155,7 @@ export class ProposalQueue<R> {
       bytes += carriedBytes(call);
       if (end > 0 && (bytes > maxBytes || (call.fence ?? term) !== fence)) return end;
       if (work === undefined || call.cost === null || call.settled) continue;
-      if (workMs > 0 && workMs >= work.maxMs && workMs >= work.spareMsOf(call)) return end;
+      if (workMs > 0 && workMs >= work.maxMs && work.appliesTo(call)) return end;
       workMs += work.msOf(call.cost);
     }
     return most;

@@ -170,6 +170,7 @@ export class Proposals<R> {
     if (!calls.open(call, timeoutMs, options?.signal)) return;
     call.position = ++this.lastPosition;
     if (!call.isUrgent) call.cost = this.window.costs.of(call.needs, call.isRetry);
+    call.hasMetLag = this.window.signs.lagsFor(timeoutMs, call.deadline - timeoutMs);
     if (gate?.holds(call) === true) this.staging.pin();
     else this.enqueue(call);
   }

@@ -98,8 +98,8 @@ export class WorkWindow {
     const usualMs = Math.min(windowMs, timeoutShare * timeoutMs);
     const leastMs = leastCommits * commitMs;
     const fullMs = Math.max(usualMs, leastMs);
-    if (this.#allowedMs(first, now) > 0) this.#assumedMs = 0;
-    else this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
+    const isAlwaysOn = this.#parts.options.limitApplyBacklog === true;
+    this.#assumedMs = isAlwaysOn && commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
     let entries = 0;
     let ownMs = 0;
     for (const cost of this.costs.all) {
@@ -110,23 +110,18 @@ export class WorkWindow {
     const levelMs = usualMs * (level.first + (level.last - level.first) * usedShare);
     const othersMs = Math.max(0, this.#parts.replica.log.lastIndex - this.#appliedIndex - entries) * this.#anyEntry.ms;
     const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, othersMs);
-    const maxMs = limitMs - ownMs;
-    const spareMsOf = (call: TimedCall): number => this.#allowedMs(call, now) - ownMs - othersMs;
+    const appliesTo = (call: TimedCall): boolean => isAlwaysOn || this.signs.check(call, ownMs + othersMs, now);
     const wasFull = this.#isFull;
     // Waiting until half is free keeps the batches large, and each costs a sync. However slow the commands are, one more is
     // committed while the last is applied.
-    this.#isFull = Math.max(maxMs, spareMsOf(first)) < limitMs / 2 && entries > 1;
+    this.#isFull = appliesTo(first) && ownMs > limitMs / 2 && entries > 1;
     if (this.#isFull) {
       if (!wasFull) for (const cost of this.costs.all) cost.mark();
       return null;
     }
     const workedMs = wasFull ? this.costs.all.reduce((sum, cost) => sum + cost.msSinceMark, 0) : 0;
     if (wasFull) this.#correctCosts(workedMs, commitMs);
-    return { maxMs, msOf: this.#msOf, spareMsOf, hasWaited: workedMs > commitMs };
-  }
-
-  #allowedMs(call: TimedCall, now: number): number {
-    return this.#parts.options.limitApplyBacklog === true ? 0 : this.signs.allowedMs(call, now);
+    return { maxMs: limitMs - ownMs, msOf: this.#msOf, appliesTo, hasWaited: workedMs > commitMs };
   }
 
   /**
@@ -188,7 +183,7 @@ export class WorkWindow {
     this.progressAt = now;
     this.trip.reached(index, now);
     this.#lag.reached(index, now);
-    this.signs.applied(index);
+    this.signs.applied(index, now);
     if (this.#isFull) this.#parts.driver.wake();
   }
 
