@@ -85,6 +85,17 @@ it('a cheap burst behind a long run of costly commands enters the log at once', 
   expect(applied.a).toHaveLength(2_000);
 });
 
+it.for(['term', 'forward'])('commands with `%s` outlast a passing slowdown and a transfer', async (option) => {
+  const { nodes, slowness } = await startWorld();
+  const options = option === 'term' ? { term: nodes.a.term } : { forward: false };
+  slowness.a = 50;
+  const outcomes = steady(6, 100, () => nodes.a.apply({ ms: 2 }, options));
+  await elapse(6_100);
+  await nodes.a.transferLeadership('b');
+  slowness.a = 1;
+  expect(counted(await outcomes)).toEqual({ ok: 600 });
+});
+
 it('callers on three members are served while they wait for nine tenths of their timeout', async () => {
   const { nodes } = await startWorld();
   const outcomes = await closedLoop(225, 15, (i) => nodes['abc'[i % 3]].apply({ ms: 20 }, { timeoutMs: 5_000 }));

@@ -63,6 +63,11 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
     return this.uncertain || this.isRetry;
   }
 
+  /** Whether a change of leader would fail the caller. A client fences every command of its session, and repeats it. */
+  get isLeaderBound(): boolean {
+    return !this.mayForward || (this.fence !== undefined && this.type !== EntryType.session);
+  }
+
   /** Sets whether the command counts as work in the log. It does until it is applied or lost, even if its caller leaves. */
   setUnapplied(isUnapplied: boolean): void {
     if (this.cost === null || isUnapplied === this.isCounted) return;

@@ -30,7 +30,9 @@ export class OverloadSigns {
   }
 
   /** Notes whether the call is late behind `loggedMs` of work, and returns whether the window applies to it. */
-  check({ timeoutMs, deadline, hasMetLag }: TimedCall, loggedMs: number, now: number): boolean {
+  check({ timeoutMs, deadline, hasMetLag, isLeaderBound }: TimedCall, loggedMs: number, now: number): boolean {
+    // Held back, it could fail long before its timeout.
+    if (isLeaderBound) return false;
     if (hasMetLag && loggedMs >= lateShare * (deadline - now)) this.late(timeoutMs);
     return timeoutMs <= this.#lateTimeoutMs;
   }

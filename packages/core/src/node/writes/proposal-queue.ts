@@ -10,7 +10,7 @@ export interface QueueLimits {
   readonly maxBatchDelayMs: number;
 }
 
-export type TimedCall = Pick<ApplyCall<unknown>, 'deadline' | 'timeoutMs' | 'hasMetLag'>;
+export type TimedCall = Pick<ApplyCall<unknown>, 'deadline' | 'timeoutMs' | 'hasMetLag' | 'isLeaderBound'>;
 
 /** A limit of the time that the state machine needs for a batch. */
 export interface WorkLimit {
