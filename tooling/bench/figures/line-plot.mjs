@@ -1,4 +1,4 @@
-/** Draws up to four series of ratios as an SVG, for light and dark pages. */
+/** Draws up to five series of ratios as an SVG, for light and dark pages. */
 
 const area = { left: 70, right: 550, top: 44, bottom: 284 };
 const steps = { x: 1, y: 0.25 };
@@ -8,6 +8,7 @@ const pens = [
   { colour: '#2da44e', dashes: '9 4' },
   { colour: '#d4760a', dashes: '9 3 2 3' },
   { colour: '#a371f7', dashes: '2 3' },
+  { colour: '#e5534b', dashes: '14 3 2 3 2 3' },
 ];
 
 const style = `<style>

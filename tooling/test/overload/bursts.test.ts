@@ -1,9 +1,9 @@
 import { KvClient } from '@raft/kv';
 import { describe, expect, it, vi } from 'vitest';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
-import { expectBystandersServed } from './expectations.ts';
+import { expectTruthful } from './expectations.ts';
 import { clock } from './time.ts';
-import { atOnce, besideMap, closedLoop, counted, outcomeOf, startWorld, steady } from './world.ts';
+import { atOnce, besideMap, closedLoop, counted, send, startWorld, steady } from './world.ts';
 
 vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
 vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
@@ -102,38 +102,47 @@ it('callers on three members are served while they wait for nine tenths of their
   expect(counted(outcomes)).toEqual({ ok: outcomes.length });
 });
 
-it('an import is not held back because calls with a shorter timeout were rejected', async () => {
-  const { nodes, applied } = await startWorld();
-  void atOnce(200, () => nodes.a.apply({ ms: 20 }));
-  await elapse(200);
-  const short = outcomeOf(nodes.a.apply({}, { timeoutMs: 500 }));
-  void atOnce(200, (n) => nodes.a.apply({ ms: 20, n }));
-  expect((await short).code).toBe('RAFT_OVERLOADED');
-  await elapse(100);
-  await nodes.a.stop({ graceful: false });
-  await elapse(9_000);
-  expect(applied.b).toHaveLength(200);
-});
-
-it('a burst after a spike has ended enters the log at once', async () => {
-  const { nodes } = await startWorld();
-  const write = () => nodes.a.apply({ ms: 20 }, { timeoutMs: 3_000 });
-  expect(counted(await steady(4, 250, write)).RAFT_OVERLOADED).toBeGreaterThan(0);
-  const { commitIndex } = nodes.a.clusterInfo();
-  void atOnce(145, write);
+it('commands outlast a passing slowdown that is followed by an outage', async () => {
+  const { nodes, slowness } = await startWorld();
+  slowness.b = 50;
+  void elapse(4_000).then(() => Object.assign(slowness, { b: 1 }));
+  const sent = await send(3.9, 100, () => nodes.b.apply({ ms: 2 }, { timeoutMs: 10_000 }));
   await elapse(50);
-  expect(nodes.a.clusterInfo().commitIndex).toBeGreaterThanOrEqual(commitIndex + 145);
+  await Promise.all([nodes.a, nodes.c].map((node) => node.stop({ graceful: false })));
+  expect(counted(await Promise.all(sent))).toEqual({ ok: 390 });
 });
 
-it('a call with a long timeout takes no late calls with it into the log', async () => {
-  const { nodes } = await startWorld();
-  const write = (i) => nodes.a.apply({ ms: 20 }, { timeoutMs: i % 100 === 0 ? 30_000 : 2_000 });
-  const [spike] = await Promise.all([steady(6, 250, write), expectBystandersServed(nodes.b, 6, 2_000)]);
-  expect(counted(spike).unknown ?? 0).toBeLessThan(0.02 * spike.length);
+it('the commands of a member that applies too slowly are applied by the others after its stop', async () => {
+  const { nodes, slowness, applied } = await startWorld();
+  slowness.b = 10;
+  await send(10, 100, (n) => nodes.b.apply({ ms: 5, n }, { timeoutMs: 10_000 }));
+  await nodes.b.stop();
+  expect(applied.a).toHaveLength(1_000);
 });
 
-it('limitApplyBacklog takes effect on a running node', async () => {
+it('a spike of slow commands is applied in order, and the health names the setting', async () => {
+  const { nodes, applied } = await startWorld();
+  const spike = await steady(6, 250, (n) => nodes.a.apply({ ms: 20, n }, { timeoutMs: 3_000 }));
+  await elapse(10_000);
+  expect(JSON.stringify(await nodes.a.healthCheck())).toContain('raft.limit_apply_backlog');
+  await elapse(12_000);
+  expect(applied.a).toHaveLength(1_500);
+  expectTruthful(spike, applied.a, 1);
+});
+
+it('limitApplyBacklog is in effect while all running members have it', async () => {
   const { nodes } = await startWorld();
-  await nodes.a.updateConfig({ limitApplyBacklog: true });
-  await Promise.all([atOnce(200, () => nodes.a.apply({ ms: 20 })), expectBystandersServed(nodes.b, 3)]);
+  async function loggedAtOnce(ids, limitApplyBacklog) {
+    for (const id of ids) await nodes[id].updateConfig({ limitApplyBacklog });
+    await elapse(10_500);
+    const { commitIndex } = nodes.a.clusterInfo();
+    const burst = atOnce(200, () => nodes.a.apply({ ms: 20 }));
+    await elapse(100);
+    const logged = nodes.a.clusterInfo().commitIndex - commitIndex;
+    expect(counted(await burst)).toEqual({ ok: 200 });
+    return logged;
+  }
+  expect(await loggedAtOnce('ab', true)).toBe(200);
+  expect(await loggedAtOnce('c', true)).toBeLessThan(50);
+  expect(await loggedAtOnce('a', false)).toBe(200);
 });

@@ -211,3 +211,10 @@ it('the commands of callers who have left still fill the window', variant, async
   };
   await Promise.all([steady(5, 250, leaving), expectBystandersServed(nodes.b, 5)]);
 });
+
+it('a call with a long timeout takes no late calls with it into the log', async () => {
+  const { nodes } = await startWorld();
+  const write = (i) => nodes.a.apply({ ms: 20 }, { timeoutMs: i % 100 === 0 ? 30_000 : 2_000 });
+  const [spike] = await Promise.all([steady(6, 250, write), expectBystandersServed(nodes.b, 6)]);
+  expect(counted(spike).unknown ?? 0).toBeLessThan(0.02 * spike.length);
+});

@@ -16,26 +16,17 @@ vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => (
 vi.stubGlobal('performance', { now: clock.now });
 
 const variant = { tags: ['variant'] };
+const targetOf = (form, world, id) => (form === 'node' ? world.nodes[id] : world.connect(id));
 
-describe.each([
-  ['node', false],
-  ['client', false],
-  ['node', true],
-  ['client', true],
-])('through a %s, with limitApplyBacklog: %s', (form, limitApplyBacklog) => {
-  const startWorld = (how = {}) => startAnyWorld({ ...how, limitApplyBacklog });
-  const targetOf = (world, id) => (form === 'node' ? world.nodes[id] : world.connect(id));
+describe.each(['node', 'client'])('through a %s, with limitApplyBacklog', (form) => {
+  const startWorld = (how = {}) => startAnyWorld({ ...how, limitApplyBacklog: true });
 
   async function survivesSpike({ via = 'a', ms = 20, timeoutMs = 3_000, times = 5, withinMs, ...how }) {
     const world = await startWorld(how);
-    const targets = await Promise.all([...via].map((id) => targetOf(world, id)));
+    const targets = await Promise.all([...via].map((id) => targetOf(form, world, id)));
     const capacity = 1_000 / ms;
     const write = (i, n) => targets[i % via.length].apply({ ms, n }, { timeoutMs });
-    // By default, the log first takes what can finish in time.
-    const bystanders = Promise.all([
-      expectBystandersServed(targets[0], 8, limitApplyBacklog ? withinMs : 1.1 * timeoutMs),
-      elapse(2 * timeoutMs).then(() => expectBystandersServed(targets[0], 1, withinMs)),
-    ]);
+    const bystanders = expectBystandersServed(targets[0], 8, withinMs);
     const sent = await send(8, times * capacity, (n) => write(n, n));
     await send(2, capacity / 2, write);
     const later = await steady(2, capacity / 2, write);
@@ -44,9 +35,7 @@ describe.each([
 
     const { ok, RAFT_OVERLOADED: rejected } = counted(spike);
     expect(ok).toBeGreaterThan(0.9 * 8 * capacity);
-    // By default, some calls at the start of the spike enter the log just too late.
-    const known = limitApplyBacklog ? 0.98 : 0.97;
-    expect(ok + rejected, JSON.stringify(counted(spike))).toBeGreaterThan(known * spike.length);
+    expect(ok + rejected, JSON.stringify(counted(spike))).toBeGreaterThan(0.98 * spike.length);
     expect(spike.find(({ code }) => code === 'RAFT_OVERLOADED').error.details.retryAfterMs).toBeGreaterThan(0);
     expect(counted(later)).toEqual({ ok: later.length });
     expectTruthful(spike, world.applied.a, via.length);
@@ -59,7 +48,7 @@ describe.each([
     { via: 'abc' },
     { isSynchronous: true },
     { timeoutMs: 500 },
-    { times: limitApplyBacklog ? 25 : 8 },
+    { times: 25 },
     { ms: 2, times: 2.5, timeoutMs: 2_000 },
     { ms: 200, timeoutMs: 5_000 },
     { ids: 'abcdefghi', via: 'abcdefghi', timeoutMs: 5_000, withinMs: 1_500 },
@@ -67,18 +56,18 @@ describe.each([
   ])('so is a spike with %j', variant, survivesSpike);
 
   it('a call with a short timeout behind an import is rejected', async () => {
-    const target = await targetOf(await startWorld(), 'a');
+    const target = await targetOf(form, await startWorld(), 'a');
     const burst = atOnce(300, () => target.apply({ ms: 20 }));
     await elapse(2_000);
     expect((await outcomeOf(target.apply({}, { timeoutMs: 1_000 }))).code).toBe('RAFT_OVERLOADED');
     expect(counted(await burst)).toEqual({ ok: 300 });
   });
 
-  it.for(limitApplyBacklog ? [2_000, 30_000] : [2_000])(
+  it.for([2_000, 30_000])(
     'cron, a job and an election outlast a spike with timeouts of %i ms',
     variant,
     async (timeoutMs) => {
-      const target = await targetOf(await startWorld({ hasMap: true }), 'b');
+      const target = await targetOf(form, await startWorld({ hasMap: true }), 'b');
       const kv = new KvClient(target);
       const leadership = await elect(kv, 'leader');
       const [tick, handler, onError] = [vi.fn(), vi.fn(() => elapse(12_000)), vi.fn()];
@@ -97,24 +86,33 @@ describe.each([
       expect(onError).not.toHaveBeenCalled();
     },
   );
+});
+
+describe.each([
+  ['node', false],
+  ['client', false],
+  ['node', true],
+  ['client', true],
+])('through a %s, with limitApplyBacklog: %s', (form, limitApplyBacklog) => {
+  const startWorld = (how = {}) => startAnyWorld({ ...how, limitApplyBacklog });
 
   it('a failover during a spike keeps the order, and rejects nothing that was applied', variant, async () => {
     const world = await startWorld();
     const target = form === 'node' ? world.nodes.b.session() : await world.connect('b');
     void elapse(4_000).then(() => world.nodes.a.stop({ graceful: false }));
     const spike = await steady(12, 500, (n) => target.apply({ ms: 20, n }, { timeoutMs: 3_000 }));
-    await elapse(2_000);
+    // Without the setting, the whole spike may be in the log.
+    await elapse(limitApplyBacklog ? 2_000 : 120_000);
     expectTruthful(spike, world.applied.b, 1);
     expect(spike.filter(({ error }) => error?.code === 'RAFT_OVERLOADED' && error.indeterminate)).toEqual([]);
-    expect(counted(spike).ok).toBeGreaterThan(400);
+    expect(counted(spike).ok).toBeGreaterThan(limitApplyBacklog ? 400 : 150);
   });
-
   it(
     'a flood of slow reads is served at the capacity, and costs neither writes nor the leadership',
     variant,
     async () => {
       const world = await startWorld();
-      const target = await targetOf(world, 'a');
+      const target = await targetOf(form, world, 'a');
       const { term } = world.nodes.a;
       const writes = steady(6, 2, () => target.apply({}, { timeoutMs: 1_000 }));
       const reads = counted(await steady(6, 1_000, () => target.read({ ms: 5 }, { timeoutMs: 2_000 })));
@@ -128,7 +126,7 @@ describe.each([
   it.for(Object.keys(soundLoads))('a sound load is served in full, and hardly slower: %s', variant, async (name) => {
     const [unboundedMs, how, id, load] = soundLoads[name];
     const world = await startWorld(how);
-    const target = await targetOf(world, id);
+    const target = await targetOf(form, world, id);
     const startedAt = clock.now();
     const outcomes = await load(target, world);
     expect(counted(outcomes)).toEqual({ ok: outcomes.length });

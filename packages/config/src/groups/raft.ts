@@ -48,8 +48,8 @@ export const raft = group('Elections, replication, snapshots, and the limits of 
     max_pending_proposals:
       'Above this many pending requests, proposals are rejected with `RAFT_OVERLOADED`, which is retryable.',
     limit_apply_backlog:
-      'Keeps at most about a second of work in the log at all times, so that reads and locks outlast a burst of slow commands. ' +
-      'See [Overload](limits.md#overload).',
+      'Keeps at most about a second of work in the log, so that reads and locks outlast a spike of slow commands. ' +
+      'It takes effect once every reachable member has it. See [Overload](limits.md#overload).',
     apply_timeout: 'The default timeout of `apply`.',
     read_timeout: 'The default timeout of reads.',
     membership_timeout: 'The default timeout of membership changes and leadership transfers.',

@@ -89,9 +89,9 @@ export const tuningOptions = {
   /** Maximum pending calls of `apply`; more are rejected with `RAFT_OVERLOADED`. Default 100 000. */
   maxPendingProposals: { key: 'raft.max_pending_proposals', type: 'count', default: 100_000 },
   /**
-   * Keeps at most about a second of work for the state machine in the log at all times, so that reads and renewals of leases
-   * never wait longer. The rest of a burst waits in its node's queue, and ends with that node. Default false: the limit
-   * applies only once calls are no longer expected to finish in time.
+   * Keeps at most about a second of work for the state machine in the log, so that reads and locks outlast a spike of slow
+   * commands, and its excess is rejected. The rest of a burst waits in its node's queue, and ends with that node. It takes
+   * effect once every reachable member has it. Default false.
    */
   limitApplyBacklog: { key: 'raft.limit_apply_backlog', type: 'flag', default: false, live: true },
   /** Maximum proposals batched into one write. Default 4096. */

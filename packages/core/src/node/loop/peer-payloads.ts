@@ -139,7 +139,7 @@ export interface Introduction extends ClockReading {
   readonly capabilities?: StatedCapabilities;
   /** The node's disk is below the free-space reserve. */
   readonly isDiskLow?: boolean;
-  /** The node has a `WorkWindow`, which 0.11.0 and older lack. */
+  /** The node has `limitApplyBacklog`, which 0.11.0 and older lack. */
   readonly boundsWork?: boolean;
 }
 

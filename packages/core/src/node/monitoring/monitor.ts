@@ -162,7 +162,7 @@ export class NodeMonitor {
       ...(leadership !== null && { leaderTime: { term, clusterTime: leadership.clusterTime(times.now) } }),
       capabilities: this.parts.capabilities.stated,
       isDiskLow: this.parts.disk.isLow,
-      boundsWork: true,
+      boundsWork: options.limitApplyBacklog === true,
       ...times,
     };
   }

@@ -24,8 +24,6 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   isRetry = false;
   /** What commands of its kind cost; null for an urgent one, which no window holds back. */
   cost: ApplyCost | null = null;
-  /** The state machine lagged when the call was made: see `OverloadSigns`. */
-  hasMetLag = false;
   private isCounted = false;
   /** See `ApplyOptions.urgent`. */
   isUrgent = false;
@@ -63,9 +61,9 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
     return this.uncertain || this.isRetry;
   }
 
-  /** Whether a change of leader would fail the caller. A client fences every command of its session, and repeats it. */
-  get isLeaderBound(): boolean {
-    return !this.mayForward || (this.fence !== undefined && this.type !== EntryType.session);
+  /** The share of its timeout that a pending call has used. */
+  usedShareAt(now: number): number {
+    return Math.min(1, 1 - (this.deadline - now) / this.timeoutMs);
   }
 
   /** Sets whether the command counts as work in the log. It does until it is applied or lost, even if its caller leaves. */

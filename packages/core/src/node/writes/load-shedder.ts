@@ -45,7 +45,6 @@ export class LoadShedder<R> {
         const waitMs = this.backlog.waitMs(bytesAhead);
         if ((waitMs > 0 && now + waitMs > call.deadline) || (isServing && isTooLate(call, now, needsMs))) {
           error ??= tooLate(now - call.openedAt! + Math.max(waitMs, needsMs));
-          window.signs.late(call.timeoutMs);
           this.calls.reject(call, error);
         }
       }

@@ -10,14 +10,10 @@ export interface QueueLimits {
   readonly maxBatchDelayMs: number;
 }
 
-export type TimedCall = Pick<ApplyCall<unknown>, 'deadline' | 'timeoutMs' | 'hasMetLag' | 'isLeaderBound'>;
-
 /** A limit of the time that the state machine needs for a batch. */
 export interface WorkLimit {
   readonly maxMs: number;
   msOf(cost: ApplyCost): number;
-  /** Other calls may exceed `maxMs`. */
-  appliesTo(call: TimedCall): boolean;
 }
 
 /** The most commands in one batch: the limit of the wire protocol for a forwarded one. */
@@ -149,14 +145,13 @@ export class ProposalQueue<R> {
     const most = Math.min(waiting.length, this.limits.replicationBatchSize, maxCommands);
     const fence = waiting[0]?.fence ?? term;
     let bytes = 0;
-    let workMs = 0;
+    let roomMs = work?.maxMs ?? Number.POSITIVE_INFINITY;
     for (let end = 0; end < most; end++) {
       const call = waiting[end]!;
       bytes += carriedBytes(call);
       if (end > 0 && (bytes > maxBytes || (call.fence ?? term) !== fence)) return end;
-      if (work === undefined || call.cost === null || call.settled) continue;
-      if (workMs > 0 && workMs >= work.maxMs && work.appliesTo(call)) return end;
-      workMs += work.msOf(call.cost);
+      if (work !== undefined && call.cost !== null && !call.settled) roomMs -= work.msOf(call.cost);
+      if (roomMs <= 0) return end + 1;
     }
     return most;
   }

@@ -170,7 +170,6 @@ export class Proposals<R> {
     if (!calls.open(call, timeoutMs, options?.signal)) return;
     call.position = ++this.lastPosition;
     if (!call.isUrgent) call.cost = this.window.costs.of(call.needs, call.isRetry);
-    call.hasMetLag = this.window.signs.lagsFor(timeoutMs, call.deadline - timeoutMs);
     if (gate?.holds(call) === true) this.staging.pin();
     else this.enqueue(call);
   }
@@ -270,7 +269,7 @@ export class Proposals<R> {
     const { queue, forwarder } = this.ordinary;
     const { first } = queue;
     if (first === undefined) return undefined;
-    const room = this.window.room(first, this.parts.clock.now());
+    const room = this.window.room(first.timeoutMs, first.usedShareAt(this.parts.clock.now()));
     if (room?.hasWaited !== true || leadership !== null || first.isRepeatableIn(term)) return room;
     // The leader may have died while the commands waited. Sent to it, those without a session would have an unknown outcome.
     forwarder.checkLeader(leader!, term);

@@ -1,7 +1,6 @@
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ApplyCost, ApplyCosts } from './apply-cost.js';
-import { OverloadSigns } from './overload-signs.js';
-import type { TimedCall, WorkLimit } from './proposal-queue.js';
+import type { WorkLimit } from './proposal-queue.js';
 import { TripTimer } from './trip-timer.js';
 
 /** The work that a node keeps in the log if no other member writes. */
@@ -47,11 +46,10 @@ export interface WorkWindowParts extends ContextWith<'driver'> {
 /**
  * Bounds the time that the state machine needs for the commands in the log, because reads, urgent commands and
  * membership changes wait behind them. Further commands stay in the queue, where they can still be rejected.
- * Unless `limitApplyBacklog` is set, `OverloadSigns` lets most calls pass.
+ * It needs `limitApplyBacklog`, because a stop or an outage can fail a queued command that would have succeeded in the log.
  */
 export class WorkWindow {
   readonly costs = new ApplyCosts();
-  readonly signs = new OverloadSigns();
   /** From the queue to the result. */
   readonly trip = new TripTimer(8);
   /** When an entry was last applied. */
@@ -84,44 +82,39 @@ export class WorkWindow {
     return this.#isFull;
   }
 
-  /** Whether any call may have to wait for `room`. */
+  /** Whether ordinary commands need `room`. */
   get isInUse(): boolean {
-    const isWanted = this.#isFull || this.#parts.options.limitApplyBacklog === true || !this.signs.areAbsent;
-    return isWanted && !this.#parts.hasUnboundedWriter();
+    return this.#parts.options.limitApplyBacklog === true && !this.#parts.hasUnboundedWriter();
   }
 
-  /** How much work this node may add for a batch that begins with this call; null if it has to wait. */
-  room(first: TimedCall, now: number): Room | null {
-    const { timeoutMs, deadline } = first;
+  /** How much work this node may add for a call that has used this share of its timeout; null if it has to wait. */
+  room(timeoutMs: number, usedShare: number): Room | null {
     const pastMs = Math.min(this.#slowCommit.ms ?? 0, maxPastCommitMs);
     const commitMs = Math.max(pastMs, this.#commit.ms ?? this.#parts.expectedCommitMs());
     const usualMs = Math.min(windowMs, timeoutShare * timeoutMs);
     const leastMs = leastCommits * commitMs;
     const fullMs = Math.max(usualMs, leastMs);
-    const isAlwaysOn = this.#parts.options.limitApplyBacklog === true;
-    this.#assumedMs = isAlwaysOn && commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
+    this.#assumedMs = commitMs < fastCommitMs ? fullMs / firstCommands : this.#anyEntry.ms;
     let entries = 0;
     let ownMs = 0;
     for (const cost of this.costs.all) {
       entries += cost.unapplied;
       ownMs += cost.unapplied * this.#msOf(cost);
     }
-    const usedShare = Math.min(1, 1 - (deadline - now) / timeoutMs);
     const levelMs = usualMs * (level.first + (level.last - level.first) * usedShare);
     const othersMs = Math.max(0, this.#parts.replica.log.lastIndex - this.#appliedIndex - entries) * this.#anyEntry.ms;
     const limitMs = this.#shareOf({ fullMs, leastMs, levelMs }, othersMs);
-    const appliesTo = (call: TimedCall): boolean => isAlwaysOn || this.signs.check(call, ownMs + othersMs, now);
     const wasFull = this.#isFull;
     // Waiting until half is free keeps the batches large, and each costs a sync. However slow the commands are, one more is
     // committed while the last is applied.
-    this.#isFull = appliesTo(first) && ownMs > limitMs / 2 && entries > 1;
+    this.#isFull = ownMs > limitMs / 2 && entries > 1;
     if (this.#isFull) {
       if (!wasFull) for (const cost of this.costs.all) cost.mark();
       return null;
     }
     const workedMs = wasFull ? this.costs.all.reduce((sum, cost) => sum + cost.msSinceMark, 0) : 0;
     if (wasFull) this.#correctCosts(workedMs, commitMs);
-    return { maxMs: limitMs - ownMs, msOf: this.#msOf, appliesTo, hasWaited: workedMs > commitMs };
+    return { maxMs: limitMs - ownMs, msOf: this.#msOf, hasWaited: workedMs > commitMs };
   }
 
   /**
@@ -152,7 +145,6 @@ export class WorkWindow {
   }
 
   queueEmptied(): void {
-    this.signs.queueEmptied();
     this.#isFull = false;
     this.#idleBudgetMs = 0;
   }
@@ -171,7 +163,6 @@ export class WorkWindow {
     this.#commit.reached(index, now);
     this.#slowCommit.reached(index, now);
     this.#lag.start(index, now);
-    this.signs.committed(index, now);
   }
 
   /** The entries up to `index` are applied, and took these times. */
@@ -183,7 +174,6 @@ export class WorkWindow {
     this.progressAt = now;
     this.trip.reached(index, now);
     this.#lag.reached(index, now);
-    this.signs.applied(index, now);
     if (this.#isFull) this.#parts.driver.wake();
   }
 

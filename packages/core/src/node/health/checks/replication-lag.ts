@@ -33,6 +33,7 @@ function catchesUp(entries: number, ms: number, stuckCall: string | undefined): 
   return {
     level: 'degraded',
     message,
-    nextStep: 'wait while it catches up; if this persists, the state machine is too slow',
+    nextStep:
+      'wait while it catches up; if this persists, the state machine is too slow: send fewer commands, or set raft.limit_apply_backlog on all members',
   };
 }
