@@ -7,6 +7,11 @@ import type { CallQueue } from './queue.js';
 /** How often the whole queue is checked. */
 const checkMs = 100;
 const maxMarginMs = 1_000;
+/**
+ * Above this timeout, a node lets a command queue for a sixth of it, and no longer for a fixed time. A shortened one
+ * would make it reject the later part of an import that fits.
+ */
+const maxShortenedMs = 30_000;
 
 /**
  * Rejects the calls that wait behind a full window and could no longer finish in time. The rule is the node's: a call has used
@@ -32,7 +37,8 @@ export class LoadShedder {
 
   /** The timeout to send. For a call that has waited, the node must know how little time is left. */
   timeoutOf(call: Call, now: number): number {
-    return this.#isFull || call.isInDoubt ? call.leftMsAt(now) : call.timeoutMs;
+    const hasWaited = this.#isFull || call.isInDoubt;
+    return hasWaited && call.timeoutMs <= maxShortenedMs ? call.leftMsAt(now) : call.timeoutMs;
   }
 
   /** The window has taken all that it can. `lastId` is the last attempt that it took now, or 0. */

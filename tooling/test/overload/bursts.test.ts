@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
 import { expectTruthful } from './expectations.ts';
 import { clock } from './time.ts';
-import { atOnce, besideMap, closedLoop, counted, send, startWorld, steady } from './world.ts';
+import { atOnce, besideMap, closedLoop, counted, range, send, startWorld, steady } from './world.ts';
 
 vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
 vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
@@ -120,6 +120,48 @@ it('the commands of a member that applies too slowly are applied by the others a
   expect(applied.a).toHaveLength(1_000);
 });
 
+it('committed commands of a session keep no later ones out of the log after a transfer', async () => {
+  const { nodes, applied } = await startWorld();
+  const session = nodes.b.session();
+  const first = atOnce(500, (n) => session.apply({ ms: 20, n }));
+  await elapse(1_000);
+  await nodes.a.transferLeadership('c');
+  await elapse(100);
+  const later = atOnce(100, (i) => session.apply({ n: 500 + i }));
+  await elapse(100);
+  await Promise.all([nodes.a, nodes.c].map((node) => node.stop({ graceful: false })));
+  expect(counted([...(await first), ...(await later)])).toEqual({ ok: 600 });
+  expect(applied.b).toEqual(range(600));
+});
+
+it("a client's import of large commands is served if it fits into a long timeout", { tags: ['variant'] }, async () => {
+  const client = await (await startWorld()).connect('a');
+  const padding = 'x'.repeat(32_000);
+  expect(counted(await atOnce(1_200, () => client.apply({ ms: 45, padding }, { timeoutMs: 90_000 })))).toEqual({
+    ok: 1_200,
+  });
+});
+
+it('large commands that have timed out keep no later ones out of the log', { tags: ['variant'] }, async () => {
+  const { nodes } = await startWorld();
+  const padding = 'x'.repeat(32_000);
+  await send(6, 140, (i) => nodes.a.apply({ ms: i === 600 ? 8_000 : 10, padding }, { timeoutMs: 3_000 }));
+  const later = await send(6, 20, () => nodes.a.apply({}, { timeoutMs: 15_000 }));
+  await elapse(500);
+  await Promise.all([nodes.b, nodes.c].map((node) => node.stop({ graceful: false })));
+  expect(counted(await Promise.all(later))).toEqual({ ok: 120 });
+});
+
+it('reads that are due together do not wait for a later command', async () => {
+  const { nodes } = await startWorld();
+  const first = nodes.a.apply({ ms: 3_000 });
+  await elapse(100);
+  const reads = atOnce(500, () => nodes.a.read({ ms: 1 }, { timeoutMs: 5_000 }));
+  await elapse(400);
+  await Promise.all([first, nodes.a.apply({ ms: 3_000 })]);
+  expect(counted(await reads)).toEqual({ ok: 500 });
+});
+
 it('a spike of slow commands is applied in order, and the health names the setting', async () => {
   const { nodes, applied } = await startWorld();
   const spike = await steady(6, 250, (n) => nodes.a.apply({ ms: 20, n }, { timeoutMs: 3_000 }));
@@ -134,7 +176,7 @@ it('limitApplyBacklog is in effect while all running members have it', async () 
   const { nodes } = await startWorld();
   async function loggedAtOnce(ids, limitApplyBacklog) {
     for (const id of ids) await nodes[id].updateConfig({ limitApplyBacklog });
-    await elapse(10_500);
+    await elapse(10);
     const { commitIndex } = nodes.a.clusterInfo();
     const burst = atOnce(200, () => nodes.a.apply({ ms: 20 }));
     await elapse(100);

@@ -218,3 +218,11 @@ it('a call with a long timeout takes no late calls with it into the log', async 
   const [spike] = await Promise.all([steady(6, 250, write), expectBystandersServed(nodes.b, 6)]);
   expect(counted(spike).unknown ?? 0).toBeLessThan(0.02 * spike.length);
 });
+
+it('an urgent command does not wait for a whole burst of reads', async () => {
+  const { nodes } = await startWorld();
+  const reads = atOnce(600, () => nodes.a.read({ ms: 5 }));
+  await elapse(50);
+  expect((await outcomeOf(nodes.a.apply({}, { urgent: true }))).ms).toBeLessThan(1_100);
+  expect(counted(await reads)).toEqual({ ok: 600 });
+});

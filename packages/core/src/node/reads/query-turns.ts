@@ -10,8 +10,15 @@ type Read = Call<never> & IndexWaiter;
 const sliceMs = 20;
 /** A query that begins this long after the last one has ended begins a new slice. */
 const gapMs = 5;
-/** How long the reads that were due together keep the applier waiting. Without that, they would get one slice per slow command. */
+/** How long a flood of reads keeps the applier waiting. Without that, they would get one slice per slow command. */
 const holdMs = 300;
+
+interface Hold {
+  readonly until: number;
+  /** The reads that keep the applier waiting even after that. */
+  burst?: ReadonlySet<Read>;
+  release(): void;
+}
 
 /**
  * Spreads synchronous queries over event-loop iterations. All reads that wait for one index are due together, and a flood
@@ -22,7 +29,9 @@ export class QueryTurns {
   #endedAt = 0;
   #waiting: Read[] = [];
   /** While it is set, the state does not change, as during an asynchronous query. */
-  #hold: { readonly until: number; release(): void } | null = null;
+  #hold: Hold | null = null;
+  /** The last read that had to let the applier go first. While it is pending, reads arrive faster than they are served. */
+  #overtaken: Read | undefined;
 
   constructor(private readonly parts: ContextWith<'calls' | 'applied'>) {}
 
@@ -55,8 +64,11 @@ export class QueryTurns {
     let error: RaftError | undefined;
     this.#waiting = [];
     this.#spentMs = 0;
-    const isHeld = this.#hold !== null && now < this.#hold.until;
-    if (!isHeld) this.#release();
+    const isHeld = this.#holdsFor(waiting, now);
+    if (!isHeld) {
+      this.#overtaken = waiting.at(-1);
+      this.#release();
+    }
     for (const read of waiting) {
       if (read.settled) continue;
       if (isTooLate(read, now, needsMs)) {
@@ -66,6 +78,15 @@ export class QueryTurns {
       else applied.add(0, read);
     }
     if (!this.isUsedUp) this.#release();
+  }
+
+  /** A burst of reads that were due together precedes the next command, unless writes need protection from it. */
+  #holdsFor(waiting: readonly Read[], now: number): boolean {
+    const hold = this.#hold;
+    if (hold === null) return false;
+    const yields = this.#overtaken?.settled === false || this.parts.options.limitApplyBacklog === true;
+    hold.burst ??= new Set(yields ? [] : waiting);
+    return now < hold.until || (waiting[0] !== undefined && hold.burst.has(waiting[0]));
   }
 
   #release(): void {

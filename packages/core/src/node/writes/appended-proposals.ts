@@ -46,6 +46,8 @@ export class AppendedProposals<R> {
   bytes = 0;
   /** The bytes of the batches that were applied since the start. */
   appliedBytes = 0;
+  /** The term for which `mayRepeatIn` was last false, so that a long backlog is examined only once. */
+  private clearTerm = 0;
 
   constructor(
     private readonly calls: Calls,
@@ -54,6 +56,7 @@ export class AppendedProposals<R> {
     private readonly lose: (call: ApplyCall<R>, error: RaftError) => void,
     /** How long an entry of any member takes to apply. */
     private readonly usualMs: () => number,
+    private readonly isCommitted: (index: number, term: number) => boolean,
   ) {}
 
   get batches(): readonly Batch<R>[] {
@@ -63,6 +66,7 @@ export class AppendedProposals<R> {
   add(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
     const batch = { firstIndex, term, calls, bytes: bytesOf(calls), giveUpAt: Number.POSITIVE_INFINITY };
     this.bytes += batch.bytes;
+    if (term < this.clearTerm) this.clearTerm = 0;
     for (const call of calls) call.setUnapplied(true);
     let at = this.all.length;
     // The leader's responses may arrive out of order.
@@ -71,12 +75,17 @@ export class AppendedProposals<R> {
   }
 
   /**
-   * Notes the batches whose calls have all settled. Ordinary ones still fill the node's window, which bounds their number.
-   * Urgent ones are dropped.
+   * Drops the batches whose calls have all settled, so that they keep no live command out of the log. With `countsWork`,
+   * ordinary ones stay, because the state machine has yet to apply them. The work window bounds their number.
    */
-  sweep(): void {
-    for (const batch of this.all) if (batch.calls.every(({ settled }) => settled)) batch.hasNoCallers = true;
-    this.keep(this.all.filter(({ hasNoCallers, calls }) => hasNoCallers !== true || calls[0]?.isUrgent === false));
+  sweep(countsWork: boolean): void {
+    const kept: Batch<R>[] = [];
+    for (const batch of this.all) {
+      if (batch.calls.every(({ settled }) => settled)) batch.hasNoCallers = true;
+      if (batch.hasNoCallers !== true || (countsWork && batch.calls[0]?.isUrgent === false)) kept.push(batch);
+      else uncount(batch.calls);
+    }
+    this.keep(kept);
   }
 
   private keep(batches: Batch<R>[]): void {
@@ -84,12 +93,18 @@ export class AppendedProposals<R> {
     this.bytes = bytesOf(batches);
   }
 
-  /** Whether a command of a term before `term` may yet be lost and proposed again. */
+  /**
+   * Whether a command of a term before `term` may yet be lost and proposed again. A committed one has its place in the
+   * order, and would be repeated only as a duplicate.
+   */
   mayRepeatIn(term: number): boolean {
+    if (term === this.clearTerm) return false;
     for (const batch of this.all) {
-      if (batch.term >= term) return false;
+      if (batch.term >= term) break;
+      if (this.isCommitted(lastIndexOf(batch), batch.term)) continue;
       if (batch.calls.some((call) => !call.settled && call.isRepeatableIn(term))) return true;
     }
+    this.clearTerm = term;
     return false;
   }
 
@@ -97,8 +112,9 @@ export class AppendedProposals<R> {
    * Removes the batches past their `giveUpAt`, and returns their calls. A committed batch stays, because it only waits for
    * this node's state machine.
    */
-  giveUp(now: number, isCommitted: (index: number, term: number) => boolean): readonly ApplyCall<R>[] {
-    const isOver = (batch: Batch<R>): boolean => batch.giveUpAt <= now && !isCommitted(lastIndexOf(batch), batch.term);
+  giveUp(now: number): readonly ApplyCall<R>[] {
+    const isOver = (batch: Batch<R>): boolean =>
+      batch.giveUpAt <= now && !this.isCommitted(lastIndexOf(batch), batch.term);
     const over = this.all.filter(isOver);
     if (over.length > 0) this.keep(this.all.filter((batch) => !isOver(batch)));
     for (const { calls } of over) uncount(calls);

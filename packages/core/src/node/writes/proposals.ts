@@ -47,7 +47,7 @@ function isUntimed({ giveUpAt }: { readonly giveUpAt: number }): boolean {
  * Handles the commands submitted to this node: queues them, proposes them or forwards them to the leader, and settles
  * each by the entry applied at its index *and* term.
  *
- * Invariant: no command leaves the queue while an earlier one of its lane may still return to it, so they are appended in order.
+ * Invariant: no command leaves the queue while an earlier one of its lane may still be lost and repeated, so they are appended in order.
  */
 export class Proposals<R> {
   /**
@@ -81,7 +81,7 @@ export class Proposals<R> {
   private readonly urgentLimit = new UrgentBatchLimit();
 
   constructor(private readonly parts: ProposalsParts) {
-    const { calls, clock, options, driver, proposalMetrics } = parts;
+    const { calls, clock, options, driver, proposalMetrics, replica } = parts;
     const lane = (): Lane<R> => ({
       queue: new ProposalQueue(calls, clock, options, driver.wake),
       forwarder: new Forwarder(parts, (lost) => this.loseAll(lost)),
@@ -91,7 +91,9 @@ export class Proposals<R> {
     this.lanes = [this.urgent, this.ordinary];
     this.window = new WorkWindow(parts);
     const lose = (call: ApplyCall<R>, error: RaftError): void => this.lose(call, error);
-    this.logged = new AppendedProposals(calls, proposalMetrics, lose, this.window.usualMs);
+    const isCommitted = (index: number, term: number): boolean =>
+      index <= replica.commit && replica.log.termAt(index) === term;
+    this.logged = new AppendedProposals(calls, proposalMetrics, lose, this.window.usualMs, isCommitted);
     this.shedder = new LoadShedder(calls, this.ordinary.queue, this.window);
   }
 
@@ -206,7 +208,7 @@ export class Proposals<R> {
     if (now < this.sweepAt) return;
     this.sweepAt = now + options.heartbeatIntervalMs;
     for (const { queue } of this.lanes) queue.sweep();
-    this.logged.sweep();
+    this.logged.sweep(this.window.isInUse);
   }
 
   /** Proposes or forwards the queued commands. While a write is in flight, the next batch accumulates. */
@@ -220,6 +222,7 @@ export class Proposals<R> {
     else if (!replica.writes.writing) this.feedLog(time);
     if (this.ordinary.queue.all.length === 0 || replica.leader === null) backlog.reset();
     else backlog.sample(time.now, this.logged.appliedBytes, this.windowBytes);
+    if (backlog.waitMs(1) > 0) this.sweep();
   }
 
   private feedLog(time: Time): void {
@@ -449,8 +452,7 @@ export class Proposals<R> {
     for (const { forwarder } of this.lanes) {
       if (forwarder.pending !== null && forwarder.pending.giveUpAt <= now) forwarder.giveUp();
     }
-    const { commit, log } = this.parts.replica;
-    const lost = this.logged.giveUp(now, (index, term) => index <= commit && log.termAt(index) === term);
+    const lost = this.logged.giveUp(now);
     if (lost.length > 0) this.loseAll(lost);
   }
 

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Replica } from '../../../src/consensus/replica.js';
+import { EntryType } from '../../../src/contracts/entry-block.js';
 import type { RaftError, Transport } from '../../../src/index.js';
 import { AppliedIndex } from '../../../src/node/loop/applied-index.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
@@ -120,6 +121,25 @@ describe('commands that are in a log', () => {
     expect(logged.concerns(index, index, 2)).toBe(true);
     logged.applied(index, 2, [0]);
     expect(lost).toEqual([5, 6, 7].map((at) => [at, false]));
+  });
+
+  it("hold up a later term's commands until they are committed, even if their leader responds late", () => {
+    let commit = 5;
+    const logged = new AppendedProposals(
+      new Calls(clock),
+      {},
+      () => {},
+      () => 0,
+      (index) => index <= commit,
+    );
+    const inSession = () => Object.assign(applyCall(), { type: EntryType.session });
+    expect(logged.mayRepeatIn(2)).toBe(false);
+    logged.add(5, 1, [inSession(), inSession()]);
+    expect(logged.mayRepeatIn(2)).toBe(true);
+    commit = 6;
+    expect(logged.mayRepeatIn(2)).toBe(false);
+    logged.add(8, 2, [inSession()]);
+    expect(logged.mayRepeatIn(3)).toBe(true);
   });
 
   it('are not all scanned for each applied entry, however many are pending', () => {
