@@ -137,8 +137,8 @@ it('committed commands of a session keep no later ones out of the log after a tr
 it("a client's import of large commands is served if it fits into a long timeout", { tags: ['variant'] }, async () => {
   const client = await (await startWorld()).connect('a');
   const padding = 'x'.repeat(32_000);
-  expect(counted(await atOnce(1_200, () => client.apply({ ms: 45, padding }, { timeoutMs: 90_000 })))).toEqual({
-    ok: 1_200,
+  expect(counted(await atOnce(1_500, () => client.apply({ ms: 60, padding }, { timeoutMs: 150_000 })))).toEqual({
+    ok: 1_500,
   });
 });
 
@@ -160,6 +160,19 @@ it('reads that are due together do not wait for a later command', async () => {
   await elapse(400);
   await Promise.all([first, nodes.a.apply({ ms: 3_000 })]);
   expect(counted(await reads)).toEqual({ ok: 500 });
+});
+
+it('reads that take most of the time are served beside an import', async () => {
+  const { nodes } = await startWorld();
+  void atOnce(30, () => nodes.a.apply({ ms: 400 }));
+  const read = () => nodes.a.read({ ms: 5 }, { consistency: 'local', timeoutMs: 2_000 });
+  expect(counted(await steady(12, 130, read))).toEqual({ ok: 1_560 });
+});
+
+it('a call that waits only for a slow sync is not rejected', async () => {
+  const world = await startWorld({ ids: 'a' });
+  Object.defineProperty(world, 'syncMs', { get: () => (world.syncs % 5 === 0 ? 350 : 3) });
+  expect(counted(await steady(6, 50, () => world.nodes.a.apply({}, { timeoutMs: 500 })))).toEqual({ ok: 300 });
 });
 
 it('a spike of slow commands is applied in order, and the health names the setting', async () => {

@@ -226,3 +226,12 @@ it('an urgent command does not wait for a whole burst of reads', async () => {
   expect((await outcomeOf(nodes.a.apply({}, { urgent: true }))).ms).toBeLessThan(1_100);
   expect(counted(await reads)).toEqual({ ok: 600 });
 });
+
+it('a node that stops does not announce a change of the setting, because its transport may be closed', async () => {
+  const { nodes } = await startWorld();
+  const stopped = nodes.b.stop();
+  using introduction = vi.spyOn(NodeMonitor.prototype, 'introduction');
+  const updated = nodes.b.updateConfig({ limitApplyBacklog: false });
+  expect(introduction).not.toHaveBeenCalled();
+  await Promise.all([stopped, updated]);
+});

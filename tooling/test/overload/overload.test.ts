@@ -86,6 +86,22 @@ describe.each(['node', 'client'])('through a %s, with limitApplyBacklog', (form)
       expect(onError).not.toHaveBeenCalled();
     },
   );
+
+  it(
+    'a flood of slow reads is served at the capacity, and costs neither writes nor the leadership',
+    variant,
+    async () => {
+      const world = await startWorld();
+      const target = await targetOf(form, world, 'a');
+      const { term } = world.nodes.a;
+      const writes = steady(6, 2, () => target.apply({}, { timeoutMs: 1_000 }));
+      const reads = counted(await steady(6, 1_000, () => target.read({ ms: 5 }, { timeoutMs: 2_000 })));
+      expect(reads.ok).toBeGreaterThan(0.9 * 6 * 200);
+      expect(reads.ok + reads.RAFT_OVERLOADED).toBeGreaterThan(0.98 * 6_000);
+      expect(counted(await writes)).toEqual({ ok: 12 });
+      expect(world.nodes.a.term).toBe(term);
+    },
+  );
 });
 
 describe.each([
@@ -107,22 +123,6 @@ describe.each([
     expect(spike.filter(({ error }) => error?.code === 'RAFT_OVERLOADED' && error.indeterminate)).toEqual([]);
     expect(counted(spike).ok).toBeGreaterThan(limitApplyBacklog ? 400 : 150);
   });
-  it(
-    'a flood of slow reads is served at the capacity, and costs neither writes nor the leadership',
-    variant,
-    async () => {
-      const world = await startWorld();
-      const target = await targetOf(form, world, 'a');
-      const { term } = world.nodes.a;
-      const writes = steady(6, 2, () => target.apply({}, { timeoutMs: 1_000 }));
-      const reads = counted(await steady(6, 1_000, () => target.read({ ms: 5 }, { timeoutMs: 2_000 })));
-      expect(reads.ok).toBeGreaterThan(0.9 * 6 * 200);
-      expect(reads.ok + reads.RAFT_OVERLOADED).toBeGreaterThan(0.98 * 6_000);
-      expect(counted(await writes)).toEqual({ ok: 12 });
-      expect(world.nodes.a.term).toBe(term);
-    },
-  );
-
   it.for(Object.keys(soundLoads))('a sound load is served in full, and hardly slower: %s', variant, async (name) => {
     const [unboundedMs, how, id, load] = soundLoads[name];
     const world = await startWorld(how);

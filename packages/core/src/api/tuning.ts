@@ -91,7 +91,7 @@ export const tuningOptions = {
   /**
    * Keeps at most about a second of work for the state machine in the log, so that reads and locks outlast a spike of slow
    * commands, and its excess is rejected. The rest of a burst waits in its node's queue, and ends with that node. It takes
-   * effect once every reachable member has it. Default false.
+   * effect once every reachable member has it. This node's synchronous queries also take turns with other work. Default false.
    */
   limitApplyBacklog: { key: 'raft.limit_apply_backlog', type: 'flag', default: false, live: true },
   /** Maximum proposals batched into one write. Default 4096. */

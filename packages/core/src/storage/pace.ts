@@ -20,6 +20,8 @@ const maxDistrustMs = 60_000;
 
 /** A stalled disk fills Node's thread pool too, with the application's file operations. That backlog ends within this time. */
 const backlogMs = 5_000;
+/** From this wait on, the pool itself can cost a leader its leadership, as a blocked event loop would. */
+const harmfulWaitMs = 1_000;
 
 /** The share of the time for which a slow disk may block the event loop, to test whether it is fast again. */
 const trialShare = 0.005;
@@ -121,7 +123,7 @@ export class Pace {
 
   /**
    * The pool proves to be busy if every task has to wait, for longer than a stall's backlog would last. Only a wait that is
-   * longer than the disk's last stall is worth the risk that the next one blocks the event loop.
+   * harmful, and longer than the disk's last stall, is worth the risk that the next one blocks the event loop.
    */
   async #watchPool(): Promise<void> {
     this.#isWatchingPool = true;
@@ -132,7 +134,7 @@ export class Pace {
       const waitedMs = performance.now() - queuedAt;
       // With a free pool, the stall was the disk's.
       if (isFirst && waitedMs < stallMs) this.#distrustedUntil = Math.max(this.#distrustedUntil, this.#suspectedUntil);
-      if (waitedMs < this.#lastStallMs) break;
+      if (waitedMs < Math.max(harmfulWaitMs, this.#lastStallMs)) break;
       if (queuedAt < backlogEndsAt) continue;
       this.#poolBusyAt = performance.now();
       this.#suspectedUntil = 0;

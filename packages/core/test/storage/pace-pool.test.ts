@@ -87,9 +87,12 @@ it('does not probe the pool for the quick syncs after a stall', async () => {
   expect(probe).toHaveBeenCalledOnce();
 });
 
-it("keeps syncs in a busy pool whose wait is shorter than the disk's last stall", async () => {
-  const { pace, blocking, sync } = paceWith(() => 300);
-  pace.record(1_000);
+it.each([
+  ["the disk's last stall", 1_500, 2_000],
+  ['a second', 900, 120],
+])('keeps syncs in a busy pool whose wait is shorter than %s', async (_, poolMs, stallMs) => {
+  const { pace, blocking, sync } = paceWith(() => poolMs);
+  pace.record(stallMs);
   for (let n = 0; n < 300; n++) await sync();
   expect(blocking).not.toHaveBeenCalled();
 });

@@ -10,28 +10,20 @@ type Read = Call<never> & IndexWaiter;
 const sliceMs = 20;
 /** A query that begins this long after the last one has ended begins a new slice. */
 const gapMs = 5;
-/** How long a flood of reads keeps the applier waiting. Without that, they would get one slice per slow command. */
+/** How long the reads that were due together keep the applier waiting. Without that, they would get one slice per slow command. */
 const holdMs = 300;
-
-interface Hold {
-  readonly until: number;
-  /** The reads that keep the applier waiting even after that. */
-  burst?: ReadonlySet<Read>;
-  release(): void;
-}
 
 /**
  * Spreads synchronous queries over event-loop iterations. All reads that wait for one index are due together, and a flood
- * of them would otherwise hold up the heartbeats.
+ * of them would otherwise hold up the heartbeats. It needs `limitApplyBacklog`, because commands then overtake reads, and
+ * can take half of their capacity.
  */
 export class QueryTurns {
   #spentMs = 0;
   #endedAt = 0;
   #waiting: Read[] = [];
   /** While it is set, the state does not change, as during an asynchronous query. */
-  #hold: Hold | null = null;
-  /** The last read that had to let the applier go first. While it is pending, reads arrive faster than they are served. */
-  #overtaken: Read | undefined;
+  #hold: { readonly until: number; release(): void } | null = null;
 
   constructor(private readonly parts: ContextWith<'calls' | 'applied'>) {}
 
@@ -45,8 +37,8 @@ export class QueryTurns {
 
   /** A query has returned. */
   ran(startedAt: number, endedAt: number): void {
-    const { clock, applied } = this.parts;
-    if (this.isUsedUp) return;
+    const { clock, applied, options } = this.parts;
+    if (options.limitApplyBacklog !== true || this.isUsedUp) return;
     if (startedAt - this.#endedAt > gapMs) this.#spentMs = 0;
     this.#endedAt = endedAt;
     this.#spentMs += this.#endedAt - startedAt;
@@ -64,11 +56,8 @@ export class QueryTurns {
     let error: RaftError | undefined;
     this.#waiting = [];
     this.#spentMs = 0;
-    const isHeld = this.#holdsFor(waiting, now);
-    if (!isHeld) {
-      this.#overtaken = waiting.at(-1);
-      this.#release();
-    }
+    const isHeld = this.#hold !== null && now < this.#hold.until;
+    if (!isHeld) this.#release();
     for (const read of waiting) {
       if (read.settled) continue;
       if (isTooLate(read, now, needsMs)) {
@@ -78,15 +67,6 @@ export class QueryTurns {
       else applied.add(0, read);
     }
     if (!this.isUsedUp) this.#release();
-  }
-
-  /** A burst of reads that were due together precedes the next command, unless writes need protection from it. */
-  #holdsFor(waiting: readonly Read[], now: number): boolean {
-    const hold = this.#hold;
-    if (hold === null) return false;
-    const yields = this.#overtaken?.settled === false || this.parts.options.limitApplyBacklog === true;
-    hold.burst ??= new Set(yields ? [] : waiting);
-    return now < hold.until || (waiting[0] !== undefined && hold.burst.has(waiting[0]));
   }
 
   #release(): void {

@@ -37,13 +37,15 @@ export class LoadShedder<R> {
     const needsMs = neededMs(window.trip.ms ?? 0);
     // A cluster that applies nothing is stalled and not overloaded. Its calls wait until their deadlines.
     const isServing = (window.trip.ms !== null || window.isFull) && now - window.progressAt <= needsMs;
+    // A call that waits only for the write in flight is no sign of overload, however slow that write is.
+    const isOverloaded = isServing && (window.isInUse || queue.bytes > roomBytes);
     let bytesAhead = -roomBytes;
     let hasSettled = false;
     let error: RaftError | undefined;
     for (const call of queue.all) {
       if (!call.settled && !call.isInDoubt) {
         const waitMs = this.backlog.waitMs(bytesAhead);
-        if ((waitMs > 0 && now + waitMs > call.deadline) || (isServing && isTooLate(call, now, needsMs))) {
+        if ((waitMs > 0 && now + waitMs > call.deadline) || (isOverloaded && isTooLate(call, now, needsMs))) {
           error ??= tooLate(now - call.openedAt! + Math.max(waitMs, needsMs));
           this.calls.reject(call, error);
         }

@@ -77,7 +77,7 @@ describe('snapshots', () => {
 
 describe('overload', () => {
   it('is named while it lasts', async () => {
-    const { a, findings } = await slowCluster('a');
+    const { a, findings } = await slowCluster('a', { limitApplyBacklog: true });
     await repeatFor(8_000, () => {
       for (let i = 0; i < 10; i++) a.apply({ ms: 50 }, { timeoutMs: 1_000 }).catch(() => {});
       return after(100);
