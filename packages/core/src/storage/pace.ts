@@ -20,8 +20,8 @@ const maxDistrustMs = 60_000;
 
 /** A stalled disk fills Node's thread pool too, with the application's file operations. That backlog ends within this time. */
 const backlogMs = 5_000;
-/** From this wait on, the pool itself can cost a leader its leadership, as a blocked event loop would. */
-const harmfulWaitMs = 1_000;
+/** The longest default election timeout. From this wait on, the pool itself costs a leader its leadership. */
+const harmfulWaitMs = 2_000;
 
 /** The share of the time for which a slow disk may block the event loop, to test whether it is fast again. */
 const trialShare = 0.005;

@@ -46,13 +46,13 @@ it.each([
 
 it.each([
   ['each write meets a stall', 1],
-  ['the backlog delays the next writes too', 4],
+  ['the backlog delays the next writes too', 2],
 ])('keeps syncs off the event loop while a stalling disk fills the pool, and %s', async (_, writes) => {
   let freeAt = 0;
-  const { pace, blocking, sync } = paceWith(() => Math.max(0, Math.min(1_000, freeAt - performance.now())));
+  const { pace, blocking, sync } = paceWith(() => Math.max(0, Math.min(2_000, freeAt - performance.now())));
   pace.record(1_000);
   for (let stall = 0; stall < 20; stall++) {
-    freeAt = performance.now() + writes * 1_000;
+    freeAt = performance.now() + writes * 2_000;
     for (let n = 0; n < writes; n++) await sync();
     await vi.advanceTimersByTimeAsync(10_000);
   }
@@ -60,7 +60,7 @@ it.each([
 });
 
 it('stops probing a pool that stays busy', async () => {
-  const { pace, probe, sync } = paceWith(() => 1_000);
+  const { pace, probe, sync } = paceWith(() => 2_000);
   pace.record(120);
   await sync();
   await vi.advanceTimersByTimeAsync(10_000);
@@ -70,7 +70,7 @@ it('stops probing a pool that stays busy', async () => {
 });
 
 it('stops probing once it is closed', async () => {
-  const { pace, probe, sync } = paceWith(() => 1_000);
+  const { pace, probe, sync } = paceWith(() => 2_000);
   pace.record(1_000);
   await sync();
   pace.close();
@@ -88,8 +88,8 @@ it('does not probe the pool for the quick syncs after a stall', async () => {
 });
 
 it.each([
-  ["the disk's last stall", 1_500, 2_000],
-  ['a second', 900, 120],
+  ["the disk's last stall", 2_500, 3_000],
+  ['2 s', 1_900, 120],
 ])('keeps syncs in a busy pool whose wait is shorter than %s', async (_, poolMs, stallMs) => {
   const { pace, blocking, sync } = paceWith(() => poolMs);
   pace.record(stallMs);
@@ -102,7 +102,7 @@ it('remembers a stall beside a free pool through a later rush', async () => {
   const { pace, sync } = paceWith(() => poolMs);
   pace.record(120);
   for (const diskMs of [1, 1_500, 1]) await sync(diskMs);
-  poolMs = 1_000;
+  poolMs = 2_000;
   for (let n = 0; n < 10; n++) await sync();
   expect(pace.isQuick).toBe(false);
 });
