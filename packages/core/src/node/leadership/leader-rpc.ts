@@ -287,7 +287,13 @@ function isChangeInProgress(error: unknown): boolean {
  * Fails a call that cannot be retried. If an attempt may have taken effect, the error says that the outcome is unknown.
  */
 function giveUp({ method, mayBeDone }: Attempts, error: unknown): never {
-  throw mayBeDone ? uncertain(method, error) : error;
+  if (mayBeDone) throw uncertain(method, error);
+  // Unlike a change of the cluster, a read or a barrier was not meant for any particular leader.
+  if (method === 'barrier' && error instanceof StaleTermError) {
+    const message = 'this node did not hear from the leader of the current term before the deadline; try again';
+    throw new TimeoutError(message, { retryable: true, cause: error });
+  }
+  throw error;
 }
 
 const ofTheLastAttempt: ReadonlySet<string> = new Set(['RAFT_TIMEOUT', 'RAFT_ELECTION_TIMEOUT', 'RAFT_NOT_LEADER']);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { RaftError } from '../../../src/index.js';
+import { RaftError, StaleTermError } from '../../../src/index.js';
 import { LeaderRpc } from '../../../src/node/leadership/leader-rpc.js';
 import { Conditions } from '../../../src/node/loop/conditions.js';
 import { Calls } from '../../../src/node/loop/pending-calls.js';
@@ -82,4 +82,13 @@ it('a response is accepted only from the leader that got the request', async () 
     leaderRpc.answered({ id, incarnation: '' }, { type: 'callResponse', id: 1, body, error: '' });
   }
   expect(await call).toBe(7);
+});
+
+it('the barrier of a read times out, and may be retried, if the node does not learn the new term in time', async () => {
+  const { leaderRpc } = follower();
+  const call = leaderRpc.call('barrier', {}, { timeoutMs: 1_000, repeatable: true });
+  await after(10);
+  const error = JSON.stringify(new StaleTermError({ currentTerm: 3, receivedTerm: 1 }));
+  leaderRpc.answered({ id: 'a', incarnation: '' }, { type: 'callResponse', id: 1, body: '', error });
+  await expect(call).rejects.toMatchObject({ code: 'RAFT_TIMEOUT', retryable: true, indeterminate: false });
 });
