@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { after as elapse } from '../../vitest/virtual-clock.ts';
 import { expectTruthful } from './expectations.ts';
 import { clock } from './time.ts';
-import { atOnce, besideMap, closedLoop, counted, range, send, startWorld, steady } from './world.ts';
+import { atOnce, besideMap, closedLoop, counted, outcomeOf, range, send, startWorld, steady } from './world.ts';
 
 vi.mock('../../../packages/wire/src/client/timers.ts', async () => (await import('./time.ts')).clientTimers);
 vi.mock('../../../packages/core/src/util/system-clock.ts', async (original) => ({
@@ -132,6 +132,26 @@ it('committed commands of a session keep no later ones out of the log after a tr
   await Promise.all([nodes.a, nodes.c].map((node) => node.stop({ graceful: false })));
   expect(counted([...(await first), ...(await later)])).toEqual({ ok: 600 });
   expect(applied.b).toEqual(range(600));
+});
+
+it('large commands that a slow former leader has yet to apply keep no later ones out of the log', async () => {
+  const { nodes, slowness, applied } = await startWorld();
+  slowness.a = 50;
+  const padding = 'x'.repeat(64_000);
+  const burst = atOnce(100, (n) => nodes.a.apply({ ms: 5, n, padding }));
+  await elapse(100);
+  await nodes.a.transferLeadership('b');
+  await elapse(4_200);
+  expect(applied.b).toEqual(range(100));
+  expect(counted(await burst)).toEqual({ ok: 100 });
+});
+
+it('a barrier on a distant member that is writing takes no longer than on an idle one', async () => {
+  const { nodes } = await startWorld({ delayMs: 100 });
+  const idle = await outcomeOf(nodes.b.barrier());
+  const barrier = () => nodes.b.barrier({ timeoutMs: idle.ms + 50 });
+  const [barriers] = await Promise.all([steady(2, 13, barrier), steady(2, 100, () => nodes.b.apply({}))]);
+  expect(counted(barriers)).toEqual({ ok: 26 });
 });
 
 it("a client's import of large commands is served if it fits into a long timeout", { tags: ['variant'] }, async () => {

@@ -385,11 +385,14 @@ export class RaftNode<C = unknown, R = unknown, Q = unknown, A = unknown> extend
     return watchState(() => this.lifecycle.running(), query, options ?? {});
   }
 
-  /** Appends an empty entry behind this node's queued commands. Resolves once it is applied here, with the index applied by then. */
+  /**
+   * Appends an empty entry. Resolves once it and everything before it are applied here, with the index applied by then.
+   * It does not overtake the commands that `limitApplyBacklog` keeps in this node's queue.
+   */
   async barrier(options?: CallOptions): Promise<number> {
     const left = this.deadlineOf(options, this.options.applyTimeoutMs);
     const { proposals } = this.lifecycle.running();
-    if (proposals.hasQueue) await proposals.queuePassed(left());
+    if (proposals.holdsBack) await proposals.queuePassed(left());
     const index = await this.callLeader('barrier', {}, { repeatable: true }, left());
     return this.waitFor(index, left());
   }

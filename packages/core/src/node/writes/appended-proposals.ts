@@ -9,8 +9,8 @@ export interface Batch<R> {
   readonly firstIndex: number;
   readonly term: number;
   readonly calls: readonly ApplyCall<R>[];
-  /** The size of the batch's commands. */
-  readonly bytes: number;
+  /** The size of the batch's commands, while they count against the node's limit of bytes. */
+  bytes: number;
   /** When the calls are abandoned because their leader is gone; Infinity while it is the leader. */
   giveUpAt: number;
   /** All of its calls had settled at the last sweep. */
@@ -42,7 +42,7 @@ function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
 export class AppendedProposals<R> {
   /** Sorted by term, then index, so the next applied entries always concern the first batches. */
   private all: Batch<R>[] = [];
-  /** The size of the commands in all batches. */
+  /** The sum of the batches' `bytes`. */
   bytes = 0;
   /** The bytes of the batches that were applied since the start. */
   appliedBytes = 0;
@@ -110,13 +110,17 @@ export class AppendedProposals<R> {
 
   /**
    * Removes the batches past their `giveUpAt`, and returns their calls. A committed batch stays, because it only waits for
-   * this node's state machine.
+   * this node's state machine. Its bytes no longer count, so that a slow member's later commands still reach the others.
    */
   giveUp(now: number): readonly ApplyCall<R>[] {
-    const isOver = (batch: Batch<R>): boolean =>
-      batch.giveUpAt <= now && !this.isCommitted(lastIndexOf(batch), batch.term);
-    const over = this.all.filter(isOver);
-    if (over.length > 0) this.keep(this.all.filter((batch) => !isOver(batch)));
+    const kept: Batch<R>[] = [];
+    const over: Batch<R>[] = [];
+    for (const batch of this.all) {
+      const isDue = batch.giveUpAt <= now;
+      if (isDue) batch.bytes = 0;
+      (isDue && !this.isCommitted(lastIndexOf(batch), batch.term) ? over : kept).push(batch);
+    }
+    this.keep(kept);
     for (const { calls } of over) uncount(calls);
     return over.flatMap(({ calls }) => calls);
   }

@@ -123,8 +123,9 @@ export class Proposals<R> {
     return Math.max(0, this.windowBytes - this.logged.bytes);
   }
 
-  get hasQueue(): boolean {
-    return this.ordinary.queue.first !== undefined;
+  /** Whether commands are queued that the work window may hold back. */
+  get holdsBack(): boolean {
+    return this.window.isInUse && this.ordinary.queue.first !== undefined;
   }
 
   /** Resolves once the ordinary commands have left the queue for whose bytes the log has room now. */
@@ -454,6 +455,7 @@ export class Proposals<R> {
     }
     const lost = this.logged.giveUp(now);
     if (lost.length > 0) this.loseAll(lost);
+    else this.resume();
   }
 
   /** Whether the entries from `first` to `last`, all of `term`, affect any pending call. */
