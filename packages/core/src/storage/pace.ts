@@ -114,11 +114,18 @@ export class Pace {
     await background();
     const durationMs = performance.now() - queuedAt;
     if (durationMs < stallMs) return this.record(durationMs);
-    if (reachedAt !== undefined) this.record(Math.max(0, queuedAt + durationMs - (await reachedAt)));
+    if (reachedAt !== undefined) this.#recordAfterWait(Math.max(0, queuedAt + durationMs - (await reachedAt)));
     this.#hasJustStalled = true;
     if (queuedAt < this.#poolBusyAt) return;
     this.#suspectedUntil = Math.max(this.#suspectedUntil, endOfDistrust(durationMs));
     if (!this.#isWatchingPool) void this.#watchPool();
+  }
+
+  /** An operation that has waited in the pool may have met only the end of a stall, so it cannot show that stalls are shorter. */
+  #recordAfterWait(durationMs: number): void {
+    const knownMs = this.#lastStallMs;
+    this.record(durationMs);
+    this.#lastStallMs = Math.max(knownMs, this.#lastStallMs);
   }
 
   /**

@@ -97,6 +97,13 @@ it.each([
   expect(blocking).not.toHaveBeenCalled();
 });
 
+it('does not take the end of a stall, which a sync meets after its wait, for a shorter stall', async () => {
+  const { pace, blocking, sync } = paceWith(() => 2_500);
+  pace.record(3_000);
+  for (let n = 0; n < 100; n++) await sync(n === 5 ? 1_000 : 0);
+  expect(blocking).not.toHaveBeenCalled();
+});
+
 it('remembers a stall beside a free pool through a later rush', async () => {
   let poolMs = 0;
   const { pace, sync } = paceWith(() => poolMs);
