@@ -104,6 +104,7 @@ export class Router {
       path: headers[':path'] ?? '',
       requiresLeader: headers.hasleader === 'true',
       timeoutMs: timeoutMsOf(headers['grpc-timeout']),
+      canCancel: true,
       token: (headers.token ?? headers.authorization)?.toString(),
     };
     const channel = new GrpcChannel(stream, headers, this.#maxMessageBytes);
@@ -125,6 +126,7 @@ export class Router {
       path: pathOf(route.method),
       requiresLeader: headers['grpc-metadata-hasleader'] === 'true',
       timeoutMs: timeoutMsOf(headers['grpc-timeout']),
+      canCancel: false,
       token: (headers['grpc-metadata-token'] ?? headers.authorization)?.toString(),
     };
     const channel = new GatewayChannel(exchange, route, this.#context.messages, this.#maxMessageBytes);
@@ -196,7 +198,7 @@ export class Router {
     counts.started++;
     const limit = new CallLimit(call.metadata.timeoutMs);
     call.onClose(() => {
-      if (call.status !== Status.ok) limit.cancel();
+      if (call.status !== Status.ok && call.metadata.canCancel) limit.cancel();
       counts.ended(call.status);
       this.#finiteCalls.delete(call);
       if (this.#streams.delete(call)) this.#context.watchers.open -= streamWeight;

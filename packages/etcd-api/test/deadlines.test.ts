@@ -5,7 +5,7 @@ import { memoryStorage } from '@raft/core';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { CallLimit, timeoutMsOf } from '../src/grpc/call-limit.ts';
 import { startCluster } from './cluster.ts';
-import { sessionOf } from './connections.ts';
+import { rawConnection, rawPost, sessionOf } from './connections.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 const eventually = (check: () => unknown) => vi.waitFor(check, { timeout: 30_000 });
@@ -67,6 +67,14 @@ describe('writes that still wait are dropped', () => {
     await roundTrip();
     expect(await appliedPuts()).toBeLessThan(puts / 2);
   });
+});
+
+it('a write through the gateway is applied although its client closes the connection at once', async () => {
+  const { url, call, appliedPuts } = await stalledMember();
+  const put = () => once(rawConnection(url).end(rawPost('kv/put', '{"key":"aw=="}')).resume(), 'close');
+  await Promise.all(Array.from({ length: 20 }, put));
+  await statusOf(call('Range', { 'grpc-timeout': '50m' }));
+  expect(await appliedPuts()).toBe(20);
 });
 
 describe('a read that still waits ends', () => {

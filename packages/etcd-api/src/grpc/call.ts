@@ -22,6 +22,8 @@ export interface Metadata {
   readonly token: string | undefined;
   /** Infinity without a deadline. */
   readonly timeoutMs: number;
+  /** False for the gateway, where a client may close its side of the connection once it has sent a write. */
+  readonly canCancel: boolean;
 }
 
 /** One call of a method. Its responses are encoded piece by piece, as the client reads them and the budget allows. */
