@@ -146,6 +146,16 @@ it('large commands that a slow former leader has yet to apply keep no later ones
   expect(counted(await burst)).toEqual({ ok: 100 });
 });
 
+it('an import of large commands that just fits into its timeout outlasts a transfer', async () => {
+  const { nodes } = await startWorld();
+  const session = nodes.a.session();
+  const padding = 'x'.repeat(65_536);
+  const importing = atOnce(280, () => session.apply({ ms: 100, padding }));
+  await elapse(300);
+  await nodes.a.transferLeadership('b');
+  expect(counted(await importing)).toEqual({ ok: 280 });
+});
+
 it('a barrier on a distant member that is writing takes no longer than on an idle one', async () => {
   const { nodes } = await startWorld({ delayMs: 100 });
   const idle = await outcomeOf(nodes.b.barrier());

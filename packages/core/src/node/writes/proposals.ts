@@ -120,7 +120,7 @@ export class Proposals<R> {
   }
 
   private get roomBytes(): number {
-    return Math.max(0, this.windowBytes - this.logged.bytes);
+    return Math.max(0, this.windowBytes - this.logged.heldBytes);
   }
 
   /** Whether commands are queued that the work window may hold back. */
