@@ -156,6 +156,18 @@ it('an import of large commands that just fits into its timeout outlasts a trans
   expect(counted(await importing)).toEqual({ ok: 280 });
 });
 
+it('an import of large commands is not judged by a passing slowdown around a transfer', async () => {
+  const { nodes, slowness } = await startWorld();
+  const session = nodes.a.session();
+  const padding = 'x'.repeat(65_536);
+  slowness.a = 17;
+  void elapse(12_000).then(() => Object.assign(slowness, { a: 1 }));
+  const importing = atOnce(245, () => session.apply({ ms: 10, padding }));
+  await elapse(300);
+  await nodes.a.transferLeadership('b');
+  expect(counted(await importing)).toEqual({ ok: 245 });
+});
+
 it('a barrier on a distant member that is writing takes no longer than on an idle one', async () => {
   const { nodes } = await startWorld({ delayMs: 100 });
   const idle = await outcomeOf(nodes.b.barrier());

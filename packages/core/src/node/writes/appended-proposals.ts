@@ -9,10 +9,8 @@ export interface Batch<R> {
   readonly firstIndex: number;
   readonly term: number;
   readonly calls: readonly ApplyCall<R>[];
-  /** The size of the batch's commands. */
-  readonly bytes: number;
-  /** What it counts against the node's limit of bytes. */
-  heldBytes: number;
+  /** The size of the batch's commands, while they count against the node's limit of bytes. */
+  bytes: number;
   /** When the calls are abandoned because their leader is gone; Infinity while it is the leader. */
   giveUpAt: number;
   /** All of its calls had settled at the last sweep. */
@@ -27,10 +25,6 @@ export function bytesOf(parts: readonly { readonly bytes: number }[]): number {
   let sum = 0;
   for (const { bytes } of parts) sum += bytes;
   return sum;
-}
-
-function heldBytesOf<R>(batches: readonly Batch<R>[]): number {
-  return batches.reduce((sum, { heldBytes }) => sum + heldBytes, 0);
 }
 
 function uncount<R>(calls: readonly ApplyCall<R>[]): void {
@@ -48,8 +42,8 @@ function isBefore<R>(one: Batch<R>, other: Batch<R>): boolean {
 export class AppendedProposals<R> {
   /** Sorted by term, then index, so the next applied entries always concern the first batches. */
   private all: Batch<R>[] = [];
-  /** The sum of the batches' `heldBytes`. */
-  heldBytes = 0;
+  /** The sum of the batches' `bytes`. */
+  bytes = 0;
   /** The bytes of the batches that were applied since the start. */
   appliedBytes = 0;
   /** The term for which `mayRepeatIn` was last false, so that a long backlog is examined only once. */
@@ -69,10 +63,14 @@ export class AppendedProposals<R> {
     return this.all;
   }
 
+  /** Whether the next batch to be applied is past its `giveUpAt`, so that its bytes no longer count. */
+  isOverdue(now: number): boolean {
+    return (this.all[0]?.giveUpAt ?? Number.POSITIVE_INFINITY) <= now;
+  }
+
   add(firstIndex: number, term: number, calls: readonly ApplyCall<R>[]): void {
-    const bytes = bytesOf(calls);
-    const batch = { firstIndex, term, calls, bytes, heldBytes: bytes, giveUpAt: Number.POSITIVE_INFINITY };
-    this.heldBytes += bytes;
+    const batch = { firstIndex, term, calls, bytes: bytesOf(calls), giveUpAt: Number.POSITIVE_INFINITY };
+    this.bytes += batch.bytes;
     if (term < this.clearTerm) this.clearTerm = 0;
     for (const call of calls) call.setUnapplied(true);
     let at = this.all.length;
@@ -97,7 +95,7 @@ export class AppendedProposals<R> {
 
   private keep(batches: Batch<R>[]): void {
     this.all = batches;
-    this.heldBytes = heldBytesOf(batches);
+    this.bytes = bytesOf(batches);
   }
 
   /**
@@ -124,7 +122,7 @@ export class AppendedProposals<R> {
     const over: Batch<R>[] = [];
     for (const batch of this.all) {
       const isDue = batch.giveUpAt <= now;
-      if (isDue) batch.heldBytes = 0;
+      if (isDue) batch.bytes = 0;
       (isDue && !this.isCommitted(lastIndexOf(batch), batch.term) ? over : kept).push(batch);
     }
     this.keep(kept);
@@ -154,8 +152,9 @@ export class AppendedProposals<R> {
     if (done === 0) return;
     const ended = this.all.splice(0, done);
     for (const { calls } of ended) uncount(calls);
-    this.heldBytes -= heldBytesOf(ended);
-    this.appliedBytes += bytesOf(ended);
+    const bytes = bytesOf(ended);
+    this.bytes -= bytes;
+    this.appliedBytes += bytes;
   }
 
   private settle(

@@ -120,7 +120,7 @@ export class Proposals<R> {
   }
 
   private get roomBytes(): number {
-    return Math.max(0, this.windowBytes - this.logged.heldBytes);
+    return Math.max(0, this.windowBytes - this.logged.bytes);
   }
 
   /** Whether commands are queued that the work window may hold back. */
@@ -221,7 +221,9 @@ export class Proposals<R> {
     if (replica.leader !== null) this.shedder.shed(time.now, this.roomBytes);
     if (replica.leadership === null) this.feedLeader(time);
     else if (!replica.writes.writing) this.feedLog(time);
-    if (this.ordinary.queue.all.length === 0 || replica.leader === null) backlog.reset();
+    // Overdue batches take time and count no bytes, so they would make the rate seem too low.
+    const hasRate = replica.leader !== null && !this.logged.isOverdue(time.now);
+    if (this.ordinary.queue.all.length === 0 || !hasRate) backlog.reset();
     else backlog.sample(time.now, this.logged.appliedBytes, this.windowBytes);
     if (backlog.waitMs(1) > 0) this.sweep();
   }
