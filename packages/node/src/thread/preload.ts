@@ -13,11 +13,14 @@ export async function preload(settings: MemberSettings): Promise<void> {
   try {
     const node = await createNode(await sourcesOf(settings), { stateMachine: new KvStateMachine() });
     await node.stop();
-    const { type } = node.config.storage;
+    const { type, sqlite } = node.config.storage;
     if (type === 'postgres' || type === 'memory') return;
     const path = await mkdtemp(join(tmpdir(), 'raft-preload-'));
     try {
-      const { storage } = await createStorage({ node_id: 'preload', storage: { type, path } }, { env: {} });
+      // What a worker thread loads is gone when it ends, so the empty store needs none.
+      const loading = { ...(sqlite.driver && { driver: sqlite.driver }), worker_thread: 'never' } as const;
+      const empty = { type, path, ...(type === 'sqlite' && { sqlite: loading }) };
+      const { storage } = await createStorage({ node_id: 'preload', storage: empty }, { env: {} });
       await storage.open();
       await storage.close();
     } finally {
