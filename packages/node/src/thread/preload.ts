@@ -17,8 +17,10 @@ export async function preload(settings: MemberSettings): Promise<void> {
     if (type === 'postgres' || type === 'memory') return;
     const path = await mkdtemp(join(tmpdir(), 'raft-preload-'));
     try {
+      // A call of `sqlite3` would abort a process that exits meanwhile, so it is used only if there is no other driver.
+      const driver = sqlite.driver === 'sqlite3' ? null : sqlite.driver;
       // What a worker thread loads is gone when it ends, so the empty store needs none.
-      const loading = { ...(sqlite.driver && { driver: sqlite.driver }), worker_thread: 'never' } as const;
+      const loading = { ...(driver && { driver }), worker_thread: 'never' } as const;
       const empty = { type, path, ...(type === 'sqlite' && { sqlite: loading }) };
       const { storage } = await createStorage({ node_id: 'preload', storage: empty }, { env: {} });
       await storage.open();

@@ -1,8 +1,11 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { newFolder, quiet } from '../../../../tooling/vitest/member-setting.ts';
+import { pickDriver } from '../../../storage-sqlite/src/drivers/pick.js';
 import { joinCluster } from '../../src/index.ts';
+import { preload } from '../../src/thread/preload.ts';
 
 vi.mock('../../../storage-sqlite/src/disk-probe.js', () => ({ isDiskQuick: async () => false }));
+vi.mock('../../../storage-sqlite/src/drivers/pick.js', { spy: true });
 
 it.each([
   ['auto', 1],
@@ -22,3 +25,14 @@ it.each([
     expect(started).toBe(threads);
   },
 );
+
+it.each([
+  ['better-sqlite3', 'better-sqlite3'],
+  ['node:sqlite', 'node:sqlite'],
+  // Its calls abort a process that exits during one.
+  ['sqlite3', undefined],
+])('with driver: %s, a process that prepares a takeover asks for the driver %s', async (driver, expected) => {
+  vi.mocked(pickDriver).mockClear();
+  await preload({ dir: newFolder(), hasLogger: false, config: { ...quiet, storage: { sqlite: { driver } } } });
+  expect(vi.mocked(pickDriver).mock.calls).toEqual([[expected]]);
+});
