@@ -125,7 +125,10 @@ it('the others go on when the leader is killed, and Ctrl-C stops them', { timeou
   for (const id of [writer, reader]) {
     // Parsing fails on a warning of Node, or on a stack trace.
     const lines = logOf(id).trim().split('\n');
-    expect(lines.map((line) => JSON.parse(line).msg).at(-1)).toBe('stopped');
+    const records = lines.map((line) => JSON.parse(line));
+    // pino writes asynchronously until the exit, so the last line can reach the file before the one that precedes it.
+    const lastTime = Math.max(...records.map(({ time }) => time));
+    expect(records).toContainEqual(expect.objectContaining({ msg: 'stopped', time: lastTime }));
   }
 });
 
