@@ -60,7 +60,9 @@ describe.each([
     const onWorker = vi.fn();
     process.on('worker', onWorker);
     onTestFinished(() => process.off('worker', onWorker));
-    await using cluster = await joinHere(options);
+    // By default SQLite starts a thread of its own if the disk is slow, whatever `thread` says.
+    const config = { ...quiet, storage: { sqlite: { worker_thread: 'never' } } };
+    await using cluster = await joinHere(shape === 'dir' ? { ...options, config } : options);
     await (await lock(cluster.kv, 'brief')).release();
     expect(onWorker).not.toHaveBeenCalled();
   });

@@ -19,8 +19,7 @@ export async function preload(settings: MemberSettings): Promise<void> {
     try {
       // A call of `sqlite3` would abort a process that exits meanwhile, so it is used only if there is no other driver.
       const driver = sqlite.driver === 'sqlite3' ? null : sqlite.driver;
-      // What a worker thread loads is gone when it ends, so the empty store needs none.
-      const loading = { ...(driver && { driver }), worker_thread: 'never' } as const;
+      const loading = { ...(driver && { driver }), worker_thread: sqlite.worker_thread };
       const empty = { type, path, ...(type === 'sqlite' && { sqlite: loading }) };
       const { storage } = await createStorage({ node_id: 'preload', storage: empty }, { env: {} });
       await storage.open();

@@ -8,7 +8,8 @@ vi.mock('../../../storage-sqlite/src/disk-probe.js', () => ({ isDiskQuick: async
 vi.mock('../../../storage-sqlite/src/drivers/pick.js', { spy: true });
 
 it.each([
-  ['auto', 1],
+  // The second thread is for the empty store of the preload, whose syncs would otherwise block the event loop.
+  ['auto', 2],
   ['never', 0],
 ])(
   'on a slow disk with worker_thread: %s, two processes that share a member start %i threads for SQLite',
