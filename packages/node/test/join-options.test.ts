@@ -8,6 +8,9 @@ import { freePorts } from '../../../tooling/processes/ports.mjs';
 import { eventually, newFolder, quiet, recordingLogger } from '../../../tooling/vitest/member-setting.ts';
 import { joinCluster } from '../src/index.ts';
 
+// On a slow disk SQLite starts a thread of its own, whatever `thread` says.
+vi.mock('../../storage-sqlite/src/disk-probe.js', () => ({ isDiskQuick: async () => true }));
+
 const joinHere = (options) => joinCluster({ thread: false, ...options });
 
 it('config may be a URL and overrides the options, and variables override both', async () => {
@@ -60,9 +63,7 @@ describe.each([
     const onWorker = vi.fn();
     process.on('worker', onWorker);
     onTestFinished(() => process.off('worker', onWorker));
-    // By default SQLite starts a thread of its own if the disk is slow, whatever `thread` says.
-    const config = { ...quiet, storage: { sqlite: { worker_thread: 'never' } } };
-    await using cluster = await joinHere(shape === 'dir' ? { ...options, config } : options);
+    await using cluster = await joinHere(options);
     await (await lock(cluster.kv, 'brief')).release();
     expect(onWorker).not.toHaveBeenCalled();
   });

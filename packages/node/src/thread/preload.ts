@@ -13,15 +13,13 @@ export async function preload(settings: MemberSettings): Promise<void> {
   try {
     const node = await createNode(await sourcesOf(settings), { stateMachine: new KvStateMachine() });
     await node.stop();
-    const { type, sqlite } = node.config.storage;
+    const { type } = node.config.storage;
     if (type === 'postgres' || type === 'memory') return;
     const path = await mkdtemp(join(tmpdir(), 'raft-preload-'));
     try {
-      // A call of `sqlite3` would abort a process that exits meanwhile, so it is used only if there is no other driver.
-      const driver = sqlite.driver === 'sqlite3' ? null : sqlite.driver;
-      const loading = { ...(driver && { driver }), worker_thread: sqlite.worker_thread };
-      const empty = { type, path, ...(type === 'sqlite' && { sqlite: loading }) };
-      const { storage } = await createStorage({ node_id: 'preload', storage: empty }, { env: {} });
+      // With the user's `worker_thread: never`, a slow disk would block the event loop of a process that only shares the
+      // member. With the user's `driver`, a native one could abort a process that exits meanwhile.
+      const { storage } = await createStorage({ node_id: 'preload', storage: { type, path } }, { env: {} });
       await storage.open();
       await storage.close();
     } finally {
