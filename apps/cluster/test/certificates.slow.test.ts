@@ -93,6 +93,8 @@ async function replaceAll({ members }: LocalCluster, folder: string, writers: Wr
     await writeCertificateFiles({ certFile, keyFile }, credentials, { replace: true });
   }
   await takenOver(members, 2);
+  // A change renews up to eight of the leader's connections, and a node logs a message only 20 times in 10 s.
+  await sleep(10_000);
   await writers.writeMore();
   await writeFile(trusted, authority.cert);
   await takenOver(members, 3);
