@@ -8,7 +8,7 @@ import { checkSignal } from '../../util/on-abort.js';
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {
   settled = false;
-  /** The bytes of memory that this call holds until it settles. They count towards `maxMemoryBytes`. */
+  /** The bytes of memory that this call holds until it is released. They count towards `maxMemoryBytes`. */
   bytes = 0;
   /** The deadline, and the links of the queue of calls with the same timeout, which is in deadline order. */
   deadline = 0;
@@ -44,7 +44,7 @@ export abstract class Call<T> {
     public reject: (error: unknown) => void,
   ) {}
 
-  /** Called when the call settles, to release its memory. */
+  /** Releases the call's memory, at the latest when it settles. */
   release(): void {}
 
   /** The error at the deadline. */
@@ -155,6 +155,14 @@ export class Calls {
     if (!this.settle(call)) return;
     this.onRejected?.(call, error);
     call.reject(error);
+  }
+
+  /** Frees the memory of a call that only waits for its result. */
+  release<T>(call: Call<T>): void {
+    if (call.settled) return;
+    this.heldBytes -= call.bytes;
+    call.bytes = 0;
+    call.release();
   }
 
   /** Rejects all pending calls. */

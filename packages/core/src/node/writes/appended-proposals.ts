@@ -15,6 +15,8 @@ export interface Batch<R> {
   giveUpAt: number;
   /** All of its calls had settled at the last sweep. */
   hasNoCallers?: true;
+  /** It was committed at its `giveUpAt`, so its calls no longer count against the node's limit of pending calls. */
+  isSetAside?: true;
 }
 
 function lastIndexOf<R>({ firstIndex, calls }: Batch<R>): number {
@@ -114,20 +116,29 @@ export class AppendedProposals<R> {
   }
 
   /**
-   * Removes the batches past their `giveUpAt`, and returns their calls. A committed batch stays, because it only waits for
-   * this node's state machine. Its bytes no longer count, so that a slow member's later commands still reach the others.
+   * Removes the batches past their `giveUpAt`, and returns their calls. Committed ones only wait for this node's state
+   * machine, so about `maxSetAside` of their calls stay, and take no room from later commands.
    */
-  giveUp(now: number): readonly ApplyCall<R>[] {
+  giveUp(now: number, term: number, maxSetAside: number): readonly ApplyCall<R>[] {
     const kept: Batch<R>[] = [];
     const over: Batch<R>[] = [];
+    let room = maxSetAside;
     for (const batch of this.all) {
       const isDue = batch.giveUpAt <= now;
-      if (isDue) batch.bytes = 0;
-      (isDue && !this.isCommitted(lastIndexOf(batch), batch.term) ? over : kept).push(batch);
+      if (isDue && room > 0 && this.isCommitted(lastIndexOf(batch), batch.term)) this.setAside(batch, term);
+      if (batch.isSetAside) room -= batch.calls.filter(({ settled }) => !settled).length;
+      (isDue && !batch.isSetAside ? over : kept).push(batch);
     }
     this.keep(kept);
     for (const { calls } of over) uncount(calls);
     return over.flatMap(({ calls }) => calls);
+  }
+
+  private setAside(batch: Batch<R>, term: number): void {
+    batch.isSetAside = true;
+    batch.bytes = 0;
+    // A session's command is proposed again if a snapshot replaces its entry.
+    for (const call of batch.calls) if (!call.isRepeatableIn(term)) this.calls.release(call);
   }
 
   /** Whether the entries from `first` to `last`, all of `term`, settle any of the pending calls. */

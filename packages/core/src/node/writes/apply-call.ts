@@ -31,7 +31,7 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   position = 0;
 
   constructor(
-    /** Emptied when the call settles, so that lists that still have the call do not retain its bytes. */
+    /** Emptied at the latest when the call settles, so that lists that still have the call do not retain its bytes. */
     public data: Uint8Array,
     readonly trace: string,
     readonly fence: number | undefined,

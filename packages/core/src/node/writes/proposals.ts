@@ -198,7 +198,9 @@ export class Proposals<R> {
     if (this.queued + this.inFlight < limit) return false;
     this.sweep();
     this.inFlight = 0;
-    for (const batch of this.taken) if (!('hasNoCallers' in batch)) this.inFlight += batch.calls.length;
+    for (const batch of this.taken) {
+      if (!('hasNoCallers' in batch || 'isSetAside' in batch)) this.inFlight += batch.calls.length;
+    }
     return this.queued + this.inFlight >= limit;
   }
 
@@ -451,11 +453,12 @@ export class Proposals<R> {
   }
 
   private giveUp(): void {
-    const now = this.parts.clock.now();
+    const { clock, options, replica } = this.parts;
+    const now = clock.now();
     for (const { forwarder } of this.lanes) {
       if (forwarder.pending !== null && forwarder.pending.giveUpAt <= now) forwarder.giveUp();
     }
-    const lost = this.logged.giveUp(now);
+    const lost = this.logged.giveUp(now, replica.term, options.maxPendingProposals * urgentReserve);
     if (lost.length > 0) this.loseAll(lost);
     else this.resume();
   }
