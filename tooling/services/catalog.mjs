@@ -67,6 +67,14 @@ export const catalog = Object.freeze({
   // The reference for @raft/etcd-api, and its command-line client.
   'etcd-3.5': { ...etcd35, executable: 'usr/bin/etcd', server: etcd },
   etcdctl: { ...etcd35, executable: 'usr/bin/etcdctl' },
+  // For `npm run verify -- current-etcd`. This suite keeps changing, so CI does not depend on it.
+  'etcd-current': {
+    packages: ['etcd-server', 'libc6'],
+    suite: 'sid',
+    executable: 'usr/bin/etcd',
+    server: etcd,
+    onDemand: true,
+  },
   // The last suite that has it.
   consul: { packages: ['consul'], suite: 'bullseye', executable: 'usr/bin/consul', server: consul },
   dns: { packages: ['bind9'], suite: 'bookworm', executable: 'usr/sbin/named', server: dns },
@@ -98,6 +106,7 @@ export const catalog = Object.freeze({
     executable: 'bin/python3',
     onDemand: true,
   },
+  grpcurl: { packages: ['grpcurl=1.9.3'], suite: 'conda-forge', executable: 'bin/grpcurl' },
   helm: { packages: ['kubernetes-helm=4'], suite: 'conda-forge', executable: 'bin/helm' },
   chromium: {
     packages: ['chromium', 'chromium-common'],
@@ -108,6 +117,6 @@ export const catalog = Object.freeze({
 });
 
 /** @typedef {keyof typeof catalog} ProgramName */
-/** @typedef {Exclude<ProgramName, 'chromium' | 'coredns' | 'etcd3gw' | 'etcdctl' | 'helm' | 'kubeadm' | 'kube-controller-manager' | 'kubectl' | 'patroni' | 'promtool' | 'python'>} ServiceName */
+/** @typedef {Exclude<ProgramName, 'chromium' | 'coredns' | 'etcd3gw' | 'etcdctl' | 'grpcurl' | 'helm' | 'kubeadm' | 'kube-controller-manager' | 'kubectl' | 'patroni' | 'promtool' | 'python'>} ServiceName */
 
 export const programNames = /** @type {ProgramName[]} */ (Object.keys(catalog));

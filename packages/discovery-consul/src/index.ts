@@ -1,1 +1,2 @@
-export { type ConsulDiscoveryOptions, consulDiscovery } from './discovery.js';
+export { consulDiscovery } from './discovery.js';
+export type { ConsulDiscoveryOptions } from './options.js';

@@ -123,3 +123,40 @@ it('a registration that was left behind does not hide the running node of that i
   );
   expect(await (await started({ url })).getNodes()).toMatchObject([{ port: 7_000 }]);
 });
+
+it('results count as filtered until a query that does not block says otherwise', async () => {
+  const ids: string[] = [];
+  let isFiltered = true;
+  // As Consul's streaming backend does, a blocking query never has the header.
+  const url = await serving((request, response) => {
+    const mark = isFiltered && !request.url?.includes('index=') && { 'X-Consul-Results-Filtered-By-ACLs': 'true' };
+    const entries = ids.map((id) => ({ Service: { ...service, Meta: { 'node-id': id } } }));
+    response.writeHead(200, { ...json, ...mark }).end(JSON.stringify(entries));
+  });
+  const discovery = await started({ url });
+  const changes = discovery.watch()[Symbol.asyncIterator]();
+  const afterNodes = async (...added: string[]) => {
+    for (const id of added) {
+      ids.push(id);
+      await changes.next();
+    }
+    return discovery.describe?.().incomplete;
+  };
+  expect(await afterNodes('a', 'b', 'c')).toContain('filtered');
+  isFiltered = false;
+  expect(await afterNodes('d', 'e')).toBeUndefined();
+});
+
+it('a watch sees a restored backup, whose index is lower, without waiting for a refresh', async () => {
+  let isRestored = false;
+  const url = await serving((request, response) => {
+    const index = Number(new URL(request.url!, url).searchParams.get('index'));
+    if (!isRestored) response.writeHead(200, json).end(JSON.stringify([{ Service: service }]));
+    else if (index < 3) response.writeHead(200, { ...json, 'X-Consul-Index': '3' }).end('[]');
+    // The restore ends the first blocking query, with the old results.
+    isRestored ||= index === 7;
+  });
+  const changes = (await started({ url, refreshIntervalMs: 600_000 })).watch()[Symbol.asyncIterator]();
+  expect((await changes.next()).value).toMatchObject({ type: 'added' });
+  expect((await changes.next()).value).toMatchObject({ type: 'removed' });
+});

@@ -1,1 +1,2 @@
-export { type EtcdDiscoveryOptions, etcdDiscovery } from './discovery.js';
+export { etcdDiscovery } from './discovery.js';
+export type { EtcdDiscoveryOptions } from './options.js';

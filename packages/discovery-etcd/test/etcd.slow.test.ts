@@ -1,4 +1,4 @@
-import { generateKeyPairSync, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { discoveryConformance } from '@raft/testing/discovery';
 import { Etcd3 } from 'etcd3';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -7,14 +7,15 @@ import { type Service, startService, whyNoService } from '../../../tooling/servi
 import { kitRunner } from '../../../tooling/vitest/kit-runner.ts';
 import { selfRegistrationTests } from '../../../tooling/vitest/self-registration.ts';
 import { etcdDiscovery } from '../src/index.js';
+import { administer, etcdName, etcdWithJwt, root } from './support/real-etcd.js';
 
-const missing = await whyNoService('etcd');
+const missing = await whyNoService(etcdName);
 const ttlMs = 3_000;
 
 describe.skipIf(missing !== undefined)('with a real etcd', () => {
   let etcd: Service;
   beforeAll(async () => {
-    etcd = await startService('etcd');
+    etcd = await startService(etcdName);
   }, 120_000);
   afterAll(() => etcd.stop());
 
@@ -67,25 +68,9 @@ describe.skipIf(missing !== undefined)('with a real etcd', () => {
 
 describe.skipIf(missing !== undefined)('with a real etcd that issues JWTs', () => {
   it('reads, watches and registrations continue after its users or roles change', async () => {
-    const { publicKey, privateKey } = generateKeyPairSync('rsa', { modulusLength: 2_048 });
-    const files = {
-      'jwt.pub': String(publicKey.export({ type: 'spki', format: 'pem' })),
-      'jwt.key': String(privateKey.export({ type: 'pkcs1', format: 'pem' })),
-    };
-    const args = () => ['--auth-token=jwt,pub-key=jwt.pub,priv-key=jwt.key,sign-method=RS256'];
-    await using etcd = await startService('etcd', { files, args });
-    const auth = { username: 'root', password: 'secret' };
-    const administer = async (work: (client: Etcd3) => Promise<unknown>, options = {}): Promise<void> => {
-      const client = new Etcd3({ hosts: etcd.url, ...options });
-      await work(client).finally(() => client.close());
-    };
-    await administer(async (client) => {
-      await client.role('root').create();
-      await (await client.user('root').create('secret')).addRole('root');
-      await client.auth.authEnable();
-    });
-    const changeRoles = () => administer((client) => client.role(randomUUID()).create(), { auth });
-    const [a, b] = [1, 2].map(() => etcdDiscovery({ endpoints: [etcd.url], ...auth, refreshIntervalMs: 600_000 }));
+    await using etcd = await etcdWithJwt();
+    const changeRoles = () => administer(etcd, (client) => client.role(randomUUID()).create(), { auth: root });
+    const [a, b] = [1, 2].map(() => etcdDiscovery({ endpoints: [etcd.url], ...root, refreshIntervalMs: 600_000 }));
     await Promise.all([a!.start(), b!.start()]);
     const changes = b!.watch()[Symbol.asyncIterator]();
     for (const port of [7_000, 7_001, 7_002]) {
@@ -105,7 +90,7 @@ it.skipIf(missing)(
   'a user with readwrite on the prefix alone registers, watches and unregisters',
   { timeout: 120_000 },
   async () => {
-    await using etcd = await startService('etcd');
+    await using etcd = await startService(etcdName);
     const admin = new Etcd3({ hosts: etcd.url });
     for (const name of ['root', 'member']) {
       await admin.role(name).create();

@@ -1,12 +1,13 @@
 import { describe, vi } from 'vitest';
 import { startService, whyNoService } from '../../../tooling/services/index.mjs';
 import { importQuickStart, quickStartTest } from '../../../tooling/vitest/readme.js';
+import { etcdName } from './support/real-etcd.js';
 
 const folder = new URL('..', import.meta.url);
-const missing = await whyNoService('etcd');
+const missing = await whyNoService(etcdName);
 
 async function quickStart(): Promise<void> {
-  await using server = await startService('etcd');
+  await using server = await startService(etcdName);
   vi.stubEnv('ETCD_URL', server.url);
   await importQuickStart(folder);
 }
