@@ -18,8 +18,8 @@ import type { AnyNode } from './node.js';
 import type { AdminServerOptions } from './options.js';
 import { reworded } from './reword.js';
 
-/** An HTTP server for the admin API of one node, and for the connections of `@raft/client`. `await using` stops it. */
-export interface AdminServer extends AsyncDisposable {
+/** An HTTP server for the admin API of one node, and for the connections of `@raft/client`. */
+export interface AdminServer extends Partial<AsyncDisposable> {
   /** `http://host:port` and the prefix; known once it listens. */
   readonly url: string;
   /** Listens. Rejects with `RAFT_TRANSPORT_UNAVAILABLE` when it cannot. */
@@ -34,12 +34,12 @@ export interface AdminServer extends AsyncDisposable {
 }
 
 /**
- * Creates a server for the admin API.
+ * Creates a server for the admin API. `await using` stops it.
  *
  * @throws {RaftError} `RAFT_INVALID_CONFIG` if it would listen beyond loopback without `access` or
  * `allowUnauthenticated`
  */
-export function adminServer(node: AnyNode, options: AdminServerOptions = {}): AdminServer {
+export function adminServer(node: AnyNode, options: AdminServerOptions = {}): AdminServer & AsyncDisposable {
   const { host = '127.0.0.1', access, allowUnauthenticated = false } = options;
   if (access === undefined && !isLoopback(host) && !allowUnauthenticated) {
     const what = `the admin API would listen on ${host} without authentication`;

@@ -21,11 +21,18 @@ async function declarationsOf(release: string): Promise<Declarations> {
 
 const current = await publicNames(root, loaderOf(root, 'src'));
 
+/** Changes that a release's programs must bear, because those of all earlier releases need them. */
+const corrections: Record<string, string[]> = {
+  // An object of a program's own with this type does not compile if the member is required. `adminServer()` still has it.
+  '0.12.0': ['@raft/admin-http AdminServer.[asyncDispose]: is now optional'],
+};
+
 describe.each(pinnedReleases())('a program written against release %s', (release) => {
   // Reads the build, which `npm run test:all` brings up to date.
   test('finds every export, member and signature', async () => {
     const withInternals = releasesWithFrozenInternals.includes(release);
-    expect(breakingChanges(await declarationsOf(release), readDeclarations(root), { withInternals })).toEqual([]);
+    const changes = breakingChanges(await declarationsOf(release), readDeclarations(root), { withInternals });
+    expect(changes).toEqual(corrections[release] ?? []);
   });
 });
 
