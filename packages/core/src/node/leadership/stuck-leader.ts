@@ -32,8 +32,8 @@ export class StuckLeader {
 
   poll(now: number): void {
     const { replica, applied, machineCalls } = this.parts;
-    // The next leader would repeat a migration's trial.
-    const pending = machineCalls.oldest((kind) => kind !== 'stream' && kind !== 'tryVersionChange');
+    // The next leader would repeat a migration's trial or a query, and a query ends at the deadline of its read anyway.
+    const pending = machineCalls.oldest((kind) => kind !== 'stream' && kind !== 'tryVersionChange' && kind !== 'query');
     if (pending === null || replica.leadership === null || applied.current >= replica.commit) {
       this.#wait = null;
       return;
@@ -51,7 +51,7 @@ export class StuckLeader {
   }
 
   #patienceMs({ pending: { kind }, passedAfterMs }: Wait, now: number): number {
-    // A snapshot or a query holds up only the member that runs it, so the other voters are always ahead.
+    // A snapshot holds up only the member that runs it, so the other voters are always ahead.
     const leastMs = kind === 'command' || kind === 'entry' ? 0 : hangsMs;
     return Math.max(leastMs, 2 * passedAfterMs, 2 * this.parts.machineCalls.longestMs(kind, now));
   }

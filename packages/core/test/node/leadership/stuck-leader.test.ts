@@ -87,11 +87,11 @@ it.for([
   expect(a.isLeader).toBe(isLeader);
 });
 
-it('a slow query moves no leadership', async () => {
+it.for([25_000, 70_000])('a query of %i ms moves no leadership', async (ms) => {
   const { a } = await slowCluster();
-  ignore(a.read({ type: 'report', ms: 25_000 }, { timeoutMs: 30_000 }));
+  ignore(a.read({ type: 'report', ms }, { timeoutMs: ms + 5_000 }));
   await after(100);
-  const write = a.apply({});
+  const write = a.apply({}, { timeoutMs: ms + 5_000 });
   await after(6_000);
   expect(a.why()).toContain("the query 'report'");
   await write;
