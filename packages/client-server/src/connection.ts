@@ -13,7 +13,7 @@ import { Service } from './service.js';
 import { countUnsentWrites } from './unsent-writes.js';
 import { Watches } from './watches.js';
 
-/** The most pending calls per connection. It exceeds the client's windows, which do not count abandoned attempts. */
+/** The most pending calls per connection and term. It exceeds the client's windows, which do not count abandoned attempts. */
 const maxOutstanding = 4 * (clientWindows.applies + clientWindows.reads);
 /** The seconds of silence after which a client is disconnected. A live client pings every second. */
 const maxSilentChecks = 60;
@@ -33,6 +33,11 @@ export class Connection {
   /** Frames that wait to be parsed. */
   #unparsed = 0;
   readonly #incoming: IncomingFrame;
+  #term = 0;
+  /** An upper bound of the pending calls that came before `#term`. */
+  #ofFormerTerms = 0;
+  /** Only the client sees this error, without its stack trace, so one serves for all calls. */
+  #tooMany: RaftError | undefined;
   #silentChecks = 0;
   #isPaused = false;
   #queuedStatus: string | null = null;
@@ -199,6 +204,7 @@ export class Connection {
   #dispatch(frame: Frame): void {
     const { messages } = frame;
     if (messages.some(needsRead)) this.#permit.checkRead();
+    this.#countFormerTerms();
     const batches = batchesOf(frame, this.#context, this.#responses);
     const sizes = messages.map(sizeOfRead);
     const batchBytes = batches.reduce((sum, { count, bytesEach }) => sum + count * bytesEach, 0);
@@ -221,12 +227,24 @@ export class Connection {
     if (others.length > 0) this.#host.commands.run(() => this.#applyAll(others));
   }
 
+  /**
+   * A client repeats its commands in each term, while the attempts that it has abandoned wait to be applied. Those are
+   * bounded by the budget alone, so that they keep out no retry.
+   */
+  #countFormerTerms(): void {
+    const { term } = this.#host.node;
+    const { outstanding } = this.#responses;
+    this.#ofFormerTerms = term === this.#term ? Math.min(this.#ofFormerTerms, outstanding) : outstanding;
+    this.#term = term;
+  }
+
   /** Counts calls with consecutive ids, or rejects them. `bytesEach` is 0 if the budget had no room for them. */
   #admit(id: number, count: number, bytesEach: number): boolean {
     const responses = this.#responses;
     if (bytesEach > 0) responses.outstanding += count;
-    if (bytesEach > 0 && responses.outstanding <= maxOutstanding) return true;
-    const error = bytesEach === 0 ? this.#host.budget.refusal() : tooManyCalls();
+    if (bytesEach > 0 && responses.outstanding <= maxOutstanding + this.#ofFormerTerms) return true;
+    if (bytesEach > 0) this.#tooMany ??= tooManyCalls();
+    const error = bytesEach === 0 ? this.#host.budget.refusal() : this.#tooMany;
     for (let i = 0; i < count; i++) responses.failed(id + i, bytesEach, error);
     return false;
   }
