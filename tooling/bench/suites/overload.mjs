@@ -3,10 +3,16 @@ import { startEtcd, startOurs } from '../overload/subjects.mjs';
 
 /** For the list of suites and the report. */
 export const about =
-  'Writes that arrive at 0.5 to 5 times the measured capacity, without waiting for answers: `joinCluster`, a slow state machine without and with `limit_apply_backlog`, our etcd port, and etcd 3.5.';
+  'Writes that arrive at 0.5 to 5 times the measured capacity, without waiting for answers: `joinCluster`, also with a timeout so long that its client reaches `maxPendingCalls`, a slow state machine without and with `limit_apply_backlog`, our etcd port, and etcd 3.5.';
 
 /**
  * @typedef {import('../overload/subjects.mjs').Subject} Subject
+ *
+ * @typedef {object} Plan
+ * @property {string} name
+ * @property {number} clients the callers that measure the capacity
+ * @property {() => Promise<Subject>} start
+ * @property {boolean} [fills] whether its calls wait until the client has `maxPendingCalls` of them
  *
  * @typedef {object} Spike
  * @property {number} load the planned rate, as a multiple of the capacity
@@ -25,11 +31,15 @@ const loads = [0.5, 1, 2.5, 5];
 /** The load after a spike, as a share of the capacity. */
 const calmLoad = 0.25;
 const bytes = 256;
+/** The default of the client's option, which `joinCluster` keeps. */
+const maxPendingCalls = 100_000;
 
 /** @param {import('../run.mjs').Context} context @returns {Promise<import('../run.mjs').Result>} */
 export async function run({ folder, checkouts, windowMs, log }) {
+  /** @type {Plan[]} */
   const plans = checkouts.flatMap(({ root, suffix }) => [
     { name: `joinCluster${suffix}`, clients: 512, start: () => startOurs(folder, root, 'map') },
+    { name: `at its client's limit${suffix}`, clients: 512, start: () => startOurs(folder, root, 'map'), fills: true },
     { name: `commands of 20 ms${suffix}`, clients: 16, start: () => startOurs(folder, root, 'slow') },
     // The other checkouts may lack the setting.
     ...(suffix === ''
@@ -39,7 +49,8 @@ export async function run({ folder, checkouts, windowMs, log }) {
   ]);
   /** @type {Overloads} */
   const data = { subjects: [] };
-  for (const { name, clients, start } of [...plans, { name: 'etcd', clients: 512, start: () => startEtcd(folder) }]) {
+  plans.push({ name: 'etcd', clients: 512, start: () => startEtcd(folder) });
+  for (const { name, clients, start, fills = false } of plans) {
     const subject = await start();
     try {
       const warmUp = { clients, bytes, durationMs: 3 * windowMs };
@@ -47,11 +58,13 @@ export async function run({ folder, checkouts, windowMs, log }) {
       const capacity = await subject.rate({ clients, bytes, durationMs: 1.5 * windowMs });
       if (capacity === 0) throw new Error(`no write of "${name}" has succeeded`);
       const spikes = [];
-      for (const load of loads) {
+      // The calls that fill the client use two thirds of this timeout, so only the limit rejects any.
+      const timeoutMs = fills ? Math.ceil((1_500 * maxPendingCalls) / capacity) : windowMs;
+      for (const load of fills ? [2.5] : loads) {
         log(`${name}: ${load} times ${Math.round(capacity)} writes a second`);
         // This write waits behind what the previous spike has left.
         await subject.rate({ clients: 1, bytes, durationMs: 50 });
-        spikes.push(await measureSpike(subject, capacity, load, windowMs));
+        spikes.push(await measureSpike(subject, capacity, load, timeoutMs));
       }
       data.subjects.push({ name, capacity, spikes });
     } finally {
