@@ -50,6 +50,8 @@ export class ClientServer {
   readonly #host: Host;
   readonly #options: ClientServerOptions;
   readonly #connections = new Map<Connection, Carrier>();
+  /** The calls of a flood share their errors, so each error is encoded once. */
+  readonly #texts = new WeakMap<RaftError, string>();
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
 
@@ -149,12 +151,19 @@ export class ClientServer {
   }
 
   #describe(thrown: unknown): string {
-    const error = this.#reworded(RaftError.from(thrown)).toJSON();
-    try {
-      return JSON.stringify(error);
-    } catch {
-      // The state machine chose details that are not JSON.
-      return JSON.stringify({ ...error, details: {} });
-    }
+    const error = RaftError.from(thrown);
+    const text = this.#texts.get(error) ?? textOf(this.#reworded(error));
+    if (error.retryable) this.#texts.set(error, text);
+    return text;
+  }
+}
+
+function textOf(error: RaftError): string {
+  const json = error.toJSON();
+  try {
+    return JSON.stringify(json);
+  } catch {
+    // The state machine chose details that are not JSON.
+    return JSON.stringify({ ...json, details: {} });
   }
 }

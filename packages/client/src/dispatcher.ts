@@ -1,4 +1,4 @@
-import { RaftError, TimeoutError } from '@raft/core';
+import { RaftError, type RaftErrorJson, TimeoutError } from '@raft/core';
 import { decodeValue, defer, type NodeStatus, soon, type WireValue } from '@raft/wire/client';
 import type { RequestChannel } from './channel.js';
 import { closedError } from './errors.js';
@@ -7,6 +7,7 @@ import type { Dial, Response } from './link.js';
 import type { Settings } from './options.js';
 import { type Call, PendingCalls } from './pending.js';
 import { ReadCall, Reads } from './reads.js';
+import { RecentErrors } from './recent-errors.js';
 import { Router, type RouterListener } from './router.js';
 import { Service } from './service.js';
 import { UnsentWrites } from './unsent-writes.js';
@@ -34,6 +35,7 @@ export class Dispatcher implements RequestChannel, RouterListener {
   /** Called when no node accepts this client any longer. */
   onRejected: ((error: RaftError) => void) | undefined;
   onClosed: (() => void) | undefined;
+  readonly #errors = new RecentErrors();
   #lastId = 0;
   #isAwake = false;
 
@@ -119,12 +121,18 @@ export class Dispatcher implements RequestChannel, RouterListener {
   }
 
   response(response: Response): void {
-    if (response[0] === 'error') return this.#failed(response[1], RaftError.fromJSON(response[2]));
+    if (response[0] === 'error') return this.#failed(response[1], this.#errorOf(response[2]));
     if (response[0] === 'result') this.#result(response[1], response[2], response[3], response[4]);
     else if (response[0] === 'batch') this.#batch(response[1], response[2], response[3]);
     else if (response[0] === 'return') this.service.returned(response[1], response[2]);
     else if (response[0] === 'event') this.service.onEvent?.(response[1]);
     else if (response[0] === 'index') this.watches.started(response[1], response[2]);
+  }
+
+  #errorOf(json: RaftErrorJson): RaftError {
+    // Only a call that had no effect can be retried, and only such calls fail by the thousand.
+    if (!json.retryable) return RaftError.fromJSON(json);
+    return this.#errors.of(JSON.stringify(json), () => RaftError.fromJSON(json));
   }
 
   #see(index: unknown): void {
@@ -188,17 +196,26 @@ export class Dispatcher implements RequestChannel, RouterListener {
   }
 
   #late(call: Call): RaftError {
-    const status = this.router.link?.status ?? null;
-    const where = status === null ? this.router.unreachable().message : `node ${status.nodeId} has not responded`;
-    const timeout = (): RaftError => new TimeoutError(`the deadline passed, and ${where}`, { retryable: true });
-    if (call instanceof WriteCall && (call.isInFlight || call.isInDoubt)) return timeout();
-    if (status === null) return new RaftError('RAFT_CONNECTION_FAILED', where);
-    if (call instanceof ReadCall && call.isBounded) {
-      const message = `node ${status.nodeId} could not confirm in time that its state is recent; allow more staleness`;
-      return new RaftError('RAFT_STALE_READ', message);
-    }
-    if (status.leader !== null) return timeout();
-    const message = `node ${status.nodeId} had no leader at the deadline; nothing happened. Is a majority of the nodes up?`;
-    return new RaftError('RAFT_ELECTION_TIMEOUT', message);
+    const mayBeApplied = call instanceof WriteCall && (call.isInFlight || call.isInDoubt);
+    const isBounded = call instanceof ReadCall && call.isBounded;
+    const kind = mayBeApplied ? 'sent' : isBounded ? 'bounded' : 'other';
+    return this.#errors.of(`${kind} ${this.router.link?.status?.leader}`, () => lateError(kind, this.router));
   }
+}
+
+type LateKind = 'sent' | 'bounded' | 'other';
+
+function lateError(kind: LateKind, router: Router): RaftError {
+  const status = router.link?.status ?? null;
+  const where = status === null ? router.unreachable().message : `node ${status.nodeId} has not responded`;
+  const timeout = (): RaftError => new TimeoutError(`the deadline passed, and ${where}`, { retryable: true });
+  if (kind === 'sent') return timeout();
+  if (status === null) return new RaftError('RAFT_CONNECTION_FAILED', where);
+  if (kind === 'bounded') {
+    const message = `node ${status.nodeId} could not confirm in time that its state is recent; allow more staleness`;
+    return new RaftError('RAFT_STALE_READ', message);
+  }
+  if (status.leader !== null) return timeout();
+  const message = `node ${status.nodeId} had no leader at the deadline; nothing happened. Is a majority of the nodes up?`;
+  return new RaftError('RAFT_ELECTION_TIMEOUT', message);
 }

@@ -3,7 +3,9 @@ import { invalidArgument } from '@raft/core/internal';
 import { defer, setTimer } from '@raft/wire/client';
 import { Deadline, type Moment, moment } from './deadline.js';
 import type { KeepAlive } from './keep-alive.js';
+import type { QueueMark } from './load-shedder.js';
 import type { Settings } from './options.js';
+import { RecentErrors } from './recent-errors.js';
 import { SignalGroups } from './signals.js';
 
 /** The time left is sent in such steps, so that calls can share a message, and a timer in the node. */
@@ -19,6 +21,8 @@ export abstract class Call<T = never> {
   readonly deadline = new Deadline();
   /** The deadline has passed during a stall of this process, and was moved. That happens once. */
   isExtended = false;
+  /** Null until it is queued. */
+  mark: QueueMark | null = null;
   signal: AbortSignal | undefined;
   /** The caller's timeout, rounded up to an integer. */
   timeoutMs = 0;
@@ -73,6 +77,7 @@ export const longestTimerMs = 2 ** 31 - 1;
 export class PendingCalls {
   readonly #calls = new Set<Call>();
   readonly #signals = new SignalGroups<Call>((call, reason) => this.reject(call, reason, true));
+  readonly #noRoom = new RecentErrors();
   #bytes = 0;
   #timer: Timer | undefined;
   /** The earliest deadline, for which `#timer` is set. */
@@ -139,9 +144,8 @@ export class PendingCalls {
     const { maxPendingCalls, maxPendingBytes } = this.#limits;
     const isFull = this.#calls.size >= maxPendingCalls + (call.isUrgent ? urgentReserve : 0);
     if (!isFull && (this.#bytes + call.bytes <= maxPendingBytes || this.#calls.size === 0 || call.isUrgent)) return;
-    const limit = isFull ? `maxPendingCalls (${maxPendingCalls})` : `maxPendingBytes (${maxPendingBytes})`;
-    const message = `the client has reached ${limit}; nothing happened, try again when earlier calls have settled`;
-    const error = new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
+    const limit = isFull ? 'maxPendingCalls' : 'maxPendingBytes';
+    const error = this.#noRoom.of(limit, () => limitReached(limit, this.#limits[limit]));
     this.onFailed?.(call, error, this.#calls.size < few.calls && this.#bytes < few.bytes);
     throw error;
   }
@@ -188,6 +192,11 @@ export class PendingCalls {
     this.#timer?.cancel();
     this.#check.set(Number.POSITIVE_INFINITY);
   }
+}
+
+function limitReached(name: string, value: number): RaftError {
+  const message = `the client has reached ${name} (${value}); nothing happened, try again when earlier calls have settled`;
+  return new RaftError('RAFT_OVERLOADED', message, { details: { retryAfterMs: 100 } });
 }
 
 function checkTimeout(timeoutMs: number): void {

@@ -14,6 +14,11 @@ export class CallQueue<T extends Call> {
     return undefined;
   }
 
+  /** The newest call, which may have settled. */
+  get last(): T | undefined {
+    return this.#calls.at(-1);
+  }
+
   get all(): readonly T[] {
     return this.#calls.slice(this.#head).filter(({ isSettled }) => !isSettled);
   }

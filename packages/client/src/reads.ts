@@ -29,6 +29,7 @@ export class Reads {
 
   add(call: ReadCall): void {
     this.#queue.push(call);
+    this.#shedder.joined(call);
   }
 
   send(link: Link, { maxFrameBytes }: NodeStatus): void {

@@ -52,6 +52,7 @@ export class Writes {
   add(call: WriteCall): void {
     call.position = this.#added++;
     this.#queue.push(call);
+    this.#shedder.joined(call);
   }
 
   send(link: Link, { leader, term, maxFrameBytes, keepsOrder = link.isLeader }: NodeStatus): void {

@@ -2,15 +2,36 @@ import { expect, it } from 'vitest';
 import { LoadShedder } from '../src/load-shedder.ts';
 import { CallQueue } from '../src/queue.ts';
 
-it('a call that is too late is rejected, unless it is urgent or may have been applied', () => {
-  const late = { timeoutMs: 1_000, deadline: { real: 1_000 }, isSettled: false };
-  const calls = [{ isInDoubt: true }, { isUrgent: true }, {}].map((kind) => ({ ...late, ...kind }));
+/** The codes of calls with a timeout of 1 s, after 950 ms in which one call was answered and `later` ones have arrived. */
+function codesOf(kinds, later) {
   const queue = new CallQueue();
-  for (const call of calls) queue.push(call);
   const reject = (call, { code }) => Object.assign(call, { isSettled: true, code });
   const shedder = new LoadShedder({ pending: { reject } }, queue);
-  shedder.sent(2, 0);
+  const join = (at, kind = {}) => {
+    const call = { timeoutMs: 1_000, deadline: { real: at + 1_000 }, isSettled: false, ...kind };
+    queue.push(call);
+    shedder.joined(call);
+    return call;
+  };
+  const calls = kinds.map((kind) => join(0, kind));
+  // No block is measured before this time.
+  shedder.sent(2, 900);
+  for (const at of later) join(at);
   shedder.answered(1);
   shedder.shed(950);
-  expect(calls.map(({ code }) => code)).toEqual([undefined, undefined, 'RAFT_OVERLOADED']);
+  for (const call of queue.all) call.isSettled = true;
+  return calls.map(({ code }) => code);
+}
+
+it('a late call yields to a flood, unless it is urgent, may have been applied, or is past its first deadline', () => {
+  const kinds = [{ isInDoubt: true }, { isUrgent: true }, { isExtended: true }, { deadline: { real: 940 } }, {}];
+  expect(codesOf(kinds, [900, 900])).toEqual([undefined, undefined, undefined, undefined, 'RAFT_OVERLOADED']);
+});
+
+it.for([
+  ['no call follows it', []],
+  ['no more calls have arrived than were answered', [900]],
+  ['the later calls cannot finish either', [10, 10]],
+])('a late call keeps its place if %s', ([, later]) => {
+  expect(codesOf([{}], later)).toEqual([undefined]);
 });

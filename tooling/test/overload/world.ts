@@ -76,9 +76,9 @@ export async function startWorld({
   }
 
   /** A client of one node, as `joinCluster` has. */
-  async function connect(id: string) {
+  async function connect(id: string, limits = {}) {
     const soon = (callback) => void clock.setTimer(callback, 0.05);
-    const { client, connected } = localClient(id, (_url, _settings, events) => {
+    const dial = (_url, _settings, events) => {
       const respond = (frame, sent) =>
         soon(() => {
           wire.bytesRead += frame.length;
@@ -90,7 +90,8 @@ export async function startWorld({
       const send = (frame) => soon(() => connection.receive(frame));
       const wire = { bytesRead: 0, send, sendBytes: send, terminate() {} };
       return wire;
-    });
+    };
+    const { client, connected } = localClient(id, dial, undefined, limits);
     clients.push(client);
     await connected;
     return client;

@@ -1,6 +1,7 @@
 import { RaftError } from '../contracts/errors.js';
 import type { Gate } from '../contracts/gate.js';
 import { heapBytes } from './heap-limit.js';
+import { RecentErrors } from './recent-errors.js';
 
 /** @internal */
 export interface ByteLimits {
@@ -79,6 +80,7 @@ export class ByteBudget {
   readonly #waiting = new Set<Account>();
   /** When the time for producing responses runs out in this event-loop iteration; null until that work begins. */
   #sliceEndsAt: number | null = null;
+  readonly #refusals = new RecentErrors({ now: () => performance.now() });
   #isScheduled = false;
   #starvation: NodeJS.Timeout | undefined;
 
@@ -156,9 +158,11 @@ export class ByteBudget {
 
   /** The error for a request that `receive` has no room for. */
   refusal(): RaftError {
-    const what = `the server holds as many bytes of requests as maxBufferedBytes (${this.maxBytes}) allows`;
-    const details = { limit: this.maxBytes, retryAfterMs: 200 };
-    return new RaftError('RAFT_OVERLOADED', `${what}; nothing happened, try again later`, { details });
+    return this.#refusals.of('full', () => {
+      const what = `the server holds as many bytes of requests as maxBufferedBytes (${this.maxBytes}) allows`;
+      const details = { limit: this.maxBytes, retryAfterMs: 200 };
+      return new RaftError('RAFT_OVERLOADED', `${what}; nothing happened, try again later`, { details });
+    });
   }
 
   /**

@@ -58,6 +58,11 @@ export function etcdError(name: keyof typeof errors): GrpcError {
   return new GrpcError(status, `etcdserver: ${text}`);
 }
 
+// All calls share these, because an overloaded server ends thousands a second, and a stack trace is costly.
+const tooManyRequests = etcdError('tooManyRequests');
+const timeout = etcdError('timeout');
+const noLeader = etcdError('noLeader');
+
 const denials: ReadonlySet<string> = new Set(
   (['permissionDenied', 'invalidAuthToken', 'userEmpty', 'authFailed'] as const).map((name) => etcdError(name).message),
 );
@@ -73,12 +78,12 @@ export function unimplemented(what: string): GrpcError {
 export function grpcErrorOf(error: unknown): GrpcError {
   if (error instanceof GrpcError) return error;
   if (!(error instanceof RaftError)) return new GrpcError(Status.unknown, String(error));
-  if (error.indeterminate) return etcdError('timeout');
+  if (error.indeterminate) return timeout;
   switch (error.code) {
     case 'RAFT_COMMAND_TOO_LARGE':
       return etcdError('requestTooLarge');
     case 'RAFT_OVERLOADED':
-      return etcdError('tooManyRequests');
+      return tooManyRequests;
     case 'RAFT_UNAUTHENTICATED':
     case 'RAFT_FORBIDDEN':
       return etcdError('permissionDenied');
@@ -86,12 +91,12 @@ export function grpcErrorOf(error: unknown): GrpcError {
     case 'RAFT_NO_QUORUM':
     case 'RAFT_ELECTION_TIMEOUT':
     case 'RAFT_NOT_STARTED':
-      return etcdError('noLeader');
+      return noLeader;
     case 'RAFT_UNSUPPORTED_VERSION':
       return etcdError('notUpgraded');
     default:
       if (error.code === 'RAFT_STOPPED' || error.fatal) return etcdError('stopped');
-      if (error.code === 'RAFT_TIMEOUT' || error.retryable) return etcdError('timeout');
+      if (error.code === 'RAFT_TIMEOUT' || error.retryable) return timeout;
       return new GrpcError(Status.unknown, `${error.code}: ${error.message}`);
   }
 }

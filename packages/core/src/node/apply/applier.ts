@@ -378,7 +378,7 @@ export class Applier<C, R, Q, A> {
     if (first > this.machineApplied) stateHashes.applied(entries.at(-1)!, results.at(-1));
     else stateHashes.startAt(last, true);
     const durationsMs = this.timer.takeDurations();
-    proposals.window.applied(last, durationsMs, this.timer.now);
+    proposals.window.applied(last, durationsMs, this.timer);
     if (proposals.concerns(first, last, block.term)) proposals.applied(first, block.term, results, durationsMs);
     if (this.exclusiveUntil > 0 && (last >= this.target || clock.now() >= this.exclusiveUntil)) this.exclusiveUntil = 0;
     if (this.exclusiveUntil > 0) applied.advanceHeld(last);

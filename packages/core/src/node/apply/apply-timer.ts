@@ -7,6 +7,8 @@ const blockSliceMs = 20;
 export class ApplyTimer {
   /** The time that entries have blocked the event loop, since it was last set to 0. */
   busyMs = 0;
+  /** The same time since the node's start. */
+  totalBusyMs = 0;
   /** When the last entry ended, or the current one began. */
   now = 0;
   #pausesAt = 0;
@@ -38,7 +40,10 @@ export class ApplyTimer {
     this.now = this.clock.now();
     const ms = this.now - startedAt;
     this.#durationsMs.push(ms);
-    if (kind === 'synchronous') this.busyMs += ms;
+    if (kind === 'synchronous') {
+      this.busyMs += ms;
+      this.totalBusyMs += ms;
+    }
     return ms;
   }
 

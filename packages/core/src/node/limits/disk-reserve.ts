@@ -1,6 +1,7 @@
 import { RaftError } from '../../contracts/errors.js';
 import type { DiskSpace } from '../../contracts/storage.js';
 import { having, isMethod } from '../../util/optional-methods.js';
+import { RecentErrors } from '../../util/recent-errors.js';
 import type { NodeContext } from '../context/context.js';
 import { quorumLack, statusOf } from '../loop/failure-detector.js';
 
@@ -55,8 +56,11 @@ export class DiskReserve {
   private reclaimAt = Number.NEGATIVE_INFINITY;
   private transferAt = Number.NEGATIVE_INFINITY;
   private stopped = false;
+  private readonly rejections: RecentErrors;
 
-  constructor(private readonly parts: DiskReserveParts) {}
+  constructor(private readonly parts: DiskReserveParts) {
+    this.rejections = new RecentErrors(parts.clock);
+  }
 
   /** Why commands are rejected, in words for `why()`; null when they are not. */
   get why(): string | null {
@@ -80,6 +84,10 @@ export class DiskReserve {
       this.admitted += bytes;
       return null;
     }
+    return this.rejections.of(this.blocking.join(), () => this.rejection());
+  }
+
+  private rejection(): RaftError {
     const why = this.why ?? `rejects the command, because it would use up the free-space reserve: ${this.described}`;
     const { id } = this.parts.replica;
     const details = {

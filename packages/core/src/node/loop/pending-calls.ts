@@ -4,6 +4,7 @@ import { type RaftError, TimeoutError } from '../../contracts/errors.js';
 import { shownNumber } from '../../contracts/shown.js';
 import { invalidArgument } from '../../util/invalid-argument.js';
 import { checkSignal } from '../../util/on-abort.js';
+import { RecentErrors } from '../../util/recent-errors.js';
 
 /** A pending request. Its promise settles exactly once, at the latest at its deadline. */
 export abstract class Call<T> {
@@ -113,12 +114,15 @@ export class Calls {
   private isClosing = false;
   private readonly queues = new Map<number, TimeoutQueue>();
   private readonly signals = new Map<AbortSignal, SignalGroup>();
+  private readonly timeouts: RecentErrors;
 
   constructor(
     private readonly clock: Clock,
     /** Called for every call that fails. */
     private readonly onRejected?: (call: object, error: unknown) => void,
-  ) {}
+  ) {
+    this.timeouts = new RecentErrors(clock);
+  }
 
   /** The node is about to stop: new calls are still served, but not waited for. */
   awaitNoMore(): void {
@@ -246,6 +250,12 @@ export class Calls {
     if (this.queues.get(queue.timeoutMs) === queue) this.queues.delete(queue.timeoutMs);
   }
 
+  /** The calls of a flood can have many timeouts, and so many timers. They share their errors nevertheless. */
+  private timeoutErrorOf(call: AnyCall): RaftError {
+    const key = call.errorKey;
+    return typeof key === 'string' ? this.timeouts.of(key, () => call.timeoutError()) : call.timeoutError();
+  }
+
   /**
    * Sets the queue's only timer. The timer is not cancelled when a call settles early: when it fires, it checks which
    * calls are due.
@@ -253,10 +263,9 @@ export class Calls {
   private arm(queue: TimeoutQueue, delayMs: number): void {
     queue.timer = this.clock.setTimer(() => {
       const now = this.clock.now();
-      const errorOf = shared((call) => call.timeoutError());
       let left = expiredPerTurn;
       for (let call = queue.head; call !== null && call.deadline <= now && left-- > 0; call = queue.head) {
-        this.reject(call, errorOf(call));
+        this.reject(call, this.timeoutErrorOf(call));
       }
       if (queue.head !== null) this.arm(queue, Math.max(0, queue.head.deadline - now));
       else if (this.queues.get(queue.timeoutMs) === queue) this.queues.delete(queue.timeoutMs);

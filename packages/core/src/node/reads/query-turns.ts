@@ -53,6 +53,9 @@ export class QueryTurns {
     const waiting = this.#waiting;
     const now = clock.now();
     const needsMs = this.#spentMs + lateCheckMs;
+    const newest = waiting.at(-1);
+    // If even the newest read cannot finish, a rejection helps nobody.
+    const helpsNewest = newest !== undefined && !isTooLate(newest, now, needsMs);
     let error: RaftError | undefined;
     this.#waiting = [];
     this.#spentMs = 0;
@@ -60,7 +63,7 @@ export class QueryTurns {
     if (!isHeld) this.#release();
     for (const read of waiting) {
       if (read.settled) continue;
-      if (isTooLate(read, now, needsMs)) {
+      if (helpsNewest && isTooLate(read, now, needsMs)) {
         error ??= noTurn();
         calls.reject(read, error);
       } else if (isHeld) read.reached(applied.current);

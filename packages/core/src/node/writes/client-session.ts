@@ -71,10 +71,11 @@ export class ClientSession<C, R> {
     const timeoutMs = timeoutOf(options, applyTimeoutMs);
     const deadline = clock.now() + timeoutMs;
     if (this.waiting.size >= maxPendingProposals) {
-      throw overloaded(`${this.waiting.size} commands are waiting for their session to open`, heartbeatIntervalMs);
+      const why = `${this.waiting.size} commands are waiting for their session to open`;
+      throw this.calls.noRoom.of(why, () => overloaded(why, heartbeatIntervalMs));
     }
     if (!this.calls.parts.running().memory.admits(this.waitingBytes + command.data.length, options.urgent === true)) {
-      throw overloaded(memoryIsShort, heartbeatIntervalMs);
+      throw this.calls.noRoom.of(memoryIsShort, () => overloaded(memoryIsShort, heartbeatIntervalMs));
     }
     let result: Promise<ApplyResult<R>> | undefined;
     const start = (window: Window): void => {

@@ -1,9 +1,13 @@
 import type { RaftError } from '../../contracts/errors.js';
+import { RecentErrors } from '../../util/recent-errors.js';
 import { overloaded } from '../loop/error-factories.js';
-import type { Calls } from '../loop/pending-calls.js';
 import { isTooLate, lateCheckMs, neededMs } from '../loop/too-late.js';
+import type { ContextWith } from '../shared/shared-parts.js';
+import type { ApplyCall } from './apply-call.js';
 import { Backlog } from './backlog.js';
+import { BlockedTime } from './blocked-time.js';
 import type { ProposalQueue } from './proposal-queue.js';
+import { QueueGrowth } from './queue-growth.js';
 import type { WorkWindow } from './work-window.js';
 
 /**
@@ -15,18 +19,31 @@ const longWait = { ms: 5_000, share: 1 / 6 };
 /** Rejects the ordinary commands that could not finish in time, before they enter the log. */
 export class LoadShedder<R> {
   readonly backlog = new Backlog();
+  readonly growth = new QueueGrowth();
+  readonly blocked = new BlockedTime();
+  readonly #longWaits: RecentErrors;
   #checkAt = 0;
 
   constructor(
-    private readonly calls: Calls,
+    private readonly parts: ContextWith<'calls'>,
     private readonly queue: ProposalQueue<R>,
     private readonly window: WorkWindow,
-  ) {}
+  ) {
+    this.#longWaits = new RecentErrors(parts.clock);
+  }
 
   /** Why a new call may not join the queue; null if it may. The log has room for `roomBytes` of the queue. */
   rejection(timeoutMs: number, roomBytes: number): RaftError | null {
     const waitMs = this.backlog.waitMs(Math.max(0, this.queue.bytes - roomBytes));
-    return waitMs > Math.min(timeoutMs, Math.max(longWait.ms, timeoutMs * longWait.share)) ? tooLate(waitMs) : null;
+    if (waitMs <= Math.min(timeoutMs, Math.max(longWait.ms, timeoutMs * longWait.share))) return null;
+    return this.#longWaits.of('wait', () => tooLate(waitMs));
+  }
+
+  /** A flush has passed on all the commands that it could. */
+  endTurn(): void {
+    const isEmpty = this.queue.all.length === 0;
+    this.growth.endTurn(isEmpty, this.blocked.totalMs);
+    if (isEmpty) this.blocked.queueEmptied();
   }
 
   /** Checks the calls that leave the queue next, and now and then all of them. */
@@ -39,15 +56,20 @@ export class LoadShedder<R> {
     const isServing = (window.trip.ms !== null || window.isFull) && now - window.progressAt <= needsMs;
     // A call that waits only for the write in flight is no sign of overload, however slow that write is.
     const isOverloaded = isServing && (window.isInUse || queue.bytes > roomBytes);
+    const newest = queue.all.at(-1);
+    const helpsNewest = newest !== undefined && !isTooLate(newest, now, needsMs);
+    const mustYield = (call: ApplyCall<R>): boolean =>
+      this.#isLate(call, now, needsMs) &&
+      ((helpsNewest && this.growth.isFloodedSince(call.mark)) || this.#isHopeless(call, now));
     let bytesAhead = -roomBytes;
     let hasSettled = false;
     let error: RaftError | undefined;
     for (const call of queue.all) {
       if (!call.settled && !call.isInDoubt) {
         const waitMs = this.backlog.waitMs(bytesAhead);
-        if ((waitMs > 0 && now + waitMs > call.deadline) || (isOverloaded && isTooLate(call, now, needsMs))) {
+        if ((waitMs > 0 && now + waitMs > call.deadline) || (isOverloaded && mustYield(call))) {
           error ??= tooLate(now - call.openedAt! + Math.max(waitMs, needsMs));
-          this.calls.reject(call, error);
+          this.parts.calls.reject(call, error);
         }
       }
       if (call.settled) hasSettled = true;
@@ -57,6 +79,21 @@ export class LoadShedder<R> {
     if (!checksAll) return;
     this.#checkAt = now + lateCheckMs;
     if (hasSettled) queue.sweep();
+  }
+
+  /** The time in which the event loop was blocked does not count as a call's wait. */
+  #isLate(call: ApplyCall<R>, now: number, needsMs: number): boolean {
+    const blockedMs = Math.max(0, this.blocked.totalMs - (call.mark?.blockedMs ?? this.blocked.totalMs));
+    return isTooLate(call, now, needsMs) && isTooLate(call, now - blockedMs, Number.POSITIVE_INFINITY);
+  }
+
+  /**
+   * Whether a call is about to time out behind a full work window, of which at least half is yet to be applied. A remote
+   * client would take that timeout for an unknown outcome, so the call is rejected at the last checks before it.
+   */
+  #isHopeless({ deadline }: ApplyCall<R>, now: number): boolean {
+    const { isFull, trip } = this.window;
+    return isFull && deadline - now < Math.min((trip.ms ?? Number.POSITIVE_INFINITY) / 2, 2 * lateCheckMs);
   }
 
   /** The usual case, in which the next call needs no estimate. */

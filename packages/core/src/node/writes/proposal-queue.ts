@@ -94,9 +94,12 @@ export class ProposalQueue<R> {
 
   /** This node is not the leader: rejects the calls that may not be forwarded. */
   rejectLocal(notLeader: () => RaftError): void {
+    let error: RaftError | undefined;
     for (; this.checked < this.waiting.length; this.checked++) {
       const call = this.waiting[this.checked]!;
-      if (!call.mayForward) this.calls.reject(call, notLeader());
+      if (call.mayForward) continue;
+      error ??= notLeader();
+      this.calls.reject(call, error);
     }
   }
 

@@ -4,6 +4,7 @@ import type { Timer } from '../../contracts/clock.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
 import type { ProposeResponse } from '../../contracts/messages.js';
 import type { Rejection } from '../../sessions/rejection.js';
+import { RecentErrors } from '../../util/recent-errors.js';
 import {
   leaderElsewhere,
   memoryIsShort,
@@ -61,6 +62,7 @@ export class Proposals<R> {
   private readonly lanes: readonly Lane<R>[];
   private readonly logged: AppendedProposals<R>;
   private readonly shedder: LoadShedder<R>;
+  private readonly noRoom: RecentErrors;
   private lastPosition = 0;
   /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
@@ -94,7 +96,8 @@ export class Proposals<R> {
     const isCommitted = (index: number, term: number): boolean =>
       index <= replica.commit && replica.log.termAt(index) === term;
     this.logged = new AppendedProposals(calls, proposalMetrics, lose, this.window.usualMs, isCommitted);
-    this.shedder = new LoadShedder(calls, this.ordinary.queue, this.window);
+    this.noRoom = new RecentErrors(clock);
+    this.shedder = new LoadShedder(parts, this.ordinary.queue, this.window);
   }
 
   private get forwarded(): readonly Forwarded<R>[] {
@@ -172,7 +175,10 @@ export class Proposals<R> {
     }
     if (!calls.open(call, timeoutMs, options?.signal)) return;
     call.position = ++this.lastPosition;
-    if (!call.isUrgent) call.cost = this.window.costs.of(call.needs, call.isRetry);
+    if (!call.isUrgent) {
+      call.cost = this.window.costs.of(call.needs, call.isRetry);
+      call.mark = this.shedder.growth.joined();
+    }
     if (gate?.holds(call) === true) this.staging.pin();
     else this.enqueue(call);
   }
@@ -187,9 +193,11 @@ export class Proposals<R> {
     const { memory, options } = this.parts;
     const { maxPendingProposals, heartbeatIntervalMs } = options;
     if (this.hasReached(maxPendingProposals * (isUrgent ? urgentReserve : 1) - this.gated)) {
-      return overloaded(`${maxPendingProposals} commands of this node are pending`, heartbeatIntervalMs);
+      const why = `${maxPendingProposals} commands of this node are pending`;
+      return this.noRoom.of('calls', () => overloaded(why, heartbeatIntervalMs));
     }
-    if (!memory.admits(bytes, isUrgent)) return overloaded(memoryIsShort, heartbeatIntervalMs);
+    if (!memory.admits(bytes, isUrgent))
+      return this.noRoom.of('memory', () => overloaded(memoryIsShort, heartbeatIntervalMs));
     return isUrgent || isRetry ? null : this.shedder.rejection(timeoutMs, this.roomBytes);
   }
 
@@ -217,16 +225,18 @@ export class Proposals<R> {
   /** Proposes or forwards the queued commands. While a write is in flight, the next batch accumulates. */
   feed(time: Time): void {
     if (this.ordinary.queue.all.length === 0) this.window.queueEmptied();
-    if (this.queued === 0) return;
-    const { replica } = this.parts;
-    const { backlog } = this.shedder;
+    if (this.queued === 0) return this.shedder.endTurn();
+    const { replica, options } = this.parts;
+    const { backlog, blocked } = this.shedder;
+    blocked.flushed(time.now, this.window.busyMs, options.heartbeatIntervalMs);
     if (replica.leader !== null) this.shedder.shed(time.now, this.roomBytes);
     if (replica.leadership === null) this.feedLeader(time);
     else if (!replica.writes.writing) this.feedLog(time);
+    this.shedder.endTurn();
     // Overdue batches take time and count no bytes, so they would make the rate seem too low.
     const hasRate = replica.leader !== null && !this.logged.isOverdue(time.now);
     if (this.ordinary.queue.all.length === 0 || !hasRate) backlog.reset();
-    else backlog.sample(time.now, this.logged.appliedBytes, this.windowBytes);
+    else backlog.sample(time.now - blocked.totalMs, this.logged.appliedBytes, this.windowBytes);
     if (backlog.waitMs(1) > 0) this.sweep();
   }
 
@@ -268,6 +278,7 @@ export class Proposals<R> {
     do calls = this.receivable(queue.take(term, leadership !== null, Math.min(room, maxBytes), work));
     while (calls.length === 0 && queue.all.length > 0);
     this.inFlight += calls.length;
+    if (lane === this.ordinary) this.shedder.growth.served(calls.length);
     return calls;
   }
 

@@ -8,6 +8,7 @@ import { type CommandAttempt, responseOf } from '../../sessions/responses.js';
 import { CachedResult } from '../../sessions/result-text.js';
 import { type DeduplicationResult, isGeneratedId, openingNumbers } from '../../sessions/session-table.js';
 import type { Sessions } from '../../sessions/sessions.js';
+import { RecentErrors } from '../../util/recent-errors.js';
 import type { NodeOptions } from '../context/context.js';
 import type { ReceivedCommand } from '../encoding/log-form.js';
 import { Call, type Calls, timeoutOf } from '../loop/pending-calls.js';
@@ -85,7 +86,12 @@ export interface SessionCallsParts<C, R> {
 
 /** Proposes session commands, and turns their deduplication results into results or errors. */
 export class SessionCalls<C, R> {
-  constructor(readonly parts: SessionCallsParts<C, R>) {}
+  /** For the commands that wait for their sessions to open. */
+  readonly noRoom: RecentErrors;
+
+  constructor(readonly parts: SessionCallsParts<C, R>) {
+    this.noRoom = new RecentErrors(parts.options.clock);
+  }
 
   /** Applies a command through a `ClientSession`, or with the caller's own sequence number. */
   applyWith(command: C, session: NumberingSession | SessionCommand, options: ApplyOptions): Promise<ApplyResult<R>> {

@@ -1,3 +1,4 @@
+import type { ApplyTimer } from '../apply/apply-timer.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ApplyCost, ApplyCosts } from './apply-cost.js';
 import type { WorkLimit } from './proposal-queue.js';
@@ -54,6 +55,8 @@ export class WorkWindow {
   readonly trip = new TripTimer(8);
   /** When an entry was last applied. */
   progressAt = Number.NEGATIVE_INFINITY;
+  /** The total time in which synchronous commands have blocked the event loop. */
+  busyMs = 0;
   /** From the queue until the entry may be applied here. */
   readonly #commit = new TripTimer(2);
   /** The same over a longer time, for a disk that stalls now and then. */
@@ -166,12 +169,13 @@ export class WorkWindow {
   }
 
   /** The entries up to `index` are applied, and took these times. */
-  applied(index: number, durationsMs: readonly number[], now: number): void {
+  applied(index: number, durationsMs: readonly number[], { now, totalBusyMs }: ApplyTimer): void {
     let totalMs = 0;
     for (const ms of durationsMs) totalMs += ms;
     if (durationsMs.length > 0) this.#anyEntry.add(totalMs, durationsMs.length);
     this.#appliedIndex = index;
     this.progressAt = now;
+    this.busyMs = totalBusyMs;
     this.trip.reached(index, now);
     this.#lag.reached(index, now);
     if (this.#isFull) this.#parts.driver.wake();
