@@ -9,7 +9,14 @@ import { protoFile } from '@raft/wire';
  */
 export async function addReflection(server: Server): Promise<void> {
   const { ReflectionService, loadSync } = await load();
-  new ReflectionService(loadSync(fileURLToPath(protoFile), { keepCase: true })).addToServer(server);
+  const definition = loadSync(fileURLToPath(protoFile), { keepCase: true });
+  const { withStandardMapEntries } = await import('./map-entries.js');
+  // All types share one list of descriptors.
+  const lists = new Set(Object.values(definition).map(({ fileDescriptorProtos }) => fileDescriptorProtos));
+  for (const files of lists) {
+    if (Array.isArray(files)) files.splice(0, files.length, ...files.map(withStandardMapEntries));
+  }
+  new ReflectionService(definition).addToServer(server);
 }
 
 async function load() {
