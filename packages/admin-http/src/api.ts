@@ -186,7 +186,7 @@ async function callOf(
   caller: Caller,
   services: Services,
 ): Promise<Call<never, never>> {
-  const { timeout, ...others } = Object.fromEntries(new URL(request.url).searchParams);
+  const { timeout, ...others } = parametersOf(request);
   const { timeout: timeoutMs } = validated(timeoutQuery, { timeout }, 'the query') as z.output<typeof timeoutQuery>;
   const query = validated(route.query ?? z.strictObject({}), others, 'the query');
   const body = await bodyOf(route, request, services);
@@ -255,4 +255,11 @@ function textOf(result: unknown): string {
 function jsonValueOf(_key: string, value: unknown): unknown {
   if (typeof value === 'bigint') return String(value);
   return value instanceof Map || value instanceof Set ? [...value] : value;
+}
+
+/** `exclude` is the only parameter that is a list. It can also be repeated, as for the probes of Kubernetes and etcd. */
+function parametersOf(request: Request): Record<string, string> {
+  const { searchParams } = new URL(request.url);
+  if (searchParams.has('exclude')) searchParams.set('exclude', searchParams.getAll('exclude').join(','));
+  return Object.fromEntries(searchParams);
 }

@@ -30,6 +30,7 @@ describe('/readyz', () => {
   it('passes without the checks that are excluded', async () => {
     const { get } = await withChecks([check('storage', false), check('host', false)]);
     expect(await linesOf(get('/readyz?exclude=storage,host'))).toEqual(['ok']);
+    expect(await linesOf(get('/readyz?exclude=storage&exclude=host'))).toEqual(['ok']);
   });
 
   it('lists every check when one fails, each on one line without control characters', async () => {
