@@ -266,3 +266,17 @@ it('a renewed certificate keeps the role monitor', async () => {
   const renewed = await renewCertificate({ ...options, cert });
   expect(inspectCertificates(renewed.cert)[0]).toMatchObject({ role: undefined, isMonitor: true });
 }, 60_000);
+
+describe('an IPv6 address among the hosts', () => {
+  const issue = async (hosts) => issueCertificate({ authority: await sharedAuthority(), nodeId: 'a', hosts });
+
+  it('can be written in any form', async () => {
+    const hosts = ['::ffff:10.0.0.5', '64:ff9b::192.0.2.1', '0:0:0:0:0:0:0:1', '::', 'FD00::', '1:2:3:4:5:6:7::'];
+    const certificate = new X509Certificate((await issue(hosts)).cert);
+    expect(hosts.filter((host) => certificate.checkIP(host) === undefined)).toEqual([]);
+  });
+
+  it('is rejected with a zone', async () => {
+    await expect(issue(['fe80::1%eth0'])).rejects.toThrow('without a port or a zone');
+  });
+});

@@ -35,10 +35,13 @@ export interface ClientCertificateOptions extends IssueOptions {
   readonly role: GrantedRole;
 }
 
+/** Writes an IPv6 address such as `::ffff:10.0.0.5` in hexadecimal groups only: forge cannot parse the other form. */
+const withoutDots = (ip: string): string => (isIP(ip) === 6 ? new URL(`http://[${ip}]`).hostname.slice(1, -1) : ip);
+
 function alternativeNames({ commonName, hosts, uris = [] }: CertificateSubject): object[] {
   // 2, 6 and 7 are the tags of dNSName, uniformResourceIdentifier and iPAddress in RFC 5280.
   const altNames = [
-    ...hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: host })),
+    ...hosts.map((host) => (isIP(host) === 0 ? { type: 2, value: host } : { type: 7, ip: withoutDots(host) })),
     ...uris.map((value) => ({ type: 6, value })),
   ];
   // With an empty subject the extension must be critical (RFC 5280, 4.2.1.6).

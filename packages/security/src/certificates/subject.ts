@@ -23,13 +23,12 @@ export const isNodeId = (value: unknown): value is string => typeof value === 's
 
 function isHost(value: unknown): boolean {
   if (typeof value !== 'string' || value.length > 253) return false;
-  return (
-    isIP(value) !== 0 ||
-    value
-      .replace(/^\*\./, '')
-      .split('.')
-      .every((label) => labelPattern.test(label))
-  );
+  // A certificate has no place for the zone of an IPv6 address, as in `fe80::1%eth0`.
+  if (isIP(value) !== 0) return !value.includes('%');
+  return value
+    .replace(/^\*\./, '')
+    .split('.')
+    .every((label) => labelPattern.test(label));
 }
 
 /** Validates the names for a new certificate. */
@@ -37,6 +36,6 @@ export function* nameProblems(option: string, name: unknown, hosts: readonly unk
   if (!isNodeId(name)) yield `${option}: must be 1 to 128 of A-Z a-z 0-9 . _ -, not ${JSON.stringify(name)}`;
   for (const host of hosts) {
     if (isHost(host)) continue;
-    yield `hosts: must be DNS names or IP addresses, without a port, not ${JSON.stringify(host)}`;
+    yield `hosts: must be DNS names or IP addresses, without a port${String(host).includes('%') ? ' or a zone' : ''}, not ${JSON.stringify(host)}`;
   }
 }
