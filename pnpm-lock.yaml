@@ -16,8 +16,8 @@ importers:
         specifier: 1.14.7
         version: 1.14.7
       '@kubernetes/client-node':
-        specifier: ^1.3.0
-        version: 1.4.0(bare-buffer@3.7.4)(supports-color@7.2.0)
+        specifier: ^1.4.0
+        version: 1.4.0(bare-buffer@3.7.4)(supports-color@8.1.1)
       '@opentelemetry/api':
         specifier: ^1.9.0
         version: 1.10.0
@@ -823,8 +823,8 @@ importers:
   packages/discovery-k8s:
     dependencies:
       '@kubernetes/client-node':
-        specifier: ^1.3.0
-        version: 1.4.0(bare-buffer@3.7.4)(supports-color@7.2.0)
+        specifier: ^1.4.0
+        version: 1.4.0(bare-buffer@3.7.4)(supports-color@8.1.1)
     devDependencies:
       '@raft/core':
         specifier: workspace:*
@@ -1097,6 +1097,9 @@ importers:
       '@opentelemetry/sdk-trace-node':
         specifier: ^2.0.0
         version: 2.12.1(@opentelemetry/api@1.9.1)
+      '@prometheus-io/client':
+        specifier: ^0.16.1
+        version: 0.16.1
       '@raft/core':
         specifier: workspace:*
         version: link:../core
@@ -2767,6 +2770,10 @@ packages:
     resolution: {integrity: sha512-9TpkJemVApxJ1Z1w0ZFGN+AuSx4nJOqXSJUqMqDvaXTYwGOzvBiiWdFP9GN0ketiWCQS1Q0/pza2E7I3pP0OBQ==}
     cpu: [x64]
     os: [win32]
+
+  '@prometheus-io/client@0.16.1':
+    resolution: {integrity: sha512-XkFPsGFGoSs/UMg/vh0QLDpanl/tsrOV5PLHdpGe8Ho+ir/Llhytr15j6y8ZwLrpIGzK9gTVVpIalA6C4UjUZw==}
+    engines: {node: ^22 || ^24 || >=26}
 
   '@protobufjs/aspromise@1.1.2':
     resolution: {integrity: sha512-j+gKExEuLmKwvz3OgROXtrJ2UG2x8Ch2YZUxahh+s1F2HZ+wAceUNLkvy6zKCPVRkU++ZWQrdxsUeQXmcg4uoQ==}
@@ -7377,7 +7384,7 @@ snapshots:
     dependencies:
       vary: 1.1.2
 
-  '@kubernetes/client-node@1.4.0(bare-buffer@3.7.4)(supports-color@7.2.0)':
+  '@kubernetes/client-node@1.4.0(bare-buffer@3.7.4)(supports-color@8.1.1)':
     dependencies:
       '@types/js-yaml': 4.0.9
       '@types/node': 24.19.5
@@ -7391,7 +7398,7 @@ snapshots:
       node-fetch: 2.7.0
       openid-client: 6.9.1
       rfc4648: 1.5.4
-      socks-proxy-agent: 8.0.5(supports-color@7.2.0)
+      socks-proxy-agent: 8.0.5(supports-color@8.1.1)
       stream-buffers: 3.0.3
       tar-fs: 3.1.4(bare-buffer@3.7.4)
       ws: 8.23.2
@@ -7876,6 +7883,11 @@ snapshots:
 
   '@pnpm/exe.win32-x64@12.21.0':
     optional: true
+
+  '@prometheus-io/client@0.16.1':
+    dependencies:
+      '@opentelemetry/api': 1.9.1
+      tdigest: 0.1.3
 
   '@protobufjs/aspromise@1.1.2': {}
 
@@ -11439,10 +11451,10 @@ snapshots:
 
   snappyjs@0.7.0: {}
 
-  socks-proxy-agent@8.0.5(supports-color@7.2.0):
+  socks-proxy-agent@8.0.5(supports-color@8.1.1):
     dependencies:
       agent-base: 7.1.4
-      debug: 4.4.3(supports-color@7.2.0)
+      debug: 4.4.3(supports-color@8.1.1)
       socks: 2.8.11
     transitivePeerDependencies:
       - supports-color

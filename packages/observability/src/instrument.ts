@@ -13,8 +13,8 @@ export interface InstrumentOptions {
   /** A `prom-client` registry: the application's, or one that several nodes share. Default: a new one. */
   readonly registry?: Registry<RegistryContentType>;
   /**
-   * An OpenTelemetry meter that also receives the metrics. Its API cannot drop the series of a member that has left: if
-   * members come and go, export with delta temporality, or set `detailed` to false. Default: none.
+   * An OpenTelemetry meter that also receives the metrics. The SDK repeats the last value of a gauge that has ended, such
+   * as a former leader's, so only the Prometheus page suits the alerts. Default: none.
    */
   readonly meter?: Meter;
   /** An OpenTelemetry tracer for spans. Default: none. */
@@ -40,9 +40,23 @@ export interface Instrumentation {
   stop(): void;
 }
 
+/** What `instrument` uses of a registry that is not `prom-client`'s, such as that of `@prometheus-io/client`. */
+interface CompatibleRegistry {
+  readonly contentType: string;
+  metrics(): Promise<string>;
+  getSingleMetric(name: string): unknown;
+  registerMetric(metric: never): void;
+}
+
 const openMetrics = 'application/openmetrics-text';
 
+/** Exports a node's metrics to a registry of `@prometheus-io/client`, the successor of `prom-client`. */
+export function instrument<R extends CompatibleRegistry>(
+  node: ObservedNode,
+  options: Omit<InstrumentOptions, 'registry'> & { readonly registry: Exclude<R, Registry<RegistryContentType>> },
+): Omit<Instrumentation, 'registry'> & { readonly registry: R };
 /** Exports a node's metrics to Prometheus or OpenTelemetry, and its traces to OpenTelemetry. */
+export function instrument(node: ObservedNode, options?: InstrumentOptions): Instrumentation;
 export function instrument(node: ObservedNode, options: InstrumentOptions = {}): Instrumentation {
   const {
     registry = new Registry<RegistryContentType>(),

@@ -20,3 +20,8 @@ export interface Instruments {
   /** Unregisters the callbacks of `observe`. */
   remove(): void;
 }
+
+/** The label sets whose series start at 0, because a backend takes the first sample of a series as its baseline. */
+export function knownLabels({ labels: [label] = [], values = [] }: MetricDefinition): readonly Labels[] {
+  return label === undefined ? [{}] : values.map((value) => ({ [label]: value }));
+}

@@ -1,6 +1,6 @@
 import { Counter, Gauge, type Registry, type RegistryContentType } from 'prom-client';
 import type { MetricDefinition } from './catalogue.js';
-import type { Instruments, Labels, Reading } from './instruments.js';
+import { type Instruments, knownLabels, type Labels, type Reading } from './instruments.js';
 import { type MetricOptions, QuickCounter, QuickHistogram, type Recorder } from './recording.js';
 
 type AnyMetric = Counter | Gauge | QuickHistogram;
@@ -54,10 +54,6 @@ export class PrometheusInstruments implements Instruments {
     const labelNames = [...Object.keys(this.#common), ...labels];
     return new Kind({ name: fullName, help, labelNames, registers: [this.#registry], buckets: [...buckets] });
   }
-}
-
-function knownLabels({ labels: [label] = [], values = [] }: MetricDefinition): readonly Labels[] {
-  return label === undefined ? [{}] : values.map((value) => ({ [label]: value }));
 }
 
 interface Reader {
