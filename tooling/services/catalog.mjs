@@ -107,6 +107,7 @@ export const catalog = Object.freeze({
     onDemand: true,
   },
   grpcurl: { packages: ['grpcurl=1.9.3'], suite: 'conda-forge', executable: 'bin/grpcurl' },
+  sqlite3: { packages: ['sqlite=3'], suite: 'conda-forge', executable: 'bin/sqlite3' },
   helm: { packages: ['kubernetes-helm=4'], suite: 'conda-forge', executable: 'bin/helm' },
   chromium: {
     packages: ['chromium', 'chromium-common'],
@@ -117,6 +118,6 @@ export const catalog = Object.freeze({
 });
 
 /** @typedef {keyof typeof catalog} ProgramName */
-/** @typedef {Exclude<ProgramName, 'chromium' | 'coredns' | 'etcd3gw' | 'etcdctl' | 'grpcurl' | 'helm' | 'kubeadm' | 'kube-controller-manager' | 'kubectl' | 'patroni' | 'promtool' | 'python'>} ServiceName */
+/** @typedef {Exclude<ProgramName, 'chromium' | 'coredns' | 'etcd3gw' | 'etcdctl' | 'grpcurl' | 'helm' | 'kubeadm' | 'kube-controller-manager' | 'kubectl' | 'patroni' | 'promtool' | 'python' | 'sqlite3'>} ServiceName */
 
 export const programNames = /** @type {ProgramName[]} */ (Object.keys(catalog));

@@ -17,6 +17,9 @@ eventually() {
   "$@"
 }
 
+# The same, with the command's output.
+when_ready() { eventually "$@" && "$@"; }
+
 # Runs a member of joinCluster on `data`, with its admin API on port 8080. The argument is JavaScript that can use `kv`
 # and `recipes`. `$member` is its process id.
 start_member() {

@@ -1,4 +1,3 @@
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -8,12 +7,10 @@ import { whyNoService } from '../../services/index.mjs';
 import { locate } from '../../services/install.mjs';
 import { Project } from '../../verify/install/project.mjs';
 import { thisNode } from '../../verify/install/site.mjs';
+import { canIsolate, isolated } from './isolated.ts';
 import { blockMark, scriptOf } from './page-script.ts';
 import { pages } from './pages.ts';
 
-/** With its own network a page can use the ports that it prints, and with its own process ids it leaves nothing running. */
-const isolated = 'unshare --net --pid --fork --kill-child --mount-proc';
-const canIsolate = spawnSync('sh', ['-c', `${isolated} ip link set lo up && curl --version`]).status === 0;
 const read = (path) => readFileSync(join(root, path), 'utf8');
 
 const tutorial = ['one-process', 'a-test', 'three-machines', 'a-state-machine'].map((name) =>
@@ -25,7 +22,7 @@ const runs = [['the tutorial', tutorial.join('\n')], ...guides]
   .filter(([, { expected }]) => expected.length > 0);
 
 it.for(runs)('%s runs as printed', { timeout: 300_000 }, async ([, { script, expected }], { skip }) => {
-  skip(!canIsolate && process.env.RAFT_REQUIRE_SERVICES === undefined, 'it needs Linux, root, ip and curl');
+  skip(!canIsolate, 'it needs Linux, root, ip and curl');
   const usesEtcd = script.includes('etcdctl ');
   skip(usesEtcd && (await whyNoService('etcdctl')) !== undefined, 'it needs etcd');
   const folder = mkdtempSync(join(tmpdir(), 'raft-manual-'));

@@ -1,5 +1,5 @@
 import { cpSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { packages } from '../../scripts/lib/packages.mjs';
 import { forTarball, tarballName } from '../../scripts/lib/tarballs.mjs';
 import { root } from '../../scripts/lib/workspace.mjs';
@@ -114,9 +114,20 @@ export async function allTarballs(route) {
   await runQuickStart(project);
 }
 
+/**
+ * npm 12 rejects a git URL unless it is allowed, and runs no install script.
+ * @param {Route} route
+ */
+export async function gitUrlWithNpm12(route) {
+  const tools = new Project(route.site, 'npm-12', route.node);
+  await tools.run('npm install npm@12');
+  const site = { ...route.site, tools: join(tools.folder, 'node_modules/.bin') + delimiter + route.site.tools };
+  await gitUrl({ ...route, site }, 'git-npm-12');
+}
+
 /** @param {Route} route */
-export async function gitUrl({ site, node, manager }) {
-  const project = new Project(site, `git-${manager}`, node);
+export async function gitUrl({ site, node, manager }, name = `git-${manager}`) {
+  const project = new Project(site, name, node);
   project.scope = 'raft';
   // First: a later installation might build the repository again.
   await project.run(`${add(manager)} @types/node@${node.major}`);

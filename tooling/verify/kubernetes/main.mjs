@@ -11,7 +11,7 @@ import { startKubernetes } from '../../services/kubernetes.mjs';
 import { Kubelet } from './kubelet.mjs';
 import { createBridge, gateway } from './network.mjs';
 import { Release } from './release.mjs';
-import { assertStatus, scenarios } from './scenarios.mjs';
+import { assertStatus, discard, scenarios } from './scenarios.mjs';
 
 const controllers = [
   'statefulset',
@@ -65,6 +65,7 @@ try {
   }
   await release.settles(release.pods.length);
   figures.acknowledgedWrites = release.acknowledged.length;
+  await discard(release);
 } catch (error) {
   Object.assign(figures, { passed: false, error: String(error), logs: folder });
 }

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { chmodSync, copyFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { runProgram } from '../../services/index.mjs';
 import { printedLines } from '../install/manual.mjs';
 
 /** @typedef {import('./release.mjs').Release} Release */
@@ -10,7 +11,7 @@ import { printedLines } from '../install/manual.mjs';
 /** @param {Release} release @param {string} name of the comment above the block */
 export async function follow(release, name) {
   for (const line of printedLines(name, 'kubernetes.md', 'runbook').trim().split('\n')) {
-    await run(release, line.replace(/ +#.*/, '').split(' '));
+    await run(release, line.replace(/ +#.*/, '').replaceAll("'", '').split(' '));
   }
 }
 
@@ -26,10 +27,14 @@ export async function enterMaintenance(release) {
 
 /** @param {Release} release @param {string[]} words */
 async function run(release, [program, verb = '', ...args]) {
-  if (program === 'helm') {
+  if (program === 'helm' && verb === 'uninstall') {
+    await runProgram('helm', [`--kubeconfig=${release.kubelet.api.kubeconfig}`, verb, ...args]);
+  } else if (program === 'helm') {
     const [name, chart = '', ...flags] = args;
-    assert.deepEqual([name, ...flags.slice(0, -1)], [release.name, '--reuse-values', '--set']);
-    await release.helmWith({ verb, chart, reusesValues: true }, flags.at(-1) ?? '');
+    const values = flags.filter((flag) => !flag.startsWith('--'));
+    const expected = [release.name, '--reuse-values', ...values.flatMap((value) => ['--set', value])];
+    assert.deepEqual([name, ...flags], expected);
+    await release.helmWith({ verb, chart, reusesValues: true }, ...values);
   } else if (verb === 'exec') {
     const command = args.slice(args.indexOf('--') + 1);
     const { code, output } = await podOf(release, args[0]).exec(...command);

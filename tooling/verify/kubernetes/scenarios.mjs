@@ -19,6 +19,17 @@ async function scale(release, size) {
   await release.settles(size);
 }
 
+/** Stands in for a provisioner: only a bound claim of a class that allows it can be expanded. @param {Release} release */
+async function bindExpandableVolumes({ kubelet: { api }, pods }) {
+  const storageClass = { metadata: { name: 'expandable' }, provisioner: 'test', allowVolumeExpansion: true };
+  await api.call('POST', '/apis/storage.k8s.io/v1/storageclasses', storageClass);
+  for (const { name } of pods) {
+    const claim = `${core}/persistentvolumeclaims/data-${name}`;
+    await api.call('PATCH', claim, { spec: { storageClassName: 'expandable' } });
+    await api.call('PATCH', `${claim}/status`, { status: { phase: 'Bound' } });
+  }
+}
+
 /** @param {Release} release */
 const deleteAll = (release) =>
   release.replacing(() =>
@@ -70,6 +81,31 @@ export const scenarios = {
     await release.kubectl('delete', 'pvc', `data-${victim.name}`, '--wait=false');
     await release.replacing(() => release.kubectl('delete', 'pod', victim.name, '--wait=false'), [victim]);
     await release.settles(pods.length);
+  },
+
+  /** The manual's commands for scaling, an upgrade, a lost volume and larger volumes. */
+  async 'routine-commands'(release) {
+    await follow(release, 'scale');
+    await release.settles(3);
+    // The manual upgrades to the chart's default tag.
+    await release.replacing(() => release.helm('upgrade', 'image.tag=older'));
+    await release.settles(3);
+    await release.replacing(() => follow(release, 'upgrade'));
+    await release.settles(3);
+    await release.replacing(() => follow(release, 'lost volume'), release.pods.slice(1, 2));
+    await release.settles(3);
+
+    await bindExpandableVolumes(release);
+    await assert.rejects(release.helm('upgrade', 'persistence.size=100Gi'), /Forbidden|immutable/);
+    const { pods } = release;
+    await follow(release, 'larger volumes');
+    await release.settles(3);
+    assert.ok(
+      release.pods.every((pod) => pods.includes(pod)),
+      'a pod was replaced',
+    );
+    const size = '-o=jsonpath={.spec.volumeClaimTemplates[0].spec.resources.requests.storage}';
+    assert.equal(await release.kubectl('get', 'statefulset', release.name, size), '100Gi');
   },
 
   /** Back to a backup, by the runbook. */
@@ -169,6 +205,13 @@ export const scenarios = {
     }
   },
 };
+
+/** Ends the release by the manual. Nothing of it remains. @param {Release} release */
+export async function discard(release) {
+  await release.replacing(() => follow(release, 'discard'));
+  const selector = `app.kubernetes.io/instance=${release.name}`;
+  assert.equal(await release.kubectl('get', 'pvc,configmap,statefulset', '-o=name', '-l', selector), '');
+}
 
 /** `raft status` works in a pod, without options. @param {Release} release */
 export async function assertStatus({ pods: [pod], name }) {

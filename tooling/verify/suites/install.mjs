@@ -12,6 +12,7 @@ import {
   allTarballs,
   alone,
   gitUrl,
+  gitUrlWithNpm12,
   loaders,
   mapSet,
   minimalSet,
@@ -58,6 +59,7 @@ const all = [
   ...[...packages.values()]
     .filter((source) => readmeOf(source).program !== undefined)
     .map((source) => checkOf(`readme ${source.folder}`, (route) => runReadme(route, source), 'pnpm', oldest)),
+  checkOf('git npm-12', gitUrlWithNpm12, 'npm', lts),
   checkOf('runtimes', otherRuntimes, 'npm', lts),
 ];
 

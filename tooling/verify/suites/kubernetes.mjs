@@ -2,8 +2,8 @@
  * The Helm chart on a real API server and controller manager, with node processes as its pods, under writes. A program
  * stands in for the kubelet. Needs root, for network namespaces. After the first start, it runs the given scenarios or all:
  *
- *   npm run verify -- kubernetes [first-start rolling-update new-addresses empty-pods lost-volume restore recovery
- *                                 scaling from-example dual-stack]
+ *   npm run verify -- kubernetes [first-start rolling-update new-addresses empty-pods lost-volume routine-commands
+ *                                 restore recovery scaling from-example dual-stack]
  */
 import { join } from 'node:path';
 import { runIsolated } from '../../processes/isolated.mjs';
