@@ -2,6 +2,7 @@ import { admission } from './admission.mjs';
 import { application } from './application.mjs';
 import { backups } from './backups.mjs';
 import { calls } from './calls.mjs';
+import { copies } from './copies.mjs';
 import { damage } from './damage.mjs';
 import { disk } from './disk.mjs';
 import { elections } from './elections.mjs';
@@ -34,5 +35,6 @@ export const mutants = [
   ...transfers,
   ...leaderTasks,
   ...admission,
+  ...copies,
   ...application,
 ];

@@ -15,6 +15,9 @@ const recovery =
   `first ${backupAdvice('each survivor')}, then stop the survivors and run recoverCluster() on the one with the longest log, ` +
   'or restore the newest backup if their disks are gone (see docs/guides/operations.md#disaster-recovery)';
 
+/** What to do about a copy of a member's data that runs, or has run, beside its original. */
+export const copyPage = 'docs/guides/operations.md#a-copy-of-a-member-has-run';
+
 export const recoverAdvice = `if they are lost permanently, ${recovery}`;
 
 /** The advice for a member whose data cannot be used any more. */

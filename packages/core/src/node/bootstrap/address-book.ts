@@ -22,6 +22,8 @@ export interface AddressBookParts extends NodeContext {
   readonly discoveredPeers: Pick<DiscoveredPeers, 'nodes' | 'find'> | null;
   /** Whether messages to the peer arrive. */
   isReached(id: string): boolean;
+  /** Since when they have been lost, without a connection in between; null if no loss is known. */
+  lostSince(id: string): number | null;
 }
 
 /** How long an address is tried before the next one, since connecting may take a while. */
@@ -31,6 +33,8 @@ const attemptMs = 3_000;
  * down returns at its stored address.
  */
 const hintAttemptMs = 1_000;
+/** A process that has run beside a member may replace it only after an absence that is longer than a restart. */
+const replaceAfterMs = 60_000;
 
 /**
  * Keeps the transport and event listeners up to date about the members. A member that is unreachable at its stored
@@ -44,6 +48,12 @@ export class AddressBook {
   private readonly triedUntil = new Map<string, number>();
   /** The address that an unreachable member reports for itself, and since when. */
   private readonly stated = new Map<string, { readonly place: Place; readonly since: number }>();
+  /** The boot of each member whose report has last changed the dialled address. */
+  private readonly followed = new Map<string, string>();
+  /** The address at which each peer has last answered a probe. */
+  private readonly answered = new Map<string, Place>();
+  /** The peers that are members, or were in this boot. A copy that removes a member may still list it in `peers`. */
+  private readonly everMembers = new Set<string>();
   private committed: Configuration;
 
   constructor(private readonly parts: AddressBookParts) {
@@ -58,6 +68,28 @@ export class AddressBook {
   dialled(id: string): Place | null {
     const peer = this.known.get(id);
     return peer === undefined ? null : { address: peer.address, port: peer.port };
+  }
+
+  /** Whether the peer has answered a probe at the address at which it is dialled. */
+  hasAnswered(id: string): boolean {
+    const dialled = this.known.get(id);
+    const answered = this.answered.get(id);
+    return dialled !== undefined && answered !== undefined && isSamePlace(answered, dialled);
+  }
+
+  /** Whether the peer is a member that has not. See `DialBack`. */
+  awaitsAnswer(id: string): boolean {
+    return !this.hasAnswered(id) && this.everMembers.has(id);
+  }
+
+  answeredAt(id: string, place: Place): void {
+    if (!this.known.has(id)) return;
+    this.answered.set(id, place);
+    if (this.hasAnswered(id)) this.stated.delete(id);
+  }
+
+  forgetAnswer(id: string): void {
+    this.answered.delete(id);
   }
 
   /** The members, including those of a change in progress. */
@@ -86,6 +118,7 @@ export class AddressBook {
     wanted.delete(replica.id);
     for (const id of this.known.keys()) if (!wanted.has(id)) this.forget(id);
     for (const { id, address, port } of wanted.values()) transport.addPeer({ id, address, port });
+    for (const { id } of members) if (wanted.has(id)) this.everMembers.add(id);
     this.known = wanted;
     this.stored = new Map(members.map((member) => [member.id, member]));
   }
@@ -97,7 +130,7 @@ export class AddressBook {
     const dialled = this.known.get(id);
     // A change of address drops the queued messages, which is also reported as unreachable. So each address is kept for
     // a minimum time.
-    if (dialled === undefined || now < (this.triedUntil.get(id) ?? now)) return;
+    if (dialled === undefined || now < (this.triedUntil.get(id) ?? now) || this.isThere(id)) return;
     const stated = this.stated.get(id);
     const isStatedDue = stated !== undefined && now - stated.since >= options.electionTimeoutMinMs;
     const all = [...this.placesOf(id), ...(isStatedDue ? [stated.place] : [])];
@@ -108,18 +141,39 @@ export class AddressBook {
 
   /**
    * Handles the address that a peer reports for itself. The report is used only if the peer has the member's
-   * incarnation (storage identity), and only while the member is unreachable.
+   * incarnation (storage identity), and only while the member is unreachable. `ranBeside`: the peer has run at the same time
+   * as another process of this member.
    */
-  addressReported({ id, incarnation }: PeerIdentity, place: Place): void {
-    const { replica, clock, isReached } = this.parts;
+  addressReported({ id, incarnation, life }: PeerIdentity, place: Place, ranBeside: boolean): void {
+    const { replica, clock } = this.parts;
     const dialled = this.known.get(id);
     const member = memberOf(replica.configuration, id);
     if (dialled === undefined || member === undefined || ![incarnation, ''].includes(member.incarnation)) return;
-    if (isReached(id) || isSamePlace(place, dialled)) this.stated.delete(id);
-    else if (this.placesOf(id).some((known) => isSamePlace(known, place))) this.dial(id, place);
+    const mustWait = ranBeside && this.lostForMs(id) < replaceAfterMs;
+    if (this.isThere(id) || isSamePlace(place, dialled)) this.stated.delete(id);
+    else if (this.placesOf(id).some((known) => isSamePlace(known, place))) {
+      // Only once: the peer's own `peers` may be out of date, and would keep this node from the address that works.
+      if (this.followed.get(id) !== life) this.dial(id, place);
+      this.followed.set(id, life);
+    } else if (mustWait) this.stated.delete(id);
     else if (isAddress(place.address) && isDialable(place.address) && (!isLoopback(place) || isLoopback(member))) {
       this.stated.set(id, { place, since: this.stated.get(id)?.since ?? clock.now() });
     }
+  }
+
+  /**
+   * Whether the member is reached, or was a moment ago. A second process with its id breaks its connections, which is
+   * no reason to look for it elsewhere.
+   */
+  private isThere(id: string): boolean {
+    const { isReached, options } = this.parts;
+    if (isReached(id)) return true;
+    return this.stored.has(id) && this.hasAnswered(id) && this.lostForMs(id) < options.electionTimeoutMinMs;
+  }
+
+  private lostForMs(id: string): number {
+    const now = this.parts.clock.now();
+    return now - (this.parts.lostSince(id) ?? now);
   }
 
   /** A member's candidate addresses: stored, from the registry, and from `peers`. */
@@ -144,8 +198,8 @@ export class AddressBook {
 
   private forget(id: string): void {
     this.parts.transport.removePeer(id);
-    this.triedUntil.delete(id);
-    this.stated.delete(id);
+    const { triedUntil, stated, followed, answered, everMembers } = this;
+    for (const table of [triedUntil, stated, followed, answered, everMembers]) table.delete(id);
   }
 
   /**
@@ -154,10 +208,10 @@ export class AddressBook {
    * the configuration changes.
    */
   private addressOf(member: PeerAddress): PeerAddress {
-    const { discoveredPeers, isReached } = this.parts;
+    const { discoveredPeers } = this.parts;
     const dialled = this.known.get(member.id);
     if (discoveredPeers !== null) {
-      return (isReached(member.id) ? dialled : undefined) ?? discoveredPeers.find(member.id) ?? member;
+      return (this.isThere(member.id) ? dialled : undefined) ?? discoveredPeers.find(member.id) ?? member;
     }
     const before = this.stored.get(member.id);
     return dialled !== undefined && before !== undefined && isSamePlace(before, member) ? dialled : member;

@@ -5,13 +5,13 @@ import type { HeldStart } from '../../disk/unstarted.js';
 import { memberOf } from '../../log/configuration.js';
 import { isDialable, notDialable } from '../../log/member-checks.js';
 import type { Admission } from '../identity/admission-client.js';
-import { Probes } from '../identity/probes.js';
+import type { Probes } from '../identity/probes.js';
 import type { LeaderRpc } from '../leadership/leader-rpc.js';
 import type { PeerReport, Place } from '../loop/peer-payloads.js';
 import type { AutomaticChanges } from '../membership/automatic-changes.js';
 import { UnlistedMembers } from '../membership/unlisted-members.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { AddressBook } from './address-book.js';
+import { AddressBook, type AddressBookParts } from './address-book.js';
 import { BootstrapGuard } from './bootstrap-guard.js';
 import { DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 import { ForeignMembers } from './foreign-members.js';
@@ -20,18 +20,20 @@ import { initialMembersOf } from './initial-members.js';
 import { Joining } from './join.js';
 import { OwnAddress } from './own-address.js';
 import { PeerAgreement } from './peer-agreement.js';
+import { PeerContact, type PeerContactParts } from './peer-contact.js';
 import { Rejoining } from './rejoin.js';
 import { RestoredStart } from './restored-start.js';
 import { Search } from './search.js';
 
-export interface BootstrapperParts extends ContextWith<'driver' | 'peerRpc'> {
+export interface BootstrapperParts
+  extends ContextWith<'driver' | 'peerRpc'>,
+    Pick<AddressBookParts, 'isReached' | 'lostSince'>,
+    Pick<PeerContactParts, 'carrier' | 'isSuperseded' | 'onLost' | 'onFound'> {
   readonly identity: Identity;
   readonly held: HeldStart | null;
   readonly leaderRpc: LeaderRpc;
   readonly automaticChanges: AutomaticChanges;
   readonly admission: Admission;
-  /** Whether messages to the peer arrive. */
-  isReached(id: string): boolean;
   onRestoredPeer(id: string): void;
   onHealthChanged(): void;
   onRemoved(): void;
@@ -43,6 +45,7 @@ export interface BootstrapperParts extends ContextWith<'driver' | 'peerRpc'> {
 export class Bootstrapper {
   readonly formation: Formation;
   readonly members: AddressBook;
+  readonly contact: PeerContact;
   readonly probes: Probes;
   readonly restoredStart: RestoredStart;
   readonly agreement: PeerAgreement;
@@ -76,15 +79,15 @@ export class Bootstrapper {
     const { guard, discoveredPeers } = this;
     this.search = new Search({ ...parts, discoveredPeers, guard, advertised, existing: () => this.formation.existing });
     this.ownAddress = new OwnAddress({ ...parts, advertised });
-    const probes = new Probes({
+    this.contact = new PeerContact({
       ...parts,
-      peers: () => this.members.peers,
-      address: () => this.ownAddress.current,
-      dialled: (id) => this.members.dialled(id),
+      discoveredPeers,
+      members: this.members,
+      ownAddress: () => this.ownAddress.current,
       held: () => this.restoredStart.report,
-      onAsked: (from, place) => this.members.addressReported(from, place),
-      onResponse: (id, report) => this.answered(id, report),
+      onReport: (id, report) => this.answered(id, report),
     });
+    const { probes } = this.contact;
     this.probes = probes;
     this.foreignMembers = new ForeignMembers(parts.replica);
     this.restoredStart = new RestoredStart(parts.held, {
@@ -126,7 +129,7 @@ export class Bootstrapper {
 
   /** Runs the periodic work of bootstrap and discovery. Called about once per heartbeat interval. */
   poll(now: number): void {
-    this.probes.poll(now);
+    this.contact.poll(now);
     this.restoredStart.poll(now);
     this.agreement.poll(now);
     this.guard.poll(now);

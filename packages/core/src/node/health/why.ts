@@ -48,8 +48,10 @@ export function why({ nodeId, state, failure, replay, runtime }: WhyParts): stri
   const ready = `follows ${runtime.replica.leader} and is ready: it forwards writes to the leader`;
   const warnings = runtime.bootstrapper.agreement.warnings.filter(({ level }) => level === 'degraded');
   const notices = runtime.bootstrapper.agreement.warnings.filter(({ level }) => level === 'notice');
+  const silent = runtime.replica.leader === null ? null : runtime.bootstrapper.contact.unanswered;
   return [
     `${nodeId} ${reason ?? ready}.`,
+    ...(silent === null ? [] : [`Warning: ${nodeId} ${silent}.`]),
     ...warnings.map(({ message, nextStep }) => `Warning: ${message}: ${nextStep}.`),
     ...notices.map(({ message }) => `Note: ${message}.`),
   ].join(' ');
@@ -180,6 +182,15 @@ const outside: Explanation = (running) => {
   return 'is catching up, and has not yet received the entry that adds it: wait';
 };
 
+/** Members that accept connections are running, so a recovery is no remedy. With a leader, this is only a warning. */
+const unanswered: Explanation = (running) => {
+  const { replica, bootstrapper } = running;
+  const silent = replica.leader === null ? bootstrapper.contact.unanswered : null;
+  if (silent === null) return null;
+  const advice = addressAdvice(running, replica.others());
+  return advice === null ? silent : `${silent}. Also, ${advice}`;
+};
+
 const notAdmitted: Explanation = (running) => {
   const { replica } = running;
   if (replica.admitted) return null;
@@ -303,6 +314,8 @@ const explanations: readonly Explanation[] = [
   diskStalled,
   jumping,
   installing,
+  ({ bootstrapper }) => bootstrapper.contact.superseded,
+  unanswered,
   outlived,
   outside,
   notAdmitted,

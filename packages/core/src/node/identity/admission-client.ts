@@ -6,7 +6,7 @@ import type { Configuration } from '../../contracts/configuration.js';
 import { RaftError } from '../../contracts/errors.js';
 import { newerFormat } from '../../contracts/newer-format.js';
 import { memberOf } from '../../log/configuration.js';
-import { replaceAdvice } from '../../util/advice.js';
+import { copyPage, replaceAdvice } from '../../util/advice.js';
 import type { AdmissionRequest, AdmissionResponse, AdmissionResult, Electorate } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { electorateOf, originOf, placeOfConfiguration } from './admission-server.js';
@@ -42,6 +42,10 @@ export class Admission {
   private readonly askedAt = new Map<string, number>();
   private readonly retryAfterMs: number;
   private rounds = 0;
+  /** The rounds up to the last answer to a probe. Requests waited in them, so they gave no time to object. */
+  private roundsForProbes = 0;
+  /** Until when the response of each member that has answered a probe is on its way. */
+  private readonly expectedUntil = new Map<string, number>();
   /** The peers that have accepted this boot directly: in the current round, and in the one before. */
   private readonly reaching = new Set<string>();
   private reached: readonly string[] = [];
@@ -82,6 +86,16 @@ export class Admission {
     this.nonMembers.add(id);
     this.askedAt.set(id, now);
     this.ask(id);
+  }
+
+  /**
+   * The member has answered a probe after `tookMs`, and only now gets the request. That must not shorten the time that
+   * a distant member has to object.
+   */
+  answeredProbe(id: string, tookMs: number): void {
+    if (this.accepted) return;
+    this.roundsForProbes = Math.max(1, this.rounds);
+    this.expectedUntil.set(id, this.parts.clock.now() + tookMs + this.retryAfterMs);
   }
 
   /**
@@ -202,7 +216,7 @@ export class Admission {
   }
 
   private evaluate(): void {
-    const { replica, life, logger } = this.parts;
+    const { replica, life, logger, clock } = this.parts;
     const rejection = this.rejection();
     if (rejection !== null) {
       this.reject(rejection);
@@ -210,8 +224,9 @@ export class Admission {
     }
     if (this.accepted) return;
     if (!this.electorates.some((electorate) => this.isAcceptedBy(electorate))) return;
-    const silent = replica.others().some((id) => !this.responses.has(id));
-    if (silent && this.rounds <= graceRounds + this.roundsForOlderRelays) return;
+    const silent = replica.others().filter((id) => !this.responses.has(id));
+    if (silent.length > 0 && this.rounds <= graceRounds + this.roundsForProbes + this.roundsForOlderRelays) return;
+    if (silent.some((id) => clock.now() < (this.expectedUntil.get(id) ?? Number.NEGATIVE_INFINITY))) return;
     this.accepted = true;
     this.timer?.cancel();
     life.admitted(() => {
@@ -307,7 +322,8 @@ export class Admission {
       const isAlone = !this.granted && voters.length === 1 && voters[0] === self;
       const others = isAlone ? [...this.responses.keys()] : voters.filter((id) => id !== self);
       const enough = this.granted ? majority(voters.length) : Math.max(1, others.length / 2);
-      const isEarly = this.rounds <= graceRounds && !others.every((id) => this.responses.has(id));
+      const isEarly =
+        this.rounds <= graceRounds + this.roundsForProbes && !others.every((id) => this.responses.has(id));
       if (!this.granted && (isEarly || others.some((id) => says(id, 'accepted')))) continue;
       for (const ruling of ['otherData', 'otherCluster'] as const) {
         const against = others.filter((id) => says(id, ruling));
@@ -322,10 +338,13 @@ export class Admission {
 
 function outdated(id: string, witness: string): RaftError {
   const what = `the data of node '${id}' are an old copy, or another process is using them: ${witness} has seen a newer boot of this node`;
+  const copy = `If a copy of these data was started, they may be the good ones: stop the copy, keep all data, and follow ${copyPage} instead of the next steps`;
   return new RaftError(
     'RAFT_IDENTITY_CONFLICT',
-    `${what}. Stop the other process if there is one. ${replaceAdvice(id)}`,
-    { details: { nodeId: id, witness } },
+    `${what}. Stop the other process if there is one. ${copy}. ${replaceAdvice(id)}`,
+    {
+      details: { nodeId: id, witness },
+    },
   );
 }
 

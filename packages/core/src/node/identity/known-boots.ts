@@ -83,6 +83,12 @@ export class KnownBoots {
     return peerIdentity;
   }
 
+  /** Whether a later boot of the same storage has replaced this one, so that `identify` ignores its messages. */
+  isSuperseded({ id, incarnation, boot, life }: PeerIdentity): boolean {
+    const known = this.known.get(id);
+    return known?.peerIdentity.incarnation === incarnation && known.peerIdentity.life !== life && boot <= known.boot;
+  }
+
   /** The member's incarnation in the configuration; empty if there is none. */
   incarnationOf(id: string): string {
     return memberOf(this.context.replica.configuration, id)?.incarnation ?? '';

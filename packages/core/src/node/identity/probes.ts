@@ -3,12 +3,34 @@ import type { PeerReport, Place } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { originOf } from './admission-server.js';
 
+/** The requester's address. Releases up to 0.12.0 neither send nor read `waitedMs`. */
+export interface ProbeRequest extends Place {
+  /** How long ago the requester first connected to this peer, if it has had no answer since. */
+  readonly waitedMs?: number | undefined;
+}
+
+/** Releases up to 0.12.0 neither send nor read the further fields. */
+export interface ProbeReport extends PeerReport {
+  /** The address at which the responder's leader has answered it. */
+  readonly leaderAt?: Place | null;
+  /** The members that have not answered the responder. */
+  readonly unanswered?: readonly string[];
+  /** The responder ignores the requester's consensus messages, because it knows a later boot of that member. */
+  readonly isSuperseded?: boolean;
+}
+
+export interface SentProbe {
+  /** Where the peer was dialled when the probe left. */
+  readonly place: Place | null;
+  readonly sentAt: number;
+}
+
 export interface Probe {
   /**
    * The peer's latest response. Null before the first response, after messages to the peer were lost, or if its release
    * is too old to send a report.
    */
-  readonly report: PeerReport | null;
+  readonly report: ProbeReport | null;
   /** The peer has responded, and no message to it was lost since. */
   readonly hasResponded: boolean;
   /** Why messages to the peer are lost; null while they arrive, as far as it is known. */
@@ -18,14 +40,23 @@ export interface Probe {
 export interface ProbesParts extends ContextWith<'peerRpc'> {
   /** The other members, and the configured and discovered peers. */
   peers(): readonly string[];
-  address(): Place;
+  /** The address that this node states to the peer; null to state none. */
+  address(id: string): Place | null;
+  waitedMs(id: string): ProbeRequest['waitedMs'];
   dialled(id: string): Place | null;
+  /** Whether the peer is a member that has not answered at that address. */
+  awaitsAnswer(id: string): boolean;
   held(): PeerReport['held'];
-  /** A peer is up, and reports its address. */
-  onAsked(from: PeerIdentity, address: Place): void;
-  onResponse(id: string, report: PeerReport | null): void;
+  leaderAt(): Place | null;
+  unanswered(): readonly string[];
+  isSuperseded(peer: PeerIdentity): boolean;
+  /** A peer is up, and may report its address. */
+  onAsked(from: PeerIdentity, request: ProbeRequest): void;
+  onResponse(id: string, report: ProbeReport | null, probe: SentProbe): void;
 }
 
+/** Every release ignores this address. */
+const nowhere: Place = Object.freeze({ address: '', port: 0 });
 const unknown: Probe = Object.freeze({ report: null, hasResponded: false, loss: null });
 /** A peer of the same cluster is polled again after this many minimum election timeouts. */
 const refreshEvery = 10;
@@ -38,9 +69,9 @@ export class Probes {
   private readonly askedAt = new Map<string, number>();
 
   constructor(private readonly parts: ProbesParts) {
-    parts.peerRpc.on('identify', (from, address: Place): PeerReport => {
-      const { replica, held, dialled, onAsked } = parts;
-      onAsked(from, address);
+    parts.peerRpc.on('identify', (from, request: ProbeRequest): ProbeReport => {
+      const { replica, held, dialled, leaderAt, unanswered, isSuperseded, onAsked } = parts;
+      onAsked(from, request);
       const { leader, options } = replica;
       return {
         origin: originOf(replica),
@@ -48,6 +79,9 @@ export class Probes {
         leader,
         held: held(),
         dials: dialled(from.id),
+        leaderAt: leaderAt(),
+        unanswered: unanswered(),
+        ...(isSuperseded(from) && { isSuperseded: true }),
       };
     });
   }
@@ -62,13 +96,13 @@ export class Probes {
 
   /** Sends an `identify` request to each peer for which one is due. Called about once per heartbeat interval. */
   poll(now: number): void {
-    const { replica, options, peers, held } = this.parts;
+    const { replica, options, peers, held, awaitsAnswer } = this.parts;
     const ids = peers();
-    for (const id of this.askedAt.keys()) if (!ids.includes(id)) this.forget(id);
+    for (const id of [...this.askedAt.keys(), ...this.probes.keys()]) if (!ids.includes(id)) this.forget(id);
     const isStarting = !replica.hasCluster || held() !== null;
     for (const id of ids) {
       const { hasResponded, report } = this.of(id);
-      const isSettled = hasResponded && (report === null || report.origin === originOf(replica));
+      const isSettled = hasResponded && !awaitsAnswer(id) && (report === null || report.origin === originOf(replica));
       const everyMs = isStarting ? 0 : (isSettled ? refreshEvery : 1) * options.electionTimeoutMinMs;
       if (now - (this.askedAt.get(id) ?? Number.NEGATIVE_INFINITY) >= everyMs) this.ask(id);
     }
@@ -76,14 +110,25 @@ export class Probes {
 
   /** Polls the peer now. `then` runs when the response has arrived. */
   ask(id: string, then?: () => void): void {
-    const { peerRpc, clock, address, onResponse } = this.parts;
-    const answered = (report: PeerReport | null): void => {
+    this.askedAt.set(id, this.parts.clock.now());
+    this.send(id, this.parts.address(id) ?? nowhere, then);
+  }
+
+  /** An extra poll. It states no address, so it does not change where the peer dials this node. */
+  ping(id: string): void {
+    this.send(id, nowhere);
+  }
+
+  private send(id: string, { address, port }: Place, then?: () => void): void {
+    const { peerRpc, clock, dialled, waitedMs, onResponse } = this.parts;
+    const probe: SentProbe = { place: dialled(id), sentAt: clock.now() };
+    const request: ProbeRequest = { address, port, waitedMs: waitedMs(id) };
+    const answered = (report: ProbeReport | null): void => {
       this.probes.set(id, { report, hasResponded: true, loss: null });
-      onResponse(id, report);
+      onResponse(id, report, probe);
       then?.();
     };
-    this.askedAt.set(id, clock.now());
-    peerRpc.ask(id, 'identify', address(), answered, () => answered(null));
+    peerRpc.ask(id, 'identify', request, answered, () => answered(null));
   }
 
   private forget(id: string): void {

@@ -46,8 +46,10 @@ import { Proposals } from '../writes/proposals.js';
 import { VersionGate } from '../writes/version-gate.js';
 import { EffectHandler } from './effects.js';
 import type { Loaded } from './load.js';
+import { nodeTransport } from './node-transport.js';
 import type { Loop, Owner, Parts, RequestParts, StateParts } from './parts.js';
 import { ReplicaEvents } from './replica-events.js';
+import { reportLoss } from './router.js';
 
 /** For callbacks into components that are created later. It must not be called before `assemble` has returned. */
 type Later<C, R, Q, A> = () => Parts<C, R, Q, A>;
@@ -65,8 +67,10 @@ export function assemble<C, R, Q, A>(owner: Owner<C, R, Q, A>, loaded: Loaded<C,
 function createContext<C, R, Q, A>(
   { options, emitter, onFailed }: Owner<C, R, Q, A>,
   { identity, state, recovered, promisedStickinessMs, replayGuard }: Loaded<C, R>,
+  later: Later<C, R, Q, A>,
 ): Pick<Loop<C, R, Q, A>, keyof NodeContext> {
-  const { nodeId, logger, observers, storage, transport } = options;
+  const { nodeId, logger, observers, storage } = options;
+  const transport = nodeTransport(options.transport, (to, message) => later().bootstrapper.contact.send(to, message));
   const clock = new ScopedClock(options.clock);
   const time = { now: clock.now(), wall: clock.wallNow() };
   const consensus = consensusOptions(options, identity, promisedStickinessMs);
@@ -87,7 +91,7 @@ function createLoop<C, R, Q, A>(
   loaded: Loaded<C, R>,
   later: Later<C, R, Q, A>,
 ): Loop<C, R, Q, A> {
-  const context = createContext(owner, loaded);
+  const context = createContext(owner, loaded, later);
   const { options, clock, observers, transport, replica } = context;
   const { durable, store, runner, replayGuard } = loaded;
   const instrumentation = new Instrumentation(context);
@@ -310,6 +314,11 @@ function withCluster<C, R, Q, A>(
     held,
     onRestoredPeer: (id) => leaderService.autopilot.expedite(id),
     isReached: (id) => nodeMonitor.peers.isReached(id),
+    lostSince: (id) => nodeMonitor.peers.lossOf(id)?.since ?? null,
+    carrier: options.transport,
+    isSuperseded: (peer) => below.peerGate.knownBoots.isSuperseded(peer),
+    onLost: (id, reason) => reportLoss(later(), id, reason),
+    onFound: (id) => nodeMonitor.peers.reachable(id),
     onRemoved: () => {
       const message = `node ${identity.nodeId} was removed from the cluster; to use it again, move its data directory aside, run addNode('${identity.nodeId}') on a member, and start it`;
       below.onFailure(new RaftError('RAFT_NODE_REMOVED', message));

@@ -13,21 +13,29 @@ export function routes<C, R, Q, A>(
     onReachable: (peer) => {
       logger.debug({ peer }, 'reachable');
       parts.nodeMonitor.peers.reachable(peer);
+      parts.bootstrapper.contact.reachable(peer);
     },
     onUnreachable: (peer, reason) => {
-      logger.debug({ peer, reason }, 'unreachable');
-      parts.nodeMonitor.peers.unreachable(peer, reason);
-      parts.bootstrapper.unreachable(peer, reason);
-      parts.proposals.unreachable(peer);
-      parts.leaderService.calls.unreachable(peer);
-      parts.driver.input(() => parts.replica.unreachable(peer, parts.driver.time()));
+      parts.bootstrapper.contact.disconnected(peer);
+      reportLoss(parts, peer, reason);
     },
     onPeerDown: (peer) => parts.driver.input(() => parts.replica.peerDown(peer, parts.driver.time())),
   };
 }
 
+/** Tells the features that messages to the peer were lost, by the transport or while they were held back. */
+export function reportLoss<C, R, Q, A>(parts: Parts<C, R, Q, A>, peer: string, reason: string): void {
+  parts.logger.debug({ peer, reason }, 'unreachable');
+  parts.nodeMonitor.peers.unreachable(peer, reason);
+  parts.bootstrapper.unreachable(peer, reason);
+  parts.proposals.unreachable(peer);
+  parts.leaderService.calls.unreachable(peer);
+  parts.driver.input(() => parts.replica.unreachable(peer, parts.driver.time()));
+}
+
 function receive<C, R, Q, A>(parts: Parts<C, R, Q, A>, from: Sender, message: Message): void {
   parts.instrumentation.received(from.id, message);
+  parts.bootstrapper.contact.heard(from, message);
   switch (message.type) {
     case 'proposeRequest':
       return parts.forwarded.receive(from, message);

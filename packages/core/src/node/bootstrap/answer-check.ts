@@ -1,0 +1,45 @@
+import { memberOf } from '../../log/configuration.js';
+import type { NodeContext } from '../context/context.js';
+import type { ProbeReport, Probes } from '../identity/probes.js';
+import type { Place } from '../loop/peer-payloads.js';
+import type { ListedAddresses } from './listed-addresses.js';
+
+export interface AnswerCheckParts extends Pick<NodeContext, 'replica'> {
+  readonly probes: Pick<Probes, 'of'>;
+  readonly listed: Pick<ListedAddresses, 'contradict'>;
+}
+
+/**
+ * Decides whether the answer to a probe shows that the peer belongs with this process. It does if the peer has an address
+ * for this id. Otherwise the peer answers any process, at the address of its handshake: it may be a member that lags, or
+ * the original of a test system that has added this node.
+ */
+export class AnswerCheck {
+  readonly #parts: AnswerCheckParts;
+
+  constructor(parts: AnswerCheckParts) {
+    this.#parts = parts;
+  }
+
+  counts(id: string, place: Place, report: ProbeReport | null): boolean {
+    const { replica, listed } = this.#parts;
+    if (report === null || report.dials !== null || report.leader === replica.id) return true;
+    if (report.origin === '') {
+      // A new member has no cluster yet.
+      const expected = memberOf(replica.configuration, id)?.incarnation ?? '';
+      if (expected === '' || expected === report.incarnation) return true;
+      // It is about to replace the member, and would later record the boot of a copy that still asks for admission.
+      if (!replica.admitted) return false;
+    }
+    return !listed.contradict(id, place) && this.doubtersOf(id).length === 0;
+  }
+
+  /** The members that dial this node, and get no answer from the peer. */
+  doubtersOf(id: string): string[] {
+    const { replica, probes } = this.#parts;
+    return replica.others().filter((other) => {
+      const { report } = probes.of(other);
+      return report !== null && report.dials !== null && report.unanswered?.includes(id) === true;
+    });
+  }
+}

@@ -1,0 +1,81 @@
+import type { PeerAddress } from '../../contracts/transport.js';
+import { memberOf } from '../../log/configuration.js';
+import type { NodeContext } from '../context/context.js';
+import type { Probes } from '../identity/probes.js';
+import type { Place } from '../loop/peer-payloads.js';
+import { type DiscoveredPeers, isSamePlace } from './discovered-peers.js';
+
+export interface ListedAddressesParts extends Pick<NodeContext, 'options' | 'replica'> {
+  readonly discoveredPeers: Pick<DiscoveredPeers, 'find' | 'hasResponded' | 'failure'> | null;
+  readonly probes: Pick<Probes, 'of'>;
+}
+
+/**
+ * Compares a member's address with `peers` and the registry. A copy of a member's data has the original's stored
+ * addresses, so where these disagree, the original cluster may be running.
+ */
+export class ListedAddresses {
+  readonly #parts: ListedAddressesParts;
+
+  constructor(parts: ListedAddressesParts) {
+    this.#parts = parts;
+  }
+
+  /** Whether `peers` or the registry speak against the member being at `place`. */
+  contradict(id: string, place: Place): boolean {
+    const { discoveredPeers } = this.#parts;
+    const listed = this.#placesOf(id);
+    if (listed.length > 0) return !listed.some((one) => isSamePlace(one, place));
+    // A registry lists all nodes. One that is down says nothing, and must not keep a member from being found.
+    return discoveredPeers !== null && (discoveredPeers.hasResponded || discoveredPeers.failure === null);
+  }
+
+  /**
+   * Whether the process at `place` may be told this node's address. An original that knew a copy's address would turn to
+   * it while its own member is down.
+   */
+  mayTell(id: string, place: Place): boolean {
+    if (this.#isLeaderAt(id, place)) return true;
+    return !this.contradict(id, place) && !this.#isLeftOut(id);
+  }
+
+  /** What `peers` or the registry have wrong, if this node has moved and the member is at `place`; otherwise null. */
+  problemWith(id: string, place: Place): string | null {
+    if (this.mayTell(id, place)) return null;
+    const source =
+      this.#configured(id) === undefined && this.#parts.discoveredPeers !== null ? 'the registry' : 'peers';
+    const listed = this.#placesOf(id)[0];
+    return listed === undefined
+      ? `${source} does not list ${id}`
+      : `${source} lists ${id} at ${listed.address}:${listed.port}`;
+  }
+
+  /** Whether `peers` names other members, but not this one, as in a test system that was made from only some of them. */
+  #isLeftOut(id: string): boolean {
+    const { options, replica, discoveredPeers } = this.#parts;
+    if (discoveredPeers !== null || this.#configured(id) !== undefined) return false;
+    return options.peers.some((peer) => peer.id !== replica.id && memberOf(replica.configuration, peer.id));
+  }
+
+  /**
+   * Whether a member that dials this node follows a leader at `place`. The leader must learn of a move, even if `peers`
+   * is wrong about it. Older releases name only the leader, which is enough if nothing contradicts the address.
+   */
+  #isLeaderAt(id: string, place: Place): boolean {
+    const { replica, probes } = this.#parts;
+    return replica.others().some((other) => {
+      const { report } = probes.of(other);
+      if (report === null || report.leader !== id || report.dials === null) return false;
+      if (report.leaderAt === undefined) return !this.contradict(id, place);
+      return report.leaderAt !== null && isSamePlace(report.leaderAt, place);
+    });
+  }
+
+  #placesOf(id: string): Place[] {
+    return [this.#configured(id), this.#parts.discoveredPeers?.find(id)].filter((place) => place !== undefined);
+  }
+
+  #configured(id: string): PeerAddress | undefined {
+    return this.#parts.options.peers.find((peer) => peer.id === id);
+  }
+}

@@ -1,0 +1,168 @@
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
+import type { Message } from '../../contracts/messages.js';
+import type { Sender, Transport } from '../../contracts/transport.js';
+import type { Admission } from '../identity/admission-client.js';
+import { type ProbeReport, type ProbeRequest, Probes, type SentProbe } from '../identity/probes.js';
+import type { PeerReport, Place } from '../loop/peer-payloads.js';
+import type { ContextWith } from '../shared/shared-parts.js';
+import type { AddressBook } from './address-book.js';
+import { AnswerCheck } from './answer-check.js';
+import { supersededAdvice, unansweredAdvice } from './copy-problems.js';
+import { DialBack } from './dial-back.js';
+import { ListedAddresses, type ListedAddressesParts } from './listed-addresses.js';
+import { SharedIds } from './shared-ids.js';
+import { SilentMembers } from './silent-members.js';
+
+export interface PeerContactParts extends ContextWith<'peerRpc'>, Pick<ListedAddressesParts, 'discoveredPeers'> {
+  /** The transport itself, which holds nothing back. */
+  readonly carrier: Pick<Transport, 'send'>;
+  readonly members: AddressBook;
+  readonly admission: Pick<Admission, 'answeredProbe'>;
+  ownAddress(): Place;
+  held(): PeerReport['held'];
+  /** Whether this node ignores the peer's boot, because it knows a later one. */
+  isSuperseded(peer: PeerIdentity): boolean;
+  onReport(id: string, report: PeerReport | null): void;
+  /** Like the transport's `onUnreachable` and `onReachable`, for messages that were held back. */
+  onLost(id: string, reason: string): void;
+  onFound(id: string): void;
+}
+
+/** Wires the probes, which show whether the members dial this process or another one with its id. */
+export class PeerContact {
+  readonly probes: Probes;
+  readonly #dialBack: DialBack;
+  readonly #silent: SilentMembers;
+  readonly #sharedIds: SharedIds;
+  readonly #listed: ListedAddresses;
+  readonly #check: AnswerCheck;
+  readonly #parts: PeerContactParts;
+  #hasLoggedSuperseded = false;
+
+  constructor(parts: PeerContactParts) {
+    const { members, logger, replica } = parts;
+    this.#parts = parts;
+    this.probes = new Probes({
+      ...parts,
+      peers: () => members.peers,
+      dialled: (id) => members.dialled(id),
+      awaitsAnswer: (id) => members.awaitsAnswer(id),
+      address: (id) => this.#addressFor(id),
+      waitedMs: (id) => this.#silent.waitedMs(id),
+      leaderAt: () => this.#leaderAt,
+      unanswered: () => replica.others().filter((id) => members.awaitsAnswer(id) && !this.probes.of(id).hasResponded),
+      onAsked: (from, request) => this.#asked(from, request),
+      onResponse: (id, report, probe) => this.#answered(id, report, probe),
+    });
+    this.#listed = new ListedAddresses({ ...parts, probes: this.probes });
+    this.#check = new AnswerCheck({ replica, probes: this.probes, listed: this.#listed });
+    this.#sharedIds = new SharedIds(parts);
+    this.#silent = new SilentMembers({ ...parts, onSilent: () => logger.warn({}, `${replica.id} ${this.unanswered}`) });
+    this.#dialBack = new DialBack({
+      ...parts,
+      isSilent: (id) => this.#silent.has(id),
+      probe: (id) => this.probes.ping(id),
+      onLost: (id) => parts.onLost(id, this.#lossReason(id)),
+    });
+  }
+
+  /** Which members accept connections but do not answer, with the next step; null if there are none. */
+  get unanswered(): string | null {
+    const silent = this.#silent.all;
+    if (silent.length === 0) return null;
+    const problems = silent.flatMap(({ id, place }) => this.#listed.problemWith(id, place) ?? []);
+    return unansweredAdvice(this.#parts.replica.id, silent, problems);
+  }
+
+  /** Which members ignore this node for a later boot, with the next step; null if there are none. */
+  get superseded(): string | null {
+    const { replica } = this.#parts;
+    const ids = replica.others().filter((id) => this.probes.of(id).report?.isSuperseded === true);
+    // Before its admission, such a node is about to be rejected.
+    return ids.length === 0 || !replica.admitted ? null : supersededAdvice(replica.id, ids);
+  }
+
+  send(to: string, message: Message): void {
+    this.#dialBack.send(to, message);
+  }
+
+  /** Called for every message. */
+  heard(from: Sender, message: Message): void {
+    this.#sharedIds.heard(from);
+    this.#dialBack.heard(from.id, message);
+  }
+
+  reachable(id: string): void {
+    this.#silent.reachable(id);
+  }
+
+  /** The transport has lost its connection. */
+  disconnected(id: string): void {
+    this.#silent.unreachable(id);
+    this.#dialBack.unreachable(id);
+  }
+
+  poll(now: number): void {
+    this.#silent.poll();
+    this.#sharedIds.poll();
+    this.#dialBack.poll(now);
+    this.probes.poll(now);
+  }
+
+  get #leaderAt(): Place | null {
+    const { replica, members } = this.#parts;
+    const { leader } = replica;
+    return leader !== null && members.hasAnswered(leader) ? members.dialled(leader) : null;
+  }
+
+  #addressFor(id: string): Place | null {
+    const place = this.#parts.members.dialled(id);
+    return place === null || this.#listed.mayTell(id, place) ? this.#parts.ownAddress() : null;
+  }
+
+  #asked(from: PeerIdentity, { address, port, waitedMs }: ProbeRequest): void {
+    const { members } = this.#parts;
+    this.#sharedIds.stated(from, { address, port });
+    const ranBeside = waitedMs !== undefined && this.#sharedIds.ranBesideOther(from, waitedMs);
+    members.addressReported(from, { address, port }, ranBeside);
+    // The requester gets no answers. If the dialled process gives one now, there are two.
+    if (waitedMs !== undefined && !ranBeside && members.hasAnswered(from.id)) this.probes.ping(from.id);
+  }
+
+  #answered(id: string, report: ProbeReport | null, { place, sentAt }: SentProbe): void {
+    const { members, admission, clock, onReport } = this.#parts;
+    this.#silent.answered(id);
+    if (place !== null && this.#check.counts(id, place, report)) {
+      if (members.awaitsAnswer(id)) admission.answeredProbe(id, clock.now() - sentAt);
+      members.answeredAt(id, place);
+      this.#dialBack.answered(id);
+    } else {
+      // Their reports may be out of date.
+      for (const other of this.#check.doubtersOf(id)) if (members.hasAnswered(other)) this.probes.ping(other);
+    }
+    for (const other of report?.unanswered ?? []) this.#checkAgain(other);
+    if (report?.isSuperseded === true) this.#logSuperseded();
+    onReport(id, report);
+  }
+
+  /** The member's answer may have come before the report that speaks against it. */
+  #checkAgain(id: string): void {
+    const { members } = this.#parts;
+    const place = members.dialled(id);
+    if (place !== null && !this.#check.counts(id, place, this.probes.of(id).report)) members.forgetAnswer(id);
+  }
+
+  #lossReason(id: string): string {
+    const place = this.#parts.members.dialled(id);
+    const problem = place === null ? null : this.#listed.problemWith(id, place);
+    const reason = 'it has not confirmed that it dials this process';
+    return problem === null ? reason : `${reason}, and ${problem}`;
+  }
+
+  #logSuperseded(): void {
+    const { superseded } = this;
+    if (superseded === null || this.#hasLoggedSuperseded) return;
+    this.#hasLoggedSuperseded = true;
+    this.#parts.logger.error({}, `${this.#parts.replica.id} ${superseded}`);
+  }
+}

@@ -1,0 +1,103 @@
+import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
+import type { Sender } from '../../contracts/transport.js';
+import { isAddress } from '../../log/member-checks.js';
+import { copyPage } from '../../util/advice.js';
+import type { NodeContext } from '../context/context.js';
+import type { Place } from '../loop/peer-payloads.js';
+import type { AddressBook } from './address-book.js';
+import { isSamePlace } from './discovered-peers.js';
+
+/** The last messages of a process that has ended may arrive this much later than the first of its successor. */
+const lateMs = 2_000;
+/** A process that has been quiet for longer than a member's regular probes has ended. */
+const recentMs = 15_000;
+const logEveryMs = 60_000;
+const maxProcesses = 4;
+
+interface Process {
+  /** The boot id. */
+  readonly life: string;
+  readonly since: number;
+  heardAt: number;
+  /** The address that it has stated, if that was not the dialled one. */
+  elsewhere: Place | null;
+}
+
+export interface SharedIdsParts extends Pick<NodeContext, 'clock' | 'logger'> {
+  readonly members: Pick<AddressBook, 'dialled'>;
+}
+
+/** Tracks the processes that use each peer's id, and logs when one is still heard well after a later one was heard first. */
+export class SharedIds {
+  /** The processes of each peer, in the order in which they were first heard. */
+  readonly #processes = new Map<string, Process[]>();
+  readonly #loggedAt = new Map<string, number>();
+  readonly #startedAt: number;
+  readonly #parts: SharedIdsParts;
+
+  constructor(parts: SharedIdsParts) {
+    this.#startedAt = parts.clock.now();
+    this.#parts = parts;
+  }
+
+  /** Called for every message. */
+  heard({ id, incarnation: life }: Sender): void {
+    const { clock, members } = this.#parts;
+    const now = clock.now();
+    const processes = this.#processes.get(id) ?? [];
+    const process = processes.findLast((one) => one.life === life);
+    if (process !== undefined) {
+      process.heardAt = now;
+      if (process !== processes.at(-1)) this.#logOverlap(id, process, processes);
+    } else if (members.dialled(id) !== null) {
+      this.#processes.set(id, [...processes, { life, since: now, heardAt: now, elsewhere: null }].slice(-maxProcesses));
+    }
+  }
+
+  /**
+   * Whether another process with its id was heard while this one was waiting for an answer. What happened before this node
+   * started is unknown, so that counts too.
+   */
+  ranBesideOther({ id, life }: PeerIdentity, waitedMs: number): boolean {
+    const since = this.#parts.clock.now() - waitedMs;
+    const processes = this.#processes.get(id) ?? [];
+    return since < this.#startedAt || processes.some((other) => other.life !== life && other.heardAt > since);
+  }
+
+  stated({ id, life }: PeerIdentity, place: Place): void {
+    const process = this.#processes.get(id)?.find((one) => one.life === life);
+    const dialled = this.#parts.members.dialled(id);
+    if (process === undefined || dialled === null || !isAddress(place.address)) return;
+    if (!isSamePlace(place, dialled)) process.elsewhere = place;
+  }
+
+  /** Forgets the former peers. */
+  poll(): void {
+    for (const id of this.#processes.keys()) {
+      if (this.#parts.members.dialled(id) !== null) continue;
+      this.#processes.delete(id);
+      this.#loggedAt.delete(id);
+    }
+  }
+
+  #logOverlap(id: string, earlier: Process, processes: readonly Process[]): void {
+    const { logger, members } = this.#parts;
+    const now = earlier.heardAt;
+    if (now - (this.#loggedAt.get(id) ?? Number.NEGATIVE_INFINITY) < logEveryMs) return;
+    const later = processes
+      .slice(processes.indexOf(earlier) + 1)
+      .find(({ since, heardAt }) => now - since >= lateMs && now - heardAt < recentMs);
+    const dialled = members.dialled(id);
+    if (later === undefined || dialled === null) return;
+    this.#loggedAt.set(id, now);
+    const other = [later.elsewhere, earlier.elsewhere].find((place) => place && !isSamePlace(place, dialled));
+    logger.warn(
+      { peer: id, address: textOf(dialled), ...(other && { otherAddress: textOf(other) }) },
+      `two processes use the id of one member: stop the one that runs on a copy of its data, and keep all data (see ${copyPage})`,
+    );
+  }
+}
+
+function textOf({ address, port }: Place): string {
+  return `${address}:${port}`;
+}

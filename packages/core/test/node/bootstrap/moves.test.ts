@@ -1,0 +1,120 @@
+import { expect, it } from 'vitest';
+import { MemoryRegistry } from '../../../src/index.js';
+import { after } from '../support/clock.js';
+import { at, peersAt, Sites } from '../support/sites.js';
+
+const variant = { tags: ['variant'] };
+const peersWith = (moved: string) => [...'abc'].map((id) => at(moved.includes(id) ? 'new' : 'live', id));
+
+it.each(['b', 'ab', 'abc'])('%s move, and all restart with corrected peers', async (moved) => {
+  await using sites = await Sites.form();
+  await sites.stop(...Object.values(sites.members));
+  for (const id of 'abc') await sites.restart(id, { peers: peersWith(moved) }, moved.includes(id) ? 'new' : 'live');
+  await sites.expectUnharmed();
+});
+
+it.each([
+  ['corrected peers', peersWith('b')],
+  ['no peers', []],
+  ['only itself in peers', [at('new', 'b')]],
+  ['peers that leave out the leader', [at('new', 'b'), at('live', 'c')]],
+  ['a wrong address for the leader in peers', peersWith('ab')],
+])('a member moves with %s, and the others are not restarted', async (_, peers) => {
+  await using sites = await Sites.form();
+  await sites.restart('b', { peers }, 'new');
+  await sites.expectUnharmed();
+});
+
+it('a moved member whose peers are all wrong names the entries', async () => {
+  await using sites = await Sites.form();
+  const { node } = await sites.restart('b', { peers: peersAt('new') }, 'new');
+  await after(5_000);
+  expect(node.why()).toContain('where peers lists a at a.new:7000 and peers lists c at c.new:7000');
+});
+
+it.each(['b', 'abc'])('%s return at new addresses in the registry', async (moved) => {
+  await using sites = await Sites.form('abc', { registry: new MemoryRegistry(), bootstrapExpect: 3 });
+  await Promise.all([...moved].map((id) => sites.restart(id, {}, 'new')));
+  await sites.expectUnharmed();
+});
+
+it('all restart behind NAT, over links of 200 ms', async () => {
+  await using sites = await Sites.form();
+  sites.network.delayMs = () => 100;
+  await Promise.all([...'abc'].map((id) => sites.restart(id, { advertised: `${id}.private` })));
+  await sites.expectUnharmed();
+});
+
+it('all are moved by updateNode, and restart with the old peers', variant, async () => {
+  await using sites = await Sites.form();
+  for (const [id, other] of ['ba', 'ca', 'ab']) {
+    await sites.stop(sites.members[id]!);
+    await sites.untilAllWrite([sites.members[other]!]);
+    await sites.members[other]!.node.updateNode(id, `${id}.new`);
+    await sites.restart(id, {}, 'new');
+    await sites.untilAllWrite();
+  }
+  await Promise.all([...'abc'].map((id) => sites.restart(id)));
+  await sites.expectUnharmed();
+});
+
+it('a member is replaced at a new address, and peers are not corrected', async () => {
+  await using sites = await Sites.form();
+  await sites.stop(sites.members.b!);
+  const replaced = sites.members.a!.node.replaceNode('b', 'b.new');
+  await after(1_000);
+  await sites.start('new', 'b', { peers: [] });
+  await replaced;
+  await sites.expectUnharmed();
+});
+
+it('a member that has missed the addition of its leader catches up', async () => {
+  await using sites = await Sites.form();
+  await sites.stop(sites.members.c!);
+  const d = await sites.start('live', 'd', { peers: peersAt('live', 'ad') });
+  await sites.members.a!.node.addNode('d', 'd.live', 7000);
+  await d.node.transferLeadership('d');
+  await sites.restart('c');
+  await sites.expectUnharmed();
+  expect(d.node.isLeader).toBe(true);
+});
+
+it('the volume of a member that is cut off moves, and its old process takes no part when it returns', async () => {
+  await using sites = await Sites.form();
+  const old = sites.members.b!;
+  sites.network.isCut = (from, to) => [from, to].includes('b.live');
+  await sites.untilAllWrite([await sites.copy('b', { peers: peersWith('b') }, 'new')]);
+  sites.network.isCut = () => false;
+  await expect(old.node.read(null, { timeoutMs: 5_000 })).rejects.toThrow();
+  await sites.expectUnharmed();
+});
+
+/** The replacement of b starts while b still runs. Then b stops. */
+async function overlap(sites: Sites) {
+  const old = sites.members.b!;
+  const replacement = await sites.copy('b', { peers: peersWith('b') }, 'new');
+  await after(3_000);
+  await sites.stop(old);
+  return replacement;
+}
+
+it('a replacement that has run beside its member waits for a minute', async () => {
+  await using sites = await Sites.form();
+  const replacement = await overlap(sites);
+  expect(await sites.untilAllWrite([replacement], 70_000)).toBeGreaterThan(60_000);
+  await sites.expectUnharmed();
+});
+
+it('updateNode ends that wait', async () => {
+  await using sites = await Sites.form();
+  await overlap(sites);
+  await sites.members.a!.node.updateNode('b', 'b.new');
+  await sites.expectUnharmed();
+});
+
+it('a restart of the replacement ends that wait', async () => {
+  await using sites = await Sites.form();
+  await overlap(sites);
+  await sites.restart('b');
+  await sites.expectUnharmed();
+});

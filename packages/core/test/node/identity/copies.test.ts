@@ -1,0 +1,221 @@
+import { describe, expect, it } from 'vitest';
+import { MemoryRegistry } from '../../../src/index.js';
+import { after, until } from '../support/clock.js';
+import { copyOf } from '../support/copy.js';
+import { at, type Host, peersAt, type Settings, Sites } from '../support/sites.js';
+
+const variant = { tags: ['variant'] };
+const linesWith = ({ lines }: Host, text: string) => lines.filter(({ message }) => message.includes(text));
+
+/** Stops and starts one member after the other, with hardly a pause between them. */
+async function deploy(sites: Sites, copies: readonly Host[]): Promise<void> {
+  for (const id of 'cba') {
+    await sites.stop(sites.members[id]!);
+    await Promise.all([after(5_000), ...copies.map((copy) => sites.write(copy, 5_000))]);
+    await sites.untilAllWrite([await sites.restart(id)]);
+  }
+}
+
+const settingsOfCopies: Record<string, (id: string, ids: string) => Settings> = {
+  'the same configuration': (id) => ({ peers: peersAt('live'), advertised: at('live', id).address }),
+  "the original's peers, but its own address": (id) => ({
+    peers: [...peersAt('live', 'abc'.replace(id, '')), at('copy', id)],
+  }),
+  'its own peers': () => ({ peers: peersAt('copy') }),
+  'only the copies in peers': (_, ids) => ({ peers: peersAt('copy', ids) }),
+  'no peers': () => ({ peers: [] }),
+};
+
+describe('the original is not harmed, also while it is deployed', () => {
+  for (const [name, settingsOf] of Object.entries(settingsOfCopies)) {
+    for (const ids of ['a', 'ab', 'abc']) {
+      it(`by copies of ${ids} with ${name}`, ids === 'ab' ? {} : variant, async () => {
+        await using sites = await Sites.form();
+        const copies = await Promise.all([...ids].map((id) => sites.copy(id, settingsOf(id, ids))));
+        await after(4_000);
+        await deploy(sites, copies);
+        await sites.stop(...copies);
+        await sites.expectUnharmed();
+      });
+    }
+  }
+
+  it('by copies with their own registry', async () => {
+    await using sites = await Sites.form('abc', { registry: new MemoryRegistry(), bootstrapExpect: 3 });
+    const registry = new MemoryRegistry();
+    const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { registry, bootstrapExpect: 3 })));
+    await sites.untilAllWrite(copies);
+    await deploy(sites, copies);
+    await sites.expectUnharmed();
+  });
+});
+
+it('a copy sends the original nothing but probes', async () => {
+  await using sites = await Sites.form();
+  const sent = new Set<string>();
+  sites.network.onSend = (from, to, message) => {
+    if (from.endsWith('copy') && to.endsWith('live')) sent.add('method' in message ? message.method : message.type);
+  };
+  const peers = [...peersAt('copy', 'ab'), at('live', 'c')];
+  const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers })));
+  await sites.untilAllWrite(copies);
+  await copies[0]!.node.removeNode('c');
+  await after(4_000);
+  expect([...sent]).toEqual(['identify']);
+});
+
+it('a copy that runs for a moment does not leave its original ignored', async () => {
+  await using sites = await Sites.form();
+  const copy = await sites.copy('b', { peers: peersAt('copy') });
+  await after(200);
+  await sites.stop(copy);
+  await sites.expectUnharmed();
+});
+
+it('a copy does not take over while the whole original restarts', async () => {
+  await using sites = await Sites.form();
+  await sites.copy('a', { peers: [] });
+  await after(2_000);
+  await sites.stop(...Object.values(sites.members));
+  await Promise.all([sites.restart('b'), sites.restart('c')]);
+  await after(10_000);
+  await sites.restart('a');
+  await sites.expectUnharmed();
+});
+
+it.each([
+  ['its own peers', peersAt('copy')],
+  ['only the copies in peers', peersAt('copy', 'ab')],
+])('copies with %s do not take over from originals that are down for minutes', variant, async (_, peers) => {
+  await using sites = await Sites.form();
+  await sites.stop(sites.members.b!);
+  await sites.members.b!.storage.open();
+  const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers })));
+  await sites.members.b!.storage.close();
+  await sites.untilAllWrite(copies);
+  await after(90_000);
+  await sites.restart('b');
+  await sites.expectUnharmed();
+});
+
+it.each([
+  ['its own peers', peersAt('copy', 'abcd')],
+  ['no peers', []],
+])('the original does not follow a member that copies have added, with %s', async (_, peers) => {
+  await using sites = await Sites.form();
+  const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers: peersAt('copy') })));
+  await sites.untilAllWrite(copies);
+  await after(12_000);
+  const d = await sites.start('copy', 'd', { peers });
+  await copies[0]!.node.addNode('d', 'd.copy', 7000);
+  for (const id of 'dadbd') await d.node.transferLeadership(id).then(() => after(500));
+  await sites.untilAllWrite([d]);
+  await deploy(sites, [d]);
+  await sites.expectUnharmed();
+});
+
+it('a copy is not recorded by the empty replacement of a member', async () => {
+  await using sites = await Sites.form();
+  await sites.copy('b', { peers: [] });
+  await after(1_000);
+  await sites.stop(sites.members.c!);
+  await sites.start('live', 'c', { peers: [] });
+  const asked: string[] = [];
+  sites.network.onSend = (from, _, message) => {
+    if (from === 'b.copy' && 'method' in message) asked.push(message.method);
+  };
+  sites.network.isCut = (from, to) => from.endsWith('live') && to === 'c.live';
+  await after(4_000);
+  expect(new Set(asked)).toEqual(new Set(['identify']));
+});
+
+describe('both sides say what is happening', () => {
+  it('the copy names the members that do not answer, and advises no recovery', async () => {
+    await using sites = await Sites.form();
+    const copy = await sites.copy('b', { peers: [] });
+    await after(4_000);
+    for (let i = 0; i < 20; i++) {
+      expect(copy.node.why()).toMatch(/^b can connect to a \(a.live:7000\) and c \(c.live:7000\), but gets no answer/);
+      await after(330);
+    }
+    expect(copy.node.why()).toMatch(
+      /another process may run on these data.*If these data are a copy, stop this process/,
+    );
+    expect(copy.node.why()).not.toContain('recoverCluster');
+    expect(linesWith(copy, 'gets no answer')).toMatchObject([{ level: 'warn' }]);
+  });
+
+  it('copies with a leader of their own warn of the member that does not answer', async () => {
+    await using sites = await Sites.form();
+    const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers: peersAt('copy') })));
+    await sites.untilAllWrite(copies);
+    await after(4_000);
+    expect(copies[0]!.node.why()).toMatch(/Warning: a can connect to c \(c.live:7000\), but gets no answer/);
+  });
+
+  it('the original logs the second process with its address, once a minute', async () => {
+    await using sites = await Sites.form();
+    await sites.copy('b', { peers: [] });
+    await after(30_000);
+    expect(linesWith(sites.members.a!, 'two processes use the id')).toMatchObject([
+      { level: 'warn', fields: { peer: 'b', address: 'b.live:7000', otherAddress: 'b.copy:7000' } },
+    ]);
+  });
+
+  it('restarts, and members that are down, give no such message', async () => {
+    await using sites = await Sites.form();
+    const { a, b, c } = sites.members;
+    await sites.untilAllWrite([await sites.restart('b')]);
+    await after(3_000);
+    await sites.stop(a!, c!);
+    const alone = await sites.restart('b');
+    await after(5_000);
+    expect(alone.node.why()).toContain('bring back a (a.live:7000) or c (c.live:7000)');
+    expect([a!, b!, c!, alone].flatMap((host) => linesWith(host, 'process'))).toEqual([]);
+  });
+
+  it('a member that is ignored for a later boot says so, and is not told to give up its data', async () => {
+    await using sites = await Sites.form();
+    const original = sites.members.b!;
+    // A copy at the member's own address gets the answers.
+    const listener = sites.network.listeners.get('b.live')!;
+    const copy = await sites.start('live', 'b', { peers: peersAt('live'), storage: await copyOf(original.storage) });
+    await after(200);
+    await sites.stop(copy);
+    sites.network.listeners.set('b.live', listener);
+    await until(() => original.node.why().includes('is ignored by'), { withinMs: 15_000 });
+    expect(original.node.why()).toMatch(/another process has started as b .* keep the data of both/);
+    expect(original.node.why()).not.toContain('disk');
+    expect(linesWith(original, 'is ignored by')).toMatchObject([{ level: 'error' }]);
+
+    sites.members.b = original;
+    const { node } = await sites.restart('b');
+    await until(() => node.state === 'failed');
+    expect(node.why()).toMatch(
+      /may be the good ones: stop the copy, keep all data.*#a-copy-of-a-member-has-run instead/,
+    );
+  });
+});
+
+it.each([
+  ['is 190 ms away', { nearMs: 2, farMs: 190, isRelayed: false }],
+  ['is reached only through a member that is 90 ms away', { nearMs: 90, farMs: 100, isRelayed: true }],
+])(
+  'an old copy at its own address is stopped by the only witness, which %s',
+  async (_, { nearMs, farMs, isRelayed }) => {
+    await using sites = await Sites.form();
+    const old = await copyOf(sites.members.b!.storage);
+    // Only c learns of the later boot.
+    await sites.stop(sites.members.a!);
+    await sites.untilAllWrite([await sites.restart('b')]);
+    await sites.stop(sites.members.b!);
+    await sites.restart('a');
+    await after(200);
+    sites.network.delayMs = (from, to) => ([from, to].includes('c.live') ? farMs : nearMs) / 2;
+    sites.network.isCut = (from, to) => ![from, to].includes(isRelayed ? 'a.live' : 'b.live');
+    const { node, lines } = await sites.restart('b', { storage: old });
+    await after(2_000);
+    expect(node.why()).toContain('c has seen a newer boot');
+    expect(lines.map(({ message }) => message)).not.toContain('admitted by the other members');
+  },
+);
