@@ -13,7 +13,8 @@ export function backupAdvice(whom: string): string {
 
 const recovery =
   `first ${backupAdvice('each survivor')}, then stop the survivors and run recoverCluster() on the one with the longest log, ` +
-  'or restore the newest backup if their disks are gone (see docs/guides/operations.md#disaster-recovery)';
+  'or restore the newest backup if their disks are gone (see docs/guides/operations.md#disaster-recovery); ' +
+  'leave out a survivor that may have followed a copy of a member';
 
 /** What to do about a copy of a member's data that runs, or has run, beside its original. */
 export const copyPage = 'docs/guides/operations.md#a-copy-of-a-member-has-run';

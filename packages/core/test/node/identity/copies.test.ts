@@ -171,6 +171,7 @@ describe('both sides say what is happening', () => {
     const alone = await sites.restart('b');
     await after(5_000);
     expect(alone.node.why()).toContain('bring back a (a.live:7000) or c (c.live:7000)');
+    expect(alone.node.why()).toContain('leave out a survivor that may have followed a copy');
     expect([a!, b!, c!, alone].flatMap((host) => linesWith(host, 'process'))).toEqual([]);
   });
 
