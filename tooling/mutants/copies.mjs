@@ -41,7 +41,7 @@ export const copies = [
   {
     name: 'the wait for a probe counts as time to object',
     file: 'node/identity/admission-client.ts',
-    find: 'this.roundsForProbes = Math.max(1, this.rounds);',
+    find: 'this.roundsForProbes = Math.min(Math.max(1, this.rounds), graceRounds + 1);',
     replace: '',
     test,
   },

@@ -42,7 +42,10 @@ export class Admission {
   private readonly askedAt = new Map<string, number>();
   private readonly retryAfterMs: number;
   private rounds = 0;
-  /** The rounds up to the last answer to a probe. Requests waited in them, so they gave no time to object. */
+  /**
+   * The first rounds, up to the last answer to a probe. Requests waited in them, so they gave no time to object. Later
+   * rounds do not count, or a start over slow links would always wait for its slowest member.
+   */
   private roundsForProbes = 0;
   /** Until when the response of each member that has answered a probe is on its way. */
   private readonly expectedUntil = new Map<string, number>();
@@ -94,7 +97,7 @@ export class Admission {
    */
   answeredProbe(id: string, tookMs: number): void {
     if (this.accepted) return;
-    this.roundsForProbes = Math.max(1, this.rounds);
+    this.roundsForProbes = Math.min(Math.max(1, this.rounds), graceRounds + 1);
     this.expectedUntil.set(id, this.parts.clock.now() + tookMs + this.retryAfterMs);
   }
 
