@@ -1,7 +1,14 @@
 import type { DiscoveredNode } from '@raft/core';
 import type { Registrar, Renewal } from '@raft/core/discovery';
-import { castGrpcError, type Etcd3, EtcdLeaseInvalidError, type IKeyValue, isRecoverableError } from 'etcd3';
+import {
+  type Etcd3,
+  EtcdAuthenticationFailedError,
+  EtcdLeaseInvalidError,
+  type IKeyValue,
+  isRecoverableError,
+} from 'etcd3';
 import { Connection } from './connection.js';
+import { LeaseStream } from './lease-stream.js';
 import type { EtcdDiscoveryOptions } from './options.js';
 
 interface Place {
@@ -21,7 +28,9 @@ export class EtcdRegistrar implements Registrar {
   readonly #place: Place;
   /** One per endpoint. Requests stay with the one that responds, so that a silent one delays only one renewal. */
   readonly #connections: readonly Connection[];
-  readonly #attemptMs: number;
+  /** Likewise for `#stream` alone, because another request that fails ends its connection. */
+  readonly #streamConnections: readonly Connection[];
+  readonly #stream: LeaseStream;
   #current = 0;
   #lease = noLease;
   /** The revision of this process's key; 0 once another process has replaced it. */
@@ -31,8 +40,11 @@ export class EtcdRegistrar implements Registrar {
 
   constructor(place: Place, options: EtcdDiscoveryOptions) {
     this.#place = place;
-    this.#attemptMs = (options.timeoutMs ?? 10_000) / place.endpoints.length;
-    this.#connections = place.endpoints.map((url) => new Connection([url], { ...options, timeoutMs: this.#attemptMs }));
+    const timeoutMs = (options.timeoutMs ?? 10_000) / place.endpoints.length;
+    const connect = (): Connection[] => place.endpoints.map((url) => new Connection([url], { ...options, timeoutMs }));
+    this.#connections = connect();
+    this.#streamConnections = connect();
+    this.#stream = new LeaseStream(timeoutMs);
   }
 
   isOwn(self: DiscoveredNode, { key, value, lease }: IKeyValue): boolean {
@@ -78,6 +90,7 @@ export class EtcdRegistrar implements Registrar {
 
   /** Revokes the lease, which leaves the key alone if another process has written it since. */
   async erase(): Promise<void> {
+    this.#stream.close();
     if (this.#lease === noLease) return;
     await this.#call((client) => client.leaseClient.leaseRevoke({ ID: this.#lease })).catch((error: unknown) => {
       if (!(error instanceof EtcdLeaseInvalidError)) throw error;
@@ -86,7 +99,8 @@ export class EtcdRegistrar implements Registrar {
   }
 
   close(): void {
-    for (const connection of this.#connections) connection.close();
+    this.#stream.close();
+    for (const connection of [...this.#connections, ...this.#streamConnections]) connection.close();
   }
 
   #keyOf({ id }: DiscoveredNode): string {
@@ -105,35 +119,31 @@ export class EtcdRegistrar implements Registrar {
   /** Renews the lease, or gets a new one. */
   async #holdLease(): Promise<void> {
     if (this.#lease !== noLease) {
-      if (await this.#call((client) => keepAlive(client, this.#lease, this.#attemptMs))) return;
+      if (await this.#renewLease()) return;
       this.#hasLostLease = true;
     }
     this.#lease = (await this.#call((client) => client.leaseClient.leaseGrant({ TTL: this.#place.ttlSeconds }))).ID;
+    // The stream is opened now, while the credentials are known to work. If that fails, the next renewal opens it.
+    await this.#renewLease().catch(() => {});
   }
 
-  async #call<T>(request: (client: Etcd3) => Promise<T>): Promise<T> {
-    for (let left = this.#connections.length; ; left--) {
-      const connection = this.#connections[this.#current]!;
+  #renewLease(): Promise<boolean> {
+    return this.#call((client) => this.#stream.renew(client, this.#lease), this.#streamConnections);
+  }
+
+  async #call<T>(request: (client: Etcd3) => Promise<T>, connections = this.#connections): Promise<T> {
+    for (let left = connections.length; ; left--) {
+      const connection = connections[this.#current]!;
       try {
         return await connection.call(request);
       } catch (error) {
         // Whatever was wrong with the token or the endpoint, the next attempt has new ones.
         connection.replace(connection.client);
-        this.#current = (this.#current + 1) % this.#connections.length;
-        if (left <= 1 || !(error instanceof Error && isRecoverableError(error))) throw error;
+        const isRecoverable = error instanceof Error && isRecoverableError(error);
+        // A rejected password is rejected everywhere, and a change of endpoint would end the stream of renewals.
+        if (!(error instanceof EtcdAuthenticationFailedError)) this.#current = (this.#current + 1) % connections.length;
+        if (left <= 1 || !isRecoverable) throw error;
       }
     }
   }
-}
-
-/** Renews a lease once, and resolves with whether it exists. A stream keeps its first token, so each renewal opens one. */
-async function keepAlive(client: Etcd3, lease: string, timeoutMs: number): Promise<boolean> {
-  const stream = await client.leaseClient.leaseKeepAlive({ deadline: Date.now() + timeoutMs });
-  return new Promise<boolean>((resolve, reject) => {
-    stream.on('data', ({ TTL }) => resolve(Number(TTL) > 0));
-    stream.on('error', (error) => reject(castGrpcError(error)));
-    // `end` can precede the error of a failed call.
-    stream.on('end', () => setImmediate(() => reject(new Error('etcd did not respond to the renewal of a lease'))));
-    stream.write({ ID: lease });
-  }).finally(() => stream.end());
 }

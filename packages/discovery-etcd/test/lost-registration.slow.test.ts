@@ -90,3 +90,19 @@ it.skipIf(missing !== undefined)(
     if (standIn !== undefined) expect(standIn.rejections).toBeGreaterThan(0);
   },
 );
+
+// A current etcd rejects the old token at the next renewal, so no client can stay registered there.
+it.skipIf(missing !== undefined || etcdName === 'etcd-current')(
+  'a member stays registered in an older etcd after its password was changed',
+  { timeout: 120_000 },
+  async () => {
+    const etcd = await etcdWithJwt();
+    onTestFinished(() => etcd.stop());
+    const place = placeAt(etcd.url, root);
+    await member(place, self, { ttlMs: 6_000 });
+    await administer(etcd, (client) => client.user('root').setPassword('changed'), { auth: root });
+    await sleep(9_000);
+    const changed = { auth: { ...root, password: 'changed' } };
+    expect(await administer(etcd, (client) => client.get(place.key).json(), changed)).toMatchObject(self);
+  },
+);
