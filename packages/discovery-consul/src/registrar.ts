@@ -47,7 +47,11 @@ export class ConsulRegistrar implements Registrar {
   async renew(self: DiscoveredNode, signal: AbortSignal): Promise<Renewal> {
     const atAgent = await this.#agents.call((consul, ctx) => this.#renewAt(consul, ctx, self), signal);
     if (atAgent === 'replaced') return { state: 'replaced' };
-    const entries = await this.#service.entries(signal);
+    // The check passes while Consul's servers are down or silent. A watch sees their return, and has the listing checked.
+    const entries = await this.#entriesBeforeNextRenewal(signal).catch((error: unknown) => {
+      if (atAgent === 'lost') throw error;
+    });
+    if (entries === undefined) return { state: 'renewed' };
     if (atAgent === 'renewed' && this.isListed(self, entries)) return { state: 'renewed' };
     if (entries.some((entry) => this.#isSuccessor(self, entry))) return { state: 'replaced' };
     if (atAgent === 'renewed' && this.#unseenWrites >= maxUnseenWrites) return { state: 'renewed' };
@@ -71,6 +75,12 @@ export class ConsulRegistrar implements Registrar {
         if (statusOf(error) !== 404) throw error;
       });
     }, signal);
+  }
+
+  #entriesBeforeNextRenewal(signal: AbortSignal): Promise<readonly HealthEntry[]> {
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(), this.#service.ttlMs / 3);
+    return this.#service.entries(AbortSignal.any([signal, late.signal])).finally(() => clearTimeout(timer));
   }
 
   #idOf({ id }: DiscoveredNode): string {

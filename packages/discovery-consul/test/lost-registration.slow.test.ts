@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type Service, startService, whyNoService } from '../../../tooling/services/index.mjs';
 import { lostRegistrationTests, member, onlooker, self } from '../../../tooling/vitest/lost-registration.ts';
@@ -8,6 +9,7 @@ import { consulDiscovery } from '../src/index.js';
 
 const missing = await whyNoService('consul');
 const patience = { timeout: 60_000 };
+const asAgent = ['-server=false', '-bootstrap-expect=0'];
 
 const placeAt = ({ url }: Service, settings = {}) => {
   const serviceName = `raft-${randomUUID()}`;
@@ -53,13 +55,23 @@ describe.skipIf(missing !== undefined)('with a real Consul', () => {
     expect(await (await onlooker(place))()).toEqual([self]);
   }, 180_000);
 
+  it("a node keeps its agent's check passing while the servers hang", async () => {
+    const args = () => [...asAgent, '-node=beside', `-retry-join=127.0.0.1:${consul.ports[2]}`];
+    await using agent = await startService('consul', { args });
+    const place = placeAt(agent, { timeoutMs: 30_000 });
+    const { discovery } = await member(place, self, { ttlMs: 6_000 });
+    await expect.poll(await onlooker(place), patience).toEqual([self]);
+    process.kill(consul.process.pid, 'SIGSTOP');
+    await sleep(9_000);
+    const checks = await fetch(`${agent.url}/v1/agent/checks`).finally(() =>
+      process.kill(consul.process.pid, 'SIGCONT'),
+    );
+    expect(await checks.json()).toMatchObject({ [`service:${place.id}`]: { Status: 'passing' } });
+    await discovery.stop();
+  }, 180_000);
+
   it('an older process under another agent does not register again over a newer one', async () => {
-    const args = () => [
-      '-server=false',
-      '-bootstrap-expect=0',
-      '-node=other',
-      `-retry-join=127.0.0.1:${consul.ports[2]}`,
-    ];
+    const args = () => [...asAgent, '-node=other', `-retry-join=127.0.0.1:${consul.ports[2]}`];
     await using other = await startService('consul', { args });
     const place = placeAt(consul);
     const listed = await onlooker(place);
