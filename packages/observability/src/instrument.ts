@@ -50,14 +50,15 @@ interface CompatibleRegistry {
 
 const openMetrics = 'application/openmetrics-text';
 
-/** Exports a node's metrics to a registry of `@prometheus-io/client`, the successor of `prom-client`. */
-export function instrument<R extends CompatibleRegistry>(
+/**
+ * Exports a node's metrics to Prometheus or OpenTelemetry, and its traces to OpenTelemetry. `registry` may also be one of
+ * `@prometheus-io/client`, the successor of `prom-client`.
+ */
+export function instrument(
   node: ObservedNode,
-  options: Omit<InstrumentOptions, 'registry'> & { readonly registry: Exclude<R, Registry<RegistryContentType>> },
-): Omit<Instrumentation, 'registry'> & { readonly registry: R };
-/** Exports a node's metrics to Prometheus or OpenTelemetry, and its traces to OpenTelemetry. */
-export function instrument(node: ObservedNode, options?: InstrumentOptions): Instrumentation;
-export function instrument(node: ObservedNode, options: InstrumentOptions = {}): Instrumentation {
+  options: InstrumentOptions | (Omit<InstrumentOptions, 'registry'> & { readonly registry: CompatibleRegistry }) = {},
+): Instrumentation {
+  // The cast is safe, because only the members of `CompatibleRegistry` are used.
   const {
     registry = new Registry<RegistryContentType>(),
     meter,
@@ -65,7 +66,7 @@ export function instrument(node: ObservedNode, options: InstrumentOptions = {}):
     prefix = 'raft_',
     detailed = true,
     goNames = options.seedNames ?? false,
-  } = options;
+  } = options as InstrumentOptions;
   const common = { cluster: node.clusterId, node: node.nodeId };
   const sinks: Instruments[] = [new PrometheusInstruments(registry, prefix, common)];
   if (meter !== undefined) sinks.push(new OpenTelemetryInstruments(meter, prefix, common));

@@ -4,7 +4,8 @@ import { Registry } from 'prom-client';
 
 declare const node: ObservedNode;
 
-export const successor: Successor = instrument(node, { registry: new Successor(), prefix: 'app_' }).registry;
+instrument(node, { registry: new Successor(), prefix: 'app_' });
+export const wrapper: typeof instrument = (one, options) => instrument(one, options);
 export const usual: ReturnType<typeof instrument> = instrument(node, { registry: new Registry() });
 export const named: Instrumentation = usual;
 instrument(node, { registry: new Registry() }).registry.setContentType(Registry.OPENMETRICS_CONTENT_TYPE);
