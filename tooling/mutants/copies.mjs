@@ -27,7 +27,7 @@ export const copies = [
   {
     name: 'a restarted member takes a waiting copy for a move',
     file: 'node/bootstrap/shared-ids.ts',
-    find: 'since < this.#startedAt || ',
+    find: 'own?.wasIgnored === true || ',
     replace: '',
     test,
   },
@@ -36,6 +36,13 @@ export const copies = [
     file: 'node/bootstrap/answer-check.ts',
     find: ' && this.doubtersOf(id).length === 0',
     replace: '',
+    test,
+  },
+  {
+    name: 'a node leads a member that does not know it and has another leader',
+    file: 'node/bootstrap/dial-back.ts',
+    find: 'if (followsAnother(to) && leads(message)) this.#probe(to);',
+    replace: 'if (to === null) this.#probe(to);',
     test,
   },
   {

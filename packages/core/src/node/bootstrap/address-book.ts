@@ -47,7 +47,7 @@ export class AddressBook {
   /** Until when each peer's current address is tried. */
   private readonly triedUntil = new Map<string, number>();
   /** The address that an unreachable member reports for itself, and since when. */
-  private readonly stated = new Map<string, { readonly place: Place; readonly since: number }>();
+  private readonly stated = new Map<string, { readonly life: string; readonly place: Place; readonly since: number }>();
   /** The boot of each member whose report has last changed the dialled address. */
   private readonly followed = new Map<string, string>();
   /** The address at which each peer has last answered a probe. */
@@ -155,9 +155,11 @@ export class AddressBook {
       // Only once: the peer's own `peers` may be out of date, and would keep this node from the address that works.
       if (this.followed.get(id) !== life) this.dial(id, place);
       this.followed.set(id, life);
-    } else if (mustWait) this.stated.delete(id);
-    else if (isAddress(place.address) && isDialable(place.address) && (!isLoopback(place) || isLoopback(member))) {
-      this.stated.set(id, { place, since: this.stated.get(id)?.since ?? clock.now() });
+    } else if (mustWait) {
+      // A waiting copy must not undo the report of the member itself, which may have moved.
+      if (this.stated.get(id)?.life === life) this.stated.delete(id);
+    } else if (isAddress(place.address) && isDialable(place.address) && (!isLoopback(place) || isLoopback(member))) {
+      this.stated.set(id, { life, place, since: this.stated.get(id)?.since ?? clock.now() });
     }
   }
 

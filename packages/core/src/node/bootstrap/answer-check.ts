@@ -3,10 +3,12 @@ import type { NodeContext } from '../context/context.js';
 import type { ProbeReport, Probes } from '../identity/probes.js';
 import type { Place } from '../loop/peer-payloads.js';
 import type { ListedAddresses } from './listed-addresses.js';
+import type { UnawareMembers } from './unaware-members.js';
 
 export interface AnswerCheckParts extends Pick<NodeContext, 'replica'> {
   readonly probes: Pick<Probes, 'of'>;
-  readonly listed: Pick<ListedAddresses, 'contradict'>;
+  readonly listed: Pick<ListedAddresses, 'contradict' | 'lists'>;
+  readonly unaware: Pick<UnawareMembers, 'isAbandoned'>;
 }
 
 /**
@@ -22,7 +24,7 @@ export class AnswerCheck {
   }
 
   counts(id: string, place: Place, report: ProbeReport | null): boolean {
-    const { replica, listed } = this.#parts;
+    const { replica, listed, unaware } = this.#parts;
     if (report === null || report.dials !== null || report.leader === replica.id) return true;
     if (report.origin === '') {
       // A new member has no cluster yet.
@@ -31,7 +33,10 @@ export class AnswerCheck {
       // It is about to replace the member, and would later record the boot of a copy that still asks for admission.
       if (!replica.admitted) return false;
     }
-    return !listed.contradict(id, place) && this.doubtersOf(id).length === 0;
+    const isContradicted = listed.contradict(id, place);
+    if (isContradicted && listed.lists(id)) return false;
+    // A member may be missing from the registry, or silent to another, only because of a broken link.
+    return (!isContradicted && this.doubtersOf(id).length === 0) || unaware.isAbandoned(id);
   }
 
   /** The members that dial this node, and get no answer from the peer. */

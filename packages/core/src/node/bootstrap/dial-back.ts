@@ -12,6 +12,8 @@ export interface DialBackParts extends Pick<NodeContext, 'clock' | 'options'> {
   readonly members: Pick<AddressBook, 'awaitsAnswer' | 'hasAnswered'>;
   /** Whether the member has accepted connections for long, and has not answered. */
   isSilent(id: string): boolean;
+  /** Whether the member does not know this node, and seems to be in another cluster. */
+  followsAnother(id: string): boolean;
   probe(id: string): void;
   /** Messages to the member were dropped here. */
   onLost(id: string): void;
@@ -43,7 +45,7 @@ export class DialBack {
     const { carrier, members, clock, isSilent } = this.#parts;
     if (!members.awaitsAnswer(to)) {
       if (this.#held.size > 0) this.#release(to);
-      carrier.send(to, message);
+      this.#pass(to, message);
     } else if (isHarmless(message)) {
       carrier.send(to, message);
     } else {
@@ -82,10 +84,17 @@ export class DialBack {
       }
     }
     for (const id of this.#probedAt.keys()) {
-      if (members.awaitsAnswer(id)) continue;
+      if (members.awaitsAnswer(id) || this.#parts.followsAnother(id)) continue;
       this.#probedAt.delete(id);
       this.#lost.delete(id);
     }
+  }
+
+  /** A member that follows another leader still gets other requests, from which a removed node learns of its removal. */
+  #pass(to: string, message: Message): void {
+    const { carrier, followsAnother } = this.#parts;
+    if (followsAnother(to) && leads(message)) this.#probe(to);
+    else carrier.send(to, message);
   }
 
   #probe(id: string): void {
@@ -98,17 +107,34 @@ export class DialBack {
 
   /** The messages for a member that was removed before it answered are dropped. */
   #release(id: string): void {
-    const { carrier, members } = this.#parts;
+    const { members } = this.#parts;
     const held = this.#held.get(id);
     this.#held.delete(id);
     if (held === undefined || !members.hasAnswered(id)) return;
-    for (const message of held.messages) carrier.send(id, message);
+    for (const message of held.messages) this.#pass(id, message);
   }
 }
 
 /** A response has no effect on a process that did not ask, because request ids are random in each boot. */
 function isHarmless(message: Message): boolean {
-  return message.type === 'callResponse' || (message.type === 'callRequest' && message.method === 'identify');
+  return message.type === 'callResponse' || isProbe(message);
+}
+
+export function isProbe(message: Message): boolean {
+  return message.type === 'callRequest' && message.method === 'identify';
+}
+
+const leaderRequests: ReadonlySet<Message['type']> = new Set([
+  'voteRequest',
+  'appendRequest',
+  'heartbeatRequest',
+  'snapshotRequest',
+  'timeoutNowRequest',
+]);
+
+/** Whether the message could make its receiver follow this node. */
+function leads({ type }: Message): boolean {
+  return leaderRequests.has(type);
 }
 
 /**

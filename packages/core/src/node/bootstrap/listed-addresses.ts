@@ -6,7 +6,7 @@ import type { Place } from '../loop/peer-payloads.js';
 import { type DiscoveredPeers, isSamePlace } from './discovered-peers.js';
 
 export interface ListedAddressesParts extends Pick<NodeContext, 'options' | 'replica'> {
-  readonly discoveredPeers: Pick<DiscoveredPeers, 'find' | 'hasResponded' | 'failure'> | null;
+  readonly discoveredPeers: Pick<DiscoveredPeers, 'find' | 'hasResponded' | 'failure' | 'outage'> | null;
   readonly probes: Pick<Probes, 'of'>;
 }
 
@@ -21,13 +21,18 @@ export class ListedAddresses {
     this.#parts = parts;
   }
 
+  lists(id: string): boolean {
+    return this.#placesOf(id).length > 0;
+  }
+
   /** Whether `peers` or the registry speak against the member being at `place`. */
   contradict(id: string, place: Place): boolean {
     const { discoveredPeers } = this.#parts;
     const listed = this.#placesOf(id);
     if (listed.length > 0) return !listed.some((one) => isSamePlace(one, place));
     // A registry lists all nodes. One that is down says nothing, and must not keep a member from being found.
-    return discoveredPeers !== null && (discoveredPeers.hasResponded || discoveredPeers.failure === null);
+    if (discoveredPeers === null) return false;
+    return (discoveredPeers.hasResponded ? discoveredPeers.outage : discoveredPeers.failure) === null;
   }
 
   /**

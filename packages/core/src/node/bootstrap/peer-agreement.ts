@@ -121,7 +121,7 @@ export class PeerAgreement {
       peer,
       level: 'notice',
       message,
-      nextStep: `correct peers, or run updateNode('${peer}')`,
+      nextStep: `correct peers, or run updateNode('${peer}') if it has moved, but never for a copy of its data`,
     };
   }
 }

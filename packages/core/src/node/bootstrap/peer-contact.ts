@@ -8,10 +8,11 @@ import type { ContextWith } from '../shared/shared-parts.js';
 import type { AddressBook } from './address-book.js';
 import { AnswerCheck } from './answer-check.js';
 import { supersededAdvice, unansweredAdvice } from './copy-problems.js';
-import { DialBack } from './dial-back.js';
+import { DialBack, isProbe } from './dial-back.js';
 import { ListedAddresses, type ListedAddressesParts } from './listed-addresses.js';
 import { SharedIds } from './shared-ids.js';
 import { SilentMembers } from './silent-members.js';
+import { UnawareMembers } from './unaware-members.js';
 
 export interface PeerContactParts extends ContextWith<'peerRpc'>, Pick<ListedAddressesParts, 'discoveredPeers'> {
   /** The transport itself, which holds nothing back. */
@@ -35,6 +36,7 @@ export class PeerContact {
   readonly #silent: SilentMembers;
   readonly #sharedIds: SharedIds;
   readonly #listed: ListedAddresses;
+  readonly #unaware: UnawareMembers;
   readonly #check: AnswerCheck;
   readonly #parts: PeerContactParts;
   #hasLoggedSuperseded = false;
@@ -48,19 +50,21 @@ export class PeerContact {
       dialled: (id) => members.dialled(id),
       awaitsAnswer: (id) => members.awaitsAnswer(id),
       address: (id) => this.#addressFor(id),
-      waitedMs: (id) => this.#silent.waitedMs(id),
+      wait: (id) => this.#silent.waitFor(id),
       leaderAt: () => this.#leaderAt,
       unanswered: () => replica.others().filter((id) => members.awaitsAnswer(id) && !this.probes.of(id).hasResponded),
       onAsked: (from, request) => this.#asked(from, request),
       onResponse: (id, report, probe) => this.#answered(id, report, probe),
     });
     this.#listed = new ListedAddresses({ ...parts, probes: this.probes });
-    this.#check = new AnswerCheck({ replica, probes: this.probes, listed: this.#listed });
+    this.#unaware = new UnawareMembers(parts);
+    this.#check = new AnswerCheck({ replica, probes: this.probes, listed: this.#listed, unaware: this.#unaware });
     this.#sharedIds = new SharedIds(parts);
     this.#silent = new SilentMembers({ ...parts, onSilent: () => logger.warn({}, `${replica.id} ${this.unanswered}`) });
     this.#dialBack = new DialBack({
       ...parts,
       isSilent: (id) => this.#silent.has(id),
+      followsAnother: (id) => this.#unaware.followsAnother(id),
       probe: (id) => this.probes.ping(id),
       onLost: (id) => parts.onLost(id, this.#lossReason(id)),
     });
@@ -88,7 +92,7 @@ export class PeerContact {
 
   /** Called for every message. */
   heard(from: Sender, message: Message): void {
-    this.#sharedIds.heard(from);
+    this.#sharedIds.heard(from, isProbe(message));
     this.#dialBack.heard(from.id, message);
   }
 
@@ -105,6 +109,7 @@ export class PeerContact {
   poll(now: number): void {
     this.#silent.poll();
     this.#sharedIds.poll();
+    this.#unaware.keep((id) => this.#parts.members.dialled(id) !== null);
     this.#dialBack.poll(now);
     this.probes.poll(now);
   }
@@ -120,10 +125,10 @@ export class PeerContact {
     return place === null || this.#listed.mayTell(id, place) ? this.#parts.ownAddress() : null;
   }
 
-  #asked(from: PeerIdentity, { address, port, waitedMs }: ProbeRequest): void {
+  #asked(from: PeerIdentity, { address, port, waitedMs, ignoredMs = 0 }: ProbeRequest): void {
     const { members } = this.#parts;
     this.#sharedIds.stated(from, { address, port });
-    const ranBeside = waitedMs !== undefined && this.#sharedIds.ranBesideOther(from, waitedMs);
+    const ranBeside = waitedMs !== undefined && this.#sharedIds.ranBesideOther(from, waitedMs, ignoredMs);
     members.addressReported(from, { address, port }, ranBeside);
     // The requester gets no answers. If the dialled process gives one now, there are two.
     if (waitedMs !== undefined && !ranBeside && members.hasAnswered(from.id)) this.probes.ping(from.id);
@@ -132,6 +137,7 @@ export class PeerContact {
   #answered(id: string, report: ProbeReport | null, { place, sentAt }: SentProbe): void {
     const { members, admission, clock, onReport } = this.#parts;
     this.#silent.answered(id);
+    this.#unaware.reported(id, report);
     if (place !== null && this.#check.counts(id, place, report)) {
       if (members.awaitsAnswer(id)) admission.answeredProbe(id, clock.now() - sentAt);
       members.answeredAt(id, place);

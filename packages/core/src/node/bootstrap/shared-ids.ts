@@ -11,6 +11,8 @@ import { isSamePlace } from './discovered-peers.js';
 const lateMs = 2_000;
 /** A process that has been quiet for longer than a member's regular probes has ended. */
 const recentMs = 15_000;
+/** A process that has been ignored for no longer may be a member that has just moved. */
+const movingMs = 1_500;
 const logEveryMs = 60_000;
 const maxProcesses = 4;
 
@@ -19,6 +21,10 @@ interface Process {
   readonly life: string;
   readonly since: number;
   heardAt: number;
+  /** When it last sent anything but a probe, which only a process does that gets this node's messages. */
+  activeAt: number;
+  /** The members ignored it before this node started. */
+  wasIgnored?: true;
   /** The address that it has stated, if that was not the dialled one. */
   elsewhere: Place | null;
 }
@@ -41,27 +47,37 @@ export class SharedIds {
   }
 
   /** Called for every message. */
-  heard({ id, incarnation: life }: Sender): void {
+  heard({ id, incarnation: life }: Sender, isProbe: boolean): void {
     const { clock, members } = this.#parts;
     const now = clock.now();
     const processes = this.#processes.get(id) ?? [];
     const process = processes.findLast((one) => one.life === life);
     if (process !== undefined) {
       process.heardAt = now;
+      if (!isProbe) process.activeAt = now;
       if (process !== processes.at(-1)) this.#logOverlap(id, process, processes);
     } else if (members.dialled(id) !== null) {
-      this.#processes.set(id, [...processes, { life, since: now, heardAt: now, elsewhere: null }].slice(-maxProcesses));
+      const added = {
+        life,
+        since: now,
+        heardAt: now,
+        activeAt: isProbe ? Number.NEGATIVE_INFINITY : now,
+        elsewhere: null,
+      };
+      this.#processes.set(id, [...processes, added].slice(-maxProcesses));
     }
   }
 
   /**
-   * Whether another process with its id was heard while this one was waiting for an answer. What happened before this node
-   * started is unknown, so that counts too.
+   * Whether another process with its id took part while this one was waiting for an answer. What happened before this node
+   * started is unknown, so that counts too, if the members had ignored this process by then.
    */
-  ranBesideOther({ id, life }: PeerIdentity, waitedMs: number): boolean {
-    const since = this.#parts.clock.now() - waitedMs;
+  ranBesideOther({ id, life }: PeerIdentity, waitedMs: number, ignoredMs: number): boolean {
+    const now = this.#parts.clock.now();
     const processes = this.#processes.get(id) ?? [];
-    return since < this.#startedAt || processes.some((other) => other.life !== life && other.heardAt > since);
+    const own = processes.find((one) => one.life === life);
+    if (own !== undefined && now - ignoredMs < this.#startedAt - movingMs) own.wasIgnored = true;
+    return own?.wasIgnored === true || processes.some((other) => other !== own && other.activeAt > now - waitedMs);
   }
 
   stated({ id, life }: PeerIdentity, place: Place): void {

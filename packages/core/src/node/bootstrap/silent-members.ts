@@ -1,4 +1,5 @@
 import type { NodeContext } from '../context/context.js';
+import type { ProbeWait } from '../identity/probes.js';
 import type { Place } from '../loop/peer-payloads.js';
 import type { AddressBook } from './address-book.js';
 
@@ -6,6 +7,8 @@ import type { AddressBook } from './address-book.js';
 const silentAfterMs = 3_000;
 /** Two processes with one id close each other's connections, and addresses are tried in turn. So a gap is no outage. */
 const longestGapMs = 10_000;
+/** A connection that another process has closed is back sooner. */
+const reconnectMs = 2_000;
 
 interface Wait {
   /** When the first connection was made. */
@@ -14,6 +17,8 @@ interface Wait {
   readonly place: Place;
   /** When that connection was lost; Infinity while it is open. */
   closedAt: number;
+  /** The total time since then in which the member was down, and so could not answer. */
+  readonly downMs: number;
 }
 
 export interface SilentMember {
@@ -49,18 +54,25 @@ export class SilentMembers {
     return Math.min(now, wait.closedAt) - wait.since >= silentAfterMs && now - wait.closedAt < longestGapMs;
   }
 
-  /** How long ago the member first accepted a connection, if it has not answered since. */
-  waitedMs(id: string): number | undefined {
-    const wait = this.#waits.get(id);
-    return wait === undefined ? undefined : Math.round(this.#parts.clock.now() - wait.since);
+  /** For a probe of the member; empty unless that has accepted a connection, and has not answered since. */
+  waitFor(id: string): ProbeWait {
+    const own = this.#waits.get(id);
+    if (own === undefined) return {};
+    const now = this.#parts.clock.now();
+    const ignoredMs = [...this.#waits.values()].map(
+      ({ since, closedAt, downMs }) => Math.min(now, closedAt) - since - downMs,
+    );
+    return { waitedMs: Math.round(now - own.since), ignoredMs: Math.round(Math.max(...ignoredMs)) };
   }
 
   reachable(id: string): void {
     const { members, clock } = this.#parts;
     const place = members.dialled(id);
     if (place === null || !members.awaitsAnswer(id)) return;
-    const since = this.#waits.get(id)?.since ?? clock.now();
-    this.#waits.set(id, { since, place, closedAt: Number.POSITIVE_INFINITY });
+    const now = clock.now();
+    const { since = now, closedAt = now, downMs = 0 } = this.#waits.get(id) ?? {};
+    const gapMs = now - closedAt > reconnectMs ? now - closedAt : 0;
+    this.#waits.set(id, { since, place, closedAt: Number.POSITIVE_INFINITY, downMs: downMs + gapMs });
   }
 
   unreachable(id: string): void {

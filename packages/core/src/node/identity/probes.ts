@@ -3,11 +3,16 @@ import type { PeerReport, Place } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { originOf } from './admission-server.js';
 
-/** The requester's address. Releases up to 0.12.0 neither send nor read `waitedMs`. */
-export interface ProbeRequest extends Place {
-  /** How long ago the requester first connected to this peer, if it has had no answer since. */
-  readonly waitedMs?: number | undefined;
+/** What a requester says while the peer has not answered it. Releases up to 0.12.0 neither send nor read these fields. */
+export interface ProbeWait {
+  /** How long ago it first connected to this peer. */
+  readonly waitedMs?: number;
+  /** The longest time for which any member has been up, and has not answered it. */
+  readonly ignoredMs?: number;
 }
+
+/** The requester's address. */
+export interface ProbeRequest extends Place, ProbeWait {}
 
 /** Releases up to 0.12.0 neither send nor read the further fields. */
 export interface ProbeReport extends PeerReport {
@@ -42,7 +47,7 @@ export interface ProbesParts extends ContextWith<'peerRpc'> {
   peers(): readonly string[];
   /** The address that this node states to the peer; null to state none. */
   address(id: string): Place | null;
-  waitedMs(id: string): ProbeRequest['waitedMs'];
+  wait(id: string): ProbeWait;
   dialled(id: string): Place | null;
   /** Whether the peer is a member that has not answered at that address. */
   awaitsAnswer(id: string): boolean;
@@ -120,9 +125,9 @@ export class Probes {
   }
 
   private send(id: string, { address, port }: Place, then?: () => void): void {
-    const { peerRpc, clock, dialled, waitedMs, onResponse } = this.parts;
+    const { peerRpc, clock, dialled, wait, onResponse } = this.parts;
     const probe: SentProbe = { place: dialled(id), sentAt: clock.now() };
-    const request: ProbeRequest = { address, port, waitedMs: waitedMs(id) };
+    const request: ProbeRequest = { address, port, ...wait(id) };
     const answered = (report: ProbeReport | null): void => {
       this.probes.set(id, { report, hasResponded: true, loss: null });
       onResponse(id, report, probe);

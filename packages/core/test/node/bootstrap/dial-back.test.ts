@@ -13,6 +13,7 @@ function start() {
       clock: { now: () => state.now },
       carrier: { send: (_, message) => state.sent.push(message) },
       members: { hasAnswered: () => state.hasAnswered, awaitsAnswer: () => state.isMember && !state.hasAnswered },
+      followsAnother: () => false,
       isSilent: () => false,
       probe: () => state.events.push('probe'),
       onLost: () => state.events.push('lost'),

@@ -79,6 +79,42 @@ it('a member that has missed the addition of its leader catches up', async () =>
   expect(d.node.isLeader).toBe(true);
 });
 
+it('a member moves, and the others restart at once with their old peers', async () => {
+  await using sites = await Sites.form();
+  await sites.restart('b', { peers: peersWith('b') }, 'new');
+  await after(500);
+  await Promise.all([sites.restart('a'), sites.restart('c')]);
+  await sites.expectUnharmed();
+});
+
+it(
+  'a member that has missed the addition of its leader catches up, although another cannot reach it',
+  variant,
+  async () => {
+    await using sites = await Sites.form();
+    await sites.stop(sites.members.c!);
+    const d = await sites.start('live', 'd', { peers: [] });
+    await sites.members.a!.node.addNode('d', 'd.live', 7000);
+    await d.node.transferLeadership('d');
+    sites.network.isCut = (from, to) => ![from, to].includes('d.live') && [from, to].includes('c.live');
+    await sites.untilAllWrite([await sites.restart('a'), d]);
+    await after(12_000);
+    await sites.untilAllWrite([await sites.restart('c')], 70_000);
+    await sites.expectUnharmed();
+  },
+);
+
+it('a member that has missed the addition of its leader catches up, although it cannot register', variant, async () => {
+  const registry = new MemoryRegistry();
+  await using sites = await Sites.form('abc', { registry, bootstrapExpect: 3 });
+  await sites.stop(sites.members.c!);
+  const d = await sites.start('live', 'd', { registry, bootstrapExpect: 3 });
+  await sites.members.a!.node.addNode('d', 'd.live', 7000);
+  await d.node.transferLeadership('d');
+  await sites.untilAllWrite([await sites.restart('c', { registry: new MemoryRegistry() })], 70_000);
+  await sites.expectUnharmed();
+});
+
 it('the volume of a member that is cut off moves, and its old process takes no part when it returns', async () => {
   await using sites = await Sites.form();
   const old = sites.members.b!;

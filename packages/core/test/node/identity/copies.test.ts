@@ -114,6 +114,55 @@ it.each([
   await sites.expectUnharmed();
 });
 
+it('the original does not follow a member of a test system that is the last to be shut down', async () => {
+  await using sites = await Sites.form();
+  const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers: peersAt('copy') })));
+  await sites.untilAllWrite(copies);
+  await after(12_000);
+  const d = await sites.start('copy', 'd', { peers: [] });
+  await copies[0]!.node.addNode('d', 'd.copy', 7000);
+  for (const id of 'dad') await d.node.transferLeadership(id).then(() => after(500));
+  await after(10_000);
+  await sites.stop(...copies);
+  await deploy(sites, [d]);
+  await sites.expectUnharmed();
+});
+
+it('a member of a test system that starts while the original has no leader does not lead it', variant, async () => {
+  await using sites = await Sites.form();
+  const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers: peersAt('copy') })));
+  await sites.untilAllWrite(copies);
+  await sites.stop(sites.members.a!, sites.members.b!);
+  await after(12_000);
+  const d = await sites.start('copy', 'd', { peers: [] });
+  await copies[0]!.node.addNode('d', 'd.copy', 7000);
+  await d.node.transferLeadership('d');
+  await sites.untilAllWrite([d]);
+  await after(5_000);
+  await Promise.all([sites.restart('a'), sites.restart('b')]);
+  await sites.expectUnharmed();
+});
+
+it('a member that was down when a copy started does not turn to it while the original restarts', variant, async () => {
+  await using sites = await Sites.form();
+  await sites.stop(sites.members.b!);
+  await sites.copy('a', { peers: [] });
+  await after(20_000);
+  await sites.stop(sites.members.a!);
+  await sites.restart('b');
+  await after(8_000);
+  await sites.restart('a');
+  await sites.expectUnharmed();
+});
+
+it('a member moves while a copy of it waits', async () => {
+  await using sites = await Sites.form();
+  await sites.copy('a', { peers: [] });
+  await after(5_000);
+  await sites.restart('a', { peers: [at('new', 'a'), ...peersAt('live', 'bc')] }, 'new');
+  await sites.expectUnharmed();
+});
+
 it('a copy is not recorded by the empty replacement of a member', async () => {
   await using sites = await Sites.form();
   await sites.copy('b', { peers: [] });
