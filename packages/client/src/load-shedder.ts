@@ -4,6 +4,7 @@ import { BlockedTime } from './blocked-time.js';
 import type { RequestChannel } from './channel.js';
 import type { Call } from './pending.js';
 import type { CallQueue } from './queue.js';
+import { QueueGrowth } from './queue-growth.js';
 
 /** How often the whole queue is checked. */
 const checkMs = 100;
@@ -14,18 +15,9 @@ const maxMarginMs = 1_000;
  */
 const maxShortenedMs = 30_000;
 
-/** The state of a queue after the turn in which a call joined it. The calls of a burst share one, so none follows another. */
-export interface QueueMark {
-  surplus: number;
-  /** The total time in which the event loop had been blocked. */
-  blockedMs: number;
-}
-
 /**
- * Rejects late calls that wait behind a full window, to make room for later ones. The rules are the node's:
- *
- * - A call is late if it has waited for half of its timeout, and has less time left than responses take, with a margin.
- * - The queue is flooded once more calls have arrived than were answered while a late one waited, and until it is empty.
+ * Rejects the late calls of a flood that waits behind a full window, to make room for later ones. The rule is the node's: a
+ * call is late if it has used half of its timeout, and has less time left than responses take, with a margin.
  */
 export class LoadShedder {
   /** The shorter of the last two response times, so that one pause does not count. */
@@ -37,12 +29,9 @@ export class LoadShedder {
   #isFull = false;
   #hasProgress = false;
   #checkAt = 0;
-  /** The calls that have joined the queue, less the responses. */
-  #surplus = 0;
-  #mark: QueueMark | null = null;
-  #isFlooded = false;
-  /** A block of this process counts neither as a call's wait nor as response time, because the node was not the cause. */
-  readonly #blocked = new BlockedTime(() => this.#queue.first !== undefined);
+  readonly #growth = new QueueGrowth();
+  /** A block of this process does not count as response time, except in a flood, whose calls must allow for the next one. */
+  readonly #blocked = new BlockedTime(() => this.#queue.first !== undefined && !this.#growth.isFlooded);
   readonly #channel: RequestChannel;
   readonly #queue: CallQueue<Call>;
 
@@ -58,30 +47,22 @@ export class LoadShedder {
   }
 
   joined(call: Call): void {
-    this.#surplus++;
-    this.#mark ??= { surplus: Number.POSITIVE_INFINITY, blockedMs: Number.POSITIVE_INFINITY };
-    call.mark = this.#mark;
+    call.burst = this.#growth.joined(call.deadline.real, call.timeoutMs);
   }
 
   /** The window has taken all that it can. `lastId` is the last attempt that it took now, or 0. */
   sent(lastId: number, now: number): void {
     this.#isFull = this.#queue.first !== undefined;
-    if (this.#isFull) this.#blocked.measure(now);
-    else this.#isFlooded = false;
-    const blockedMs = this.#blocked.totalMsAt(now);
-    if (this.#mark !== null) {
-      this.#mark.surplus = this.#surplus;
-      this.#mark.blockedMs = blockedMs;
-      this.#mark = null;
-    }
+    if (this.#isFull && !this.#growth.isFlooded) this.#blocked.measure(now);
+    this.#growth.endTurn(now, !this.#isFull);
     if (this.#timedId !== 0) return;
     this.#timedId = lastId;
-    this.#timedSince = now - blockedMs;
+    this.#timedSince = now - this.#blocked.totalMsAt(now);
   }
 
   answered(id: number): void {
     this.#hasProgress = true;
-    this.#surplus--;
+    this.#growth.served(1);
     if (id !== this.#timedId) return;
     const now = realNow();
     const ms = now - this.#blocked.totalMsAt(now) - this.#timedSince;
@@ -107,7 +88,7 @@ export class LoadShedder {
     if (last === undefined || isShortOfTime(last)) return;
     let error: RaftError | undefined;
     const rejects = (call: Call | undefined): boolean => {
-      if (call === undefined || !isShortOfTime(call) || !this.#mustYield(call, now)) return false;
+      if (call === undefined || !isShortOfTime(call) || !this.#mustYield(call, last, now)) return false;
       error ??= tooLate(Math.ceil(Math.min(needsMs, 5_000)));
       this.#channel.pending.reject(call, error);
       return true;
@@ -121,14 +102,11 @@ export class LoadShedder {
   }
 
   /** Whether a call that is short of time has to give way to later ones. */
-  #mustYield({ mark, deadline, timeoutMs, isInDoubt, isUrgent, isExtended }: Call, now: number): boolean {
-    if (mark === null || isInDoubt || isUrgent || isExtended) return false;
-    const leftMs = deadline.real - now;
-    const blockedMs = Math.max(0, this.#blocked.totalMsAt(now) - mark.blockedMs);
+  #mustYield(call: Call, newest: Call, now: number): boolean {
+    if (call.isInDoubt || call.isUrgent) return false;
     // A deadline that has passed is about to end the call, or to be extended because of a block.
-    if (leftMs <= 0 || leftMs + blockedMs >= timeoutMs / 2) return false;
-    this.#isFlooded ||= this.#surplus > mark.surplus;
-    return this.#isFlooded;
+    if (call.isExtended || call.deadline.real <= now) return false;
+    return this.#growth.isFloodedSince(call.burst, (newest.deadline.real - now) / call.timeoutMs);
   }
 }
 

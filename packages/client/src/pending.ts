@@ -3,8 +3,8 @@ import { invalidArgument } from '@raft/core/internal';
 import { defer, setTimer } from '@raft/wire/client';
 import { Deadline, type Moment, moment } from './deadline.js';
 import type { KeepAlive } from './keep-alive.js';
-import type { QueueMark } from './load-shedder.js';
 import type { Settings } from './options.js';
+import type { Burst } from './queue-growth.js';
 import { RecentErrors } from './recent-errors.js';
 import { SignalGroups } from './signals.js';
 
@@ -22,7 +22,7 @@ export abstract class Call<T = never> {
   /** The deadline has passed during a stall of this process, and was moved. That happens once. */
   isExtended = false;
   /** Null until it is queued. */
-  mark: QueueMark | null = null;
+  burst: Burst | null = null;
   signal: AbortSignal | undefined;
   /** The caller's timeout, rounded up to an integer. */
   timeoutMs = 0;

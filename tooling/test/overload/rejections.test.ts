@@ -44,6 +44,23 @@ describe.each(['read', 'apply'])("a client's burst of calls of %s is served", (m
     await expectServed([...burst, steady(2, 50, () => call(0, 2_000).then(({ code }) => expect(code).toBe('ok')))]);
   });
 
+  it('if it is made in chunks, beside a few new calls', variant, async () => {
+    const call = await start();
+    const burst = [steady(0.25, 50, () => call(0, 250).then(({ code }) => expect(code).toBe('ok')))];
+    for (const ms of [0.05, 0.001, 0.001]) {
+      burst.push(...range(3_000).map(() => call(ms, 250)));
+      await elapse(0);
+    }
+    await expectServed(burst);
+  });
+
+  it.for([5, 400])('if a larger burst with a long timeout follows after %i ms', variant, async (delayMs) => {
+    const call = await start();
+    const burst = range(4_000).map(() => call(0.22, 1_000));
+    await elapse(delayMs);
+    await expectServed([...burst, ...range(5_000).map(() => call(0.22, 60_000))]);
+  });
+
   it('if its own event loop is blocked in two round trips, and a larger burst follows', async () => {
     const call = await start();
     const burst = range(4_000).map(() => call(0.01, 10_000));
@@ -71,7 +88,7 @@ describe("a node's burst of large commands is served", () => {
   });
 
   it.for([
-    ['in the wait of its calls', 1_000, 850, 100],
+    ['as a flood', 1_000, 850, 100],
     ['in the rate of the log', 4_000, 1_800, 1_000],
   ])('because a block does not count %s', async ([, timeoutMs, blockMs, count]) => {
     const { nodes } = await startWorld({ ...how, ids: 'a', loopStallTimeoutMs: 10_000 });
@@ -82,6 +99,27 @@ describe("a node's burst of large commands is served", () => {
     expect(counted(outcomes)).toEqual({ ok: count + 200 });
   });
 });
+
+it.for(['client', 'node'])(
+  'a flood of a %s is served if the event loop is blocked half of the time',
+  variant,
+  async (form) => {
+    const world = await startWorld({ ids: 'a', syncMs: 100, loopStallTimeoutMs: 10_000, maxInflightBytes: 400_000 });
+    const target = form === 'node' ? world.nodes.a : await world.connect('a');
+    const padding = form === 'node' ? 'x'.repeat(1_000) : '';
+    const blocking = async () => {
+      for (const _ of range(8)) await blockAfter(elapse(500), 500);
+    };
+    const rate = form === 'node' ? 1_000 : 8_000;
+    const [outcomes] = await Promise.all([
+      steady(8, rate, () => target.apply({ padding }, { timeoutMs: 2_000 })),
+      blocking(),
+    ]);
+    const { ok, RAFT_OVERLOADED } = counted(outcomes);
+    expect(ok).toBeGreaterThan(0.3 * outcomes.length);
+    expect(ok + RAFT_OVERLOADED, JSON.stringify(counted(outcomes))).toBeGreaterThan(0.8 * outcomes.length);
+  },
+);
 
 describe('with limitApplyBacklog', () => {
   it('a burst that needs 97 % of its timeout is served', async () => {

@@ -6,7 +6,7 @@ import { shownNumber } from '../../contracts/shown.js';
 import { neverProposed } from '../loop/error-factories.js';
 import { Call } from '../loop/pending-calls.js';
 import type { ApplyCost } from './apply-cost.js';
-import type { QueueMark } from './queue-growth.js';
+import type { Burst } from './queue-growth.js';
 
 /** One pending `apply`: both the call and the proposal, so that an entry needs no extra object. */
 export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
@@ -31,7 +31,7 @@ export class ApplyCall<R> extends Call<ApplyResult<R>> implements Proposal {
   /** This call's position in the order of this node's calls. */
   position = 0;
   /** Null for an urgent command, which is never rejected for being late. */
-  mark: QueueMark | null = null;
+  burst: Burst | null = null;
 
   constructor(
     /** Emptied at the latest when the call settles, so that lists that still have the call do not retain its bytes. */

@@ -20,8 +20,8 @@ const longWait = { ms: 5_000, share: 1 / 6 };
 export class LoadShedder<R> {
   readonly backlog = new Backlog();
   readonly growth = new QueueGrowth();
-  readonly blocked = new BlockedTime();
-  readonly #longWaits: RecentErrors;
+  readonly #blocked = new BlockedTime();
+  readonly #errors: RecentErrors;
   #checkAt = 0;
 
   constructor(
@@ -29,21 +29,39 @@ export class LoadShedder<R> {
     private readonly queue: ProposalQueue<R>,
     private readonly window: WorkWindow,
   ) {
-    this.#longWaits = new RecentErrors(parts.clock);
+    this.#errors = new RecentErrors(parts.clock);
   }
 
   /** Why a new call may not join the queue; null if it may. The log has room for `roomBytes` of the queue. */
   rejection(timeoutMs: number, roomBytes: number): RaftError | null {
     const waitMs = this.backlog.waitMs(Math.max(0, this.queue.bytes - roomBytes));
     if (waitMs <= Math.min(timeoutMs, Math.max(longWait.ms, timeoutMs * longWait.share))) return null;
-    return this.#longWaits.of('wait', () => tooLate(waitMs));
+    return this.#errors.of('wait', () => tooLate(waitMs));
+  }
+
+  /** The rejection of a new call at one of the node's limits. */
+  noRoom(why: string): RaftError {
+    return this.#errors.of(why, () => overloaded(why, this.parts.options.heartbeatIntervalMs));
+  }
+
+  /** Call it at each flush while commands are queued. */
+  beginTurn(now: number): void {
+    const { first } = this.queue;
+    const { heartbeatIntervalMs } = this.parts.options;
+    if (first !== undefined) this.#blocked.flushed(now, this.window.busyMs, heartbeatIntervalMs, first.deadline);
+  }
+
+  /** Updates `backlog`, on a time that leaves out the blocks. `appliedBytes` is null while it shows no true rate. */
+  sampleRate(now: number, appliedBytes: number | null, leastBytes: number): void {
+    if (appliedBytes === null || this.queue.all.length === 0) this.backlog.reset();
+    else this.backlog.sample(now - this.#blocked.totalMs, appliedBytes, leastBytes);
   }
 
   /** A flush has passed on all the commands that it could. */
-  endTurn(): void {
+  endTurn(now: number): void {
     const isEmpty = this.queue.all.length === 0;
-    this.growth.endTurn(isEmpty, this.blocked.totalMs);
-    if (isEmpty) this.blocked.queueEmptied();
+    this.growth.endTurn(now, isEmpty);
+    if (isEmpty) this.#blocked.queueEmptied();
   }
 
   /** Checks the calls that leave the queue next, and now and then all of them. */
@@ -56,11 +74,8 @@ export class LoadShedder<R> {
     const isServing = (window.trip.ms !== null || window.isFull) && now - window.progressAt <= needsMs;
     // A call that waits only for the write in flight is no sign of overload, however slow that write is.
     const isOverloaded = isServing && (window.isInUse || queue.bytes > roomBytes);
-    const newest = queue.all.at(-1);
-    const helpsNewest = newest !== undefined && !isTooLate(newest, now, needsMs);
     const mustYield = (call: ApplyCall<R>): boolean =>
-      this.#isLate(call, now, needsMs) &&
-      ((helpsNewest && this.growth.isFloodedSince(call.mark)) || this.#isHopeless(call, now));
+      isTooLate(call, now, needsMs) && (this.#helpsNewest(call, now, needsMs) || this.#isHopeless(call, now));
     let bytesAhead = -roomBytes;
     let hasSettled = false;
     let error: RaftError | undefined;
@@ -81,10 +96,11 @@ export class LoadShedder<R> {
     if (hasSettled) queue.sweep();
   }
 
-  /** The time in which the event loop was blocked does not count as a call's wait. */
-  #isLate(call: ApplyCall<R>, now: number, needsMs: number): boolean {
-    const blockedMs = Math.max(0, this.blocked.totalMs - (call.mark?.blockedMs ?? this.blocked.totalMs));
-    return isTooLate(call, now, needsMs) && isTooLate(call, now - blockedMs, Number.POSITIVE_INFINITY);
+  /** Whether the rejection of a late call makes room for a newer one that needs it, and can still finish. */
+  #helpsNewest({ burst, timeoutMs }: ApplyCall<R>, now: number, needsMs: number): boolean {
+    const newest = this.queue.all.at(-1)!;
+    if (newest.settled || isTooLate(newest, now, needsMs)) return false;
+    return this.growth.isFloodedSince(burst, (newest.deadline - now) / timeoutMs);
   }
 
   /**

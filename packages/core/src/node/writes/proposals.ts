@@ -4,7 +4,6 @@ import type { Timer } from '../../contracts/clock.js';
 import { LeadershipLostError, RaftError, type RaftErrorJson } from '../../contracts/errors.js';
 import type { ProposeResponse } from '../../contracts/messages.js';
 import type { Rejection } from '../../sessions/rejection.js';
-import { RecentErrors } from '../../util/recent-errors.js';
 import {
   leaderElsewhere,
   memoryIsShort,
@@ -62,7 +61,6 @@ export class Proposals<R> {
   private readonly lanes: readonly Lane<R>[];
   private readonly logged: AppendedProposals<R>;
   private readonly shedder: LoadShedder<R>;
-  private readonly noRoom: RecentErrors;
   private lastPosition = 0;
   /** After a rejection, nothing is forwarded before this time. */
   private holdUntil = 0;
@@ -96,7 +94,6 @@ export class Proposals<R> {
     const isCommitted = (index: number, term: number): boolean =>
       index <= replica.commit && replica.log.termAt(index) === term;
     this.logged = new AppendedProposals(calls, proposalMetrics, lose, this.window.usualMs, isCommitted);
-    this.noRoom = new RecentErrors(clock);
     this.shedder = new LoadShedder(parts, this.ordinary.queue, this.window);
   }
 
@@ -177,7 +174,7 @@ export class Proposals<R> {
     call.position = ++this.lastPosition;
     if (!call.isUrgent) {
       call.cost = this.window.costs.of(call.needs, call.isRetry);
-      call.mark = this.shedder.growth.joined();
+      call.burst = this.shedder.growth.joined(call.deadline, timeoutMs);
     }
     if (gate?.holds(call) === true) this.staging.pin();
     else this.enqueue(call);
@@ -191,13 +188,11 @@ export class Proposals<R> {
   /** Why there is no room for another call; null when there is. */
   private overload({ bytes, isUrgent, isRetry }: ApplyCall<R>, timeoutMs: number): RaftError | null {
     const { memory, options } = this.parts;
-    const { maxPendingProposals, heartbeatIntervalMs } = options;
+    const { maxPendingProposals } = options;
     if (this.hasReached(maxPendingProposals * (isUrgent ? urgentReserve : 1) - this.gated)) {
-      const why = `${maxPendingProposals} commands of this node are pending`;
-      return this.noRoom.of('calls', () => overloaded(why, heartbeatIntervalMs));
+      return this.shedder.noRoom(`${maxPendingProposals} commands of this node are pending`);
     }
-    if (!memory.admits(bytes, isUrgent))
-      return this.noRoom.of('memory', () => overloaded(memoryIsShort, heartbeatIntervalMs));
+    if (!memory.admits(bytes, isUrgent)) return this.shedder.noRoom(memoryIsShort);
     return isUrgent || isRetry ? null : this.shedder.rejection(timeoutMs, this.roomBytes);
   }
 
@@ -225,19 +220,17 @@ export class Proposals<R> {
   /** Proposes or forwards the queued commands. While a write is in flight, the next batch accumulates. */
   feed(time: Time): void {
     if (this.ordinary.queue.all.length === 0) this.window.queueEmptied();
-    if (this.queued === 0) return this.shedder.endTurn();
-    const { replica, options } = this.parts;
-    const { backlog, blocked } = this.shedder;
-    blocked.flushed(time.now, this.window.busyMs, options.heartbeatIntervalMs);
+    if (this.queued === 0) return this.shedder.endTurn(time.now);
+    const { replica } = this.parts;
+    this.shedder.beginTurn(time.now);
     if (replica.leader !== null) this.shedder.shed(time.now, this.roomBytes);
     if (replica.leadership === null) this.feedLeader(time);
     else if (!replica.writes.writing) this.feedLog(time);
-    this.shedder.endTurn();
+    this.shedder.endTurn(time.now);
     // Overdue batches take time and count no bytes, so they would make the rate seem too low.
     const hasRate = replica.leader !== null && !this.logged.isOverdue(time.now);
-    if (this.ordinary.queue.all.length === 0 || !hasRate) backlog.reset();
-    else backlog.sample(time.now - blocked.totalMs, this.logged.appliedBytes, this.windowBytes);
-    if (backlog.waitMs(1) > 0) this.sweep();
+    this.shedder.sampleRate(time.now, hasRate ? this.logged.appliedBytes : null, this.windowBytes);
+    if (this.shedder.backlog.waitMs(1) > 0) this.sweep();
   }
 
   private feedLog(time: Time): void {

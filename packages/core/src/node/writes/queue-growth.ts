@@ -1,39 +1,51 @@
-/** The state of a queue after the turn in which a call joined it. The calls of a burst share one, so none follows another. */
-export interface QueueMark {
-  surplus: number;
-  /** The total time in which the event loop had been blocked. */
-  blockedMs: number;
+/** The calls that join a queue within this share of their timeouts are one burst, and do not count as following each other. */
+const burstShare = 1 / 4;
+
+/** The calls that have joined a queue at about the same time. */
+export interface Burst {
+  endsAt: number;
+  /** The counts of the queue when the burst ended; null until then. */
+  counts: { readonly joined: number; readonly served: number } | null;
 }
 
 /** Tells a flood from a burst. Only in a flood does a rejection help, because it makes room for a later call. */
 export class QueueGrowth {
-  /** The calls that have joined the queue, less those that were served from it. */
-  #surplus = 0;
-  #mark: QueueMark | null = null;
+  #joined = 0;
+  #served = 0;
+  #burst: Burst | null = null;
   #isFlooded = false;
 
-  joined(): QueueMark {
-    this.#surplus++;
-    this.#mark ??= { surplus: Number.POSITIVE_INFINITY, blockedMs: Number.POSITIVE_INFINITY };
-    return this.#mark;
+  joined(deadline: number, timeoutMs: number): Burst {
+    this.#joined++;
+    this.#burst ??= { endsAt: Number.POSITIVE_INFINITY, counts: null };
+    this.#burst.endsAt = Math.min(this.#burst.endsAt, deadline - (1 - burstShare) * timeoutMs);
+    return this.#burst;
   }
 
   served(count: number): void {
-    this.#surplus -= count;
+    this.#served += count;
   }
 
   /** The queue has passed on all that it can for now. */
-  endTurn(isEmpty: boolean, blockedMs: number): void {
-    if (isEmpty) this.#isFlooded = false;
-    if (this.#mark === null) return;
-    this.#mark.surplus = this.#surplus;
-    this.#mark.blockedMs = blockedMs;
-    this.#mark = null;
+  endTurn(now: number, isEmpty: boolean): void {
+    if (isEmpty) {
+      this.#isFlooded = false;
+      this.#burst = null;
+    } else if (this.#burst !== null && now >= this.#burst.endsAt) {
+      this.#burst.counts = { joined: this.#joined, served: this.#served };
+      this.#burst = null;
+    }
   }
 
-  /** Whether more calls have arrived than were served while a late call waited. That then holds until the queue is empty. */
-  isFloodedSince(mark: QueueMark | null): boolean {
-    this.#isFlooded ||= mark !== null && this.#surplus > mark.surplus;
+  /**
+   * Whether more calls have arrived than were served since the burst of a late call. That then holds until the queue is
+   * empty. `patience` is the newest call's time left, over the late call's timeout: with 10, it takes ten times as many.
+   */
+  isFloodedSince(burst: Burst | null, patience: number): boolean {
+    const then = burst?.counts ?? null;
+    if (then !== null && this.#joined - then.joined > (this.#served - then.served) * Math.max(1, patience)) {
+      this.#isFlooded = true;
+    }
     return this.#isFlooded;
   }
 }
