@@ -1,4 +1,5 @@
 import type { NodeContext } from '../context/context.js';
+import { originOf } from '../identity/admission-server.js';
 import type { PeerReport } from '../loop/peer-payloads.js';
 
 /** Longer than a restart or an election. */
@@ -28,7 +29,8 @@ export class UnawareMembers {
 
   reported(id: string, report: PeerReport | null): void {
     const { clock, replica } = this.#parts;
-    if (report === null || report.dials !== null || report.leader === replica.id) {
+    // A node of another cluster follows no leader of this one, and needs its messages to learn of the mistake.
+    if (report?.origin !== originOf(replica) || report.dials !== null || report.leader === replica.id) {
       this.#reports.delete(id);
       return;
     }
