@@ -1,4 +1,3 @@
-import type { ApplyTimer } from '../apply/apply-timer.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { ApplyCost, ApplyCosts } from './apply-cost.js';
 import type { WorkLimit } from './proposal-queue.js';
@@ -26,6 +25,12 @@ const idle = { share: 0.05, maxMs: 200 };
 export interface Room extends WorkLimit {
   /** The commands have waited for the state machine, and not only for a commit. */
   readonly hasWaited: boolean;
+}
+
+interface ApplyTimes {
+  /** When the last entry ended. */
+  readonly now: number;
+  readonly totalBusyMs: number;
 }
 
 interface Sizes {
@@ -169,7 +174,7 @@ export class WorkWindow {
   }
 
   /** The entries up to `index` are applied, and took these times. */
-  applied(index: number, durationsMs: readonly number[], { now, totalBusyMs }: ApplyTimer): void {
+  applied(index: number, durationsMs: readonly number[], { now, totalBusyMs }: ApplyTimes): void {
     let totalMs = 0;
     for (const ms of durationsMs) totalMs += ms;
     if (durationsMs.length > 0) this.#anyEntry.add(totalMs, durationsMs.length);
