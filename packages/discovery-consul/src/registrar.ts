@@ -48,9 +48,7 @@ export class ConsulRegistrar implements Registrar {
     const atAgent = await this.#agents.call((consul, ctx) => this.#renewAt(consul, ctx, self), signal);
     if (atAgent === 'replaced') return { state: 'replaced' };
     // The check passes while Consul's servers are down or silent. A watch sees their return, and has the listing checked.
-    const entries = await this.#entriesBeforeNextRenewal(signal).catch((error: unknown) => {
-      if (atAgent === 'lost') throw error;
-    });
+    const entries = await (atAgent === 'lost' ? this.#service.entries(signal) : this.#entriesBeforeNextRenewal(signal));
     if (entries === undefined) return { state: 'renewed' };
     if (atAgent === 'renewed' && this.isListed(self, entries)) return { state: 'renewed' };
     if (entries.some((entry) => this.#isSuccessor(self, entry))) return { state: 'replaced' };
@@ -77,10 +75,14 @@ export class ConsulRegistrar implements Registrar {
     }, signal);
   }
 
-  #entriesBeforeNextRenewal(signal: AbortSignal): Promise<readonly HealthEntry[]> {
+  /** Undefined if the catalogue fails or is late. */
+  #entriesBeforeNextRenewal(signal: AbortSignal): Promise<readonly HealthEntry[] | undefined> {
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(), this.#service.ttlMs / 3);
-    return this.#service.entries(AbortSignal.any([signal, late.signal])).finally(() => clearTimeout(timer));
+    return this.#service
+      .entries(AbortSignal.any([signal, late.signal]))
+      .catch(() => undefined)
+      .finally(() => clearTimeout(timer));
   }
 
   #idOf({ id }: DiscoveredNode): string {
