@@ -1,11 +1,17 @@
 import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
-import type { PeerReport } from '../loop/peer-payloads.js';
+import type { ProbeReport } from '../identity/probes.js';
+import type { AddressBook } from './address-book.js';
+import { isSamePlace } from './discovered-peers.js';
 
 /** Longer than a restart or an election. */
 const longestWaitMs = 60_000;
 /** After a longer gap between two reports, the member may have had a leader or a restart in between. */
 const longestGapMs = 10_000;
+
+export interface UnawareMembersParts extends Pick<NodeContext, 'clock' | 'replica'> {
+  readonly members: Pick<AddressBook, 'dialled' | 'hasAnswered'>;
+}
 
 interface Reports {
   /** The first and the last report of another leader; null if there was none. */
@@ -17,20 +23,20 @@ interface Reports {
 
 /**
  * The members that do not know this node's id. Such a member has missed this node's addition, or belongs to the original of a
- * test system that has added this node. A member that lags has no other leader for long, because that leader would tell it.
+ * test system that has added this node. A member that lags has no leader, or one that knows this node.
  */
 export class UnawareMembers {
   readonly #reports = new Map<string, Reports>();
-  readonly #parts: Pick<NodeContext, 'clock' | 'replica'>;
+  readonly #parts: UnawareMembersParts;
 
-  constructor(parts: Pick<NodeContext, 'clock' | 'replica'>) {
+  constructor(parts: UnawareMembersParts) {
     this.#parts = parts;
   }
 
-  reported(id: string, report: PeerReport | null): void {
+  reported(id: string, report: ProbeReport | null): void {
     const { clock, replica } = this.#parts;
     // A node of another cluster follows no leader of this one, and needs its messages to learn of the mistake.
-    if (report?.origin !== originOf(replica) || report.dials !== null || report.leader === replica.id) {
+    if (report?.origin !== originOf(replica) || report.dials !== null || this.#hasOwnLeader(id, report)) {
       this.#reports.delete(id);
       return;
     }
@@ -57,6 +63,17 @@ export class UnawareMembers {
   /** Forgets the former peers. */
   keep(isPeer: (id: string) => boolean): void {
     for (const id of this.#reports.keys()) if (!isPeer(id)) this.#reports.delete(id);
+  }
+
+  /** Whether the member follows this node, or a process that knows this node. Then it only lags. */
+  #hasOwnLeader(id: string, { leader, leaderAt }: ProbeReport): boolean {
+    const { replica, members } = this.#parts;
+    if (leader === replica.id) return true;
+    if (leader === null || leader === id || this.#reports.has(leader) || !members.hasAnswered(leader)) return false;
+    // Older releases name only their leader's id, which a copy shares with its original.
+    if (leaderAt === undefined) return leader === replica.leader;
+    const dialled = members.dialled(leader);
+    return leaderAt !== null && dialled !== null && isSamePlace(leaderAt, dialled);
   }
 
   #isLeaderlessFor(id: string, ms: number): boolean {

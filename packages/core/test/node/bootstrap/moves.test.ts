@@ -115,6 +115,18 @@ it('a member that has missed the addition of its leader catches up, although it 
   await sites.expectUnharmed();
 });
 
+it('a member that has long got heartbeats but no entries follows a leader that it does not know', async () => {
+  await using sites = await Sites.form();
+  const d = await sites.start('live', 'd', { peers: peersAt('live', 'abcd') });
+  await after(20_000);
+  sites.network.drops = (from, to, { type }) => from === 'a.live' && to === 'c.live' && type === 'appendRequest';
+  await sites.members.a!.node.addNode('d', 'd.live', 7000);
+  await after(30_000);
+  await d.node.transferLeadership('d');
+  await sites.untilAllWrite([sites.members.c!], 6_000);
+  await sites.expectUnharmed();
+});
+
 it('the volume of a member that is cut off moves, and its old process takes no part when it returns', async () => {
   await using sites = await Sites.form();
   const old = sites.members.b!;

@@ -16,6 +16,8 @@ export class AddressNetwork {
   /** One way, between two addresses. */
   delayMs = (_from: string, _to: string) => 1;
   isCut = (_from: string, _to: string) => false;
+  /** Loses single messages without a report. */
+  drops = (_from: string, _to: string, _message: Message) => false;
   onSend = (_from: string, _to: string, _message: Message) => {};
 
   /** `advertised` differs from `address` behind NAT, and on a cloned machine. */
@@ -68,6 +70,7 @@ class Endpoint implements Transport {
     const address = this.dials.get(to) ?? this.inbound.get(to)?.advertised ?? '';
     const target = network.listeners.get(address);
     network.onSend(host, address, message);
+    if (network.drops(host, address, message)) return;
     if (network.isCut(host, address)) return this.lose(to, 'timed out', timedOutMs);
     if (target?.id !== to) return this.lose(to, 'refused', refusedMs);
     const isNew = this.outbound.get(to) !== target;
