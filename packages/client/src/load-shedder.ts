@@ -88,7 +88,7 @@ export class LoadShedder {
     if (last === undefined || isShortOfTime(last)) return;
     let error: RaftError | undefined;
     const rejects = (call: Call | undefined): boolean => {
-      if (call === undefined || !isShortOfTime(call) || !this.#mustYield(call, last, now)) return false;
+      if (call === undefined || !isShortOfTime(call) || !this.#mustYield(call, now)) return false;
       error ??= tooLate(Math.ceil(Math.min(needsMs, 5_000)));
       this.#channel.pending.reject(call, error);
       return true;
@@ -102,11 +102,11 @@ export class LoadShedder {
   }
 
   /** Whether a call that is short of time has to give way to later ones. */
-  #mustYield(call: Call, newest: Call, now: number): boolean {
+  #mustYield(call: Call, now: number): boolean {
     if (call.isInDoubt || call.isUrgent) return false;
     // A deadline that has passed is about to end the call, or to be extended because of a block.
     if (call.isExtended || call.deadline.real <= now) return false;
-    return this.#growth.isFloodedSince(call.burst, (newest.deadline.real - now) / call.timeoutMs);
+    return this.#growth.isFloodedSince(call.burst, call.timeoutMs);
   }
 }
 

@@ -13,6 +13,8 @@ export class QueueGrowth {
   #joined = 0;
   #served = 0;
   #burst: Burst | null = null;
+  /** The shortest timeout in the newest burst. */
+  #shortestMs = 0;
   #isFlooded = false;
 
   get isFlooded(): boolean {
@@ -21,6 +23,7 @@ export class QueueGrowth {
 
   joined(deadline: number, timeoutMs: number): Burst {
     this.#joined++;
+    this.#shortestMs = this.#burst === null ? timeoutMs : Math.min(this.#shortestMs, timeoutMs);
     this.#burst ??= { endsAt: Number.POSITIVE_INFINITY, counts: null };
     this.#burst.endsAt = Math.min(this.#burst.endsAt, deadline - (1 - burstShare) * timeoutMs);
     return this.#burst;
@@ -43,11 +46,12 @@ export class QueueGrowth {
 
   /**
    * Whether more calls have arrived than were served since the burst of a late call. That then holds until the queue is
-   * empty. `patience` is the newest call's time left, over the late call's timeout: with 10, it takes ten times as many.
+   * empty. If all the newest calls have ten times its `timeoutMs`, they can wait, and it takes ten times as many.
    */
-  isFloodedSince(burst: Burst | null, patience: number): boolean {
+  isFloodedSince(burst: Burst | null, timeoutMs: number): boolean {
+    const patience = Math.max(1, this.#shortestMs / timeoutMs);
     const then = burst?.counts ?? null;
-    if (then !== null && this.#joined - then.joined > (this.#served - then.served) * Math.max(1, patience)) {
+    if (then !== null && this.#joined - then.joined > (this.#served - then.served) * patience) {
       this.#isFlooded = true;
     }
     return this.#isFlooded;

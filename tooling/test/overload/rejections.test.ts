@@ -121,6 +121,14 @@ it.for(['client', 'node'])(
   },
 );
 
+it('a flood is shed although every fifth call, and the newest, has a long timeout', variant, async () => {
+  const client = await (await startWorld({ syncMs: 200 })).connect('a');
+  await client.apply({});
+  const outcomes = await steady(5, 7_500, (i) => client.apply({}, { timeoutMs: i % 5 === 4 ? 30_000 : 2_000 }));
+  const { ok, RAFT_OVERLOADED } = counted(outcomes);
+  expect(ok + RAFT_OVERLOADED).toBeGreaterThan(0.95 * outcomes.length);
+});
+
 describe('with limitApplyBacklog', () => {
   it('a burst that needs 97 % of its timeout is served', async () => {
     const { nodes } = await startWorld({ limitApplyBacklog: true });

@@ -100,7 +100,7 @@ export class LoadShedder<R> {
   #helpsNewest({ burst, timeoutMs }: ApplyCall<R>, now: number, needsMs: number): boolean {
     const newest = this.queue.all.at(-1)!;
     if (newest.settled || isTooLate(newest, now, needsMs)) return false;
-    return this.growth.isFloodedSince(burst, (newest.deadline - now) / timeoutMs);
+    return this.growth.isFloodedSince(burst, timeoutMs);
   }
 
   /**
