@@ -249,7 +249,7 @@ describe('both sides say what is happening', () => {
 
 it.each([
   ['is 190 ms away', { nearMs: 2, farMs: 190, isRelayed: false }],
-  ['is reached only through a member that is 90 ms away', { nearMs: 90, farMs: 100, isRelayed: true }],
+  ['is reached only through a member that is 190 ms away', { nearMs: 190, farMs: 20, isRelayed: true }],
 ])(
   'an old copy at its own address is stopped by the only witness, which %s',
   async (_, { nearMs, farMs, isRelayed }) => {
