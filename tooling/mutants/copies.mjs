@@ -41,8 +41,8 @@ export const copies = [
   {
     name: 'a node leads a member that does not know it and has another leader',
     file: 'node/bootstrap/dial-back.ts',
-    find: 'if (followsAnother(to) && leads(message)) this.#probe(to);',
-    replace: 'if (to === null) this.#probe(to);',
+    find: 'leads(message) || ',
+    replace: '',
     test,
   },
   {

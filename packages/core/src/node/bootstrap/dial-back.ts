@@ -1,12 +1,13 @@
 import type { Message } from '../../contracts/messages.js';
 import type { Transport } from '../../contracts/transport.js';
 import type { NodeContext } from '../context/context.js';
+import type { AdmissionRequest } from '../loop/peer-payloads.js';
 import type { AddressBook } from './address-book.js';
 
 /** How long messages wait for the answer. Then they count as lost, and the member's next address is tried. */
 const patienceMs = 3_000;
 
-export interface DialBackParts extends Pick<NodeContext, 'clock' | 'options'> {
+export interface DialBackParts extends Pick<NodeContext, 'clock' | 'options' | 'replica'> {
   /** The transport itself, which holds nothing back. */
   readonly carrier: Pick<Transport, 'send'>;
   readonly members: Pick<AddressBook, 'awaitsAnswer' | 'hasAnswered'>;
@@ -92,8 +93,8 @@ export class DialBack {
 
   /** A member that follows another leader still gets other requests, from which a removed node learns of its removal. */
   #pass(to: string, message: Message): void {
-    const { carrier, followsAnother } = this.#parts;
-    if (followsAnother(to) && leads(message)) this.#probe(to);
+    const { carrier, replica, followsAnother } = this.#parts;
+    if (followsAnother(to) && (leads(message) || relaysAdmission(message, replica.id))) this.#probe(to);
     else carrier.send(to, message);
   }
 
@@ -135,6 +136,12 @@ const leaderRequests: ReadonlySet<Message['type']> = new Set([
 /** Whether the message could make its receiver follow this node. */
 function leads({ type }: Message): boolean {
   return leaderRequests.has(type);
+}
+
+/** Whether the message could make its receiver record the boot of another node, which may be a copy. */
+function relaysAdmission(message: Message, self: string): boolean {
+  if (message.type !== 'callRequest' || message.method !== 'admit') return false;
+  return (JSON.parse(message.body) as AdmissionRequest).id !== self;
 }
 
 /**

@@ -52,12 +52,13 @@ export class PeerContact {
       address: (id) => this.#addressFor(id),
       wait: (id) => this.#silent.waitFor(id),
       leaderAt: () => this.#leaderAt,
+      leaderLife: () => (replica.leader === null ? null : this.#sharedIds.lifeOf(replica.leader)),
       unanswered: () => replica.others().filter((id) => members.awaitsAnswer(id) && !this.probes.of(id).hasResponded),
       onAsked: (from, request) => this.#asked(from, request),
       onResponse: (id, report, probe) => this.#answered(id, report, probe),
     });
     this.#listed = new ListedAddresses({ ...parts, probes: this.probes });
-    this.#unaware = new UnawareMembers(parts);
+    this.#unaware = new UnawareMembers({ ...parts, lifeOf: (id) => this.#sharedIds.lifeOf(id) });
     this.#check = new AnswerCheck({ replica, probes: this.probes, listed: this.#listed, unaware: this.#unaware });
     this.#sharedIds = new SharedIds(parts);
     this.#silent = new SilentMembers({ ...parts, onSilent: () => logger.warn({}, `${replica.id} ${this.unanswered}`) });

@@ -80,6 +80,12 @@ export class SharedIds {
     return own?.wasIgnored === true || processes.some((other) => other !== own && other.activeAt > now - waitedMs);
   }
 
+  /** The boot id of the peer's process that has last taken part; null if none has. */
+  lifeOf(id: string): string | null {
+    const active = (this.#processes.get(id) ?? []).filter(({ activeAt }) => activeAt > Number.NEGATIVE_INFINITY);
+    return active.sort((one, other) => other.activeAt - one.activeAt)[0]?.life ?? null;
+  }
+
   stated({ id, life }: PeerIdentity, place: Place): void {
     const process = this.#processes.get(id)?.find((one) => one.life === life);
     const dialled = this.#parts.members.dialled(id);

@@ -2,7 +2,6 @@ import type { NodeContext } from '../context/context.js';
 import { originOf } from '../identity/admission-server.js';
 import type { ProbeReport } from '../identity/probes.js';
 import type { AddressBook } from './address-book.js';
-import { isSamePlace } from './discovered-peers.js';
 
 /** Longer than a restart or an election. */
 const longestWaitMs = 60_000;
@@ -10,7 +9,9 @@ const longestWaitMs = 60_000;
 const longestGapMs = 10_000;
 
 export interface UnawareMembersParts extends Pick<NodeContext, 'clock' | 'replica'> {
-  readonly members: Pick<AddressBook, 'dialled' | 'hasAnswered'>;
+  readonly members: Pick<AddressBook, 'hasAnswered'>;
+  /** The boot id of the peer's process that has last taken part. */
+  lifeOf(id: string): string | null;
 }
 
 interface Reports {
@@ -66,14 +67,14 @@ export class UnawareMembers {
   }
 
   /** Whether the member follows this node, or a process that knows this node. Then it only lags. */
-  #hasOwnLeader(id: string, { leader, leaderAt }: ProbeReport): boolean {
-    const { replica, members } = this.#parts;
+  #hasOwnLeader(id: string, { leader, leaderLife }: ProbeReport): boolean {
+    const { replica, members, lifeOf } = this.#parts;
     if (leader === replica.id) return true;
     if (leader === null || leader === id || this.#reports.has(leader) || !members.hasAnswered(leader)) return false;
     // Older releases name only their leader's id, which a copy shares with its original.
-    if (leaderAt === undefined) return leader === replica.leader;
-    const dialled = members.dialled(leader);
-    return leaderAt !== null && dialled !== null && isSamePlace(leaderAt, dialled);
+    if (leaderLife === undefined) return leader === replica.leader;
+    // An address would not do, because a test system may resolve the same names to its own machines.
+    return leaderLife !== null && leaderLife === lifeOf(leader);
   }
 
   #isLeaderlessFor(id: string, ms: number): boolean {

@@ -18,6 +18,8 @@ export interface ProbeRequest extends Place, ProbeWait {}
 export interface ProbeReport extends PeerReport {
   /** The address at which the responder's leader has answered it. */
   readonly leaderAt?: Place | null;
+  /** The boot id of that leader. */
+  readonly leaderLife?: string | null;
   /** The members that have not answered the responder. */
   readonly unanswered?: readonly string[];
   /** The responder ignores the requester's consensus messages, because it knows a later boot of that member. */
@@ -53,6 +55,7 @@ export interface ProbesParts extends ContextWith<'peerRpc'> {
   awaitsAnswer(id: string): boolean;
   held(): PeerReport['held'];
   leaderAt(): Place | null;
+  leaderLife(): string | null;
   unanswered(): readonly string[];
   isSuperseded(peer: PeerIdentity): boolean;
   /** A peer is up, and may report its address. */
@@ -75,7 +78,7 @@ export class Probes {
 
   constructor(private readonly parts: ProbesParts) {
     parts.peerRpc.on('identify', (from, request: ProbeRequest): ProbeReport => {
-      const { replica, held, dialled, leaderAt, unanswered, isSuperseded, onAsked } = parts;
+      const { replica, held, dialled, leaderAt, leaderLife, unanswered, isSuperseded, onAsked } = parts;
       onAsked(from, request);
       const { leader, options } = replica;
       return {
@@ -85,6 +88,7 @@ export class Probes {
         held: held(),
         dials: dialled(from.id),
         leaderAt: leaderAt(),
+        leaderLife: leaderLife(),
         unanswered: unanswered(),
         ...(isSuperseded(from) && { isSuperseded: true }),
       };

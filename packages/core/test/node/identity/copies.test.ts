@@ -128,6 +128,21 @@ it('the original does not follow a member of a test system that is the last to b
   await sites.expectUnharmed();
 });
 
+it("a member of a test system does not pass on its copies' requests for admission", async () => {
+  await using sites = await Sites.form();
+  const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers: peersAt('copy') })));
+  await sites.untilAllWrite(copies);
+  await after(12_000);
+  await sites.start('copy', 'd', { peers: [] });
+  await copies[0]!.node.addNode('d', 'd.copy', 7000);
+  await sites.stop(...copies);
+  await after(15_000);
+  await Promise.all(copies.map(({ id, settings }) => sites.start('copy', id, settings)));
+  await after(10_000);
+  await deploy(sites, []);
+  await sites.expectUnharmed();
+});
+
 it('a member of a test system that starts while the original has no leader does not lead it', variant, async () => {
   await using sites = await Sites.form();
   const copies = await Promise.all([...'ab'].map((id) => sites.copy(id, { peers: peersAt('copy') })));
