@@ -46,6 +46,13 @@ export const copies = [
     test,
   },
   {
+    name: 'a relay does not ask a member in doubt for a later boot',
+    file: 'node/identity/probes.ts',
+    find: 'if (isOutdated === true) onOutdated();',
+    replace: '',
+    test,
+  },
+  {
     name: 'the wait for a probe counts as time to object',
     file: 'node/identity/admission-client.ts',
     find: 'this.roundsForProbes = Math.min(Math.max(1, this.rounds), graceRounds + 1);',

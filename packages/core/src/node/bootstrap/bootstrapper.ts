@@ -28,7 +28,7 @@ import { Search } from './search.js';
 export interface BootstrapperParts
   extends ContextWith<'driver' | 'peerRpc'>,
     Pick<AddressBookParts, 'isReached' | 'lostSince'>,
-    Pick<PeerContactParts, 'carrier' | 'isSuperseded' | 'onLost' | 'onFound'> {
+    Pick<PeerContactParts, 'carrier' | 'isSuperseded' | 'knowsLater' | 'onLost' | 'onFound'> {
   readonly identity: Identity;
   readonly held: HeldStart | null;
   readonly leaderRpc: LeaderRpc;

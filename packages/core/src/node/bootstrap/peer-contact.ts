@@ -2,7 +2,7 @@ import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
 import type { Message } from '../../contracts/messages.js';
 import type { Sender, Transport } from '../../contracts/transport.js';
 import type { Admission } from '../identity/admission-client.js';
-import { type ProbeReport, type ProbeRequest, Probes, type SentProbe } from '../identity/probes.js';
+import { type ProbeReport, type ProbeRequest, Probes, type SentProbe, type StartingNode } from '../identity/probes.js';
 import type { PeerReport, Place } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import type { AddressBook } from './address-book.js';
@@ -23,6 +23,7 @@ export interface PeerContactParts extends ContextWith<'peerRpc'>, Pick<ListedAdd
   held(): PeerReport['held'];
   /** Whether this node ignores the peer's boot, because it knows a later one. */
   isSuperseded(peer: PeerIdentity): boolean;
+  knowsLater(starting: StartingNode): boolean;
   onReport(id: string, report: PeerReport | null): void;
   /** Like the transport's `onUnreachable` and `onReachable`, for messages that were held back. */
   onLost(id: string, reason: string): void;
@@ -53,7 +54,7 @@ export class PeerContact {
       wait: (id) => this.#silent.waitFor(id),
       leaderAt: () => this.#leaderAt,
       leaderLife: () => (replica.leader === null ? null : this.#sharedIds.lifeOf(replica.leader)),
-      unanswered: () => replica.others().filter((id) => members.awaitsAnswer(id) && !this.probes.of(id).hasResponded),
+      unanswered: () => this.#unansweredIds,
       onAsked: (from, request) => this.#asked(from, request),
       onResponse: (id, report, probe) => this.#answered(id, report, probe),
     });
@@ -87,6 +88,12 @@ export class PeerContact {
     return ids.length === 0 || !replica.admitted ? null : supersededAdvice(replica.id, ids);
   }
 
+  /** A member that responds, and yet gets no relayed request for admission, may only lag, and be the one witness of an old copy. */
+  checkWithheld(id: string, starting: StartingNode, onOutdated: () => void): void {
+    const isWithheld = this.#parts.members.awaitsAnswer(id) || this.#unaware.followsAnother(id);
+    if (isWithheld && this.probes.of(id).hasResponded) this.probes.checkBoot(id, starting, onOutdated);
+  }
+
   send(to: string, message: Message): void {
     this.#dialBack.send(to, message);
   }
@@ -113,6 +120,13 @@ export class PeerContact {
     this.#unaware.keep((id) => this.#parts.members.dialled(id) !== null);
     this.#dialBack.poll(now);
     this.probes.poll(now);
+  }
+
+  /** A node that is not admitted names none: it may be an old copy, and would cast doubt on its own witness. */
+  get #unansweredIds(): string[] {
+    const { replica, members } = this.#parts;
+    if (!replica.admitted) return [];
+    return replica.others().filter((id) => members.awaitsAnswer(id) && !this.probes.of(id).hasResponded);
   }
 
   get #leaderAt(): Place | null {

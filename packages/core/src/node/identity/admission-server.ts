@@ -7,7 +7,7 @@ import type { RaftLog } from '../../log/raft-log.js';
 import { isAfter, type LogPosition } from '../../log/terms.js';
 import type { AdmissionRequest, AdmissionResponse, AdmissionResult, Electorate } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
-import { AdmissionRelay } from './admission-relay.js';
+import { AdmissionRelay, type AdmissionRelayParts } from './admission-relay.js';
 import type { KnownBoots } from './known-boots.js';
 
 export function electorateOf({ configuration, log, committedConfigurationIndex }: Replica): Electorate {
@@ -15,7 +15,7 @@ export function electorateOf({ configuration, log, committedConfigurationIndex }
   return { voters, oldVoters, index: log.configurationIndex, committedIndex: committedConfigurationIndex };
 }
 
-export interface AdmissionServerParts extends ContextWith<'peerRpc' | 'capabilities' | 'driver'> {
+export interface AdmissionServerParts extends AdmissionRelayParts, ContextWith<'capabilities' | 'driver'> {
   readonly knownBoots: KnownBoots;
   onHardStateLost(id: string, incarnation: string): void;
   /** A node was told that its data belong to another cluster, which may stop it. */

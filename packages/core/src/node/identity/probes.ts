@@ -1,5 +1,5 @@
 import type { PeerIdentity } from '../../consensus/state/peer-identity.js';
-import type { PeerReport, Place } from '../loop/peer-payloads.js';
+import type { AdmissionRequest, PeerReport, Place } from '../loop/peer-payloads.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { originOf } from './admission-server.js';
 
@@ -11,8 +11,13 @@ export interface ProbeWait {
   readonly ignoredMs?: number;
 }
 
+export type StartingNode = Pick<AdmissionRequest, 'id' | 'life' | 'boot' | 'previous'>;
+
 /** The requester's address. */
-export interface ProbeRequest extends Place, ProbeWait {}
+export interface ProbeRequest extends Place, ProbeWait {
+  /** Asks whether the responder knows a later boot of this node. Unlike a request for admission, it records nothing. */
+  readonly starting?: StartingNode;
+}
 
 /** Releases up to 0.12.0 neither send nor read the further fields. */
 export interface ProbeReport extends PeerReport {
@@ -24,6 +29,8 @@ export interface ProbeReport extends PeerReport {
   readonly unanswered?: readonly string[];
   /** The responder ignores the requester's consensus messages, because it knows a later boot of that member. */
   readonly isSuperseded?: boolean;
+  /** The responder knows a later boot of the request's `starting`. */
+  readonly isOutdated?: boolean;
 }
 
 export interface SentProbe {
@@ -58,6 +65,7 @@ export interface ProbesParts extends ContextWith<'peerRpc'> {
   leaderLife(): string | null;
   unanswered(): readonly string[];
   isSuperseded(peer: PeerIdentity): boolean;
+  knowsLater(starting: StartingNode): boolean;
   /** A peer is up, and may report its address. */
   onAsked(from: PeerIdentity, request: ProbeRequest): void;
   onResponse(id: string, report: ProbeReport | null, probe: SentProbe): void;
@@ -78,7 +86,7 @@ export class Probes {
 
   constructor(private readonly parts: ProbesParts) {
     parts.peerRpc.on('identify', (from, request: ProbeRequest): ProbeReport => {
-      const { replica, held, dialled, leaderAt, leaderLife, unanswered, isSuperseded, onAsked } = parts;
+      const { replica, held, dialled, leaderAt, leaderLife, unanswered, isSuperseded, knowsLater, onAsked } = parts;
       onAsked(from, request);
       const { leader, options } = replica;
       return {
@@ -91,6 +99,7 @@ export class Probes {
         leaderLife: leaderLife(),
         unanswered: unanswered(),
         ...(isSuperseded(from) && { isSuperseded: true }),
+        ...(request.starting !== undefined && { isOutdated: knowsLater(request.starting) }),
       };
     });
   }
@@ -126,6 +135,14 @@ export class Probes {
   /** An extra poll. It states no address, so it does not change where the peer dials this node. */
   ping(id: string): void {
     this.send(id, nowhere);
+  }
+
+  /** See `ProbeRequest.starting`. */
+  checkBoot(peer: string, { id, life, boot, previous }: StartingNode, onOutdated: () => void): void {
+    const request: ProbeRequest = { ...nowhere, starting: { id, life, boot, previous } };
+    this.parts.peerRpc.ask(peer, 'identify', request, ({ isOutdated }: ProbeReport) => {
+      if (isOutdated === true) onOutdated();
+    });
   }
 
   private send(id: string, { address, port }: Place, then?: () => void): void {

@@ -1,6 +1,7 @@
 import type { RaftTuning } from '../../api/tuning.js';
 import { Replica } from '../../consensus/replica.js';
 import type { ReplicaOptions } from '../../consensus/state/options.js';
+import { parseBootId } from '../../consensus/state/peer-identity.js';
 import { RaftError } from '../../contracts/errors.js';
 import type { Identity } from '../../disk/identity.js';
 import { isMethod } from '../../util/optional-methods.js';
@@ -221,6 +222,7 @@ function withState<C, R, Q, A>(
   const peerGate = new PeerGate({
     ...below,
     identity,
+    checkWithheld: (id, request, onOutdated) => later().bootstrapper.contact.checkWithheld(id, request, onOutdated),
     onOtherCluster: (id) => later().bootstrapper.foreignMembers.add(id),
     onMismatch: (id, expected) => later().bootstrapper.mismatch(id, expected),
     onHardStateLost: (id, data) => later().leaderService.readmit(id, data),
@@ -316,6 +318,8 @@ function withCluster<C, R, Q, A>(
     isReached: (id) => nodeMonitor.peers.isReached(id),
     lostSince: (id) => nodeMonitor.peers.lossOf(id)?.since ?? null,
     carrier: options.transport,
+    knowsLater: ({ id, life, boot, previous }) =>
+      below.peerGate.knownBoots.knowsLater(parseBootId(id, life), boot, previous),
     isSuperseded: (peer) => below.peerGate.knownBoots.isSuperseded(peer),
     onLost: (id, reason) => reportLoss(later(), id, reason),
     onFound: (id) => nodeMonitor.peers.reachable(id),

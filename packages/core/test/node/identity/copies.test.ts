@@ -123,8 +123,13 @@ it('the original does not follow a member of a test system that is the last to b
   await copies[0]!.node.addNode('d', 'd.copy', 7000);
   for (const id of 'dad') await d.node.transferLeadership(id).then(() => after(500));
   await after(10_000);
+  const sent = new Set<string>();
+  sites.network.onSend = (from, to, { type }) => {
+    if (from === 'd.copy' && to.endsWith('live')) sent.add(type);
+  };
   await sites.stop(...copies);
   await deploy(sites, [d]);
+  expect([...sent].filter((type) => /^(heartbeat|append|vote)/.test(type))).toEqual([]);
   await sites.expectUnharmed();
 });
 
@@ -284,3 +289,28 @@ it.each([
     expect(lines.map(({ message }) => message)).not.toContain('admitted by the other members');
   },
 );
+
+it('an old copy is stopped by the only witness, which knows neither the relay nor its own leader', async () => {
+  await using sites = await Sites.form();
+  sites.network.drops = (_, to, message) => to === 'c.live' && 'blocks' in message && message.blocks.length > 0;
+  for (const id of 'de') {
+    await sites.start('live', id, { peers: [] });
+    await sites.members.a!.node.addNode(id, `${id}.live`, 7000);
+  }
+  await after(3_000);
+  const old = await copyOf(sites.members.b!.storage);
+  // Only a and c learn of the later boot.
+  await sites.stop(sites.members.d!, sites.members.e!);
+  await sites.restart('b');
+  await after(1_500);
+  await sites.stop(sites.members.a!, sites.members.b!);
+  const added = await Promise.all([sites.restart('d'), sites.restart('e')]);
+  await until(() => added.some(({ node }) => node.isLeader));
+  // The relay's next regular probe shows that c has a leader.
+  await after(12_000);
+  const relay = added.find(({ node }) => !node.isLeader)!;
+  sites.network.isCut = (from, to) => [from, to].includes('b.live') && ![from, to].includes(`${relay.id}.live`);
+  const { node } = await sites.restart('b', { storage: old });
+  await after(3_000);
+  expect(node.why()).toContain('c has seen a newer boot');
+});
