@@ -67,6 +67,7 @@ export class PeerContact {
       ...parts,
       isSilent: (id) => this.#silent.has(id),
       followsAnother: (id) => this.#unaware.followsAnother(id),
+      checksBoots: (id) => this.probes.of(id).report?.leaderLife !== undefined,
       probe: (id) => this.probes.ping(id),
       onLost: (id) => parts.onLost(id, this.#lossReason(id)),
     });

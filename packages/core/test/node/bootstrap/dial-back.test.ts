@@ -6,7 +6,7 @@ const admit = { type: 'callRequest', method: 'admit' };
 const heartbeat = { type: 'heartbeatRequest' };
 
 /** The member b has not answered yet. */
-function start() {
+function start(parts = {}) {
   const state = { now: 0, hasAnswered: false, isMember: true, sent: [], events: [] };
   const dialBack = new DialBack(
     contextWith({
@@ -18,6 +18,7 @@ function start() {
       probe: () => state.events.push('probe'),
       onLost: () => state.events.push('lost'),
       onFound: () => state.events.push('found'),
+      ...parts,
     }),
   );
   const answer = () => {
@@ -63,4 +64,16 @@ it('a member that sends a request is probed at once, before there is a message f
   const { state, dialBack } = start();
   dialBack.heard('b', admit);
   expect(state.events).toEqual(['probe']);
+});
+
+it.for([true, false])('a member with another leader gets a relayed admission unless it checks boots: %s', (checks) => {
+  const { state, dialBack, answer } = start({
+    replica: { id: 'a' },
+    followsAnother: () => true,
+    checksBoots: () => checks,
+  });
+  const relayed = { ...admit, body: JSON.stringify({ id: 'c' }) };
+  answer();
+  dialBack.send('b', relayed);
+  expect(state.sent).toEqual(checks ? [] : [relayed]);
 });
