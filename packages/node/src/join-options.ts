@@ -60,6 +60,11 @@ export interface JoinAsMember extends CommonOptions {
   readonly transport?: Transport | undefined;
   /** With `discovery`: the number of initial members. */
   readonly bootstrapExpect?: number | undefined;
+  /**
+   * The availability zone, site or rack of this member, such as `eu-west-1a`. The cluster reports a zone whose loss would
+   * end its quorum. With `autopilot.max_voters`, it also spreads the votes over the zones. Default: none.
+   */
+  readonly zone?: string | undefined;
   /** Shared by all members, to keep others from connecting as one. Set it unless all of them are on loopback. */
   readonly secret?: string | undefined;
   /**
@@ -112,6 +117,7 @@ const asMember = common.with({
     peers: 'unknown',
     discovery: 'unknown',
     bootstrapExpect: 'number',
+    zone: 'string',
     secret: 'string',
     adminPort: 'number',
     config: 'unknown',
@@ -172,14 +178,14 @@ export function memberPlanOf(
   loaded: Machines<LoadedMachine>,
   resultsInCodec: boolean,
 ): MemberPlan {
-  const { id, peers, discovery, bootstrapExpect, secret, adminPort, config, logger } = options;
+  const { id, peers, discovery, bootstrapExpect, zone, secret, adminPort, config, logger } = options;
   const file = config instanceof URL ? fileURLToPath(config) : config;
   const stateMachine = loaded.stateMachine && (loaded.stateMachine.location?.url ?? '');
   const plan = {
     discovery: isOwnDiscovery(discovery) ? undefined : discovery,
     machines: Object.keys(loaded.machines ?? {}).sort(),
     hasOwn: { storage: options.storage !== undefined, discovery: isOwnDiscovery(discovery) },
-    ...{ id, peers, bootstrapExpect, secret, adminPort, stateMachine },
+    ...{ id, peers, bootstrapExpect, zone, secret, adminPort, stateMachine },
     dir: realPathOf(options.dir),
     config: typeof file === 'string' ? resolve(file) : file,
     hasLogger: logger !== undefined,

@@ -33,9 +33,13 @@ export const nodeKeys = {
     "The origin at which the other members reach this node's application. `@raft/middleware` routes requests to it.",
     word('a URL without a path, such as http://node-1.example:3000', /^https?:\/\/[^\s/?#@]+\/?$/),
   ),
+  zone: optionalKey(
+    'The availability zone, site or rack of this node. The cluster reports a zone whose loss would end its quorum. With `autopilot.max_voters`, it also spreads the votes over the zones.',
+    id,
+  ),
   peers: key(
-    'The initial members, including this node; the same list on every node. Used only at bootstrap: afterwards the ' +
-      'stored membership applies. Empty: wait to be added to an existing cluster.',
+    'The initial members, including this node; the same list on every node. Later edits add or remove no member, but ' +
+      'their addresses are still used to reach members that have moved. Empty: wait to be added to an existing cluster.',
     listOfObjects('members', 'id, address and port', peer),
     [],
   ),

@@ -9,6 +9,7 @@ export const identityNames = {
   peers: 'peers',
   bootstrap_expect: 'bootstrapExpect',
   app_url: 'appUrl',
+  zone: 'zone',
 } as const;
 
 export const joiningNames = {

@@ -33,6 +33,17 @@ export const election: Observations<ElectionConfig> = {
     'the node with the highest is elected',
     async () => expect(await successor({ priority_election: true, priority: 100 }, 0)).not.toBe('c'),
   ],
+  yield_leadership: [
+    'the leadership goes to the node without it',
+    async () => {
+      const cluster = await Cluster.of(3, {}, {}, ({ node_id }) => ({
+        election: { yield_leadership: node_id !== 'c' },
+      }));
+      await (await cluster.leader()).transferLeadership('a');
+      await after(70_000);
+      expect((await cluster.leader()).nodeId).toBe('c');
+    },
+  ],
   leader_stickiness: [
     'a node that hears a leader gives no vote for so long',
     async () => {

@@ -13,6 +13,7 @@ type NodeKeys = Pick<
   | 'advertise_addr'
   | 'advertise_port'
   | 'app_url'
+  | 'zone'
   | 'peers'
   | 'bootstrap_expect'
 >;
@@ -26,6 +27,13 @@ export const node: Observations<NodeKeys> = {
     async () => {
       const cluster = await Cluster.of(1, { app_url: 'http://a.example:3000' });
       expect(cluster.nodes[0]?.clusterInfo().nodes[0]?.appUrl).toBe('http://a.example:3000');
+    },
+  ],
+  zone: [
+    'the node advertises it',
+    async () => {
+      const cluster = await Cluster.of(1, { zone: 'eu-west-1a' });
+      expect(cluster.nodes[0]?.clusterInfo().nodes[0]?.zone).toBe('eu-west-1a');
     },
   ],
   cluster_id: [

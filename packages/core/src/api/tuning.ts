@@ -66,9 +66,15 @@ export const tuningOptions = {
   priorityElection: { key: 'election.priority_election', type: 'flag', default: false },
   /**
    * 0 to 100. Default 0. With `priorityElection`, each point below 100 delays the node's campaign by a hundredth of the
-   * range between the election timeouts, also in a fast failover. So give all nodes high values.
+   * range between the election timeouts, also in a fast failover. So give all nodes high values. It acts only in
+   * elections: to move the leadership away from a node afterwards, use `yieldLeadership`.
    */
   priority: { key: 'election.priority', type: 'count', default: 0, min: 0, max: 100 },
+  /**
+   * This voter leads only until a healthy voter without this option can take over, and a transfer without a target avoids
+   * it. Elections are not affected. Default false.
+   */
+  yieldLeadership: { key: 'election.yield_leadership', type: 'flag', default: false, live: true },
   /** Maximum entries per append. Default 4096. */
   maxAppendEntries: { key: 'raft.max_append_entries', type: 'count', default: 4_096 },
   /** Maximum bytes of entries per append; a larger command is sent alone. Default 1 MiB. */
@@ -205,7 +211,7 @@ type Table = typeof tuningOptions;
 type Values = { readonly [Name in keyof Table]: Table[Name]['type'] extends 'flag' ? boolean : number };
 
 /** These are optional, because programs of earlier releases may make a whole `RaftTuning`. */
-type AddedLater = 'diskReserveBytes' | 'limitApplyBacklog' | 'maxVoters';
+type AddedLater = 'diskReserveBytes' | 'limitApplyBacklog' | 'maxVoters' | 'yieldLeadership';
 
 /** Tuning options of a node. Each has a default. Durations are in milliseconds, sizes in bytes. Sizes and counts are rounded up. */
 export interface RaftTuning extends Omit<Values, AddedLater>, Partial<Pick<Values, AddedLater>> {}

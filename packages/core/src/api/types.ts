@@ -174,6 +174,8 @@ export interface NodeInfo extends Member {
   readonly adminUrl: string | null;
   /** The member's `appUrl` option; null when it has none, or has not introduced itself. */
   readonly appUrl?: string | null;
+  /** The member's `zone` option; absent when it has none, or has not introduced itself. */
+  readonly zone?: string;
   /** The `version` of the member's state machine; null while the member is unreachable. */
   readonly applicationVersion?: number | null;
   /**

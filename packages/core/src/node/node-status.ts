@@ -226,7 +226,7 @@ export abstract class ReportingNode {
   protected changeOptions(partial: Partial<RaftTuning>): OptionChanges {
     const changes = this.parts.live.change(partial);
     this.parts.lifecycle.live?.retime();
-    if ('limitApplyBacklog' in changes && this.state === 'running') {
+    if (('limitApplyBacklog' in changes || 'yieldLeadership' in changes) && this.state === 'running') {
       this.parts.lifecycle.live?.nodeMonitor.peers.introduceAgain();
     }
     this.parts.monitor.reschedule();

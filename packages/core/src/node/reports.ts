@@ -26,6 +26,7 @@ const maxConfigurations = 20;
 const peerChecks = [
   'raft-node',
   'quorum',
+  'zones',
   'state-hashes',
   'transport',
   'replication-lag',

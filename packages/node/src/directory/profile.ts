@@ -40,9 +40,11 @@ const digestOf = (value: unknown): string =>
     .slice(0, 8);
 
 export function fingerprintOf(settings: MemberSettings): string {
-  const { id, peers, discovery, secret, adminPort, config, stateMachine, machines } = settings;
+  const { id, peers, discovery, secret, adminPort, config, stateMachine, machines, zone } = settings;
   const variables = Object.entries(process.env).filter(([name]) => name.startsWith('RAFT_'));
-  return digestOf([id, peers, discovery, secret, adminPort, config, stateMachine, machines, variables.sort()]);
+  const given = [id, peers, discovery, secret, adminPort, config, stateMachine, machines, variables.sort()];
+  // Without a zone, the fingerprint equals that of earlier releases.
+  return digestOf(zone === undefined ? given : [...given, zone]);
 }
 
 export function profileOf(settings: MemberSettings, config: ResolvedConfig): Profile {

@@ -15,6 +15,7 @@ export interface MemberSettings {
   readonly peers?: string | readonly (string | PeerAddress)[] | undefined;
   readonly discovery?: Config['discovery'] | undefined;
   readonly bootstrapExpect?: number | undefined;
+  readonly zone?: string | undefined;
   readonly dir: string;
   readonly secret?: string | undefined;
   readonly adminPort?: number | undefined;
@@ -94,13 +95,14 @@ export async function storageOf(settings: MemberSettings): Promise<ConfiguredSto
 const loadOptionsOf = ({ hasOwn }: MemberSettings): LoadOptions => ({ hasOwnDiscovery: hasOwn?.discovery === true });
 
 function baseOf(settings: MemberSettings): Config {
-  const { id = loneId, peers, discovery, bootstrapExpect, dir, secret, adminPort, hasLogger } = settings;
+  const { id = loneId, peers, discovery, bootstrapExpect, zone, dir, secret, adminPort, hasLogger } = settings;
   return {
     node_id: id,
     // The cast is safe: the configuration also accepts peers as strings, although its type does not say so.
     ...(peers !== undefined && { peers: peers as PeerAddress[] }),
     ...(discovery !== undefined && { discovery }),
     ...(bootstrapExpect !== undefined && !settings.hasOwn?.discovery && { bootstrap_expect: bootstrapExpect }),
+    ...(zone !== undefined && { zone }),
     storage: { path: dir },
     admin_api: adminPort === undefined ? { enabled: false } : { bind_port: adminPort },
     observability: {

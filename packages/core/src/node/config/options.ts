@@ -70,6 +70,12 @@ export interface RaftNodeOptions<C = unknown, R = unknown, Q = unknown, A = unkn
   /** The origin at which the other members reach this node's application, `http://host:port`. `@raft/middleware` routes requests to it. */
   readonly appUrl?: string;
   /**
+   * The availability zone, site or rack that this node fails together with: 1 to 128 of `A-Z a-z 0-9 . _ -`. The health
+   * check `zones` reports a zone whose loss would end the quorum. With `maxVoters`, the leader also spreads the votes over
+   * the zones. Default: none.
+   */
+  readonly zone?: string | undefined;
+  /**
    * Commands that are rejected without being applied, each as `INDEX:TERM` from the error that it caused. A last resort, and
    * the same on every member: see docs/guides/state-machines.md.
    */
@@ -197,6 +203,9 @@ function findProblems<C, R, Q, A>(options: ResolvedOptions<C, R, Q, A>): string[
   }
   if (options.appUrl !== undefined && !isHttpOrigin(options.appUrl)) {
     problems.push('appUrl must be an http or https URL without a path or credentials, such as http://10.0.0.1:3000');
+  }
+  if (options.zone !== undefined && !isNodeId(options.zone)) {
+    problems.push('zone must be a string of 1 to 128 letters, digits, dots, underscores or hyphens, or be left out');
   }
   if (typeof options.checkReplay !== 'boolean') problems.push('checkReplay must be a boolean');
   const { skipEntries = [] } = options;

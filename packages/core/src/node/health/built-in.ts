@@ -14,6 +14,7 @@ import { replicationLagCheck } from './checks/replication-lag.js';
 import { overloadFinding, type SnapshotsFindingParts, slowCallsFinding, snapshotsFinding } from './checks/slowness.js';
 import { storageCheck } from './checks/storage.js';
 import { transportCheck } from './checks/transport.js';
+import { zonesCheck } from './checks/zones.js';
 
 export interface BuiltInChecksParts
   extends ContextWith<'applied' | 'machineCalls' | 'proposalMetrics'>,
@@ -33,6 +34,7 @@ export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string
     'raft-node': () => raftNode(parts),
     quorum: quorumCheck(parts),
     membership: membershipCheck(bootstrapper.agreement),
+    zones: zonesCheck(parts, nodeMonitor.memberFacts),
     'state-hashes': () => parts.differingMembers.finding(),
     storage: storageCheck(parts, nodeMonitor.recentSyncs),
     transport: transportCheck(parts, nodeMonitor.peers),

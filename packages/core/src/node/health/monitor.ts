@@ -9,7 +9,7 @@ import { HealthTracker, worstOf } from './tracker.js';
 
 export type HealthResults = Pick<HealthStatus, 'status' | 'checks' | 'lastCheck'>;
 
-const clusterChecks = ['raft-node', 'quorum', 'membership', 'state-hashes', 'transport', 'disk-space'];
+const clusterChecks = ['raft-node', 'quorum', 'membership', 'zones', 'state-hashes', 'transport', 'disk-space'];
 
 /** Runs the checks in rounds while the node runs, and derives its health status. */
 export class HealthMonitor {

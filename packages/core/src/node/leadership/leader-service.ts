@@ -8,6 +8,7 @@ import { planReadmit } from '../membership/changes.js';
 import { Departures } from '../membership/departures.js';
 import { Membership } from '../membership/membership.js';
 import { NewMembers, type NewMembersParts } from '../membership/new-members.js';
+import { VoteMover } from '../membership/vote-mover.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { Spans } from '../telemetry/spans.js';
 import { LeaderRpc } from './leader-rpc.js';
@@ -15,17 +16,20 @@ import { leaderMethods } from './rpc-methods.js';
 import { TaskDrain } from './task-drain.js';
 import { LeadershipTasks } from './tasks.js';
 import { Transfers } from './transfer.js';
+import { YieldingLeader } from './yielding-leader.js';
 
 export interface LeaderServiceParts
   extends NewMembersParts,
-    Pick<AutopilotParts, 'logTimes'>,
-    ContextWith<'driver' | 'calls' | 'ids' | 'conditions' | 'capabilities'> {
+    Pick<AutopilotParts, 'logTimes' | 'memberFacts'>,
+    ContextWith<'driver' | 'calls' | 'ids' | 'conditions' | 'capabilities' | 'peerRpc'> {
   /** Resolves once a majority has confirmed the current leader. */
   confirmLeader(timeoutMs: number, options: CallOptions | undefined): Promise<unknown>;
 }
 
 /** How long a transfer that no caller has requested waits for the leader tasks. */
 const taskTimeoutMs = 5_000;
+/** A leader task that throws again within this time may throw on all the members that do not yield leadership. */
+const throwsAgainMs = 600_000;
 
 /** The operations that run on the leader, and the RPC through which any member requests them. */
 export class LeaderService {
@@ -37,6 +41,9 @@ export class LeaderService {
   readonly taskDrain: TaskDrain;
   readonly calls: LeaderRpc;
   private readonly membership: Membership;
+  private readonly voteMover: VoteMover;
+  private readonly yielding: YieldingLeader;
+  private taskThrewAt = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly parts: LeaderServiceParts) {
     this.automaticChanges = new AutomaticChanges({ ...parts, isRequested: () => this.membership.isChecking });
@@ -48,7 +55,14 @@ export class LeaderService {
     });
     this.taskDrain = new TaskDrain({ ...parts, tasks: this.tasks });
     const { autopilot, taskDrain } = this;
-    this.transfers = new Transfers({ ...parts, taskDrain });
+    this.voteMover = new VoteMover({ ...parts, autopilot, automaticChanges: this.automaticChanges });
+    this.yielding = new YieldingLeader({
+      ...parts,
+      autopilot,
+      isIdle: () => this.membership.isIdle,
+      resign: (target) => this.resign(target),
+    });
+    this.transfers = new Transfers({ ...parts, taskDrain, yielding: (now) => this.yielding.avoided(now) });
     this.membership = new Membership({ ...parts, autopilot, taskDrain, newMembers: new NewMembers(parts) });
     const departures = new Departures({ ...parts, autopilot, membership: this.membership });
     const methods = leaderMethods(this.membership, departures, this.transfers, ({ keepsDigests }, timeoutMs) =>
@@ -56,6 +70,13 @@ export class LeaderService {
     );
     const spans = new Spans(parts.observers, parts.emitter);
     this.calls = new LeaderRpc({ ...parts, methods: spans.around(methods) });
+  }
+
+  /** Makes the changes of members and of the leader that nobody has requested. Called on every tick. */
+  poll(now: number): void {
+    this.autopilot.poll(now);
+    this.voteMover.poll(now);
+    this.yielding.poll(now);
   }
 
   /**
@@ -102,12 +123,14 @@ export class LeaderService {
    * Gives up leadership after a task of `onLeadership` has thrown. If the transfer fails, this node steps down anyway.
    */
   private transferLeadership(): void {
-    const { driver, replica, options } = this.parts;
+    const { driver, replica, options, clock } = this.parts;
     const { leadership } = replica;
+    const isLastResort = clock.now() - this.taskThrewAt < throwsAgainMs;
+    this.taskThrewAt = clock.now();
     const resign = async (): Promise<void> => {
       if (replica.leadership !== leadership) return;
       await this.transfers
-        .transferNow(null, options.electionTimeoutMaxMs)
+        .transferNow(null, options.electionTimeoutMaxMs, { isLastResort })
         .catch(() => driver.input(() => replica.stepDown('onLeadership failed', driver.time())));
     };
     // The promise rejects only if the node stops meanwhile.

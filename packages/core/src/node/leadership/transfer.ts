@@ -8,6 +8,13 @@ import type { TaskDrain } from './task-drain.js';
 
 export interface TransfersParts extends ContextWith<'driver' | 'conditions'> {
   readonly taskDrain: Pick<TaskDrain, 'before'>;
+  /** The members that have `yieldLeadership`, if another voter could take over. */
+  yielding(now: number): readonly string[];
+}
+
+interface TransferOptions extends CallOptions {
+  /** Without a target, members that have `yieldLeadership` are as good as any other. */
+  readonly isLastResort?: boolean;
 }
 
 /** Transfers leadership to another voter. Runs on the leader, and resolves when the new leader is known. */
@@ -35,13 +42,10 @@ export class Transfers {
   }
 
   /** Like `transfer`, but starts at once, without waiting for the `onLeadership` tasks to end. */
-  async transferNow(target: string | null, timeoutMs: number, options?: CallOptions): Promise<TransferResult> {
-    const { replica, driver, conditions, emitter } = this.parts;
+  async transferNow(target: string | null, timeoutMs: number, options?: TransferOptions): Promise<TransferResult> {
+    const { replica, conditions, emitter } = this.parts;
     this.failure = null;
-    let outcome: TransferOutcome | undefined;
-    driver.input(() => {
-      outcome = replica.transferLeadership(target, driver.time());
-    });
+    const outcome = this.begin(target, options?.isLastResort === true);
     if (outcome === undefined) throw notLeader(replica);
     if (!outcome.accepted) throw this.rejection(outcome.reason, target);
     const wanted = outcome.target;
@@ -66,6 +70,19 @@ export class Transfers {
     });
     emitter.emit('leader.transfer', { from: replica.id, to: wanted });
     return { leader: wanted, term: replica.term };
+  }
+
+  private begin(target: string | null, isLastResort: boolean): TransferOutcome | undefined {
+    const { replica, driver, yielding } = this.parts;
+    let outcome: TransferOutcome | undefined;
+    driver.input(() => {
+      const time = driver.time();
+      const lowOnDisk = replica.avoidedLeaders;
+      if (target === null && !isLastResort) replica.avoidAsLeaders([...lowOnDisk, ...yielding(time.now)]);
+      outcome = replica.transferLeadership(target, time);
+      replica.avoidAsLeaders(lowOnDisk);
+    });
+    return outcome;
   }
 
   private rejection(reason: TransferRejection, target: string | null): RaftError {

@@ -141,6 +141,9 @@ export interface Introduction extends ClockReading {
   readonly isDiskLow?: boolean;
   /** The node has `limitApplyBacklog`, which 0.11.0 and older lack. */
   readonly boundsWork?: boolean;
+  /** The node's options of these names, which 0.12.0 and older lack. Each is sent only if it is set. */
+  readonly zone?: string;
+  readonly yieldLeadership?: boolean;
 }
 
 /**

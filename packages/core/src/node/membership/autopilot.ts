@@ -1,11 +1,11 @@
 import type { Configuration } from '../../contracts/configuration.js';
-import type { NodeContext } from '../context/context.js';
 import { silenceOf, statusOf } from '../loop/failure-detector.js';
 import type { IndexTimes } from '../telemetry/index-times.js';
 import type { AutomaticChanges } from './automatic-changes.js';
 import { isAtLimit, newcomersOf, type Plan, planPromote, planRemove } from './changes.js';
+import { Vacancies, type VacanciesParts } from './vacancies.js';
 
-export interface AutopilotParts extends NodeContext {
+export interface AutopilotParts extends VacanciesParts {
   readonly automaticChanges: Pick<AutomaticChanges, 'attempt'>;
   /** When the leader's log reached each index. */
   readonly logTimes: Pick<IndexTimes, 'at'>;
@@ -18,7 +18,11 @@ export class Autopilot {
 
   private readonly expedited = new Set<string>();
 
-  constructor(private readonly parts: AutopilotParts) {}
+  private readonly vacancies: Vacancies;
+
+  constructor(private readonly parts: AutopilotParts) {
+    this.vacancies = new Vacancies(parts);
+  }
 
   /**
    * On the leader, promotes one learner that has caught up, or else removes one dead member if that is enabled. Called
@@ -33,10 +37,11 @@ export class Autopilot {
     }
     this.trackLearners(replica.configuration, now);
     const isFull = isAtLimit(replica.configuration.voters.length, options);
-    const ready = isFull ? [] : newcomersOf(replica.configuration).filter((id) => this.isStable(id, now));
+    const waiting = isFull ? [] : newcomersOf(replica.configuration).filter((id) => this.healthySince.has(id));
+    const ready = waiting.filter((id) => this.isStable(id, now));
     // Attempt all promotions at once. The first whose voters pass the write check begins, so a learner with a hung disk
     // delays no other learner.
-    for (const id of ready) {
+    for (const id of this.vacancies.candidates(ready, waiting, now)) {
       const isDue = (): boolean => this.hasCaughtUp(id, replica.time.now);
       void this.change(planPromote([id], replica.leadership), isDue, id, 'is promoted to voter');
     }

@@ -86,6 +86,14 @@ export function planSwap(
   };
 }
 
+/** Gives the vote of `from` to the learner `to` in one change. `from` then waits for a vacancy itself. */
+export function planMoveVote(from: string, to: string, leadership: Pick<Leadership, 'incarnationOf'> | null): Plan {
+  return (configuration) => {
+    const grown = { ...configuration, ...planPromote([to], leadership)(configuration) };
+    return markedAs({ ...grown, ...planDemote(from)(grown) }, from, { promote: true });
+  };
+}
+
 /** The member continues with a new incarnation, as a learner. A former voter is promoted once it has caught up. */
 export function planReadmit(id: string, incarnation: string): Plan {
   return (configuration) => {

@@ -8,10 +8,12 @@ import type { Autopilot } from './autopilot.js';
 import { isAtLimit, newcomersOf, planSwap } from './changes.js';
 import type { Membership } from './membership.js';
 import { appendTestEntry, storedIndex, type WriteCheckParts } from './write-check.js';
+import { type MemberFacts, neediest } from './zones.js';
 
 export interface DeparturesParts extends WriteCheckParts {
   readonly membership: Pick<Membership, 'change' | 'isIdle'>;
   readonly autopilot: Pick<Autopilot, 'hasCaughtUp'>;
+  readonly memberFacts: MemberFacts;
 }
 
 interface Decision {
@@ -25,7 +27,8 @@ interface Decision {
  * Runs on the leader, and handles the members that stop, one at a time. A member that leaves the cluster is removed,
  * and a newcomer (a learner that awaits promotion) is promoted in its place, unless fewer than `minQuorum` voters would
  * remain. If the member stays a voter, a newcomer is promoted only if that preserves a working majority, because a new
- * release that crashes right after its start must not become a voter early. Neither promotion exceeds `maxVoters`.
+ * release that crashes right after its start must not become a voter early. Neither promotion exceeds `maxVoters`,
+ * and both prefer the zone with the fewest votes.
  */
 export class Departures {
   private readonly queue: DepartureRequest[] = [];
@@ -87,7 +90,7 @@ export class Departures {
   }
 
   private decide(request: DepartureRequest, hasStored: (id: string) => boolean): Decision {
-    const { replica, options, autopilot } = this.parts;
+    const { replica, options, autopilot, memberFacts } = this.parts;
     const { configuration, time } = replica;
     const { voters } = configuration;
     // A member that was added to stay a learner is not removed, because it would rejoin as a learner that gets
@@ -101,13 +104,18 @@ export class Departures {
       id !== request.id && this.stopping.get(id) !== this.bootOf(id) && statusOf(replica, id, time.now) === 'active';
     const hasRoom = !isAtLimit(voters.length - remove.length, options);
     const newcomers = hasRoom ? newcomersOf(configuration).filter(staysUp) : [];
-    const promote = newcomers.filter((id) => hasStored(id) && autopilot.hasCaughtUp(id, time.now)).slice(0, 1);
-    const isChosen = promote.length > 0 || newcomers.length === 0;
+    const others = voters.filter(staysUp);
+    const ready = newcomers.filter((id) => hasStored(id) && autopilot.hasCaughtUp(id, time.now));
+    const promote = neediest(ready, others, memberFacts).slice(0, 1);
+    // The first acknowledgement usually comes from the leader's own zone, so the choice waits for a better zone. A
+    // newcomer that has only just joined may be in one.
+    const isBest = neediest(newcomers, others, memberFacts).some((id) => promote.includes(id));
+    const knowsZones = memberFacts.zoneOf(request.id) === undefined || newcomers.every(memberFacts.isIntroduced);
+    const isChosen = (isBest && knowsZones) || newcomers.length === 0;
     if (request.leaves && voters.length - 1 + promote.length >= Math.max(1, options.minQuorum)) {
       return { promote, remove, isFinal: isChosen };
     }
 
-    const others = voters.filter(staysUp);
     const working = others.filter(hasStored).length;
     if (working >= majority(voters.length)) return { promote: [], remove: [], isFinal: isChosen || !request.leaves };
     const isFinal = newcomers.length === 0 || (isChosen && working === others.length);

@@ -82,6 +82,7 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities, options 
   const { version, adminUrl, appUrl } = isSelf
     ? nodeMonitor.introduction()
     : (nodeMonitor.peers.introductionOf(id) ?? unknownPeer);
+  const zone = nodeMonitor.memberFacts.zoneOf(id);
   const progress = replica.leadership?.progress.get(id);
   const matchIndex = isSelf ? replica.writes.durableIndex : (progress?.match ?? null);
   const status = statusOf(replica, id, now);
@@ -106,6 +107,7 @@ function nodeInfo(member: Member, { replica, nodeMonitor, capabilities, options 
     applicationVersion: nodeMonitor.applicationVersionOf(id),
     adminUrl,
     appUrl: appUrl ?? null,
+    ...(zone !== undefined && { zone }),
   };
 }
 

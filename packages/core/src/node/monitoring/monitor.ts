@@ -3,12 +3,14 @@ import type { PartVersions } from '../../contracts/machine-hooks.js';
 import { coreVersion } from '../../util/version.js';
 import type { Memory } from '../limits/memory-budget.js';
 import type { Introduction } from '../loop/peer-payloads.js';
+import type { MemberFacts } from '../membership/zones.js';
 import type { ContextWith } from '../shared/shared-parts.js';
 import { Histogram } from '../telemetry/histogram.js';
 import { IndexTimes } from '../telemetry/index-times.js';
 import { Rates, type Sample } from '../telemetry/rates.js';
 import { ownVersions } from './machine-versions.js';
 import { MemberEvents } from './member-events.js';
+import { memberFactsOf } from './member-facts.js';
 import { Peers } from './peer-monitor.js';
 import { QuotaMonitor } from './quota.js';
 import { RecentValues } from './recent-values.js';
@@ -36,6 +38,7 @@ export class NodeMonitor {
   readonly applyLatency: Histogram;
   readonly memory: Memory;
   readonly peers: Peers;
+  readonly memberFacts: MemberFacts;
   readonly stalls: Stalls;
   readonly quota: QuotaMonitor;
   /** When this node's log, and its commit index, reached each index. */
@@ -68,6 +71,7 @@ export class NodeMonitor {
         parts.disk.review(clock.now());
       },
     });
+    this.memberFacts = memberFactsOf(parts, this.peers);
     this.ticker = new Ticker(
       clock,
       () => options.heartbeatIntervalMs,
@@ -145,10 +149,10 @@ export class NodeMonitor {
     return { at, ...this.parts.applied() };
   }
 
-  /** The status that this node sends to its peers: its versions, URLs, limits, disk state and clock readings. */
+  /** The status that this node sends to its peers: its versions, URLs, zone, limits, disk state and clock readings. */
   introduction(): Introduction {
     const { clock, options } = this.parts;
-    const { adminUrl = null, appUrl } = options;
+    const { adminUrl = null, appUrl, zone, yieldLeadership } = options;
     const { stated, wantedParts, isSettling } = options.code;
     const { leadership, term } = this.parts.replica;
     const times = { now: clock.now(), wall: clock.wallNow(), startedAt: this.startedAt };
@@ -156,6 +160,8 @@ export class NodeMonitor {
       version: coreVersion(),
       adminUrl,
       ...(appUrl !== undefined && { appUrl }),
+      ...(zone !== undefined && { zone }),
+      ...(yieldLeadership && { yieldLeadership }),
       applicationVersion: stated.applicationVersion,
       ...(stated.parts && { parts: stated.parts, wantedParts }),
       ...(isSettling && { isSettling }),

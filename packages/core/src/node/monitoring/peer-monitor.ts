@@ -13,6 +13,8 @@ const jitterMs = 50;
 
 interface Peer {
   introduction: Introduction | null;
+  /** When the peer's process started, on this node's monotonic clock. */
+  bootedAt: number;
   /** Why messages to the peer are lost, and since when; null while they arrive. */
   lost: { readonly reason: string; readonly since: number } | null;
   askedAt: number;
@@ -53,6 +55,11 @@ export class Peers {
   isReached(id: string): boolean {
     const peer = this.peers.get(id);
     return peer !== undefined && peer.lost === null && peer.respondedAt > Number.NEGATIVE_INFINITY;
+  }
+
+  /** How long the member's process has run; 0 while the member is unreachable, because it may have restarted. */
+  uptimeMsOf(id: string): number {
+    return this.isReached(id) ? this.parts.clock.now() - this.of(id).bootedAt : 0;
   }
 
   /**
@@ -137,6 +144,10 @@ export class Peers {
 
   private introduced(id: string, introduction: Introduction): void {
     const peer = this.of(id);
+    // Only the first introduction of a boot counts, so that a later step of the peer's wall clock does not change its age.
+    if (peer.introduction?.startedAt !== introduction.startedAt) {
+      peer.bootedAt = this.parts.clock.now() - Math.max(0, introduction.wall - introduction.startedAt);
+    }
     peer.introduction = introduction;
     // A request of the peer gives only a lower bound of its clock offset, since the message's delay is unknown.
     if (peer.respondedAt === Number.NEGATIVE_INFINITY) {
@@ -169,6 +180,7 @@ export class Peers {
       const never = Number.NEGATIVE_INFINITY;
       peer = {
         introduction: null,
+        bootedAt: Number.POSITIVE_INFINITY,
         lost: null,
         askedAt: never,
         respondedAt: never,

@@ -289,7 +289,7 @@ function withCluster<C, R, Q, A>(
       failed: runner.rejectedCommands - runner.replayedRejections,
     }),
     onTick: (now) => {
-      leaderService.autopilot.poll(now);
+      leaderService.poll(now);
       bootstrapper.poll(now);
       below.disk.poll(now);
       for (const task of below.applyTasks) task.poll(now);
@@ -300,6 +300,7 @@ function withCluster<C, R, Q, A>(
   const leaderService: LeaderService = new LeaderService({
     ...below,
     logTimes: nodeMonitor.logTimes,
+    memberFacts: nodeMonitor.memberFacts,
     peers: () => bootstrapper,
     confirmLeader: (timeoutMs, callOptions) =>
       new Promise<number>((resolve, reject) => {

@@ -1,0 +1,79 @@
+import type { AutomaticChanges } from './automatic-changes.js';
+import type { Autopilot } from './autopilot.js';
+import { isAtLimit, newcomersOf, planMoveVote } from './changes.js';
+import { TestEntry } from './test-entry.js';
+import type { WriteCheckParts } from './write-check.js';
+import { crowdedVoters, isProven, type MemberFacts, neediest, votesInZoneOf } from './zones.js';
+
+export interface VoteMoverParts extends WriteCheckParts {
+  readonly automaticChanges: Pick<AutomaticChanges, 'attempt'>;
+  readonly autopilot: Pick<Autopilot, 'isStable' | 'hasCaughtUp'>;
+  readonly memberFacts: MemberFacts;
+}
+
+interface Move {
+  readonly from: string;
+  readonly to: string;
+}
+
+const tryEveryMs = 10_000;
+
+/**
+ * Runs on the leader. While the loss of one zone would end the quorum, it moves a vote from that zone to a waiting
+ * learner in a zone with at least two fewer. So each move makes the zones more even, and no move undoes another.
+ */
+export class VoteMover {
+  readonly #test: TestEntry;
+  /** Whether the test entry has led to an attempt. Each entry allows one. */
+  #isUsed = false;
+
+  constructor(private readonly parts: VoteMoverParts) {
+    this.#test = new TestEntry(parts);
+  }
+
+  /** Called on every tick. */
+  poll(now: number): void {
+    const { replica, options } = this.parts;
+    const { voters, learners } = replica.configuration;
+    if (replica.leadership === null || learners.length === 0 || !isAtLimit(voters.length, options)) return;
+    const ageMs = this.#test.ageMs(now);
+    if (ageMs >= tryEveryMs) {
+      if (this.#find(now, () => true) === null) return;
+      this.#test.append(now);
+      this.#isUsed = false;
+    } else if (!this.#isUsed && ageMs < options.electionTimeoutMaxMs) {
+      const move = this.#find(now, (id) => this.#test.isStoredBy(id));
+      if (move !== null) void this.#attempt(move);
+    }
+  }
+
+  async #attempt({ from, to }: Move): Promise<void> {
+    const { replica, automaticChanges, memberFacts, logger } = this.parts;
+    this.#isUsed = true;
+    const isDue = (): boolean => [...replica.configuration.voters, to].every((id) => this.#isUp(id, replica.time.now));
+    if (!(await automaticChanges.attempt(planMoveVote(from, to, replica.leadership), isDue))) return;
+    const zones = { fromZone: memberFacts.zoneOf(from), toZone: memberFacts.zoneOf(to) };
+    logger.info({ from, to, ...zones }, 'a vote moves to another zone');
+  }
+
+  /** A move needs all voters and the learner to be up, and to pass `hasStored`. */
+  #find(now: number, hasStored: (id: string) => boolean): Move | null {
+    const { replica, autopilot, memberFacts } = this.parts;
+    const { voters } = replica.configuration;
+    // The youngest gives way, so that a new release gains no vote from an old one if that can be avoided.
+    const [from] = crowdedVoters(voters, memberFacts)
+      .filter((id) => id !== replica.id)
+      .sort((a, b) => memberFacts.uptimeMsOf(a) - memberFacts.uptimeMsOf(b));
+    const works = (id: string): boolean => this.#isUp(id, now) && hasStored(id);
+    if (from === undefined || !voters.every(works)) return null;
+    const isFit = (id: string): boolean =>
+      isProven(id, memberFacts) && autopilot.isStable(id, now) && !memberFacts.isDiskLow(id) && works(id);
+    const [to] = neediest(newcomersOf(replica.configuration).filter(isFit), voters, memberFacts);
+    const votesOf = (id: string): number => votesInZoneOf(id, voters, memberFacts);
+    return to !== undefined && votesOf(to) + 2 <= votesOf(from) ? { from, to } : null;
+  }
+
+  #isUp(id: string, now: number): boolean {
+    return id === this.parts.replica.id || this.parts.autopilot.hasCaughtUp(id, now);
+  }
+}

@@ -1,0 +1,41 @@
+import { majority } from '../../consensus/state/quorum.js';
+
+/** What the members, this node included, have said about themselves. */
+export interface MemberFacts {
+  /** Whether the member has said anything yet. */
+  isIntroduced(id: string): boolean;
+  /** The zone that the member last stated, also while it is unreachable. */
+  zoneOf(id: string): string | undefined;
+  /** How long the member's process has run; 0 while it is unreachable. */
+  uptimeMsOf(id: string): number;
+  yieldsLeadership(id: string): boolean;
+  isDiskLow(id: string): boolean;
+}
+
+type Zones = Pick<MemberFacts, 'zoneOf'>;
+
+const provenAfterMs = 60_000;
+
+/** A process that has run for less than a minute may belong to a release that crashes, so no member gives way to it. */
+export function isProven(id: string, facts: MemberFacts): boolean {
+  return facts.uptimeMsOf(id) >= provenAfterMs;
+}
+
+/** How many of `voters` are in the zone of `id`. Infinity if it has no zone, so that it is the last to get a vote. */
+export function votesInZoneOf(id: string, voters: readonly string[], zones: Zones): number {
+  const zone = zones.zoneOf(id);
+  return zone === undefined ? Infinity : voters.filter((voter) => zones.zoneOf(voter) === zone).length;
+}
+
+/** The learners whose zones have the fewest of `voters`, in the given order. If none has a zone, that is all of them. */
+export function neediest(learners: readonly string[], voters: readonly string[], zones: Zones): string[] {
+  const votes = learners.map((id) => votesInZoneOf(id, voters, zones));
+  const fewest = Math.min(...votes);
+  return learners.filter((_, i) => votes[i] === fewest);
+}
+
+/** The voters of the zones that have half of the votes or more. The loss of such a zone ends the quorum. */
+export function crowdedVoters(voters: readonly string[], zones: Zones): string[] {
+  const mayFail = voters.length - majority(voters.length);
+  return voters.filter((id) => zones.zoneOf(id) !== undefined && votesInZoneOf(id, voters, zones) > mayFail);
+}
