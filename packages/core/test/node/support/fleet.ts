@@ -13,6 +13,9 @@ export const leaving = { leaveOnStop: true, removeUnlistedAfterMs: 15_000 };
 /** The settings of docs/guides/replaced-instances.md. */
 export const ofGuide = { ...leaving, maxVoters: 5, deadServerCleanup: true, autoRemoveAfterMs: 10_000 };
 
+/** The guide's settings for three or four instances. */
+export const ofSmallFleet = { ...ofGuide, maxVoters: 3, minQuorum: 2 };
+
 /** Instances i1, i2, … with a registry, the default timing, and disks whose syncs take virtual time. */
 export class Fleet extends TestCluster {
   readonly registry = new MemoryRegistry();

@@ -20,7 +20,7 @@ export class RandomFleet extends Fleet {
 
   constructor(
     readonly random: () => number,
-    private readonly settings = ofGuide,
+    readonly settings = ofGuide,
   ) {
     super([], { heartbeatIntervalMs: 150, electionTimeoutMinMs: 1_000, electionTimeoutMaxMs: 2_000, random });
     const usualMs = this.pick([1, 10, 40, 120]);
@@ -99,7 +99,7 @@ export class RandomFleet extends Fleet {
   }
 
   /** Each write adds 1 and returns the total, so a total that is returned twice shows a lost write. */
-  private async keepWriting(): Promise<void> {
+  async keepWriting(): Promise<void> {
     const acknowledge = ({ value: total }) => {
       if (this.acknowledged.has(total)) this.problems.push(`two writes have returned the total ${total}`);
       this.acknowledged.add(total);
