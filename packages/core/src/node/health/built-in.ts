@@ -1,4 +1,4 @@
-import type { HealthFinding, HealthProbe } from '../../api/health.js';
+import type { HealthFinding } from '../../api/health.js';
 import type { DifferingMembers } from '../apply/differing-members.js';
 import type { Bootstrapper } from '../bootstrap/bootstrapper.js';
 import type { NodeMonitor } from '../monitoring/monitor.js';
@@ -15,6 +15,7 @@ import { overloadFinding, type SnapshotsFindingParts, slowCallsFinding, snapshot
 import { storageCheck } from './checks/storage.js';
 import { transportCheck } from './checks/transport.js';
 import { zonesCheck } from './checks/zones.js';
+import type { BuiltInProbe } from './run-probe.js';
 
 export interface BuiltInChecksParts
   extends ContextWith<'applied' | 'machineCalls' | 'proposalMetrics'>,
@@ -28,7 +29,7 @@ export interface BuiltInChecksParts
 }
 
 /** The checks that every node has, by their names. */
-export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string, HealthProbe>> {
+export function builtInChecks(parts: BuiltInChecksParts): Readonly<Record<string, BuiltInProbe>> {
   const { clock, nodeMonitor, applied, bootstrapper, clusterInfo, machineCalls } = parts;
   return {
     'raft-node': () => raftNode(parts),

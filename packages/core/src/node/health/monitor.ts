@@ -4,7 +4,7 @@ import type { Timer } from '../../contracts/clock.js';
 import type { NodeOptions } from '../context/context.js';
 import type { Emitter } from '../loop/emitter.js';
 import type { TlsListener } from './checks/certificates.js';
-import { runProbe } from './run-probe.js';
+import { type BuiltInProbe, runProbe } from './run-probe.js';
 import { HealthTracker, worstOf } from './tracker.js';
 
 export type HealthResults = Pick<HealthStatus, 'status' | 'checks' | 'lastCheck'>;
@@ -16,7 +16,7 @@ export class HealthMonitor {
   /** The servers whose certificates the check `certificates` reads, besides the transport's. */
   readonly tlsListeners = new Set<TlsListener>();
   private readonly custom = new Map<string, HealthProbe>();
-  private builtIn: Readonly<Record<string, HealthProbe>> = {};
+  private builtIn: Readonly<Record<string, BuiltInProbe>> = {};
   private readonly tracker = new HealthTracker();
   private checks: readonly HealthCheck[] = [];
   private lastCheck: number | null = null;
@@ -57,7 +57,7 @@ export class HealthMonitor {
   }
 
   /** Runs a first round, then one per interval. */
-  start(builtIn: Readonly<Record<string, HealthProbe>>): void {
+  start(builtIn: Readonly<Record<string, BuiltInProbe>>): void {
     this.builtIn = builtIn;
     this.running = true;
     this.roundEndedAt = this.options.clock.now();
@@ -119,7 +119,8 @@ export class HealthMonitor {
     const { signal } = this.controller;
     // Every check listens to this signal, so Node would warn of too many listeners.
     setMaxListeners(0, signal);
-    const probes = Object.entries({ ...this.builtIn, ...Object.fromEntries(this.custom) });
+    const builtIn = Object.entries(this.builtIn).filter(([, probe]) => probe.applies?.() !== false);
+    const probes = Object.entries(Object.fromEntries([...builtIn, ...this.custom]));
     const { clock, healthCheckTimeoutMs } = this.options;
     const results = await Promise.all(
       probes.map(async ([name, probe]) =>

@@ -3,6 +3,9 @@ import type { Clock } from '../../contracts/clock.js';
 import { RaftError } from '../../contracts/errors.js';
 import { shown } from '../../contracts/shown.js';
 
+/** A round leaves out a built-in check whose `applies` is false, so that it costs the nodes without its feature nothing. */
+export type BuiltInProbe = HealthProbe & { readonly applies?: () => boolean };
+
 export interface ProbeRun {
   readonly name: string;
   readonly probe: HealthProbe;

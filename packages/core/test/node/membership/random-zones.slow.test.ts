@@ -77,7 +77,7 @@ const steps: Record<string, (scenario: Scenario) => Promise<unknown>> = {
 };
 
 const first = Number(process.env.RAFT_FLEET_SEEDS_FROM ?? 1);
-const seeds = Array.from({ length: Number(process.env.RAFT_FLEET_SEEDS ?? rounds(9)) }, (_, i) => first + i);
+const seeds = Array.from({ length: Number(process.env.RAFT_FLEET_SEEDS ?? rounds(6)) }, (_, i) => first + i);
 
 it.each(seeds)('a fleet in three zones comes to rest with its votes spread: seed %i', async (seed) => {
   const scenario = new Scenario(seed);

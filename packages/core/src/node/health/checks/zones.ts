@@ -1,30 +1,33 @@
-import type { HealthProbe } from '../../../api/health.js';
+import type { HealthFinding } from '../../../api/health.js';
 import type { NodeContext } from '../../context/context.js';
 import { crowdedVoters, isProven, type MemberFacts } from '../../membership/zones.js';
+import type { BuiltInProbe } from '../run-probe.js';
 
 const nextStep = 'run three or five voters in three zones, with fewer than half of them in each';
 
-/** On the leader: whether the loss of one zone would end the quorum. It does not apply while no voter has a zone. */
-export function zonesCheck({ replica }: NodeContext, facts: MemberFacts): HealthProbe {
-  return () => {
-    const { voters } = replica.configuration;
+/** On the leader, if a voter has a zone: whether the loss of one zone would end the quorum. */
+export function zonesCheck({ replica }: NodeContext, facts: MemberFacts): BuiltInProbe {
+  const applies = (): boolean =>
+    replica.leadership !== null && replica.configuration.voters.some((id) => facts.zoneOf(id) !== undefined);
+  return Object.assign(() => (applies() ? findingOf(replica.configuration.voters, facts) : null), { applies });
+}
+
+function findingOf(voters: readonly string[], facts: MemberFacts): HealthFinding {
+  const crowded = crowdedVoters(voters, facts);
+  if (crowded.length === 0) {
     const unknown = voters.filter((id) => facts.zoneOf(id) === undefined);
-    if (replica.leadership === null || unknown.length === voters.length) return null;
-    const crowded = crowdedVoters(voters, facts);
-    if (crowded.length === 0) {
-      const caveat = unknown.length === 0 ? '' : `, but the zone of ${unknown.join(', ')} is unknown`;
-      return { level: 'healthy', message: `no zone has half of the voters or more${caveat}` };
-    }
-    const message = [...new Set(crowded.map((id) => facts.zoneOf(id)))]
-      .sort()
-      .map((zone) => {
-        const there = crowded.filter((id) => facts.zoneOf(id) === zone).sort();
-        const share = voters.length === 1 ? 'the only voter' : `${there.length} of the ${voters.length} voters`;
-        return `losing zone ${zone} would lose the quorum: it has ${share} (${there.join(', ')})`;
-      })
-      .join('; ');
-    // A deploy passes through such states, and a voter that is down has a finding of its own.
-    const isSettled = voters.every((id) => isProven(id, facts));
-    return isSettled ? { level: 'degraded', message, nextStep } : { level: 'healthy', message };
-  };
+    const caveat = unknown.length === 0 ? '' : `, but the zone of ${unknown.join(', ')} is unknown`;
+    return { level: 'healthy', message: `no zone has half of the voters or more${caveat}` };
+  }
+  const message = [...new Set(crowded.map((id) => facts.zoneOf(id)))]
+    .sort()
+    .map((zone) => {
+      const there = crowded.filter((id) => facts.zoneOf(id) === zone).sort();
+      const share = voters.length === 1 ? 'the only voter' : `${there.length} of the ${voters.length} voters`;
+      return `losing zone ${zone} would lose the quorum: it has ${share} (${there.join(', ')})`;
+    })
+    .join('; ');
+  // A deploy passes through such states, and a voter that is down has a finding of its own.
+  const isSettled = voters.every((id) => isProven(id, facts));
+  return isSettled ? { level: 'degraded', message, nextStep } : { level: 'healthy', message };
 }
